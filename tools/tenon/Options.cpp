@@ -650,7 +650,7 @@ static void noteRepairOptions(Options &options) {
                                count(headerFolders), count(reader), count(database), count(testFolder),
                                count(reference), count(exactOutput), count(freeFunctions), count(testFiles)});
   options.forComponents = given({count(componentName), count(systemName), count(propertyName), count(place),
-                                 count(emitAssumption), count(noGuess)});
+                                 count(emitAssumption)});
   options.hasPlace = place.getNumOccurrences();
   for (const cl::opt<std::string> *name : {&componentName, &systemName, &propertyName})
     options.hasNoNames |= name->getNumOccurrences() && name->empty();

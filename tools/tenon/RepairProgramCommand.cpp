@@ -5,6 +5,7 @@
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Repair/RepairedText.h"
 #include "tenon/C/Repair/TestFiles.h"
+#include "tenon/C/Sync/FixTrial.h"
 #include "tenon/C/Sync/SyncRepair.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Services/Report/MutationOutput.h"
@@ -114,30 +115,18 @@ static Error checkNames(const seq::Program &program, StringRef option, ArrayRef<
   return Error::success();
 }
 
-/// The program's own files, in the order in which they were read.
-static std::vector<seq::SourceFile> filesOf(seq::ProgramReader &reader) {
-  if (reader.builtIn())
-    return seq::sourceFilesOf(*reader.builtIn());
-  std::vector<seq::SourceFile> files;
-  const SourceMgr &sources = reader.diagnostics().sourceManager();
-  for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
-    files.push_back(
-        {sources.getMemoryBuffer(id)->getBufferIdentifier().str(), sources.getMemoryBuffer(id)->getBuffer()});
-  return files;
-}
-
 /// A new source stands for the first file, and a new header for the one of its name.
-static Expected<std::string> findChangedFile(ArrayRef<seq::SourceFile> files, const std::optional<std::string> &tried) {
-  if (!tried || isCFile(*tried))
+static Expected<std::string> findChangedFile(ArrayRef<seq::SourceFile> files, const std::string &tried) {
+  if (isCFile(tried))
     return files.front().name;
   SetVector<StringRef> names;
   for (const seq::SourceFile &file : files)
-    if (sys::path::filename(file.name) == sys::path::filename(*tried))
+    if (sys::path::filename(file.name) == sys::path::filename(tried))
       names.insert(file.name);
   if (names.empty())
-    return problem("--try: '" + *tried + "' is neither a source of C or C++ nor named like a header of the program");
+    return problem("--try: '" + tried + "' is neither a source of C or C++ nor named like a header of the program");
   if (names.size() > 1)
-    return problem("--try: '" + *tried + "' could stand for '" + names[0] + "' or for '" + names[1] + "'");
+    return problem("--try: '" + tried + "' could stand for '" + names[0] + "' or for '" + names[1] + "'");
   return names.front().str();
 }
 
@@ -149,77 +138,34 @@ static seq::SyncOptions syncOptionsOf(const Session &session, ArrayRef<std::stri
           .fixedFunctions = options.mutation.mutations.fixedFunctions,
           .testFiles = testFiles,
           .allowsTrivial = options.repair.allowTrivial,
+          .allowsGuess = options.repair.allowsGuess,
           .hasTimeLimit = options.timeout > 0};
 }
 
-/// The new text may be right, and meant for another file than the first.
-static ExitCode failToLoadTried(Session &session, seq::ProgramReader &tried, StringRef changedFile) {
+/// The new text is read in the place of its file, so that it gets the flags and the headers of that file.
+static ExitCode tryFix(Session &session, seq::ProgramReader &faulty, ArrayRef<std::string> testFiles) {
   const Options &options = session.options();
-  if (session.limitOfLoad(tried))
-    return session.failToLoad(tried);
+  seq::TrialOptions trial{.check = session.programOptions(),
+                          .files = options.arguments,
+                          .testFiles = testFiles,
+                          .allowsTrivial = options.repair.allowTrivial,
+                          .allowsGuess = options.repair.allowsGuess};
+  if (Error error = findChangedFile(seq::sourceFilesOf(faulty), *options.tried).moveInto(trial.changed.name))
+    return session.fail(std::move(error));
+  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(*options.tried);
+  if (!buffer)
+    return session.fail(problem("cannot read '" + *options.tried + "': " + buffer.getError().message()));
+  trial.changed.text = (*buffer)->getBuffer();
+  seq::ReaderOptions asCheck = faulty.options;
+  asCheck.needsTrees = options.isUnwindGiven;
+  seq::ProgramReader fixed(seq::withText(std::move(asCheck), trial.changed));
+  if (session.load(fixed, options.arguments))
+    return writeMutations(session, seq::tryFix(faulty, fixed, trial, session.budget()));
+  if (session.limitOfLoad(fixed))
+    return session.failToLoad(fixed);
+  // The new text may be right, and meant for another file than the first.
   return session.fail(problem("these errors are in the program with the text of '" + *options.tried + "' in place of " +
-                              (isCFile(*options.tried) ? "the first file, '" : "'") + changedFile + "'"));
-}
-
-/// A reader that finds this text in the place of a file, so that the text gets the flags and headers of that file.
-static seq::ReaderOptions withTextOfFile(seq::ReaderOptions reading, std::string file, std::string text) {
-  reading.overlaidFiles = {file};
-  reading.overlay = [file = std::move(file), text = std::move(text)](StringRef path) {
-    return fileIdentity(path) == fileIdentity(file) ? std::optional(text) : std::nullopt;
-  };
-  return reading;
-}
-
-/// The reader that `check` would take once the new text stands in its file.
-static seq::ReaderOptions readerOfCheck(const Session &session, const seq::SyncOptions &judging) {
-  seq::ReaderOptions reading = session.readerOptions();
-  reading.needsTrees = false;
-  return withTextOfFile(std::move(reading), judging.changedFile, judging.tried->str());
-}
-
-/// Judges the versions that Clang reads. `ownRepair` is the new text as the built-in reader has accepted it, if it has.
-static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, const seq::SyncOptions &judging,
-                             const MutationReport::Repair *ownRepair = nullptr) {
-  const Options &options = session.options();
-  seq::ReaderOptions reading = given.options;
-  reading.reader = seq::Reader::Clang;
-  seq::ProgramReader again(reading);
-  seq::ProgramReader &old = given.builtIn() ? again : given;
-  if (given.builtIn() && !session.load(again, options.arguments))
-    return session.failToLoad(again);
-  std::optional<seq::ProgramReader> tried;
-  std::optional<seq::TranslatedVersion> version;
-  if (options.tried) {
-    tried.emplace(withTextOfFile(reading, judging.changedFile, judging.tried->str()));
-    if (!session.load(*tried, options.arguments))
-      return failToLoadTried(session, *tried, judging.changedFile);
-    version.emplace(seq::TranslatedVersion{tried->program(), tried->diagnostics().sourceManager()});
-  }
-  MutationReport report =
-      seq::judgeTranslated({old.program(), old.diagnostics().sourceManager()}, version, judging, session.budget());
-  report.notes.insert(report.notes.begin(), old.note());
-  // A database may add other files for the new text.
-  if (tried && !reading.database.empty() && tried->note() != old.note())
-    report.notes.push_back("the new text is " + tried->note());
-  for (MutationReport::Repair &repair : report.repairs) {
-    if (ownRepair)
-      copy_if(ownRepair->costs, std::back_inserter(repair.costs),
-              [&](const std::string &cost) { return !is_contained(repair.costs, cost); });
-    else
-      repair.costs.emplace_back(
-          "only the built-in reader tells whether the question has become easier by a constant, a loop, "
-          "when an assertion runs, what it tests, or the order of starts and joins, so look at that yourself");
-  }
-  // The fix may have removed what the built-in reader refused, and that reader finds some faults that Clang hides.
-  if (!ownRepair && !report.repairs.empty() && given.hasTriedBuiltIn()) {
-    seq::ProgramReader checked(readerOfCheck(session, judging));
-    if (!checked.read(options.arguments, session.budget()))
-      return session.failToLoad(checked);
-    if (checked.builtIn() || checked.readsAlike())
-      seq::confirmRepair(checked.trees()->program(), checked.diagnostics().sourceManager(), judging, session.budget(),
-                         report);
-  }
-  return writeMutations(session, report);
+                              (isCFile(*options.tried) ? "the first file, '" : "'") + trial.changed.name + "'"));
 }
 
 static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, ArrayRef<std::string> testFiles) {
@@ -231,46 +177,12 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
                   " is for repair by mutation; in a program with threads, the synchronization is repaired"));
   const seq::Program &program = reader.program();
   session.outcome().ask(CheckKind::Repair, program.functions[program.entry].name, "", "synchronization");
-  seq::SyncOptions search = syncOptionsOf(session, testFiles);
-  if (Error error = findChangedFile(filesOf(reader), options.tried).moveInto(search.changedFile))
-    return session.fail(std::move(error));
-  std::unique_ptr<MemoryBuffer> text;
-  if (options.tried) {
-    ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(*options.tried);
-    if (!buffer)
-      return session.fail(problem("cannot read '" + *options.tried + "': " + buffer.getError().message()));
-    text = std::move(*buffer);
-    search.tried = text->getBuffer();
-  }
+  if (options.tried)
+    return tryFix(session, reader, testFiles);
+  MutationReport report = seq::repairSynchronization(program, reader.diagnostics().sourceManager(), reader.builtIn(),
+                                                     syncOptionsOf(session, testFiles), session.budget());
   if (!reader.builtIn())
-    return judgeByClang(session, reader, search);
-  // A new source is read under its own name first, so that its errors are reported there.
-  seq::ReaderOptions reading = reader.options;
-  std::vector<std::string> files = options.arguments;
-  bool isHeader = options.tried && !isCFile(*options.tried);
-  if (isHeader) {
-    reading = withTextOfFile(reading, search.changedFile, search.tried->str());
-  } else {
-    reading.homeFolder = sys::path::has_parent_path(files.front()) ? sys::path::parent_path(files.front()).str() : ".";
-    files.front() = options.tried.value_or("");
-  }
-  seq::ProgramReader tried(reading);
-  if (options.tried && !session.load(tried, files))
-    return isHeader || files.size() > 1 ? failToLoadTried(session, tried, search.changedFile)
-                                        : session.failToLoad(tried);
-  if (!tried.builtIn())
-    return judgeByClang(session, reader, search);
-  MutationReport report = seq::repairSynchronization(*reader.builtIn(), search, session.budget());
-  if (options.tried && exitCodeOf(report) == ExitCode::Success) {
-    seq::ProgramReader checked(readerOfCheck(session, search));
-    bool isRead = checked.read(options.arguments, session.budget());
-    if (!isRead && session.limitOfLoad(checked))
-      return session.failToLoad(checked);
-    if (!isRead || (!checked.builtIn() && !checked.readsAlike()))
-      return judgeByClang(session, reader, search, report.repairs.empty() ? nullptr : &report.repairs.front());
-    if (!checked.builtIn())
-      seq::confirmRepair(checked.program(), checked.diagnostics().sourceManager(), search, session.budget(), report);
-  }
+    report.notes.insert(report.notes.begin(), reader.note());
   return writeMutations(session, report);
 }
 
@@ -322,7 +234,7 @@ ExitCode runRepairProgram(Session &session) {
     return session.fail(std::move(unknown));
   if (Error unknown = checkNames(reader.program(), "--no-mutate", options.mutation.mutations.fixedFunctions))
     return session.fail(std::move(unknown));
-  std::vector<seq::SourceFile> files = filesOf(reader);
+  std::vector<seq::SourceFile> files = seq::sourceFilesOf(reader);
   if (Error wrong = seq::findTestFiles(files, options.testFiles).moveInto(reading.testFiles))
     return session.fail(problem("--test-file: " + toString(std::move(wrong))));
   if (reader.program().hasThreads)
@@ -332,8 +244,9 @@ ExitCode runRepairProgram(Session &session) {
   if (options.tried)
     return session.fail(
         problem("--try is for models and programs with threads; 'tenon check' checks a new version of this program"));
-  if (options.repair.allowTrivial)
-    return session.fail(problem("--allow-trivial is for models and programs with threads"));
+  if (options.repair.allowTrivial || !options.repair.allowsGuess)
+    return session.fail(problem(Twine(options.repair.allowTrivial ? "--allow-trivial" : "--no-guess") +
+                                " is for models and programs with threads"));
   if (options.reference && reference.program().hasThreads)
     return session.fail(problem("--reference takes a program without threads"));
   seq::MutationRepairOptions search = options.mutation;

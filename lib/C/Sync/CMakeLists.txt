@@ -1,1 +1,2 @@
-tenon_add_library(CSync OPTIMIZE g DEPENDS Support Goals Edits Selection CRead CMachine CRun CThreads CRepair)
+tenon_add_library(CSync OPTIMIZE g DEPENDS Support Goals Edits Judge Selection CRead CMachine CProject CRun CThreads CCheck
+                  CRepair)

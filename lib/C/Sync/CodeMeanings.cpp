@@ -42,7 +42,8 @@ static bool isSleep(const Function &function) {
                       function.name);
 }
 
-std::optional<bool> truthOf(const Program &program, ExprId id) {
+/// Whether the expression is a constant other than 0, or nothing if it is no constant.
+static std::optional<bool> truthOf(const Program &program, ExprId id) {
   const Expr &expr = program.expr(id);
   if (expr.op == Op::Constant)
     return expr.constant != 0;
@@ -74,15 +75,6 @@ static bool alwaysFails(const Program &program, StmtId id, unsigned depth) {
   return alwaysFails(program, callee.body, depth + 1);
 }
 
-/// Whether the expression is a call of a function of the library that ends the program at once.
-static bool callsExit(const Program &program, const Expr &expr) {
-  if (expr.op != Op::Call)
-    return false;
-  const Function &callee = program.functions[expr.callee];
-  return callee.isLibrary &&
-         is_contained({"exit", "_exit", "_Exit", "quick_exit", "abort", "__allowed_abort"}, callee.name);
-}
-
 static unsigned effectsOf(const Program &program, const Expr &expr) {
   const Variable *variable = expr.variable == None ? nullptr : &program.variables[expr.variable];
   bool isMemory = variable && (variable->function == None || variable->isObject());
@@ -109,7 +101,6 @@ void CodeOutline::attachProgram() {
     node->effects |= effectsOf(program, expr);
     if (expr.op == Op::Load || (expr.variable != None && program.variables[expr.variable].function == None))
       node->effects |= SeesShared;
-    node->mayExit |= callsExit(program, expr);
     if (expr.isAtomic)
       node->roles |= IsAtomic;
     if (expr.op == Op::Call) {
@@ -123,11 +114,6 @@ void CodeOutline::attachProgram() {
       continue;
     node->statements.push_back(id);
     node->fails = node->statements.size() == 1 && node->children.empty() && alwaysFails(program, id, 0);
-    node->exits = node->fails || (node->statements.size() == 1 && statement.kind == StmtKind::Evaluate &&
-                                  callsExit(program, program.expr(statement.expr)));
-    node->mayExit |= node->exits;
-    node->asserts |= statement.kind == StmtKind::Assert;
-    node->assumes |= statement.kind == StmtKind::Assume;
     if (statement.kind == StmtKind::Assert)
       node->effects |= Asserts;
     if (node->isLoop())

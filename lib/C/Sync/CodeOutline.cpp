@@ -23,10 +23,6 @@ std::string quote(StringRef text) {
   return "`" + text.split('\n').first.rtrim(" \t\r;{").str() + "`";
 }
 
-std::string describe(const Node &node) {
-  return quote(node.text) + " in " + quote(node.function->name.name);
-}
-
 bool haveCommonName(const Names &a, const Names &b) {
   return any_of(a, [&](StringRef name) { return b.contains(name); });
 }
@@ -62,7 +58,8 @@ StringRef Node::condition() const {
   return syntax->expr ? textAt(syntax->expr->source.range) : "";
 }
 
-void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found) {
+/// Appends all expressions within, each before its operands. The first argument may be null.
+static void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found) {
   if (!expr)
     return;
   found.push_back(expr);
@@ -70,7 +67,7 @@ void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found) {
     flatten(operand, found);
 }
 
-void flatten(const ast::CInitializer *initial, std::vector<const ast::CExpr *> &found) {
+static void flatten(const ast::CInitializer *initial, std::vector<const ast::CExpr *> &found) {
   if (!initial)
     return;
   flatten(initial->value, found);

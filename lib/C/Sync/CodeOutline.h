@@ -77,11 +77,8 @@ struct Node {
   bool isElseIf = false; ///< Its text begins at the condition, so nothing can be put around it.
   unsigned roles = 0, effects = 0;
   Operation operation;
-  bool fails = false;                    ///< It always ends the program with an error.
-  bool exits = false;                    ///< It always ends the program, with or without an error.
-  bool mayExit = false;                  ///< It does so in some runs, and not through a function or a child.
-  bool asserts = false, assumes = false; ///< It does so itself, and not through a function or a child.
-  Names mentioned, assigned;             ///< Variables and members, with those of its parts.
+  bool fails = false;        ///< It always ends the program with an error.
+  Names mentioned, assigned; ///< Variables and members, with those of its parts.
   // These leave out what belongs to its children.
   std::vector<const ast::CExpr *> expressions;
   std::vector<ExprId> calls;
@@ -116,16 +113,9 @@ inline bool encloses(llvm::StringRef outer, llvm::StringRef inner) {
 }
 /// The text with another in the place of one of its parts.
 std::string withPart(llvm::StringRef whole, llvm::StringRef part, llvm::StringRef other);
-/// Appends all expressions within, each before its operands. The first argument may be null.
-void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found);
-void flatten(const ast::CInitializer *initial, std::vector<const ast::CExpr *> &found);
 /// The variables and members in an expression.
 Names namesIn(const ast::CExpr *expr);
-/// Whether the expression is a constant other than 0, or nothing if it is no constant.
-std::optional<bool> truthOf(const Program &program, ExprId id);
 bool haveCommonName(const Names &a, const Names &b);
-/// The quoted statement and its function, as in "`n++` in `main`".
-std::string describe(const Node &node);
 /// The first line of a text, in backquotes and without a final `;` or `{`.
 std::string quote(llvm::StringRef text);
 
@@ -138,8 +128,6 @@ public:
   const Node *nodeAt(llvm::SMLoc place) const { return find(place); }
   /// It is null for a function of the library.
   const Node *bodyOf(FunctionId function) const;
-  /// The bodies of the functions that these statements call without their parts, themselves or through others.
-  std::vector<const Node *> calleesOf(const std::vector<const Node *> &statements) const;
   /// The variables and members that a statement or the functions that it calls mention.
   Names namesWithCallees(const Node &node) const;
   /// The statements at these places, without those of the library.
@@ -155,6 +143,8 @@ public:
 
 private:
   Node *find(llvm::SMLoc place) const;
+  /// The bodies of the functions that these statements call without their parts, themselves or through others.
+  std::vector<const Node *> calleesOf(const std::vector<const Node *> &statements) const;
   Node *add(const ast::CStmt *syntax, const ast::CFunction &function, Node *parent);
 
   // Meanings (CodeMeanings.cpp).

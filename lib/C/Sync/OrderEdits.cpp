@@ -1,11 +1,15 @@
 //===- OrderEdits.cpp - Synchronization in another order ------------------===//
 
-#include "PatchHarms.h"
 #include "Proposals.h"
 
 using namespace llvm;
 
 namespace tenon::seq::sync {
+
+/// Whether a loop counts or assigns a variable that its condition tests, as in `i++`.
+static bool advancesItself(const Node &loop) {
+  return haveCommonName(loop.assigned, namesIn(loop.syntax->expr));
+}
 
 /// A loop that only starts, joins or initializes moves as a whole. An atomic store may publish what is written near it.
 static bool isMovable(const Node &node) {

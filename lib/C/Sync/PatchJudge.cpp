@@ -2,18 +2,18 @@
 
 #include "PatchJudge.h"
 
-#include "ProgramQuestionJudge.h"
-
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Repair/RepairedText.h"
 #include "tenon/C/Run/BoundedChecker.h"
-#include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon::seq::sync {
+
+/// Each version that the search compares gets so much work for its graph.
+static constexpr Work WorkOfCandidateGraph = 300 * WorkPerMillisecond;
 
 Complaints complaintsOf(const CodeOutline &outline, const ThreadSurvey &survey) {
   Complaints complaints;
@@ -40,7 +40,8 @@ std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const Sour
   return lines;
 }
 
-std::string describeProofs(const ThreadSurvey &survey) {
+/// The sentence that names the goals which hold. There has to be one.
+static std::string describeProofs(const ThreadSurvey &survey) {
   SmallVector<StringRef> absent;
   for (auto [goal, words] : {std::pair(CheckKind::Safety, "no violation of safety"),
                              std::pair(CheckKind::Race, "no race"), std::pair(CheckKind::Deadlock, "no deadlock")})
@@ -64,16 +65,6 @@ MutationReport::Repair describePatch(const Draft &draft, const Judgement &judgem
   return repair;
 }
 
-void describeSoundProgram(const ThreadSurvey &survey, MutationReport &report) {
-  report.isComplete = survey.provesAll();
-  report.verdict = survey.provesAll() ? Verdict::Holds : Verdict::Unknown;
-  report.summary = survey.provesAll() ? "all three goals hold: nothing to repair"
-                                      : "no violation was found, but not all runs could be followed";
-  if (!survey.stuck.empty())
-    report.notes.push_back("a thread can get stuck, for which no patch is searched" +
-                           std::string(optionAdvice("; `tenon check` shows the run")));
-}
-
 /// Counts the uses of functions and globals that have no declaration before them, which a compiler would refuse.
 static size_t countEarlyUses(const CodeOutline &outline) {
   const Program &program = outline.program;
@@ -92,200 +83,49 @@ static size_t countEarlyUses(const CodeOutline &outline) {
   });
 }
 
-PatchJudge::PatchJudge(const CodeOutline &original, const ThreadSurvey &before, const SyncOptions &options)
+PatchJudge::PatchJudge(const CodeOutline &original, const ThreadSurvey &before, const SyncOptions &options,
+                       const Budget &budget)
     : original(original), before(before), options(options), complaints(complaintsOf(original, before)),
-      earlyUses(countEarlyUses(original)) {}
+      earlyUses(countEarlyUses(original)), versions({original.program, original.frontend.sourceManager(), before},
+                                                    options.check, WorkOfCandidateGraph, budget) {}
 
-static bool runs(const Node &node, const ThreadSurvey &survey) {
-  return any_of(node.statements, [&](StmtId id) { return survey.reached[id]; });
+/// A survey finds the threads that get stuck only if it is complete. A check has further means.
+static void checkForStuckThreads(const SurveyedProgram &version, const ThreadOptions &options, const Budget &budget,
+                                 Comparison &facts) {
+  Answer stuck = searchThreads(version.program, version.sources, options, budget).answers.back();
+  if (stuck.verdict == Verdict::Violated)
+    facts.add(Difference::Kind::LostThread, "a thread can get stuck");
+  else if (stuck.verdict == Verdict::Unknown)
+    facts.add(Difference::Kind::NewRun, "it is not known whether a thread can get stuck");
 }
 
-void Judgement::addCost(const std::string &sentence) {
-  if (!is_contained(costs, sentence))
-    costs.push_back(sentence);
+void PatchJudge::weigh(const SurveyedProgram &version, const Budget &budget, Judgement &judgement) {
+  using enum Difference::Kind;
+  bool isRepaired = judgement.standing == Judgement::Standing::Repaired;
+  Comparison facts = isRepaired ? versions.compare(version, budget) : versions.compareSurveys(version);
+  if (isRepaired && !version.survey.isComplete)
+    checkForStuckThreads(version, options.check, budget, facts);
+  judgement.isVerified = isRepaired && facts.isVerified();
+  judgement.isTrivial = facts.has({GhostRead, LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace});
+  judgement.surcharge = facts.has({LostWork, NewRun}) ? price::OtherWork : facts.isVerified() ? 0 : price::Unverified;
+  judgement.costs = facts.sentences();
+  if (judgement.isVerified)
+    judgement.grounds.emplace_back(ClaimOfVerifiedFix);
 }
 
-/// The statements of the original that have run, and that are still there but never run.
-static std::vector<const Node *> lostStatements(const SurveyedVersions &versions) {
-  std::vector<const Node *> lost;
-  for (const Node &old : versions.code.old.nodes) {
-    const Node *now = versions.code.twinOf(old);
-    if (!now || now->statements.empty() || !runs(old, versions.before) || runs(*now, versions.after))
-      continue;
-    // A patch may copy a statement into several branches, of which the program takes only some.
-    auto isRunningCopy = [&](const Node *other) {
-      return !versions.code.twinOf(*other) && runs(*other, versions.after) &&
-             keyOf(*other, Detail::Exact) == keyOf(old, Detail::Exact);
-    };
-    if (none_of(bodyAround(*now).all(), isRunningCopy))
-      lost.push_back(&old);
-  }
-  return lost;
-}
-
-/// The assignments, calls and waits that have run, and for which no new statement that runs can stand.
-static std::vector<const Node *> deletedWork(const SurveyedVersions &versions) {
-  auto isUnpaired = [&](const Node &node) { return node.children.empty() && !versions.code.twinOf(node); };
-  Names used;
-  for (const Node &now : versions.code.now.nodes)
-    if (isUnpaired(now) && runs(now, versions.after))
-      used.merge(versions.code.now.namesWithCallees(now));
-  // A function that was called may now be passed on, as to `pthread_once`.
-  auto isTakenOver = [&](const Node &old) {
-    return haveCommonName(versions.code.old.namesWithCallees(old), used) ||
-           any_of(versions.code.old.calleesOf({&old}),
-                  [&](const Node *body) { return used.contains(body->function->name.name); });
-  };
-  auto matters = [](const Node &old) {
-    return old.roles ? old.is(NeedsOthers) : (old.effects & (WritesMemory | CallsOwn)) != 0;
-  };
-  std::vector<const Node *> deleted;
-  for (const Node &old : versions.code.old.nodes)
-    if (old.form == Form::Expression && isUnpaired(old) && matters(old) && runs(old, versions.before) &&
-        !isTakenOver(old))
-      deleted.push_back(&old);
-  return deleted;
-}
-
-void PatchJudge::judgeWork(const SurveyedVersions &versions, Judgement &judgement) const {
-  const ThreadSurvey &after = versions.after;
-  bool isEndless = before.canEnd && !after.canEnd;
-  if (isEndless || (after.canSpin && after.canEnd && !before.canSpin)) {
-    judgement.costs.emplace_back(isEndless ? "the program can no longer end" : "some runs cannot come to an end");
-    judgement.isTrivial = true;
-    return;
-  }
-  std::vector<const Node *> lost = lostStatements(versions);
-  for (const Node *node : lost) {
-    if (node->isDoomed())
-      continue;
-    judgement.costs.push_back(describe(*node) + " no longer runs");
-    // A program may report a wrong result in words, and then that message has to go.
-    judgement.isTrivial = !node->is(Gives) && (node->roles || node->effects & (Assigns | Asserts | CallsOwn));
-    if (judgement.isTrivial)
-      return;
-  }
-  std::string ran = before.isComplete ? "ran" : "was seen to run";
-  if (judgement.costs.empty())
-    judgement.grounds.push_back("each unchanged statement that " + ran + " still runs" +
-                                (lost.empty() ? "" : ", unless it led straight to a failure"));
-  for (const Node *node : deletedWork(versions))
-    judgement.addCost("it leaves out " + describe(*node));
-  if (after.canEnd)
-    judgement.grounds.emplace_back("the program can end");
-  judgement.surcharge += !judgement.costs.empty();
-  if (after.canSpin && (after.canEnd || !before.canSpin)) {
-    judgement.costs.emplace_back("some runs cannot come to an end");
-    judgement.surcharge += price::Varying;
-  }
-}
-
-/// An incomplete search may have missed what still runs. But what the proof has not reached either is certainly lost.
-void PatchJudge::keepCertainLosses(const SurveyedVersions &versions, Judgement &judgement) const {
-  Judgement certain;
-  if (ThreadSurvey widest = versions.after; widest.widest) {
-    widest.reached = widest.widest->reached;
-    widest.canEnd = widest.widest->canEnd;
-    judgeWork({versions.code, before, widest}, certain);
-  }
-  judgement.isTrivial = certain.isTrivial;
-  if (std::exchange(judgement.costs, certain.costs) != certain.costs && !certain.isTrivial)
-    judgement.addCost("it is not known whether all statements still run, and whether the program can end");
-  judgement.surcharge += price::Varying;
-}
-
-/// Looks for what the three goals do not show. The question comes last, since it may need further searches.
-void PatchJudge::judgeSideEffects(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const {
-  std::vector<Harm> harms = findStuckThreads(versions);
-  append_range(harms, findAbandonedThreads(versions.before, versions.after));
-  append_range(harms, findExposures(versions));
-  append_range(harms, findLockedLoops(versions));
-  if (harms.empty() && versions.after.isComplete)
-    judgement.grounds.emplace_back("no thread gets stuck, and no callback or wait newly comes under a lock");
-  else if (harms.empty() && !judgement.isTrivial && judgement.standing == Judgement::Standing::Repaired)
-    judgement.addCost("not all runs were searched for a thread that gets stuck, or that waits under a lock");
-  append_range(harms, findSplitUpdates(versions));
-  for (const Harm &harm : harms) {
-    judgement.addCost(harm.sentence);
-    judgement.isTrivial |= harm.isCertain;
-  }
-  judgement.surcharge += harms.empty() ? 0 : price::Varying;
-  // The search needs only one reason to leave a patch out.
-  if (judgement.isTrivial && !options.allowsTrivial && !options.tried)
-    return;
-  auto survey = [&](const std::vector<std::string> &texts) -> std::optional<ThreadSurvey> {
-    std::unique_ptr<CFrontend> read = reread(versions.code.now.files, texts);
-    if (!read)
-      return std::nullopt;
-    // A race that comes back must not end the search for a failing assertion.
-    ThreadOptions check = options.check;
-    check.workAfterFinding = ThreadOptions().workAfterFinding;
-    return surveyThreads(read->program(), read->sourceManager(), check, budget);
-  };
-  QuestionVerdict question = judgeQuestion(versions.code, versions.after, survey);
-  for (const std::string &cost : question.costs)
-    judgement.addCost(cost);
-  judgement.isTrivial |= question.isEasier;
-  if (question.isUndecided && judgement.standing == Judgement::Standing::Repaired)
-    judgement.standing = Judgement::Standing::Unproved;
-}
-
-void PatchJudge::noteVarying(const Program &program, const ThreadSurvey &after, Judgement &judgement) const {
-  for (VarId id : after.varying) {
-    const Variable &variable = program.variables[id];
-    auto isRaceForIt = [&](const Symptom &symptom) {
-      return symptom.variable != None && original.program.variables[symptom.variable].name == variable.name;
-    };
-    if (variable.isHidden || none_of(before.symptoms, isRaceForIt))
-      continue;
-    judgement.addCost(quote(variable.name) + " can still end with different values");
-    // The order within an array often depends on who comes first, and rightly so.
-    if (!variable.isArray)
-      judgement.surcharge += price::Varying;
-  }
-}
-
-std::unique_ptr<CFrontend> PatchJudge::reread(ArrayRef<SourceFile> files, ArrayRef<std::string> texts) const {
+Judgement PatchJudge::judge(const Draft &draft, Work workAfterFinding, const Budget &budget) {
+  using enum Judgement::Standing;
   const CFrontend &given = original.frontend;
   ReadingOptions reading{.macros = given.givenMacros(), .folders = given.headerFolders(), .arguments = given.arguments};
-  return readProgram(files, texts, reading, original.program.isMath);
-}
-
-std::unique_ptr<CFrontend> PatchJudge::reread(const Draft &draft) const {
-  return reread(original.files, draft.texts);
-}
-
-void PatchJudge::compareVersions(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const {
-  const ThreadSurvey &after = versions.after;
-  if (judgement.standing == Judgement::Standing::Unproved) {
-    judgement.surcharge = before.canEnd && !after.canEnd ? price::LastResort : 0;
-    judgement.costs = {"not all goals are proved: no violation was found, but not all runs could be followed"};
-  } else {
-    judgeWork(versions, judgement);
-  }
-  if (judgement.standing == Judgement::Standing::Repaired) {
-    if (!after.isComplete && !judgement.costs.empty())
-      keepCertainLosses(versions, judgement);
-    noteVarying(versions.code.now.program, after, judgement);
-  }
-  judgeSideEffects(versions, budget, judgement);
-}
-
-Judgement PatchJudge::judge(const Draft &draft, Work workAfterFinding, const Budget &budget) const {
-  std::unique_ptr<CFrontend> read = reread(draft);
+  std::unique_ptr<CFrontend> read = readProgram(original.files, draft.texts, reading, original.program.isMath);
   if (!read)
     return {};
   CodeOutline outline(*read);
   if (countEarlyUses(outline) > earlyUses)
     return {};
-  return judge(outline, workAfterFinding, budget);
-}
-
-Judgement PatchJudge::judge(const CodeOutline &outline, Work workAfterFinding, const Budget &budget) const {
-  using enum Judgement::Standing;
   ThreadOptions check = options.check;
   check.workAfterFinding = workAfterFinding;
-  ThreadSurvey after = surveyThreads(outline.program, outline.frontend.sourceManager(), check, budget);
+  ThreadSurvey after = surveyThreads(outline.program, read->sourceManager(), check, budget);
   Judgement judgement;
   if (!after.proved.empty())
     judgement.grounds = {describeProofs(after)};
@@ -302,8 +142,13 @@ Judgement PatchJudge::judge(const CodeOutline &outline, Work workAfterFinding, c
     judgement.standing = after.provesAll() ? Repaired : Unproved;
   }
   if (judgement.standing != Faulty)
-    compareVersions({ProgramVersions(original, outline), before, after}, budget, judgement);
-  for (const std::string &symptom : describeSymptoms(after, outline.frontend.sourceManager()))
+    weigh({outline.program, read->sourceManager(), after}, budget, judgement);
+  if (judgement.standing == Unproved) {
+    judgement.surcharge += before.canEnd && !after.canEnd ? price::LastResort : 0;
+    judgement.costs.emplace_back(
+        "not all goals are proved: no violation was found, but not all runs could be followed");
+  }
+  for (const std::string &symptom : describeSymptoms(after, read->sourceManager()))
     judgement.costs.push_back("in the new text, " + symptom);
   return judgement;
 }

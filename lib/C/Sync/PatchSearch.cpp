@@ -27,7 +27,7 @@ static uint64_t hashOf(const Draft &draft) {
 
 PatchSearch::PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncOptions &options,
                          const Budget &budget)
-    : options(options), budget(budget), judge(original, survey, options),
+    : options(options), budget(budget), judge(original, survey, options, budget),
       lastWork(options.hasTimeLimit ? NoEnd : WorkOfSearch) {
   Draft unchanged;
   for (const SourceFile &file : original.files)
@@ -69,7 +69,9 @@ bool PatchSearch::isWorthTrying(const Draft &draft) const {
 bool PatchSearch::admits(const Judgement &judgement) {
   if (judgement.standing >= Standing::Faulty)
     return false;
-  if (!judgement.isTrivial || options.allowsTrivial)
+  // A draft that is not proved yet may still be verified with more work.
+  bool isGuess = !options.allowsGuess && !judgement.isVerified && judgement.standing != Standing::Unproved;
+  if ((!judgement.isTrivial && !isGuess) || options.allowsTrivial)
     return true;
   if (refusal.empty() && judgement.standing == Standing::Repaired)
     refusal = join(judgement.costs, "; ");
@@ -124,7 +126,8 @@ std::vector<PatchSearch::Found> PatchSearch::run() {
     Judgement &best = found.front().judgement;
     best = judgeWithin(found.front().draft, options.hasTimeLimit ? NoEnd : WorkOfProof,
                        options.hasTimeLimit ? WorkOfProof : WorkOfTrial);
-    if (best.standing <= Standing::Unproved && admits(best))
+    if ((best.standing == Standing::Repaired || (best.standing == Standing::Unproved && options.allowsGuess)) &&
+        admits(best))
       break;
     found.erase(found.begin());
   }

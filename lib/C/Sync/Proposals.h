@@ -21,7 +21,8 @@ constexpr unsigned LastResort = 12; ///< Threads no longer work side by side, or
 // These are added to the others.
 constexpr unsigned Wider = 2;      ///< A section has a whole loop or call, or lies within another.
 constexpr unsigned Splintered = 4; ///< Accesses that may belong together are guarded apart.
-constexpr unsigned Varying = 5;    ///< A variable that had a race can still end with different values.
+constexpr unsigned Unverified = 1; ///< The runs differ from the passing ones in some way.
+constexpr unsigned OtherWork = 5;  ///< Work is lost, or a run does work that no passing one did.
 } // namespace price
 
 struct Proposal {

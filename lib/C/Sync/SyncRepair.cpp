@@ -2,7 +2,7 @@
 
 #include "PatchSearch.h"
 
-#include "tenon/C/Repair/RepairReport.h"
+#include "tenon/C/Repair/RepairedText.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Plural.h"
 #include "tenon/Support/Stopwatch.h"
@@ -12,8 +12,6 @@
 using namespace llvm;
 
 namespace tenon::seq {
-
-static constexpr Work WorkForAllSymptoms = 500 * WorkPerMillisecond;
 
 static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options,
                           const Budget &budget, MutationReport &report) {
@@ -42,62 +40,52 @@ static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &
   }
 }
 
-static void judgeGivenText(StringRef text, const sync::CodeOutline &outline, const ThreadSurvey &survey,
-                           const SyncOptions &options, const Budget &budget, MutationReport &report) {
-  using Standing = sync::Judgement::Standing;
-  sync::Draft draft{{}, {"take the given text"}};
-  bool isChanged = false;
-  for (const SourceFile &file : outline.files) {
-    draft.texts.emplace_back(file.name == options.changedFile ? text : file.text);
-    isChanged |= draft.texts.back() != file.text;
-  }
-  sync::PatchJudge judge(outline, survey, options);
-  std::unique_ptr<CFrontend> read = judge.reread(draft);
-  sync::Judgement judgement;
-  if (isChanged && is_contained(options.testFiles, options.changedFile))
-    judgement.costs = {"the new text changes " + options.changedFile + ", which is a test"};
-  else if (!read || !read->program().hasThreads)
-    judgement.costs = {"in the place of the old text, the new one is no program with threads"};
-  else
-    judgement = judge.judge(sync::CodeOutline(*read), WorkForAllSymptoms, budget);
-  if (judgement.isTrivial && !options.allowsTrivial) {
-    report.verdict = Verdict::Violated;
-    report.summary = "no repair: " + join(judgement.costs, "; ");
-    if (judgement.standing == Standing::Repaired)
-      report.summary += optionAdvice(" (--allow-trivial takes it)");
-  } else if (judgement.standing == Standing::Repaired) {
-    report.repairs = {describePatch(draft, judgement, outline.files)};
-    report.verdict = Verdict::Holds;
-  } else if (judgement.standing == Standing::Unproved) {
-    report.summary = join(judgement.costs, "; ");
-  } else {
-    report.verdict = Verdict::Violated;
-    report.summary = "no repair: " + join(judgement.costs, "; ");
-  }
+static void describeSoundProgram(const ThreadSurvey &survey, MutationReport &report) {
+  report.isComplete = survey.provesAll();
+  report.verdict = survey.provesAll() ? Verdict::Holds : Verdict::Unknown;
+  report.summary = survey.provesAll() ? "all three goals hold: nothing to repair"
+                                      : "no violation was found, but not all runs could be followed";
+  if (!survey.stuck.empty())
+    report.notes.push_back("a thread can get stuck, for which no patch is searched" +
+                           std::string(optionAdvice("; `tenon check` shows the run")));
 }
 
-MutationReport repairSynchronization(const CFrontend &frontend, const SyncOptions &options, const Budget &budget) {
+MutationReport repairSynchronization(const Program &program, const SourceMgr &sources, const CFrontend *trees,
+                                     const SyncOptions &options, const Budget &budget) {
   Stopwatch watch;
-  sync::CodeOutline outline(frontend);
   MutationReport report;
   report.isSynchronization = true;
-  report.files = outline.files;
-  report.system = outline.program.functions[outline.program.entry].name;
-  ThreadOptions check = options.check;
-  check.workAfterFinding = WorkForAllSymptoms;
-  ThreadSurvey survey = surveyThreads(outline.program, frontend.sourceManager(), check, budget);
-  report.notes = sync::describeSymptoms(survey, frontend.sourceManager());
-  if (options.tried) {
-    judgeGivenText(*options.tried, outline, survey, options, budget, report);
-  } else if (!survey.symptoms.empty()) {
-    searchPatches(outline, survey, options, budget, report);
+  report.files = trees ? sourceFilesOf(*trees) : sourceFilesIn(sources);
+  report.system = program.functions[program.entry].name;
+  ThreadSurvey survey = sync::surveyVersion(program, sources, options.check, budget);
+  report.notes = sync::describeSymptoms(survey, sources);
+  if (survey.symptoms.empty()) {
+    describeSoundProgram(survey, report);
+  } else if (trees) {
+    searchPatches(sync::CodeOutline(*trees), survey, options, budget, report);
   } else {
-    sync::describeSoundProgram(survey, report);
+    report.verdict = Verdict::Violated;
+    report.summary =
+        "no patch was searched, since patches need the built-in reader" +
+        std::string(optionAdvice(", which takes files of C with -I and -D but no database; --try judges your own fix"));
   }
   if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None && !report.isComplete)
     report.summary += "; " + budget.describe(limit);
   report.statistics.seconds = watch.seconds();
   return report;
+}
+
+MutationReport repairSynchronization(const CFrontend &frontend, const SyncOptions &options, const Budget &budget) {
+  return repairSynchronization(frontend.program(), frontend.sourceManager(), &frontend, options, budget);
+}
+
+std::vector<MutatedFile> sourceFilesIn(const SourceMgr &sources) {
+  std::vector<MutatedFile> files;
+  for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
+    if (const MemoryBuffer &buffer = *sources.getMemoryBuffer(id);
+        !is_contained(map_range(files, std::mem_fn(&MutatedFile::name)), buffer.getBufferIdentifier()))
+      files.push_back({buffer.getBufferIdentifier().str(), buffer.getBuffer()});
+  return files;
 }
 
 } // namespace tenon::seq

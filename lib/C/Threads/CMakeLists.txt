@@ -1,2 +1,3 @@
-tenon_add_library(CThreads OPTIMIZE 3 DEPENDS Support Program Runs Goals CRead CMachine CRun
-                  COLD StatementCoverage ThreadCheck ThreadRuns TraceRecorder)
+tenon_add_library(CThreads OPTIMIZE 3 DEPENDS Support Program Runs Goals Judge CRead CMachine CRun
+                  COLD PlaceNames ProgramGraph ProgramStatements StatementCoverage StepRecorder
+                       ThreadCheck ThreadRuns TraceRecorder)

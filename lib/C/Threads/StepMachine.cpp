@@ -158,6 +158,14 @@ void StepMachine::replay(Word state, ThreadId thread, uint32_t variant, StepObse
   observer = nullptr;
 }
 
+void StepMachine::observeAll(StepObserver &watching) {
+  observer = &watching;
+  for (auto [instruction, alive] : zip(code.instructions, live)) {
+    instruction.isFaint = false;
+    append_range(alive.needed, std::exchange(alive.faint, {}));
+  }
+}
+
 void StepMachine::runNext(Step &result) {
   step = &result;
   result.end = Step::End::Moves;
@@ -191,6 +199,8 @@ void StepMachine::runNext(Step &result) {
   mayHideDeadlock |= hasUnjoined && !result.joinsAny && !isPausedAtHead;
   if (result.end == Step::End::Moves && !frames.empty())
     suspend(self, frames);
+  if (observer)
+    observer->ended(result);
 }
 
 //===-- Ends of a step ----------------------------------------------------===//
@@ -214,7 +224,8 @@ bool StepMachine::watch(const Instruction &now) {
     bool beginsSection =
         now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Begin;
     isPausedAtHead = isSymmetric && isAtHead && beginsSection;
-    isOver = isPausedAtHead || (choicesMade && mustPauseBefore(now)) || (deferredLock && !mayPassLock(now));
+    isOver = (observer && observer->pausesBefore(now)) || isPausedAtHead || (choicesMade && mustPauseBefore(now)) ||
+             (deferredLock && !mayPassLock(now));
     if (isOver)
       return false;
   }

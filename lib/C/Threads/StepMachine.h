@@ -28,10 +28,12 @@ struct InputRange {
   friend auto operator<=>(const InputRange &, const InputRange &) = default;
 };
 
-/// Watches a step that is run again for a report.
+/// Watches a step that is run again for a report, or else all steps of a machine.
 class StepObserver {
 public:
   virtual ~StepObserver() = default;
+  /// Whether the step is to end before an instruction. This is asked only outside of atomic sections.
+  virtual bool pausesBefore(const Instruction & /*next*/) { return false; }
   /// The instruction is about to run.
   virtual void runs(const Instruction & /*instruction*/) {}
   virtual void accessed(PlaceId /*place*/, Mode /*mode*/) {}
@@ -40,6 +42,7 @@ public:
   virtual void decided(bool /*isTrue*/) {}
   virtual void narrowed(InputRange /*range*/, bool /*isNew*/) {}
   virtual void failed() {}
+  virtual void ended(const Step & /*step*/) {}
 };
 
 /// Which numbers a machine keeps. It begins by ignoring all that it may (IgnoredNumbers.h), and learns the instructions
@@ -57,6 +60,7 @@ public:
               bool isSymmetric = false);
 
   Word initialState();
+  ThreadId runningThread() const { return self; }
   bool isAlive(Word state, ThreadId thread) {
     return store.decode(store.at(state, places.frames(thread))).kind == Value::Kind::Row;
   }
@@ -69,6 +73,9 @@ public:
   void runNext(Step &result);
   /// Runs a step again, for an observer.
   void replay(Word state, ThreadId thread, uint32_t variant, StepObserver &watching, Step &result);
+  /// Shows all steps to an observer, and keeps for it the registers that only the output depends on. This has to come
+  /// before the first state, and rules out replay().
+  void observeAll(StepObserver &watching);
   Word successor(const Step &taken);
 
   // States with more sleepers (StepSleepers.cpp).

@@ -3,6 +3,7 @@
 #include "tenon/C/Threads/ThreadSurvey.h"
 
 #include "PollingLoops.h"
+#include "ProgramStatements.h"
 #include "SearchTurns.h"
 #include "ThreadRuns.h"
 
@@ -261,6 +262,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
   survey.canSpin = search.hasEndlessRuns;
   survey.mayPoll = search.busyLoop.has_value();
   survey.reached = reachedStatements(machine);
+  survey.statements = threads::ProgramStatements(program, machine.code).all;
   return survey;
 }
 

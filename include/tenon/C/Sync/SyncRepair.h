@@ -21,31 +21,20 @@ struct SyncOptions {
   std::vector<std::string> fixedFunctions = {};
   std::vector<std::string> testFiles = {}; ///< No patch may change the files with these names.
   bool editsHeaders = true;
-  bool allowsTrivial = false; ///< If all patches do less, do harm or change the question, the best is taken.
+  bool allowsTrivial = false; ///< If all patches do less or do harm, the best is taken.
+  bool allowsGuess = true;    ///< A patch need not be verified (Repair/Judge/FixJudge.h).
   bool hasTimeLimit = false;  ///< The user has set one, so a search without a result does not give up before it.
-  std::optional<llvm::StringRef> tried = {}; ///< This new text of a file is judged, and nothing is searched.
-  std::string changedFile = {};              ///< The name of that file.
 };
 
-/// The front end must have analyzed a program with threads. The report refers to its texts, and depends on the clock
-/// only through the budget.
+/// Says what is wrong with a program with threads, and searches for patches if the front end of the built-in reader is
+/// given as `trees`. The report refers to the texts, and depends on the clock only through the budget.
+MutationReport repairSynchronization(const Program &program, const llvm::SourceMgr &sources, const CFrontend *trees,
+                                     const SyncOptions &options, const Budget &budget);
+/// The same for the program that a front end has analyzed.
 MutationReport repairSynchronization(const CFrontend &frontend, const SyncOptions &options, const Budget &budget);
 
-/// A program that Clang has read, with its own files.
-struct TranslatedVersion {
-  const Program &program;
-  const llvm::SourceMgr &sources;
-};
-
-/// Says what is wrong with such a program, and judges a new version of it if there is one. No patch is searched, since
-/// that needs the trees of the built-in reader. For the same reason, the versions are compared only by their runs and
-/// by the texts of their statements. The versions differ in `options.changedFile`, and `options.tried` is not used.
-MutationReport judgeTranslated(TranslatedVersion old, std::optional<TranslatedVersion> tried,
-                               const SyncOptions &options, const Budget &budget);
-
-/// Takes the repair out of a report again, unless the goals also hold as the other reader has read its text.
-void confirmRepair(const Program &repaired, const llvm::SourceMgr &sources, const SyncOptions &options,
-                   const Budget &budget, MutationReport &report);
+/// The texts that a reader has loaded, each once and in that order.
+std::vector<MutatedFile> sourceFilesIn(const llvm::SourceMgr &sources);
 
 } // namespace tenon::seq
 

@@ -41,6 +41,14 @@ struct Exposure {
   unsigned locks = 0; ///< It holds at most so many mutexes and read-write locks, apart from one that the wait releases.
 };
 
+/// A simple statement or a condition of the user's text.
+struct ProgramStatement {
+  llvm::SMRange range;
+  std::string code;                                     ///< Its tokens, which are the same in each version that has it.
+  llvm::SmallVector<StmtId, 1> ids = {};                ///< A macro or a template makes several statements of one text.
+  bool asserts = false, prints = false, stores = false; ///< It does so itself, and not in a function that it calls.
+};
+
 struct ThreadSurvey {
   std::vector<Symptom> symptoms;
   /// Where a thread waits or spins for ever, if the search is complete and there is no deadlock.
@@ -54,7 +62,8 @@ struct ThreadSurvey {
   bool canEnd = false;
   bool canSpin = false;    ///< A complete search has a state after which all runs are endless.
   bool mayPoll = false;    ///< In such runs a thread may only wait, although it is not known to be stuck.
-  llvm::BitVector reached; ///< By statement.
+  llvm::BitVector reached; ///< By the id of a statement.
+  std::vector<ProgramStatement> statements;
   std::set<VarId> varying; ///< These globals hold different numbers at the ends of different runs.
   struct Reach {
     llvm::BitVector reached;
@@ -68,6 +77,9 @@ struct ThreadSurvey {
     return llvm::any_of(symptoms, [&](const Symptom &symptom) { return symptom.goal == goal; });
   }
 };
+
+/// The tokens of a text with single blanks between them, so that layout and comments make no difference.
+std::string codeAt(llvm::SMRange range);
 
 /// Searches as searchThreads() does.
 ThreadSurvey surveyThreads(const Program &program, const llvm::SourceMgr &sources, ThreadOptions options,

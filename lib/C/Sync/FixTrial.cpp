@@ -1,0 +1,290 @@
+//===- FixTrial.cpp - Judging a fix that a person has made ----------------===//
+
+#include "tenon/C/Sync/FixTrial.h"
+
+#include "PatchJudge.h"
+#include "QuestionTokens.h"
+
+#include "tenon/C/Repair/RepairedText.h"
+#include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Repair/Edits/GivenEdits.h"
+#include "tenon/Support/Advice.h"
+#include "tenon/Support/Input.h"
+#include "tenon/Support/Stopwatch.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+std::vector<MutatedFile> sourceFilesOf(ProgramReader &reader) {
+  return reader.builtIn() ? sourceFilesOf(*reader.builtIn()) : sourceFilesIn(reader.diagnostics().sourceManager());
+}
+
+ReaderOptions withText(ReaderOptions options, const MutatedFile &file) {
+  options.overlaidFiles.push_back(file.name);
+  options.overlay = [name = file.name, text = file.text.str(),
+                     others = std::move(options.overlay)](StringRef path) -> std::optional<std::string> {
+    if (fileIdentity(path) == fileIdentity(name))
+      return text;
+    return others ? others(path) : std::nullopt;
+  };
+  return options;
+}
+
+namespace sync {
+
+/// Each graph gets the first amount, and each check at a larger size the second.
+static constexpr Work WorkOfTriedGraph = 2000 * WorkPerMillisecond, WorkOfLargerSize = 500 * WorkPerMillisecond;
+static constexpr size_t MostLargerSizes = 16;
+
+static const SourceMgr &sourcesOf(ProgramReader &reader) {
+  return reader.diagnostics().sourceManager();
+}
+
+namespace {
+
+/// The worst answer of a check.
+struct CheckResult {
+  Verdict verdict = Verdict::Holds;
+  std::string sentence = {};
+};
+
+class FixTrial {
+public:
+  FixTrial(ProgramReader &faulty, ProgramReader &fixed, const TrialOptions &options, const Budget &budget)
+      : faulty(faulty), fixed(fixed), options(options), budget(budget) {}
+
+  MutationReport run();
+
+private:
+  std::unique_ptr<ProgramReader> read(ReaderOptions reading) const;
+  std::unique_ptr<ProgramReader> readEdited(ProgramReader &version, ArrayRef<Replacement> replacements) const;
+  CheckResult check(ProgramReader &version, const Budget &share) const;
+  std::optional<std::string> findEasierQuestion(Comparison &facts) const;
+  Comparison compareRuns();
+  bool hasPassingRunsWith(const NamedConstant &raised) const;
+  void checkLargerSizes(Comparison &facts) const;
+  MutationReport::Repair describe(const Comparison &facts) const;
+  void judge();
+  void conclude(Verdict verdict, const Twine &summary) {
+    report.verdict = verdict;
+    report.summary = summary.str();
+  }
+
+  ProgramReader &faulty, &fixed;
+  const TrialOptions &options;
+  const Budget &budget;
+  ThreadSurvey before;
+  MutationReport report;
+};
+
+} // namespace
+
+/// The result is null if the program cannot be read in this way.
+std::unique_ptr<ProgramReader> FixTrial::read(ReaderOptions reading) const {
+  auto reader = std::make_unique<ProgramReader>(std::move(reading));
+  return reader->read(options.files, budget) ? std::move(reader) : nullptr;
+}
+
+std::unique_ptr<ProgramReader> FixTrial::readEdited(ProgramReader &version, ArrayRef<Replacement> replacements) const {
+  ReaderOptions reading = version.options;
+  for (const SourceFile &file : sourceFilesIn(sourcesOf(version))) {
+    std::vector<SourceEdit> edits;
+    for (const Replacement &one : replacements)
+      if (encloses(file.text, one.part))
+        edits.push_back({static_cast<size_t>(one.part.begin() - file.text.begin()), one.part.size(), one.text});
+    if (!edits.empty())
+      reading = withText(std::move(reading), {file.name, applyEdits(file.text, std::move(edits))});
+  }
+  return read(std::move(reading));
+}
+
+CheckResult FixTrial::check(ProgramReader &version, const Budget &share) const {
+  CheckResult worst;
+  for (const Answer &answer : checkGoals(version.program(), sourcesOf(version), options.check, share).answers) {
+    std::string reason = answer.reason.empty() ? "" : ": " + answer.reason;
+    if (answer.verdict != Verdict::Unknown && !answer.asWanted())
+      return {Verdict::Violated,
+              formatv("`{0}` is {1}{2}", checkKindName(answer.kind), answer.vacuous ? "vacuous" : "violated", reason)};
+    if (answer.verdict == Verdict::Unknown && worst.verdict == Verdict::Holds)
+      worst = {Verdict::Unknown, formatv("`{0}` is unknown{1}", checkKindName(answer.kind), reason)};
+  }
+  return worst;
+}
+
+/// Returns why the fix is rejected, if it is. Other changes of the question are added to the facts.
+std::optional<std::string> FixTrial::findEasierQuestion(Comparison &facts) const {
+  for (const SourceFile &file : report.files)
+    if (file.name == options.changed.name && file.text != options.changed.text &&
+        is_contained(options.testFiles, file.name))
+      return "the new text changes " + file.name + ", which is a test";
+  if (StringRef lost = findLostAssertion(sourceFilesIn(sourcesOf(faulty)), sourceFilesIn(sourcesOf(fixed)));
+      !lost.empty())
+    return "the new text changes or drops `" + textOf(SourceSpan::of(lost).range) + "`";
+  // Each of two changes may be enough by itself, so all are undone together.
+  std::vector<Replacement> undoing;
+  std::vector<std::string> sentences;
+  for (const QuestionChange &change : findQuestionChanges(sourcesOf(faulty), sourcesOf(fixed))) {
+    facts.add(Difference::Kind::OtherQuestion, change.sentence);
+    if (change.isRaise || change.undoing.empty())
+      continue;
+    append_range(undoing, change.undoing);
+    sentences.push_back(change.sentence);
+  }
+  std::unique_ptr<ProgramReader> undone = undoing.empty() ? nullptr : readEdited(fixed, undoing);
+  if (CheckResult result = undone ? check(*undone, budget) : CheckResult(); result.verdict == Verdict::Violated)
+    return join(sentences, "; ") + ", and without that " + result.sentence;
+  return std::nullopt;
+}
+
+/// The readers may see different code, so Clang reads both versions if it has read one.
+Comparison FixTrial::compareRuns() {
+  ProgramReader *old = &faulty, *now = &fixed;
+  std::unique_ptr<ProgramReader> again;
+  std::optional<ThreadSurvey> surveyOfAgain;
+  if (!faulty.builtIn() != !fixed.builtIn()) {
+    ProgramReader *&other = faulty.builtIn() ? old : now;
+    ReaderOptions reading = other->options;
+    reading.reader = Reader::Clang;
+    again = read(std::move(reading));
+    if (!(other = again.get()))
+      return {{{Difference::Kind::Undecided, "no reader accepts both versions, so their runs were not compared"}}};
+  }
+  const ThreadOptions &threads = options.check.threads;
+  if (old != &faulty)
+    surveyOfAgain = surveyVersion(old->program(), sourcesOf(*old), threads, budget);
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(WorkOfTriedGraph);
+  ThreadSurvey after = surveyVersion(now->program(), sourcesOf(*now), threads, share);
+  VersionJudge versions({old->program(), sourcesOf(*old), surveyOfAgain ? *surveyOfAgain : before}, threads,
+                        WorkOfTriedGraph, budget);
+  return versions.compare({now->program(), sourcesOf(*now), after}, budget);
+}
+
+/// A constant is no size if the faulty program never passes with the next value, as is true of an expected result.
+bool FixTrial::hasPassingRunsWith(const NamedConstant &raised) const {
+  std::unique_ptr<ProgramReader> larger = readEdited(faulty, raised.raised());
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(WorkOfLargerSize);
+  ProgramEvents events;
+  std::optional<ProgramGraph> graph =
+      larger ? exploreProgram(larger->program(), sourcesOf(*larger), options.check.threads, events, share)
+             : std::nullopt;
+  return !graph || passingStatesOf(graph->runs, EndOfPassingProgram)[0];
+}
+
+/// A text that no longer compiles, or a check that is undecided, says nothing against the fix.
+void FixTrial::checkLargerSizes(Comparison &facts) const {
+  std::vector<NamedConstant> old = namedConstantsIn(sourceFilesIn(sourcesOf(faulty)));
+  size_t tried = 0;
+  for (const NamedConstant &constant : namedConstantsIn(sourceFilesIn(sourcesOf(fixed)))) {
+    auto original = std::ranges::find(old, constant.name, &NamedConstant::name);
+    if (original == old.end() || ++tried > MostLargerSizes)
+      continue;
+    std::unique_ptr<ProgramReader> larger = readEdited(fixed, constant.raised());
+    Budget share;
+    share.inherit(budget);
+    share.limitWork(WorkOfLargerSize);
+    if (CheckResult result = larger ? check(*larger, share) : CheckResult();
+        result.verdict == Verdict::Violated && hasPassingRunsWith(*original))
+      return facts.add(Difference::Kind::LargerSize,
+                       formatv("with {0} = {1}, {2}", constant.name, constant.value + 1, result.sentence));
+  }
+}
+
+static std::string adviceOn(const MissingGoal &goal) {
+  switch (goal.kind) {
+  case MissingGoal::Kind::Reaches:
+    return formatv("if `{0}` has to happen, record that it has, and assert that at the end of a test", goal.event);
+  case MissingGoal::Kind::Never:
+    return formatv("if `{0}` must not happen, add `assert(!({1}))` behind that store", goal.event, goal.target);
+  case MissingGoal::Kind::Eventually:
+    return formatv("if `{0}` must not be skipped, assert its effect at the end of `main`", goal.event);
+  case MissingGoal::Kind::Order:
+    return formatv("if it matters when `{0}` happens, assert there what has to come before it", goal.event);
+  }
+  llvm_unreachable("all kinds are listed");
+}
+
+MutationReport::Repair FixTrial::describe(const Comparison &facts) const {
+  Draft draft;
+  for (const SourceFile &file : report.files) {
+    StringRef text = draft.texts.emplace_back(file.name == options.changed.name ? options.changed.text : file.text);
+    for (const ChangedLines &lines : text == file.text ? std::vector<ChangedLines>() : changedLinesOf(file.text, text))
+      draft.changes.push_back(
+          formatv("{0} (line {1})", lines.description, std::count(file.text.begin(), lines.before.begin(), '\n') + 1));
+  }
+  Judgement judgement;
+  judgement.grounds = {"the goals hold for the new text"};
+  if (facts.isVerified())
+    judgement.grounds.emplace_back(ClaimOfVerifiedFix);
+  judgement.costs = facts.sentences();
+  if (facts.missingGoal)
+    judgement.costs.push_back(adviceOn(*facts.missingGoal));
+  return describePatch(draft, judgement, report.files);
+}
+
+void FixTrial::judge() {
+  CheckResult result = check(fixed, budget);
+  if (result.verdict == Verdict::Violated)
+    return conclude(Verdict::Violated, "rejected: in the new text, " + result.sentence);
+  Comparison question;
+  if (std::optional<std::string> reason = findEasierQuestion(question)) {
+    if (!options.allowsTrivial)
+      return conclude(Verdict::Violated, "rejected: " + *reason + optionAdvice(" (--allow-trivial takes it)"));
+    question.add(Difference::Kind::OtherQuestion, *reason);
+  }
+  if (result.verdict == Verdict::Unknown)
+    return conclude(Verdict::Unknown, "undecided: in the new text, " + result.sentence);
+  Comparison facts = compareRuns();
+  for (Difference &difference : question.differences)
+    facts.add(difference.kind, std::move(difference.sentence));
+  if (facts.isVerified())
+    checkLargerSizes(facts);
+  // A search that was cut short looks like one that has found nothing.
+  if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+    facts.add(Difference::Kind::Undecided, "the comparison is not complete: " + budget.describe(limit));
+  MutationReport::Repair repair = describe(facts);
+  if (!facts.isVerified() && !options.allowsGuess && !options.allowsTrivial) {
+    append_range(report.notes, repair.costs);
+    return conclude(Verdict::Violated, "rejected: the goals hold, but the new text needs review");
+  }
+  report.repairs = {std::move(repair)};
+  if (facts.isVerified())
+    conclude(Verdict::Holds, ", verified");
+  else if (options.allowsTrivial)
+    conclude(Verdict::Holds, ": the goals hold, so the new text is taken without review");
+  else
+    conclude(Verdict::Unknown, " needs review: the goals hold, but the behavior may differ");
+}
+
+MutationReport FixTrial::run() {
+  Stopwatch watch;
+  const Program &program = faulty.program();
+  report.isSynchronization = true;
+  report.files = sourceFilesOf(faulty);
+  report.system = program.functions[program.entry].name;
+  before = surveyVersion(program, sourcesOf(faulty), options.check.threads, budget);
+  report.notes = describeSymptoms(before, sourcesOf(faulty));
+  if (!faulty.builtIn())
+    report.notes.insert(report.notes.begin(), faulty.note());
+  // A database may add other files for the new text.
+  if (!fixed.builtIn() && !fixed.hasNoReasonForClang() && fixed.note() != faulty.note())
+    report.notes.push_back("the new text is " + fixed.note());
+  judge();
+  report.statistics.seconds = watch.seconds();
+  return std::move(report);
+}
+
+} // namespace sync
+
+MutationReport tryFix(ProgramReader &faulty, ProgramReader &fixed, const TrialOptions &options, const Budget &budget) {
+  return sync::FixTrial(faulty, fixed, options, budget).run();
+}
+
+} // namespace tenon::seq

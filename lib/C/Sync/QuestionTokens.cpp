@@ -1,0 +1,190 @@
+//===- QuestionTokens.cpp - What the text of a program asks ---------------===//
+
+#include "QuestionTokens.h"
+
+#include "tenon/C/Read/RoughTokens.h"
+#include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/C/Sync/SyncRepair.h"
+#include "tenon/C/Threads/ThreadSurvey.h"
+#include "tenon/Support/AllowComments.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+static SMRange rangeOfText(StringRef text) {
+  return {SMLoc::getFromPointer(text.begin()), SMLoc::getFromPointer(text.end())};
+}
+
+//===-- Constants ---------------------------------------------------------===//
+
+static StringRef suffixOf(StringRef literal) {
+  return literal.substr(literal.rtrim("uUlLzZ").size());
+}
+
+Replacement NamedConstant::raised() const {
+  return {literal, std::to_string(value + 1) + suffixOf(literal).str()};
+}
+
+static void addIfInteger(StringRef name, StringRef literal, std::vector<NamedConstant> &constants) {
+  if (uint64_t value = 0; !literal.drop_back(suffixOf(literal).size()).getAsInteger(0, value))
+    constants.push_back({name, literal, value});
+}
+
+static void addMacros(StringRef text, std::vector<NamedConstant> &constants) {
+  for (StringRef line : split(text, '\n')) {
+    if (line = line.ltrim(); !line.consume_front("#"))
+      continue;
+    std::vector<StringRef> tokens = roughTokensOf(line);
+    if (tokens.size() == 3 && tokens[0] == "define")
+      addIfInteger(tokens[1], tokens[2], constants);
+    else if (tokens.size() == 5 && tokens[0] == "define" && tokens[2] == "(")
+      addIfInteger(tokens[1], tokens[3], constants);
+  }
+}
+
+static void addDeclaredConstants(StringRef text, std::vector<NamedConstant> &constants) {
+  std::vector<StringRef> tokens = roughTokensOf(text);
+  bool isConstant = false;
+  for (size_t i = 0; i + 3 < tokens.size(); ++i) {
+    if (is_contained({"const", "constexpr", "enum"}, tokens[i]))
+      isConstant = true;
+    else if (is_contained({";", ")", "}"}, tokens[i]))
+      isConstant = false;
+    else if (isConstant && tokens[i + 1] == "=" && is_contained({";", ",", "}"}, tokens[i + 3]))
+      addIfInteger(tokens[i], tokens[i + 2], constants);
+  }
+}
+
+std::vector<NamedConstant> namedConstantsIn(ArrayRef<SourceFile> files) {
+  std::vector<NamedConstant> constants;
+  for (const SourceFile &file : files) {
+    addMacros(file.text, constants);
+    addDeclaredConstants(file.text, constants);
+  }
+  return constants;
+}
+
+/// A name may have several definitions, so only those count that the other version lacks.
+static void addChangedConstants(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
+                                std::vector<QuestionChange> &changes) {
+  std::vector<NamedConstant> before = namedConstantsIn(old), after = namedConstantsIn(now);
+  auto isAmong = [](const NamedConstant &one, ArrayRef<NamedConstant> all) {
+    return any_of(all, [&](const NamedConstant &other) { return other.name == one.name && other.value == one.value; });
+  };
+  for (const NamedConstant &fresh : after) {
+    auto gone =
+        find_if(before, [&](const NamedConstant &one) { return one.name == fresh.name && !isAmong(one, after); });
+    if (gone != before.end() && !isAmong(fresh, before))
+      changes.push_back({formatv("it changes the constant `{0}` from {1} to {2}", fresh.name, gone->value, fresh.value),
+                         {{fresh.literal, gone->literal.str()}},
+                         fresh.value > gone->value});
+  }
+}
+
+//===-- Assertions and assumptions ----------------------------------------===//
+
+/// The calls of some functions, each from the name to its closing parenthesis.
+static std::vector<StringRef> callsOf(ArrayRef<StringRef> functions, ArrayRef<SourceFile> files) {
+  std::vector<StringRef> calls;
+  for (const SourceFile &file : files) {
+    std::vector<StringRef> tokens = roughTokensOf(file.text);
+    for (size_t i = 1; i + 1 < tokens.size(); ++i) {
+      if (!is_contained(functions, tokens[i]) || tokens[i + 1] != "(" || tokens[i - 1] == "void")
+        continue;
+      size_t last = i + 1;
+      for (int depth = 1; depth > 0 && last + 1 < tokens.size(); depth += (tokens[last] == "(") - (tokens[last] == ")"))
+        ++last;
+      calls.emplace_back(tokens[i].begin(), tokens[last].end() - tokens[i].begin());
+    }
+  }
+  return calls;
+}
+
+/// The calls of some functions that only the first files have.
+static std::vector<StringRef> callsOnlyIn(ArrayRef<SourceFile> files, ArrayRef<SourceFile> others,
+                                          ArrayRef<StringRef> functions) {
+  std::set<std::string> known;
+  for (StringRef call : callsOf(functions, others))
+    known.insert(codeAt(rangeOfText(call)));
+  std::vector<StringRef> calls = callsOf(functions, files);
+  erase_if(calls, [&](StringRef call) { return known.contains(codeAt(rangeOfText(call))); });
+  return calls;
+}
+
+StringRef findLostAssertion(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now) {
+  std::vector<StringRef> lost = callsOnlyIn(old, now, {"assert", "__VERIFIER_assert", "__CPROVER_assert"});
+  return lost.empty() ? "" : lost.front();
+}
+
+static void addNewAssumptions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
+                              std::vector<QuestionChange> &changes) {
+  for (StringRef call :
+       callsOnlyIn(now, old, {"assume", "__VERIFIER_assume", "__CPROVER_assume", "assume_abort_if_not"}))
+    changes.push_back(
+        {"it adds the assumption `" + textOf(rangeOfText(call)) + "`", {{call.split('(').first, "(void)"}}});
+}
+
+//===-- Marks -------------------------------------------------------------===//
+
+namespace {
+
+/// The comments of one version that allow one warning.
+struct Marks {
+  Marks(const SourceMgr &sources, const AllowComments &comments, StringRef name);
+
+  bool isEverywhere = false;
+  std::multiset<StringRef> coveredLines;
+  /// The word `tenon:` of each, by the text from its line to the end of the first line with code.
+  std::multimap<StringRef, StringRef> words;
+};
+
+} // namespace
+
+Marks::Marks(const SourceMgr &sources, const AllowComments &comments, StringRef name) {
+  constexpr StringLiteral Word = "tenon:";
+  auto covers = [&](SMRange range) { return comments.silences({Severity::Remark, range, "", {}, name}); };
+  isEverywhere = covers({});
+  for (const SourceFile &file : sourceFilesIn(sources))
+    for (StringRef untrimmed : split(file.text, '\n')) {
+      StringRef line = untrimmed.trim();
+      bool isComment = line.starts_with("//") || line.starts_with("/*");
+      if (!line.empty() && covers(rangeOfText(line)) && !roughTokensOf(line).empty())
+        coveredLines.insert(line);
+      if (!line.contains(Word) || !line.contains(name))
+        continue;
+      StringRef rest(line.end(), file.text.end() - line.end()), next = rest.ltrim().split('\n').first;
+      words.emplace(isComment ? StringRef(line.begin(), next.end() - line.begin()) : line,
+                    line.substr(line.find(Word), Word.size()));
+    }
+}
+
+/// A mark that has only moved, or whose line has been edited, cannot be undone.
+static void addNewMarks(const SourceMgr &old, const SourceMgr &now, std::vector<QuestionChange> &changes) {
+  AllowComments oldComments(old), newComments(now);
+  for (StringRef name : WarningNames) {
+    if (none_of(sourceFilesIn(now), [&](const SourceFile &file) { return file.text.contains(name); }))
+      continue;
+    Marks before(old, oldComments, name), after(now, newComments, name);
+    if (before.isEverywhere || std::ranges::includes(before.coveredLines, after.coveredLines))
+      continue;
+    QuestionChange &change = changes.emplace_back(("it allows `" + name + "` on other lines than before").str());
+    for (auto [place, word] : after.words)
+      if (after.words.size() > before.words.size() && !before.words.contains(place))
+        change.undoing.push_back({word, ""});
+  }
+}
+
+std::vector<QuestionChange> findQuestionChanges(const SourceMgr &old, const SourceMgr &now) {
+  std::vector<SourceFile> oldFiles = sourceFilesIn(old), newFiles = sourceFilesIn(now);
+  std::vector<QuestionChange> changes;
+  addChangedConstants(oldFiles, newFiles, changes);
+  addNewAssumptions(oldFiles, newFiles, changes);
+  addNewMarks(old, now, changes);
+  return changes;
+}
+
+} // namespace tenon::seq::sync

@@ -1,0 +1,151 @@
+//===- SurveyDifferences.cpp - What a fix makes worse although goals hold -===//
+
+#include "SurveyDifferences.h"
+
+#include "tenon/C/Run/BoundedChecker.h"
+
+#include "llvm/ADT/StringMap.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+static std::string quotedAt(SMRange range) {
+  return "`" + StringRef(textOf(range)).rtrim(';').str() + "`";
+}
+
+/// The code of the innermost place among some calls.
+static std::string innermostCodeOf(ArrayRef<SMRange> calls) {
+  return calls.empty() ? "" : codeAt(calls.front());
+}
+
+static bool isReached(const ProgramStatement &statement, const BitVector &reached) {
+  return any_of(statement.ids, [&](StmtId id) { return reached[id]; });
+}
+
+static void addOnce(Difference::Kind kind, const std::string &sentence, Comparison &comparison) {
+  if (!is_contained(comparison.sentences(), sentence))
+    comparison.add(kind, sentence);
+}
+
+/// A hang that the fix has certainly caused counts as a thread that is lost. Any other only keeps it from being
+/// verified.
+static void addHang(bool isCertain, const std::string &sentence, Comparison &comparison) {
+  addOnce(isCertain ? Difference::Kind::LostThread : Difference::Kind::NewRun, sentence, comparison);
+}
+
+static void addEndlessRuns(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
+  bool mayEnd = after.isComplete ? after.canEnd : !after.widest || after.widest->canEnd;
+  if (before.canEnd && !mayEnd)
+    addHang(true, "the program can no longer end", comparison);
+  else if (after.canSpin && after.canEnd)
+    addHang(!before.canSpin, "some runs cannot come to an end", comparison);
+  if (after.mayPoll)
+    addHang(before.canSpin && !before.mayPoll, "a thread never leaves its loop, and may only wait there", comparison);
+  for (const Symptom &stuck : after.stuck) {
+    auto isHere = [&](const Symptom &old) { return innermostCodeOf(old.calls) == innermostCodeOf(stuck.calls); };
+    addHang(none_of(before.stuck, isHere),
+            "a thread can get stuck" + (stuck.calls.empty() ? "" : " at " + quotedAt(stuck.calls.front())), comparison);
+  }
+}
+
+static void addAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
+  bool hadDeadlock = before.violates(CheckKind::Deadlock), knowsEnds = before.isComplete && before.canEnd;
+  for (const AbandonedThread &left : after.abandoned) {
+    auto isAlike = [&](const AbandonedThread &old) {
+      return old.routine == left.routine && old.obstacle == left.obstacle;
+    };
+    // An idle server waits at the end too. If no run has ended before, only a join shows that a thread was meant to
+    // end.
+    bool wasJoined = before.joinedInVain.contains(left.routine);
+    if (any_of(before.abandoned, isAlike) || !(hadDeadlock || knowsEnds || wasJoined))
+      continue;
+    bool isCertain = left.obstacle == Obstacle::Lock || wasJoined || (hadDeadlock && knowsEnds);
+    std::string sentence = "the program can now end while a thread still ";
+    sentence += isCertain ? "hangs" : "waits";
+    if (!left.calls.empty())
+      sentence += " at " + quotedAt(left.calls.front());
+    addHang(isCertain, sentence, comparison);
+  }
+}
+
+/// The most locks that the old version held at the same place within the same calls, or else within any. A place that
+/// is new may stand for one that is gone. There is no result if the fault has kept all runs away.
+static std::optional<unsigned> locksBefore(const Exposure &exposure, const ThreadSurvey &before,
+                                           const ThreadSurvey &after) {
+  std::string code = innermostCodeOf(exposure.calls);
+  auto hasCode = [&](const ProgramStatement &statement) { return statement.code.contains(code); };
+  auto runs = [&](const ProgramStatement &statement) {
+    return hasCode(statement) && isReached(statement, before.reached);
+  };
+  bool isNew = none_of(before.statements, hasCode);
+  std::optional<unsigned> atChain, atPlace;
+  if (isNew || (before.isComplete && any_of(before.statements, runs)))
+    atPlace = 0;
+  for (const Exposure &old : before.exposures) {
+    std::string oldCode = innermostCodeOf(old.calls);
+    auto stays = [&](const Exposure &other) { return innermostCodeOf(other.calls) == oldCode; };
+    if (oldCode == code || (isNew && old.kind == exposure.kind && none_of(after.exposures, stays)))
+      atPlace = std::max(atPlace.value_or(0), old.locks);
+    if (std::ranges::equal(old.calls, exposure.calls, {}, codeAt, codeAt))
+      atChain = std::max(atChain.value_or(0), old.locks);
+  }
+  return atChain ? atChain : atPlace;
+}
+
+static void addExposures(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
+  for (const Exposure &exposure : after.exposures) {
+    if (exposure.calls.empty() || exposure.locks == 0)
+      continue;
+    std::string place =
+        (exposure.kind == Exposure::Kind::Callback ? "the callback " : "the wait at ") + quotedAt(exposure.calls[0]);
+    std::optional<unsigned> known = locksBefore(exposure, before, after);
+    if (!known)
+      addOnce(Difference::Kind::Undecided, place + " is under a lock, and no run of the old text has got there",
+              comparison);
+    else if (exposure.locks > *known)
+      addOnce(Difference::Kind::LostConcurrency, place + " comes under a lock", comparison);
+  }
+}
+
+void addHarms(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
+  addEndlessRuns(before, after, comparison);
+  addAbandonedThreads(before, after, comparison);
+  addExposures(before, after, comparison);
+}
+
+/// A survey does not tell passing runs from others. So a statement that may only have reported a failure, since it
+/// neither stores nor asserts, counts for less.
+void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &version, Comparison &comparison) {
+  const ThreadSurvey &after = version.survey;
+  if (!after.isComplete && !after.widest)
+    return;
+  const BitVector &reached = after.isComplete ? after.reached : after.widest->reached;
+  struct Copies {
+    int running = 0, idle = 0;
+  };
+  StringMap<Copies> growth;
+  for (const ProgramStatement &old : before.statements)
+    --(isReached(old, before.reached) ? growth[old.code].running : growth[old.code].idle);
+  for (const ProgramStatement &now : after.statements)
+    ++(isReached(now, reached) ? growth[now.code].running : growth[now.code].idle);
+  for (const ProgramStatement &now : after.statements)
+    if (!isReached(now, reached) && growth[now.code].running < 0 && growth[now.code].idle > 0)
+      comparison.add(now.stores || now.asserts ? Difference::Kind::DeadCode : Difference::Kind::LostOutcome,
+                     "this can no longer run: " + quotedAt(now.range) + " at " + placeOf(version.sources, now.range));
+}
+
+void addVaryingResults(const SurveyedProgram &faulty, const SurveyedProgram &version, Comparison &comparison) {
+  for (VarId id : version.survey.varying) {
+    const Variable &variable = version.program.variables[id];
+    auto isRaceForIt = [&](const Symptom &symptom) {
+      return symptom.variable != None && faulty.program.variables[symptom.variable].name == variable.name;
+    };
+    // The order within an array often depends on who comes first, and rightly so.
+    if (!variable.isHidden && any_of(faulty.survey.symptoms, isRaceForIt))
+      comparison.add(variable.isArray ? Difference::Kind::LostOutcome : Difference::Kind::NewRun,
+                     "`" + variable.name + "` can still end with different values");
+  }
+}
+
+} // namespace tenon::seq::sync

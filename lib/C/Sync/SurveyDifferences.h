@@ -1,0 +1,33 @@
+//===- SurveyDifferences.h - What a fix makes worse although goals hold ---===//
+//
+// These facts need only the surveys of two versions, so they also serve programs that are too large for a graph. Places
+// are matched by their code, so they serve both readers.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_C_SYNC_SURVEYDIFFERENCES_H
+#define TENON_LIB_C_SYNC_SURVEYDIFFERENCES_H
+
+#include "tenon/C/Threads/ThreadSurvey.h"
+#include "tenon/Repair/Judge/Comparison.h"
+
+namespace tenon::seq::sync {
+
+struct SurveyedProgram {
+  const Program &program;
+  const llvm::SourceMgr &sources;
+  const ThreadSurvey &survey;
+};
+
+/// Adds the threads that newly get stuck or are abandoned, a program that can no longer end, and the callbacks and
+/// waits that newly come under a lock. The program's test seldom shows what the last ones cost, since its callbacks are
+/// short and take no locks.
+void addHarms(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison);
+/// Adds the statements that have run, and that are still there but certainly never run.
+void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &version, Comparison &comparison);
+/// Adds the global variables that had a race, and that can still end with different values.
+void addVaryingResults(const SurveyedProgram &faulty, const SurveyedProgram &version, Comparison &comparison);
+
+} // namespace tenon::seq::sync
+
+#endif // TENON_LIB_C_SYNC_SURVEYDIFFERENCES_H

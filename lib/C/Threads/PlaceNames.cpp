@@ -1,0 +1,130 @@
+//===- PlaceNames.cpp - Names of memory that hold in all versions ---------===//
+
+#include "PlaceNames.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <format>
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+StringSet<> declaredNamesOf(const Program &program) {
+  StringSet<> names{""};
+  for (const Variable &variable : program.variables)
+    if (!variable.isHidden)
+      names.insert(variable.name);
+  for (const ObjectType &type : program.types) {
+    names.insert(type.tag);
+    for (const ObjectType::Member &member : type.members)
+      names.insert(member.name);
+  }
+  return names;
+}
+
+/// Whether a name is reserved for the standard library, as `_M_start` is.
+static bool isReservedName(StringRef name) {
+  return name.size() > 1 && name[0] == '_' && (name[1] == '_' || isUpper(name[1]));
+}
+
+static size_t hashOfContents(const Bytecode::Storage &storage) {
+  hash_code hash = 0;
+  for (const Bytecode::InitialValue &initial : storage.initial)
+    if (initial.value.kind == Value::Kind::Number)
+      hash = hash_combine(hash, initial.offset, initial.value.bits);
+  return hash;
+}
+
+void PlaceNames::addMembers(PlaceName &name, TypeId layout, int64_t byte) const {
+  const std::vector<ObjectType> &types = machine.program.types;
+  auto add = [&](const std::string &part) {
+    name.shown += part;
+    name.key += part;
+  };
+  while (layout != None && !types[layout].isOpaque) {
+    const ObjectType &type = types[layout];
+    if (type.kind == ObjectType::Kind::Array && types[type.element].bytes > 0) {
+      layout = type.element;
+      add(std::format("[{}]", byte / types[layout].bytes));
+      byte %= types[layout].bytes;
+      continue;
+    }
+    auto members = reverse(type.members);
+    auto member = find_if(members, [&](const ObjectType::Member &one) { return one.byte <= byte; });
+    if (member == members.end()) {
+      name.type = type.scalar;
+      break;
+    }
+    if (isReservedName(member->name)) {
+      // A wrapper such as `std::atomic` stands for its only member.
+      name.key += type.members.size() > 1 ? "." + member->name : "";
+    } else if (!member->name.empty()) {
+      name.isDeclared &= declared.contains(member->name);
+      name.topic += "." + member->name;
+      add("." + member->name);
+    }
+    layout = member->type;
+    byte -= member->byte;
+  }
+  if (byte != 0)
+    name.key += std::format("+{}", byte);
+}
+
+const PlaceName &PlaceNames::at(Value pointer) {
+  auto [entry, isNew] = known.try_emplace(pointer.bits);
+  PlaceName &name = entry->second;
+  if (!isNew)
+    return name;
+  const Object &object = machine.places.object(pointer.object());
+  int64_t byte = std::max<int64_t>(pointer.offset(), 0);
+  name.storage = object.kind;
+  if (object.variable == None) {
+    const ObjectType &type = machine.program.types[object.layout];
+    int64_t size = std::max<int64_t>(type.bytes, 1);
+    name.isDeclared = declared.contains(type.tag);
+    name.topic = type.tag.empty() || isReservedName(type.tag) ? "heap" : type.tag;
+    name.shown = byte < size && !type.members.empty() ? name.topic : std::format("{}[{}]", name.topic, byte / size);
+    name.key = std::format("block {} of thread {}: {}", object.number, object.thread, name.shown);
+    byte %= size;
+  } else {
+    const Variable &variable = machine.program.variables[object.variable];
+    name.isDeclared = !variable.isHidden && !variable.isLiteral && declared.contains(variable.name);
+    name.topic = name.shown = variable.isHidden ? "(unnamed)" : variable.name;
+    name.key = object.thread ? std::format("thread {}: {}", object.thread, name.shown) : name.shown;
+    name.type = variable.type;
+    if (variable.isLiteral && variable.isHidden)
+      name.key = std::format("literal {:x}", hashOfContents(machine.code.storage[object.variable]));
+  }
+  addMembers(name, object.layout, byte);
+  return name;
+}
+
+std::optional<std::string> PlaceNames::textOf(Value value, ScalarType type, unsigned size) {
+  using enum Value::Kind;
+  if (value.isAddress())
+    return value.kind == Dangling ? "a dangling pointer" : "&" + at(value).key;
+  if (value.kind == Function)
+    return machine.program.functions[value.bits].name;
+  if (value.kind == Arbitrary || value.kind == Ignored || value.kind == Big)
+    return std::nullopt;
+  if (value.kind == Pieces) {
+    std::vector<std::string> bytes;
+    for (const Piece &piece : machine.pieceTable().of(value))
+      if (std::optional<std::string> text = textOf(piece.whole, ScalarType::character(), 1))
+        bytes.push_back(std::move(*text));
+      else
+        return std::nullopt;
+    return "{" + join(bytes, ", ") + "}";
+  }
+  if (value.kind != Number && value.kind != Extended && value.kind != Partial)
+    return "?";
+  if (type.isFloat && size == sizeof(float))
+    return std::format("{}", std::bit_cast<float>(static_cast<int32_t>(value.bits)));
+  if (type.isFloat && size == sizeof(double))
+    return std::format("{}", std::bit_cast<double>(value.bits));
+  bool fitsType = type.width > 1 && type.bytes() == size && !machine.program.isMath;
+  return std::to_string(fitsType ? Program::normalize(type, value.bits) : value.bits);
+}
+
+} // namespace tenon::seq::threads

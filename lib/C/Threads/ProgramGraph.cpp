@@ -1,0 +1,145 @@
+//===- ProgramGraph.cpp - All runs of a program, as events ----------------===//
+
+#include "tenon/C/Threads/ProgramGraph.h"
+
+#include "Outlook.h"
+#include "StepRecorder.h"
+
+#include "tenon/Support/WorkMeter.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+namespace {
+
+/// One attempt to explore a program. It goes depth first, so that it soon learns what makes it start again.
+class GraphExplorer {
+public:
+  enum class Result { Complete, Outdated, Failed };
+
+  GraphExplorer(StepMachine &machine, const ProgramStatements &statements, ProgramEvents &events)
+      : machine(machine), recorder(machine, statements, events), outlook(machine) {
+    machine.observeAll(recorder);
+    machine.restart();
+    numberOf({machine.initialState(), 0});
+  }
+
+  Result run(WorkMeter &meter);
+  ProgramGraph finish(const SourceMgr &sources);
+
+private:
+  /// A state of the machine, with the threads that have ended the program.
+  using Key = std::pair<Word, ThreadSet>;
+  struct Node {
+    Key key;
+    EventGraph::State state = {};
+    SmallVector<EventGraph::Edge, 4> edges = {};
+  };
+
+  StateId numberOf(Key key);
+  void addSteps(Node &node);
+
+  StepMachine &machine;
+  StepRecorder recorder;
+  Outlook outlook;
+  std::deque<Node> nodes;
+  DenseMap<Key, StateId> numbers;
+  std::vector<StateId> open;
+  DenseMap<const Step *, StepRecorder::Numbers> cachedSteps;
+  bool hasRaces = false;
+};
+
+} // namespace
+
+StateId GraphExplorer::numberOf(Key key) {
+  auto [entry, isNew] = numbers.try_emplace(key, nodes.size());
+  if (isNew) {
+    open.push_back(entry->second);
+    nodes.push_back({key});
+  }
+  return entry->second;
+}
+
+/// A thread rests while it does not exist or waits for the end of another. After an exit, each that waits does.
+void GraphExplorer::addSteps(Node &node) {
+  auto [state, exited] = node.key;
+  ThreadSet living = 0, waiting = 0;
+  for (const Step &step : outlook.steps()) {
+    if (!step.isRepeated)
+      cachedSteps[&step] = recorder.numbersOf(step);
+    ThreadSet thread = bitOfThread(step.thread);
+    if (thread & exited)
+      continue;
+    living |= thread;
+    if (step.end == Step::End::Blocks && (exited || step.obstacle == Obstacle::Thread))
+      waiting |= thread;
+    bool fails = step.fault || (step.end == Step::End::Stops && step.stop == Stop::Fault);
+    if (!fails && (step.end == Step::End::Blocks || step.isRefuted()))
+      continue;
+    StateId target = fails                          ? ErrorState
+                     : step.end == Step::End::Stops ? numberOf({state, exited | thread})
+                                                    : numberOf({machine.successor(step), exited});
+    for (uint32_t number : cachedSteps[&step])
+      node.edges.push_back({target, number});
+  }
+  node.state.resting = ~living | waiting;
+  node.state.isProperEnd = exited || !living;
+  node.state.isViolation = outlook.isDeadlock();
+}
+
+GraphExplorer::Result GraphExplorer::run(WorkMeter &meter) {
+  // An edge also pays for the judge, which goes over it several times.
+  constexpr Work WorkOfObservedInstruction = 40, WorkOfEdge = 4000;
+  while (!open.empty()) {
+    Node &node = nodes[open.back()];
+    open.pop_back();
+    outlook.look(node.key.first, 1);
+    if (!meter.spend(std::exchange(machine.instructionsRun, 0) * WorkOfObservedInstruction))
+      return Result::Failed;
+    if (machine.hasRefined || outlook.markRaces() || recorder.isOutdated)
+      return Result::Outdated;
+    hasRaces = hasRaces || !outlook.races().empty();
+    addSteps(node);
+    meter.count(node.edges.size() * WorkOfEdge);
+    if (machine.gap || recorder.isInexact || machine.store.isFull())
+      return Result::Failed;
+  }
+  return Result::Complete;
+}
+
+ProgramGraph GraphExplorer::finish(const SourceMgr &sources) {
+  ProgramGraph graph;
+  recorder.finish(graph, sources, hasRaces);
+  for (const Node &node : nodes) {
+    graph.runs.states.push_back(node.state);
+    graph.runs.states.back().firstEdge = graph.runs.edges.size();
+    append_range(graph.runs.edges, node.edges);
+  }
+  return graph;
+}
+
+} // namespace tenon::seq::threads
+
+namespace tenon::seq {
+
+std::optional<ProgramGraph> exploreProgram(const Program &program, const SourceMgr &sources,
+                                           const ThreadOptions &options, ProgramEvents &events, const Budget &budget) {
+  using Result = threads::GraphExplorer::Result;
+  if (events.isOfFaulty)
+    events.declared = threads::declaredNamesOf(program);
+  threads::StepMachine machine(program, options);
+  machine.allowsSpurious = options.hasSpurious;
+  threads::ProgramStatements statements(program, machine.code);
+  WorkMeter meter(budget);
+  std::optional<ProgramGraph> graph;
+  for (Result result = Result::Outdated; result == Result::Outdated;) {
+    threads::GraphExplorer explorer(machine, statements, events);
+    if ((result = explorer.run(meter)) == Result::Complete)
+      graph = explorer.finish(sources);
+  }
+  events.isOfFaulty = false;
+  return graph;
+}
+
+} // namespace tenon::seq

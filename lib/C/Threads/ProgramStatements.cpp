@@ -1,0 +1,72 @@
+//===- ProgramStatements.cpp - The statements that the user has written ---===//
+
+#include "ProgramStatements.h"
+
+#include "tenon/C/Read/RoughTokens.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+using namespace tenon::seq::bytecode;
+
+namespace tenon::seq {
+
+std::string codeAt(SMRange range) {
+  const char *start = range.Start.getPointer(), *end = range.End.getPointer();
+  std::vector<StringRef> tokens = roughTokensOf(start < end ? StringRef(start, end - start) : "");
+  return StringRef(join(tokens, " ")).rtrim("; ").str();
+}
+
+} // namespace tenon::seq
+
+namespace tenon::seq::threads {
+
+StringRef libraryCallOf(const Instruction &instruction, const Program &program) {
+  if (instruction.code != Code::Call || program.functions[instruction.function].isLibrary ||
+      !program.functions[instruction.constant].isLibrary)
+    return "";
+  StringRef name = program.functions[instruction.constant].name;
+  name.consume_front("__system_");
+  return name;
+}
+
+bool isOutputFunction(StringRef name) {
+  return name.starts_with("__print") || name.starts_with("__drop_") ||
+         is_contained({"printf", "eprintf", "vprintf", "__any_printf", "puts", "fputs", "putchar", "putc", "fputc",
+                       "fwrite", "write", "perror"},
+                      name);
+}
+
+/// A statement with a body stands for its condition. The range is invalid for one that only groups or declares.
+static SMRange ownTextOf(const Stmt &statement, const Program &program) {
+  if (statement.kind == StmtKind::If || statement.kind == StmtKind::Loop)
+    return statement.expr == None ? SMRange() : program.expr(statement.expr).source.range;
+  return statement.kind == StmtKind::Block || statement.kind == StmtKind::Declare ? SMRange() : statement.range;
+}
+
+ProgramStatements::ProgramStatements(const Program &program, const Bytecode &code)
+    : positions(program.stmts.size(), None) {
+  DenseMap<const char *, uint32_t> byStart;
+  for (auto [id, start] : enumerate(code.statements)) {
+    if (start == None || !program.functions[code.instructions[start].function].isOwn())
+      continue;
+    SMRange range = ownTextOf(program.stmts[id], program);
+    if (!range.isValid())
+      continue;
+    auto [entry, isNew] = byStart.try_emplace(range.Start.getPointer(), all.size());
+    if (isNew)
+      all.push_back({range, codeAt(range)});
+    all[positions[id] = entry->second].ids.push_back(static_cast<StmtId>(id));
+  }
+  for (const Instruction &instruction : code.instructions) {
+    if (around(instruction) == None)
+      continue;
+    ProgramStatement &statement = all[around(instruction)];
+    StringRef callee = libraryCallOf(instruction, program);
+    statement.asserts |= instruction.code == Code::Assert || callee == "__assert_fail";
+    statement.prints |= isOutputFunction(callee);
+    statement.stores |= instruction.code == Code::Store;
+  }
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,319 @@
+//===- StepRecorder.cpp - The events of the steps of a machine ------------===//
+
+#include "StepRecorder.h"
+
+#include "tenon/C/Read/RoughTokens.h"
+#include "tenon/C/Run/BoundedChecker.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <format>
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+using EventKind = RunEvent::Kind;
+
+static std::string shownCodeOf(const ProgramStatement &statement) {
+  return StringRef(textOf(statement.range)).rtrim(';').str();
+}
+
+StepRecorder::StepRecorder(StepMachine &machine, const ProgramStatements &statements, ProgramEvents &common)
+    : machine(machine), program(machine.program), statements(statements), common(common),
+      names(machine, common.declared) {
+  for (auto [position, statement] : enumerate(statements.all)) {
+    for (StmtId id : statement.ids)
+      statementsAt[machine.code.statements[id]].push_back(static_cast<uint32_t>(position));
+    if (statement.asserts)
+      assertedNames.insert_range(roughTokensOf(statement.code));
+  }
+  for (const Instruction &instruction : machine.code.instructions)
+    if (uint32_t position = statements.around(instruction); instruction.code == Code::Read && position != None &&
+                                                            statements.all[position].asserts &&
+                                                            !program.variables[instruction.constant].isHidden)
+      assertedRegisters.insert(static_cast<VarId>(instruction.constant));
+  routines[1] = program.functions[program.entry].name;
+}
+
+//===-- Tables ------------------------------------------------------------===//
+
+EventId StepRecorder::numberOf(RunEvent event) {
+  event.threads = bitOfThread(machine.runningThread());
+  auto [entry, isNew] = eventNumbers.try_emplace({event.kind, event.threads, event.name}, events.size());
+  if (isNew)
+    events.push_back(std::move(event));
+  return entry->second;
+}
+
+uint32_t StepRecorder::numberOf(const EventGraph::Step &step) {
+  unsigned flags = step.spawns + 2 * step.isOptional + 4 * step.isRacy;
+  auto [entry, isNew] = stepNumbers.try_emplace({step.threads, flags, step.events, step.statements}, steps.size());
+  if (isNew)
+    steps.push_back(step);
+  return entry->second;
+}
+
+void StepRecorder::add(RunEvent event) {
+  bool isWork = event.isWork();
+  draft.hasOrderedEvent |= isWork && event.isOrdered;
+  if (EventId id = numberOf(std::move(event)); isWork || !is_contained(draft.step.events, id))
+    draft.step.events.push_back(id);
+}
+
+void StepRecorder::ended(const Step &step) {
+  if (step.end == Step::End::Stops && step.stop == Stop::Exit)
+    add({.kind = EventKind::End, .name = "exit", .text = "ends the program"});
+  EventGraph::Step &made = draft.step;
+  made.threads = bitOfThread(step.thread);
+  made.isOptional = step.isSpurious;
+  // A program without a race needs no change of threads between two synchronizations.
+  made.isRacy = !draft.synchronizes;
+  made.onlyPolls =
+      none_of(made.events, [&](EventId id) { return events[id].kind <= EventKind::Store && !events[id].isLocal; });
+  sort(made.statements);
+  made.statements.erase(llvm::unique(made.statements), made.statements.end());
+  Numbers &numbers = latest[{step.thread, step.variant}] = {numberOf(made)};
+  // The judge counts the statements of a step as places that signal, so a signal gets a step with only its own.
+  if (draft.signal) {
+    made.events.push_back(draft.signal->first);
+    made.statements.assign(draft.signal->second != None, draft.signal->second);
+    numbers.push_back(numberOf(made));
+  }
+  draft = {};
+}
+
+void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool hasRaces) {
+  StringMap<unsigned> started;
+  for (ThreadId thread = 1; thread <= machine.places.lastThread(); ++thread) {
+    std::string name = routines.contains(thread) ? routines[thread].str() : "thread";
+    if (thread > 1)
+      name += std::format("[{}]", started[name]++);
+    graph.runs.fairThreads |= common.table.bitOf(std::to_string(thread), name);
+  }
+  std::vector<EventId> ids;
+  for (RunEvent &event : events)
+    ids.push_back(common.table.add(std::move(event)));
+  for (EventGraph::Step &step : steps) {
+    for (EventId &id : step.events)
+      id = ids[id];
+    step.isRacy &= hasRaces;
+    // An output that is lost shows as lost work. It need not be a fault, since it may have reported a wrong result.
+    erase_if(step.statements, [&](uint32_t position) { return statements.all[position].prints; });
+  }
+  graph.runs.steps = std::move(steps);
+  for (const ProgramStatement &statement : statements.all)
+    graph.runs.statements.push_back(
+        {statement.code, std::format("`{}` at {}", shownCodeOf(statement), placeOf(sources, statement.range))});
+  graph.asserted = std::move(asserted);
+  for (const auto &read : reads)
+    if (!stores.contains(read))
+      graph.used.emplace(read.first);
+}
+
+//===-- Where the thread stands -------------------------------------------===//
+
+/// The innermost of the user's statements, or None.
+uint32_t StepRecorder::currentStatement() const {
+  for (StepMachine::Frame frame : reverse(machine.calls()))
+    if (const Instruction &at = machine.code.instructions[frame.at]; program.functions[at.function].isOwn())
+      return statements.around(at);
+  return None;
+}
+
+/// Whether a library starts or joins a thread. The handles and the copies of arguments that it keeps are no work.
+bool StepRecorder::managesThread() const {
+  for (StepMachine::Frame frame : reverse(machine.calls())) {
+    const Function &function = program.functions[machine.code.instructions[frame.at].function];
+    if (function.isOwn())
+      return false;
+    for (StringRef prefix : {"pthread_", "thrd_", "__thread_", "thread::", "jthread::"})
+      if (StringRef(function.name).starts_with(prefix))
+        return true;
+  }
+  return false;
+}
+
+/// An assertion has held when its thread leaves it. That needs no instruction of its own, which Clang does not make.
+void StepRecorder::followAssertion(const Instruction &next) {
+  uint32_t position = statements.around(next);
+  size_t depth = machine.calls().size();
+  bool leaves = next.code == Code::Return || (position != None && position != draft.assertion);
+  if (draft.assertion == None || depth > draft.depthOfAssertion || !leaves)
+    return;
+  const ProgramStatement &held = statements.all[std::exchange(draft.assertion, None)];
+  std::string text = shownCodeOf(held);
+  add({.kind = EventKind::Assertion, .name = held.code, .topic = text, .text = text});
+}
+
+bool StepRecorder::pausesBefore(const Instruction &next) {
+  followAssertion(next);
+  return draft.hasOrderedEvent;
+}
+
+//===-- Memory ------------------------------------------------------------===//
+
+std::string StepRecorder::exactText(Value value, ScalarType type, unsigned size) {
+  std::optional<std::string> text = names.textOf(value, type, size);
+  isInexact |= !text;
+  return text.value_or("?");
+}
+
+bool StepRecorder::isShared(const PlaceName &name, PlaceId place) {
+  if (name.storage == Object::Kind::Global)
+    return true;
+  ThreadId self = machine.runningThread();
+  if (common.isOfFaulty && firstUsers.try_emplace(place, self).first->second != self)
+    isOutdated |= common.shared.insert(name.topic).second;
+  return common.shared.contains(name.topic);
+}
+
+void StepRecorder::noteRead(const PlaceName &name, const std::string &value) {
+  bool isInAssertion = any_of(machine.calls(), [&](StepMachine::Frame frame) {
+    uint32_t position = statements.around(machine.code.instructions[frame.at]);
+    return position != None && statements.all[position].asserts;
+  });
+  if (isInAssertion)
+    asserted.insert(name.topic);
+  else
+    reads.emplace(name.topic, currentStatement());
+  add({.kind = EventKind::Read,
+       .name = name.key + " = " + value,
+       .topic = name.topic,
+       .text = name.shown + " = " + value});
+}
+
+void StepRecorder::noteStore(const PlaceName &name, const std::string &value, bool isLocal) {
+  add({.kind = EventKind::Store,
+       .name = name.key + " = " + value,
+       .topic = name.topic,
+       .place = name.key,
+       .text = name.shown + " = " + value,
+       .target = name.storage == Object::Kind::Global && !isLocal ? name.shown + " == " + value : "",
+       .isOrdered = !isLocal,
+       .isLocal = isLocal});
+}
+
+void StepRecorder::passed(Value pointer, unsigned size, Value value, bool isWrite) {
+  const PlaceName &name = names.at(pointer);
+  if (!name.isDeclared || is_contained({Value::Kind::Thread, Value::Kind::Unset, Value::Kind::Open}, value.kind))
+    return;
+  PlaceId place = machine.places.covering(pointer, size);
+  if (machine.places[place].isHidden || managesThread())
+    return;
+  bool isLocal = !isShared(name, place);
+  if (!isWrite && !isLocal)
+    noteRead(name, names.textOf(value, name.type, size).value_or("?"));
+  if (isWrite && !isLocal)
+    stores.emplace(name.topic, currentStatement());
+  if (isWrite && (!isLocal || name.storage == Object::Kind::Heap || assertedNames.contains(name.topic)))
+    noteStore(name, exactText(value, name.type, size), isLocal);
+}
+
+/// Only the blocks that the user's own code frees are ordered among the threads.
+void StepRecorder::noteFree(Value block) {
+  if (block.kind != Value::Kind::Pointer || managesThread())
+    return;
+  const PlaceName &name = names.at(block);
+  bool isLocal = false;
+  for (StepMachine::Frame frame : machine.calls())
+    if (const Function &function = program.functions[machine.code.instructions[frame.at].function]; !function.isLibrary)
+      isLocal = function.isSystem;
+  std::string text = std::format("free({})", StringRef(name.topic).split('.').first.str());
+  const Object &object = machine.places.object(block.object());
+  add({.kind = EventKind::Action,
+       .name = std::format("{} {} {}", text, object.thread, object.number),
+       .topic = text,
+       .text = text,
+       .isOrdered = !isLocal,
+       .isLocal = isLocal});
+}
+
+//===-- Calls and primitives ----------------------------------------------===//
+
+/// An output is known by the strings in its statement and by its arguments, however these are computed.
+void StepRecorder::noteOutput(const Instruction &call) {
+  const Function &callee = program.functions[call.constant];
+  uint32_t position = currentStatement();
+  StringRef code = position == None ? StringRef() : statements.all[position].code;
+  std::string topic = "print", numbers, addresses;
+  for (StringRef token : roughTokensOf(code))
+    if (token.starts_with('"'))
+      topic += " " + token.str();
+  for (auto [i, parameter] : enumerate(callee.parameters)) {
+    Value value = machine.operand(i);
+    (value.isAddress() ? addresses : numbers) += " " + exactText(value, program.variables[parameter].type, WidestValue);
+  }
+  // The model of a stream of C++ is not given the numbers, so the code has to stand for them.
+  if (callee.name == "__print")
+    addresses += code;
+  add({.kind = EventKind::Action, .name = topic + numbers + addresses, .topic = topic, .text = topic + numbers});
+}
+
+void StepRecorder::noteSynchronization(StringRef operation, Value object, RunEvent::Role role, bool isSignal) {
+  if (object.kind != Value::Kind::Pointer || !names.at(object).isDeclared)
+    return;
+  const std::string &topic = names.at(object).topic;
+  RunEvent event{.kind = EventKind::Synchronization,
+                 .name = std::format("{}({})", operation.str(), topic),
+                 .topic = topic,
+                 .role = role};
+  if (isSignal)
+    draft.signal = {numberOf(std::move(event)), currentStatement()};
+  else
+    add(std::move(event));
+}
+
+void StepRecorder::runsPrimitive(ThreadPrimitive primitive) {
+  using enum RunEvent::Role;
+  if (primitive == ThreadPrimitive::Begin) {
+    draft.synchronizes = true;
+  } else if (primitive == ThreadPrimitive::Start) {
+    draft.step.spawns = true;
+  } else if (primitive == ThreadPrimitive::Halt) {
+    add({.kind = EventKind::End, .name = "", .text = "ends"});
+  } else if (primitive == ThreadPrimitive::Forget && machine.operand(1).bits) {
+    add({.kind = EventKind::Synchronization, .name = "join", .topic = "join", .role = Takes});
+  } else if (primitive == ThreadPrimitive::Sleep) {
+    noteSynchronization("wait", machine.operand(0), Takes);
+  } else if (primitive == ThreadPrimitive::Wake) {
+    auto waking = static_cast<Waking>(machine.operand(1).bits);
+    if (waking == Waking::One || waking == Waking::All)
+      noteSynchronization(waking == Waking::One ? "signal" : "broadcast", machine.operand(0), Signals, true);
+  } else if (primitive == ThreadPrimitive::Holds) {
+    static constexpr const char *Operations[] = {"unlock", "lock", "post", "wait"};
+    auto holding = static_cast<Holding>(machine.operand(1).bits);
+    bool takes = holding == Holding::Taken || holding == Holding::CountedDown;
+    noteSynchronization(Operations[std::to_underlying(holding)], machine.operand(0), takes ? Takes : Releases,
+                        holding == Holding::Posted);
+  }
+}
+
+void StepRecorder::runs(const Instruction &instruction) {
+  if (instruction.code == Code::Thread)
+    runsPrimitive(static_cast<ThreadPrimitive>(instruction.constant));
+  if (instruction.code == Code::Primitive && static_cast<Primitive>(instruction.constant) == Primitive::Free)
+    noteFree(machine.operand(0));
+  if (StringRef callee = libraryCallOf(instruction, program); isOutputFunction(callee))
+    noteOutput(instruction);
+  else if (callee.ends_with("_destroy") && !instruction.from.empty())
+    noteSynchronization("destroy", machine.operand(0), RunEvent::Role::Takes);
+  const Function &function = program.functions[instruction.function];
+  if (!function.isOwn())
+    return;
+  routines.try_emplace(machine.runningThread(), function.name);
+  if (auto begun = statementsAt.find(machine.calls().back().at); begun != statementsAt.end())
+    append_range(draft.step.statements, begun->second);
+  followAssertion(instruction);
+  if (uint32_t position = statements.around(instruction); position != None && statements.all[position].asserts) {
+    draft.assertion = position;
+    draft.depthOfAssertion = machine.calls().size();
+  }
+  if (instruction.code == Code::Write && assertedRegisters.contains(static_cast<VarId>(instruction.constant))) {
+    const Variable &variable = program.variables[instruction.constant];
+    noteStore({variable.name, variable.name, function.name + ": " + variable.name},
+              exactText(machine.operand(0), variable.type, WidestValue), /*isLocal=*/true);
+  }
+}
+
+} // namespace tenon::seq::threads
