@@ -244,9 +244,10 @@ ExitCode runRepairProgram(Session &session) {
   if (options.tried)
     return session.fail(
         problem("--try is for models and programs with threads; 'tenon check' checks a new version of this program"));
-  if (options.repair.allowTrivial || !options.repair.allowsGuess)
-    return session.fail(problem(Twine(options.repair.allowTrivial ? "--allow-trivial" : "--no-guess") +
-                                " is for models and programs with threads"));
+  if (options.repair.allowTrivial)
+    return session.fail(problem("--allow-trivial is for models and programs with threads"));
+  if (!options.repair.allowsGuess)
+    return session.fail(problem("--no-guess is for components and programs with threads"));
   if (options.reference && reference.program().hasThreads)
     return session.fail(problem("--reference takes a program without threads"));
   seq::MutationRepairOptions search = options.mutation;

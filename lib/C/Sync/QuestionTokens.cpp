@@ -128,6 +128,28 @@ static void addNewAssumptions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now
         {"it adds the assumption `" + textOf(rangeOfText(call)) + "`", {{call.split('(').first, "(void)"}}});
 }
 
+/// The lines that may mean something else to the user's compiler than to a check: those that choose what is compiled,
+/// and those that name a construct of verifiers, such as an atomic section.
+static std::multiset<StringRef> uncheckedLinesIn(ArrayRef<SourceFile> files) {
+  std::multiset<StringRef> lines;
+  for (const SourceFile &file : files)
+    for (StringRef line : split(file.text, '\n')) {
+      StringRef directive = line.ltrim().starts_with('#') ? line.ltrim("# \t") : "";
+      if (directive.starts_with("if") || directive.starts_with("elif") || directive.contains("##") ||
+          line.contains("__VERIFIER_atomic"))
+        lines.insert(line.trim());
+    }
+  return lines;
+}
+
+static void addUncheckedLines(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
+                              std::vector<QuestionChange> &changes) {
+  std::vector<StringRef> added;
+  std::ranges::set_difference(uncheckedLinesIn(now), uncheckedLinesIn(old), std::back_inserter(added));
+  if (!added.empty())
+    changes.push_back({formatv("it adds `{0}`, which your compiler may read in another way", added.front())});
+}
+
 //===-- Marks -------------------------------------------------------------===//
 
 namespace {
@@ -183,6 +205,7 @@ std::vector<QuestionChange> findQuestionChanges(const SourceMgr &old, const Sour
   std::vector<QuestionChange> changes;
   addChangedConstants(oldFiles, newFiles, changes);
   addNewAssumptions(oldFiles, newFiles, changes);
+  addUncheckedLines(oldFiles, newFiles, changes);
   addNewMarks(old, now, changes);
   return changes;
 }

@@ -39,7 +39,8 @@ struct QuestionChange {
   std::vector<Replacement> undoing = {}; ///< These edit the new files.
   bool isRaise = false;                  ///< A constant is larger, which a real fix may need for a buffer.
 };
-/// Finds the changed constants, the new assumptions, and the lines that a `// tenon: allow` newly covers.
+/// Finds the changed constants, the new assumptions and conditional directives, and the lines that a `// tenon: allow`
+/// newly covers.
 std::vector<QuestionChange> findQuestionChanges(const llvm::SourceMgr &old, const llvm::SourceMgr &now);
 
 } // namespace tenon::seq::sync

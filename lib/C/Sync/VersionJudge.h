@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_C_SYNC_VERSIONJUDGE_H
 #define TENON_LIB_C_SYNC_VERSIONJUDGE_H
 
+#include "DoomedReads.h"
 #include "SurveyDifferences.h"
 
 #include "tenon/C/Threads/ProgramGraph.h"
@@ -30,7 +31,8 @@ public:
 private:
   std::optional<ProgramGraph> explore(const SurveyedProgram &version, const Budget &budget);
   bool isFaultyExplored();
-  void compareReads(const ProgramGraph &version, Comparison &comparison) const;
+  void addGhostReads(const ProgramGraph &version, Comparison &comparison) const;
+  void addUntestedConditions(const ProgramGraph &version, Comparison &comparison) const;
 
   const SurveyedProgram faulty;
   const ThreadOptions options;
@@ -38,8 +40,8 @@ private:
   const Budget &budgetOfFaulty;
   ProgramEvents events;
   std::optional<FixJudge> judge;
-  std::set<std::string> ghosts;  ///< The faulty program reads these only to update them, and in assertions.
-  std::set<EventId> doomedReads; ///< It does these reads, with their values, only in runs that fail.
+  std::set<std::string> ghosts; ///< The faulty program reads these only to update them, and in assertions.
+  std::optional<DoomedReads> doomedReads;
 };
 
 } // namespace tenon::seq::sync

@@ -105,6 +105,13 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
   for (const ProgramStatement &statement : statements.all)
     graph.runs.statements.push_back(
         {statement.code, std::format("`{}` at {}", shownCodeOf(statement), placeOf(sources, statement.range))});
+  for (auto [address, values] : outcomes) {
+    uint32_t position = statements.around(machine.code.instructions[address]);
+    // The condition of an endless loop is no choice.
+    if (!values.all() && !statements.all[position].asserts &&
+        !is_contained({"1", "true"}, statements.all[position].code))
+      graph.oneSided.insert(position);
+  }
   graph.asserted = std::move(asserted);
   for (const auto &read : reads)
     if (!stores.contains(read))
@@ -149,6 +156,13 @@ void StepRecorder::followAssertion(const Instruction &next) {
 bool StepRecorder::pausesBefore(const Instruction &next) {
   followAssertion(next);
   return draft.hasOrderedEvent;
+}
+
+/// Only a branch that stands for a statement tests a condition that the user has written.
+void StepRecorder::decided(bool isTrue) {
+  const Instruction &test = machine.instruction();
+  if (test.code == Code::Branch && test.statement != None && statements.around(test) != None)
+    outcomes[machine.calls().back().at].set(isTrue);
 }
 
 //===-- Memory ------------------------------------------------------------===//

@@ -8,6 +8,8 @@
 
 #include "tenon/C/Threads/ProgramGraph.h"
 
+#include <bitset>
+
 namespace tenon::seq::threads {
 
 /// Threads are told apart by their numbers, so a thread that starts after another has been joined continues that one.
@@ -34,6 +36,7 @@ private:
   bool pausesBefore(const Instruction &next) override;
   void runs(const Instruction &instruction) override;
   void passed(Value pointer, unsigned size, Value value, bool isWrite) override;
+  void decided(bool isTrue) override;
   void ended(const Step &step) override;
 
   /// What the running step has done so far.
@@ -77,6 +80,7 @@ private:
       stepNumbers;
   llvm::DenseMap<std::pair<ThreadId, uint32_t>, Numbers> latest; ///< By thread and variant.
   llvm::DenseMap<PlaceId, ThreadId> firstUsers;
+  llvm::DenseMap<Address, std::bitset<2>> outcomes;             ///< The values that the user's branches have seen.
   llvm::DenseMap<ThreadId, llvm::StringRef> routines;           ///< The first of the user's functions that each runs.
   std::set<std::string> asserted;                               ///< As in ProgramGraph.
   std::set<std::pair<llvm::StringRef, uint32_t>> reads, stores; ///< Topics, with the statements that access them.

@@ -29,10 +29,11 @@ struct ProgramEvents {
 };
 
 struct ProgramGraph {
-  /// The name of a Read has the value that is read.
+  /// The name of a Read has the form `PLACE = VALUE`.
   EventGraph runs;
   std::set<std::string> asserted; ///< Assertions read these topics.
   std::set<std::string> used;     ///< Some other statement reads these, and does not store to them.
+  std::set<uint32_t> oneSided;    ///< The statements at these positions are conditions that never change.
 };
 
 /// How the runs of a program have to end in order to pass.

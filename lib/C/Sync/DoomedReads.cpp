@@ -1,0 +1,103 @@
+//===- DoomedReads.cpp - Values that only failing runs have read ----------===//
+
+#include "DoomedReads.h"
+
+#include "tenon/C/Threads/ProgramGraph.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+namespace {
+
+/// Finds what a thread does next with a value that it has read, in some runs of a graph.
+class ReadFollower {
+public:
+  /// This stands for a failure among the events that follow a read.
+  static constexpr EventId Failure = LabelTable::Tau;
+
+  /// With `passing`, only the runs count that stay among these states.
+  ReadFollower(const EventGraph &graph, const RunEvents &events, const BitVector *passing = nullptr);
+
+  /// The next work of the thread, in the runs in which it does not read that place again before.
+  std::set<EventId> workAfter(EventId read) const;
+
+  std::map<EventId, std::vector<EventGraph::Edge>> edgesOfReads;
+
+private:
+  bool counts(EventGraph::Edge edge) const {
+    return !passing || (edge.target != ErrorState && (*passing)[edge.target]);
+  }
+
+  const EventGraph &graph;
+  const RunEvents &events;
+  const BitVector *passing;
+};
+
+} // namespace
+
+ReadFollower::ReadFollower(const EventGraph &graph, const RunEvents &events, const BitVector *passing)
+    : graph(graph), events(events), passing(passing) {
+  for (StateId state = 0; state < graph.states.size(); ++state)
+    for (const EventGraph::Edge &edge : graph.edgesOf(state))
+      for (EventId id : graph.steps[edge.step].events)
+        if (events[id].kind == RunEvent::Kind::Read && counts(edge) && (!passing || (*passing)[state]))
+          edgesOfReads[id].push_back(edge);
+}
+
+std::set<EventId> ReadFollower::workAfter(EventId read) const {
+  auto placeOf = [&](EventId id) { return StringRef(events[id].name).split(" = ").first; };
+  std::set<EventId> found;
+  DenseSet<StateId> seen;
+  std::vector<StateId> open;
+  auto follow = [&](EventGraph::Edge edge, ArrayRef<EventId> ownEvents, bool isOwn) {
+    for (EventId id : ownEvents) {
+      bool isWork = events[id].isWork() && !events[id].isLocal;
+      if (isWork)
+        found.insert(id);
+      if (isWork || (events[id].kind == RunEvent::Kind::Read && placeOf(id) == placeOf(read)))
+        return;
+    }
+    if (edge.target == ErrorState && isOwn)
+      found.insert(Failure);
+    if (edge.target != ErrorState && seen.insert(edge.target).second)
+      open.push_back(edge.target);
+  };
+  for (const EventGraph::Edge &edge : edgesOfReads.at(read)) {
+    ArrayRef<EventId> all = graph.steps[edge.step].events;
+    follow(edge, all.drop_until([&](EventId id) { return id == read; }).drop_front(), /*isOwn=*/true);
+  }
+  while (!open.empty()) {
+    StateId state = open.back();
+    open.pop_back();
+    for (const EventGraph::Edge &edge : graph.edgesOf(state)) {
+      const EventGraph::Step &step = graph.steps[edge.step];
+      bool isOwn = step.threads == events[read].threads;
+      if (counts(edge))
+        follow(edge, isOwn ? ArrayRef(step.events) : ArrayRef<EventId>(), isOwn);
+    }
+  }
+  return found;
+}
+
+DoomedReads::DoomedReads(const EventGraph &faulty, const RunEvents &events) : events(events) {
+  BitVector passingStates = passingStatesOf(faulty, EndOfPassingProgram);
+  ReadFollower all(faulty, events), passing(faulty, events, &passingStates);
+  for (EventId read : make_first_range(all.edgesOfReads))
+    if (!passing.edgesOfReads.contains(read))
+      doomed[read] = std::nullopt;
+    else if (all.workAfter(read).contains(ReadFollower::Failure))
+      doomed[read] = passing.workAfter(read);
+}
+
+void DoomedReads::compare(const EventGraph &version, Comparison &comparison) const {
+  ReadFollower now(version, events);
+  for (const auto &[read, passingWork] : doomed)
+    if (now.edgesOfReads.contains(read) && (!passingWork || !std::ranges::includes(*passingWork, now.workAfter(read))))
+      return comparison.add(Difference::Kind::NewRun, events.nameOf(events[read].threads) + " can now read `" +
+                                                          events[read].text + "` and go on, where it could only fail");
+}
+
+} // namespace tenon::seq::sync
