@@ -46,7 +46,7 @@ static const SourceMgr &sourcesOf(ProgramReader &reader) {
 
 namespace {
 
-/// The worst answer of a check.
+/// The worst verdict of a check, and which goals have it.
 struct CheckResult {
   Verdict verdict = Verdict::Holds;
   std::string sentence = {};
@@ -103,16 +103,16 @@ std::unique_ptr<ProgramReader> FixTrial::readEdited(ProgramReader &version, Arra
 }
 
 CheckResult FixTrial::check(ProgramReader &version, const Budget &share) const {
-  CheckResult worst;
-  for (const Answer &answer : checkGoals(version.program(), sourcesOf(version), options.check, share).answers) {
-    std::string reason = answer.reason.empty() ? "" : ": " + answer.reason;
-    if (answer.verdict != Verdict::Unknown && !answer.asWanted())
-      return {Verdict::Violated,
-              formatv("`{0}` is {1}{2}", checkKindName(answer.kind), answer.vacuous ? "vacuous" : "violated", reason)};
-    if (answer.verdict == Verdict::Unknown && worst.verdict == Verdict::Holds)
-      worst = {Verdict::Unknown, formatv("`{0}` is unknown{1}", checkKindName(answer.kind), reason)};
-  }
-  return worst;
+  std::vector<std::string> violated, unknown;
+  for (const Answer &answer : checkGoals(version.program(), sourcesOf(version), options.check, share).answers)
+    if (bool isUnknown = answer.verdict == Verdict::Unknown; isUnknown || !answer.asWanted())
+      (isUnknown ? unknown : violated)
+          .push_back(formatv("`{0}` is {1}{2}", checkKindName(answer.kind),
+                             answer.vacuous ? StringRef("vacuous") : verdictName(answer.verdict),
+                             answer.reason.empty() ? "" : ": " + answer.reason));
+  if (!violated.empty())
+    return {Verdict::Violated, join(violated, "; ")};
+  return unknown.empty() ? CheckResult() : CheckResult{Verdict::Unknown, unknown.front()};
 }
 
 /// Returns why the fix is rejected, if it is. Other changes of the question are added to the facts.
@@ -156,10 +156,7 @@ Comparison FixTrial::compareRuns() {
   const ThreadOptions &threads = options.check.threads;
   if (old != &faulty)
     surveyOfAgain = surveyVersion(old->program(), sourcesOf(*old), threads, budget);
-  Budget share;
-  share.inherit(budget);
-  share.limitWork(WorkOfTriedGraph);
-  ThreadSurvey after = surveyVersion(now->program(), sourcesOf(*now), threads, share);
+  ThreadSurvey after = surveyVersion(now->program(), sourcesOf(*now), threads, budget);
   VersionJudge versions({old->program(), sourcesOf(*old), surveyOfAgain ? *surveyOfAgain : before}, threads,
                         WorkOfTriedGraph, budget);
   return versions.compare({now->program(), sourcesOf(*now), after}, budget);
