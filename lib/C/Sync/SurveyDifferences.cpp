@@ -101,7 +101,7 @@ static void addExposures(const ThreadSurvey &before, const ThreadSurvey &after, 
         (exposure.kind == Exposure::Kind::Callback ? "the callback " : "the wait at ") + quotedAt(exposure.calls[0]);
     std::optional<unsigned> known = locksBefore(exposure, before, after);
     if (!known)
-      addOnce(Difference::Kind::Undecided, place + " is under a lock, and no run of the old text has got there",
+      addOnce(Difference::Kind::Undecided, place + " is under a lock, and it is not known whether it was before",
               comparison);
     else if (exposure.locks > *known)
       addOnce(Difference::Kind::LostConcurrency, place + " comes under a lock", comparison);
@@ -115,7 +115,7 @@ void addHarms(const ThreadSurvey &before, const ThreadSurvey &after, Comparison 
 }
 
 /// A survey does not tell passing runs from others. So a statement that may only have reported a failure, since it
-/// neither stores nor asserts, counts for less.
+/// neither stores nor asserts something about a value, counts for less.
 void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &version, Comparison &comparison) {
   const ThreadSurvey &after = version.survey;
   if (!after.isComplete && !after.widest)
@@ -131,7 +131,8 @@ void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &versio
     ++(isReached(now, reached) ? growth[now.code].running : growth[now.code].idle);
   for (const ProgramStatement &now : after.statements)
     if (!isReached(now, reached) && growth[now.code].running < 0 && growth[now.code].idle > 0)
-      comparison.add(now.stores || now.asserts ? Difference::Kind::DeadCode : Difference::Kind::LostOutcome,
+      comparison.add(now.stores || (now.asserts && now.reads) ? Difference::Kind::DeadCode
+                                                              : Difference::Kind::LostOutcome,
                      "this can no longer run: " + quotedAt(now.range) + " at " + placeOf(version.sources, now.range));
 }
 

@@ -22,15 +22,15 @@ public:
       : machine(machine), recorder(machine, statements, events), outlook(machine) {
     machine.observeAll(recorder);
     machine.restart();
-    numberOf({machine.initialState(), 0});
+    numberOf({machine.initialState(), 0, 0});
   }
 
   Result run(WorkMeter &meter);
   ProgramGraph finish(const SourceMgr &sources);
 
 private:
-  /// A state of the machine, with the threads that have ended the program.
-  using Key = std::pair<Word, ThreadSet>;
+  /// A state of the machine, the threads that have ended the program, and those that are within a racy update.
+  using Key = std::tuple<Word, ThreadSet, ThreadSet>;
   struct Node {
     Key key;
     EventGraph::State state = {};
@@ -61,9 +61,19 @@ StateId GraphExplorer::numberOf(Key key) {
   return entry->second;
 }
 
+/// Returns the threads that have read a racy place and not written to one since. Another thread that comes in between
+/// may lose an update, even if they synchronize on something else meanwhile.
+static ThreadSet updatingAfter(const Step &step, ThreadSet updating, const Places &places) {
+  ThreadSet thread = bitOfThread(step.thread);
+  for (const RacyAccess &access : step.racyAccesses)
+    if (places[access.place].offset != Place::Life)
+      updating = access.mode & Writes ? updating & ~thread : updating | thread;
+  return step.nextPoints.empty() ? updating & ~thread : updating;
+}
+
 /// A thread rests while it does not exist or waits for the end of another. After an exit, each that waits does.
 void GraphExplorer::addSteps(Node &node) {
-  auto [state, exited] = node.key;
+  auto [state, exited, updatingBefore] = node.key;
   ThreadSet living = 0, waiting = 0;
   for (const Step &step : outlook.steps()) {
     if (!step.isRepeated)
@@ -77,11 +87,12 @@ void GraphExplorer::addSteps(Node &node) {
     bool fails = step.fault || (step.end == Step::End::Stops && step.stop == Stop::Fault);
     if (!fails && (step.end == Step::End::Blocks || step.isRefuted()))
       continue;
+    ThreadSet updating = updatingAfter(step, updatingBefore, machine.places);
     StateId target = fails                          ? ErrorState
-                     : step.end == Step::End::Stops ? numberOf({state, exited | thread})
-                                                    : numberOf({machine.successor(step), exited});
+                     : step.end == Step::End::Stops ? numberOf({state, exited | thread, updating})
+                                                    : numberOf({machine.successor(step), exited, updating});
     for (uint32_t number : cachedSteps[&step])
-      node.edges.push_back({target, number});
+      node.edges.push_back({target, updating & thread ? recorder.racyVariantOf(number) : number});
   }
   node.state.resting = ~living | waiting;
   node.state.isProperEnd = exited || !living;
@@ -94,7 +105,7 @@ GraphExplorer::Result GraphExplorer::run(WorkMeter &meter) {
   while (!open.empty()) {
     Node &node = nodes[open.back()];
     open.pop_back();
-    outlook.look(node.key.first, 1);
+    outlook.look(std::get<0>(node.key), 1);
     if (!meter.spend(std::exchange(machine.instructionsRun, 0) * WorkOfObservedInstruction))
       return Result::Failed;
     if (machine.hasRefined || outlook.markRaces() || recorder.isOutdated)

@@ -66,6 +66,8 @@ ProgramStatements::ProgramStatements(const Program &program, const Bytecode &cod
     statement.asserts |= instruction.code == Code::Assert || callee == "__assert_fail";
     statement.prints |= isOutputFunction(callee);
     statement.stores |= instruction.code == Code::Store;
+    statement.reads |= is_contained({Code::Load, Code::Read, Code::CallThrough}, instruction.code) ||
+                       (instruction.code == Code::Call && callee.empty());
   }
 }
 

@@ -54,6 +54,14 @@ uint32_t StepRecorder::numberOf(const EventGraph::Step &step) {
   return entry->second;
 }
 
+uint32_t StepRecorder::racyVariantOf(uint32_t number) {
+  if (steps[number].isRacy)
+    return number;
+  EventGraph::Step variant = steps[number];
+  variant.isRacy = true;
+  return numberOf(variant);
+}
+
 void StepRecorder::add(RunEvent event) {
   bool isWork = event.isWork();
   draft.hasOrderedEvent |= isWork && event.isOrdered;

@@ -26,6 +26,8 @@ public:
   /// The numbers in the graph of a step that the machine has just run. All of them lead to the same state.
   using Numbers = llvm::SmallVector<uint32_t, 2>;
   Numbers numbersOf(const Step &step) const { return latest.lookup({step.thread, step.variant}); }
+  /// The number of the same step for a thread that keeps its turn afterwards in runs without a race.
+  uint32_t racyVariantOf(uint32_t number);
   /// Gives a graph its steps and statements.
   void finish(ProgramGraph &graph, const llvm::SourceMgr &sources, bool hasRaces);
 

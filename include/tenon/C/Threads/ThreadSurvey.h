@@ -44,9 +44,11 @@ struct Exposure {
 /// A simple statement or a condition of the user's text.
 struct ProgramStatement {
   llvm::SMRange range;
-  std::string code;                                     ///< Its tokens, which are the same in each version that has it.
-  llvm::SmallVector<StmtId, 1> ids = {};                ///< A macro or a template makes several statements of one text.
-  bool asserts = false, prints = false, stores = false; ///< It does so itself, and not in a function that it calls.
+  std::string code;                      ///< Its tokens, which are the same in each version that has it.
+  llvm::SmallVector<StmtId, 1> ids = {}; ///< A macro or a template makes several statements of one text.
+  // It does these things itself, and not in a function that it calls.
+  bool asserts = false, prints = false, stores = false;
+  bool reads = false; ///< It uses a variable or the result of a function, as `assert(0)` does not.
 };
 
 struct ThreadSurvey {
