@@ -649,8 +649,8 @@ static void noteRepairOptions(Options &options) {
   options.forPrograms = given({count(unwind), count(integers), count(checkBounds), count(undefinedBehavior),
                                count(headerFolders), count(reader), count(database), count(testFolder),
                                count(reference), count(exactOutput), count(freeFunctions), count(testFiles)});
-  options.forComponents = given({count(componentName), count(systemName), count(propertyName), count(place),
-                                 count(emitAssumption)});
+  options.forComponents =
+      given({count(componentName), count(systemName), count(propertyName), count(place), count(emitAssumption)});
   options.hasPlace = place.getNumOccurrences();
   for (const cl::opt<std::string> *name : {&componentName, &systemName, &propertyName})
     options.hasNoNames |= name->getNumOccurrences() && name->empty();
