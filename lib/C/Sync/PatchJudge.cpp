@@ -107,7 +107,9 @@ void PatchJudge::weigh(const SurveyedProgram &version, const Budget &budget, Jud
     checkForStuckThreads(version, options.check, budget, facts);
   judgement.isVerified = isRepaired && facts.isVerified();
   judgement.isTrivial = facts.has({GhostRead, LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace});
-  judgement.surcharge = facts.has({LostWork, NewRun}) ? price::OtherWork : facts.isVerified() ? 0 : price::Unverified;
+  judgement.surcharge = facts.has({LostAction, LostWork, NewRun}) ? price::OtherWork
+                        : facts.isVerified()                      ? 0
+                                                                  : price::Unverified;
   judgement.costs = facts.sentences();
   if (judgement.isVerified)
     judgement.grounds.emplace_back(ClaimOfVerifiedFix);

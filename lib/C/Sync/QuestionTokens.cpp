@@ -115,9 +115,18 @@ static std::vector<StringRef> callsOnlyIn(ArrayRef<SourceFile> files, ArrayRef<S
   return calls;
 }
 
+static constexpr std::array<StringRef, 3> Assertions{"assert", "__VERIFIER_assert", "__CPROVER_assert"};
+
 StringRef findLostAssertion(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now) {
-  std::vector<StringRef> lost = callsOnlyIn(old, now, {"assert", "__VERIFIER_assert", "__CPROVER_assert"});
-  return lost.empty() ? "" : lost.front();
+  std::vector<StringRef> lost = callsOnlyIn(old, now, Assertions);
+  return lost.empty() || lost.size() == callsOnlyIn(now, old, Assertions).size() ? "" : lost.front();
+}
+
+/// A right fix may have to respell an assertion, as when its variable becomes atomic.
+static void addChangedAssertions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
+                                 std::vector<QuestionChange> &changes) {
+  for (auto [before, after] : zip(callsOnlyIn(old, now, Assertions), callsOnlyIn(now, old, Assertions)))
+    changes.push_back({"it changes `" + textOf(rangeOfText(before)) + "`", {{after, before.str()}}});
 }
 
 static void addNewAssumptions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
@@ -204,6 +213,7 @@ std::vector<QuestionChange> findQuestionChanges(const SourceMgr &old, const Sour
   std::vector<SourceFile> oldFiles = sourceFilesIn(old), newFiles = sourceFilesIn(now);
   std::vector<QuestionChange> changes;
   addChangedConstants(oldFiles, newFiles, changes);
+  addChangedAssertions(oldFiles, newFiles, changes);
   addNewAssumptions(oldFiles, newFiles, changes);
   addUncheckedLines(oldFiles, newFiles, changes);
   addNewMarks(old, now, changes);

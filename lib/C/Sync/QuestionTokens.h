@@ -31,7 +31,7 @@ struct NamedConstant {
 std::vector<NamedConstant> namedConstantsIn(llvm::ArrayRef<SourceFile> files);
 
 /// The first assertion of the old files that the new ones do not have with the same tokens. It is empty if there is
-/// none.
+/// none, or if a new assertion takes the place of each, which is a QuestionChange.
 llvm::StringRef findLostAssertion(llvm::ArrayRef<SourceFile> old, llvm::ArrayRef<SourceFile> now);
 
 struct QuestionChange {

@@ -215,7 +215,7 @@ void RunComparison::addLostValues(const Lts &nonPreemptive, Comparison &comparis
       return count_if(side.events, [&](EventId other) { return isAlike(id, other); });
     };
     if (auto left = countAlike(after); left > 0 && left < countAlike(before))
-      return comparison.add(Difference::Kind::LostWork,
+      return comparison.add(events[id].kind == Kind::Store ? Difference::Kind::LostWork : Difference::Kind::LostAction,
                             events.nameOf(events[id].threads) + " can no longer do `" + events[id].text + "`");
   }
 }

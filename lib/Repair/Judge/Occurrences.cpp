@@ -209,7 +209,10 @@ static void addLostUses(const Occurrences &passing, const Occurrences &version, 
   for (const Use &use : passing.uses) {
     if (version.uses.contains(use) || !(use.threads & ~idle) || isReplaced(use, passing, version))
       continue;
-    Difference::Kind kind = use.kind == EventKind::Read ? LostRead : use.takes ? LostSynchronization : LostWork;
+    Difference::Kind kind = use.kind == EventKind::Read   ? LostRead
+                            : use.takes                   ? LostSynchronization
+                            : use.kind < EventKind::Store ? LostAction
+                                                          : LostWork;
     threadsOfPhrase[{kind, phraseOf(use)}] |= use.threads;
   }
   std::map<std::pair<Difference::Kind, ThreadSet>, std::vector<std::string>> phrasesOfThreads;

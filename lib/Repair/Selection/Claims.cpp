@@ -143,7 +143,7 @@ void ClaimProver::vouch(Revision &revision) {
       repair.grounds = {revision.evidence + ", and apart from this the passing runs without preemption are kept"};
   } else if (const Comparison &facts = comparisonOf(repair.text);
              facts.isVerified() ||
-             (faulty.settings.allowsGuess && !facts.has({GhostRead, LostRun, LostWork, Undecided}) &&
+             (faulty.settings.allowsGuess && !facts.has({GhostRead, LostRun, LostAction, LostWork, Undecided}) &&
               (repair.kind == RepairKind::Synchronization || !facts.has({LostOutcome, NewRun, NoPassingRun})))) {
     repair.grounds = {ClaimOfVerifiedFix.str()};
   }
@@ -163,6 +163,7 @@ void ClaimProver::weighGhosts(Revision &revision, const LoadedModel &version) {
     }
 }
 
+/// Regret has weighed the lost actions, since it knows which of them belong to the fault.
 void ClaimProver::weigh(Revision &revision) {
   using enum Difference::Kind;
   for (const Difference &difference : comparisonOf(revision.repair.editedText).differences) {

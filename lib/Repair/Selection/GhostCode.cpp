@@ -152,9 +152,9 @@ GhostCode::GhostCode(const CodeItems &items) : awaitedAssertions(awaitedAssertio
   };
   for (const CodeItem &item : items.all)
     if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item))) {
-      bool isAlone =
-          item.parent->kind == CodeItem::Kind::Head && !items.neighborOf(item, -1) && !items.neighborOf(item, 1);
-      stores[items.symbols[*target].name].insert((isAlone ? item.parent->code : "") + item.code);
+      stores[items.symbols[*target].name].insert(item.code);
+      if (item.parent->kind == CodeItem::Kind::Head && !items.neighborOf(item, -1) && !items.neighborOf(item, 1))
+        conditions[items.symbols[*target].name].insert(item.parent->code);
     }
   for (const CodeItem &item : items.all)
     if (const auto *declare = dyn_cast_or_null<ast::DeclareStatement>(item.statement))
@@ -187,7 +187,7 @@ GhostCode::GhostCode(const CodeItems &items) : awaitedAssertions(awaitedAssertio
 void GhostCode::compareWith(const GhostCode &version, Comparison &comparison) const {
   for (const std::string &assertion : version.awaitedAssertions)
     if (!awaitedAssertions.contains(assertion))
-      comparison.add(Difference::Kind::GhostRead, "the program now waits for what " + assertion + " tests");
+      comparison.add(Difference::Kind::GhostTest, "the program now waits for what " + assertion + " tests");
   for (StringRef ghost : ghosts)
     if (version.steering.contains(ghost) && !steering.contains(ghost))
       comparison.add(Difference::Kind::GhostRead,
@@ -195,6 +195,9 @@ void GhostCode::compareWith(const GhostCode &version, Comparison &comparison) co
     else if (!steering.contains(ghost) && stores.lookup(ghost) != version.stores.lookup(ghost))
       comparison.add(Difference::Kind::GhostStore,
                      join_items("", "the stores to `", ghost, "` have changed, which only goals and assertions read"));
+    else if (!steering.contains(ghost) && conditions.lookup(ghost) != version.conditions.lookup(ghost))
+      comparison.add(Difference::Kind::GhostTest, join_items("", "another condition decides on a store to `", ghost,
+                                                             "`, which only goals and assertions read"));
 }
 
 } // namespace tenon

@@ -30,9 +30,8 @@ public:
 private:
   std::set<llvm::StringRef> ghosts;
   llvm::StringSet<> judged, steering, predicates, ofGiven;
-  /// By variable, this is the code of its stores. One that is alone in its branch has the code of that branch's head
-  /// too.
-  llvm::StringMap<std::multiset<std::string>> stores;
+  llvm::StringMap<std::multiset<std::string>> stores;     ///< By variable, this is the code of its stores.
+  llvm::StringMap<std::multiset<std::string>> conditions; ///< These heads have nothing but such a store in a branch.
   std::set<std::string> awaitedAssertions; ///< A wait for one of their variables stands right before these.
 };
 

@@ -31,7 +31,7 @@ expect(not is_offered() and run("tenon.try")["verdict"] == "violated")
 
 client.replace(URI, FIXED)
 answer = run("tenon.try")
-expect(is_offered() and "n < 3" in answer["diff"] and answer["results"][0]["kind"] == "condition", answer)
+expect(is_offered() and "n < 3" in answer["diff"] and "verified" in answer["title"], answer)
 expect("n < 5" in run("tenon.try", None, FAULTY.replace("n < 3", "n < 5"))["diff"])
 expect("older text has errors" in run("tenon.try", None, "P = (")["text"])
 

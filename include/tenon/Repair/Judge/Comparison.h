@@ -18,12 +18,14 @@ struct Difference {
   enum class Kind : uint8_t {
     GhostRead,           ///< The program now reads a variable that only goals and assertions read.
     GhostStore,          ///< It stores to such a variable in other ways.
+    GhostTest,           ///< A condition that concerns only an assertion or such a store has changed.
     LargerSize,          ///< A goal fails if a constant is larger by one.
     OtherQuestion,       ///< The goals or the environment have changed, although the fix works without that.
     LostThread,          ///< A thread does no work any more.
     LostConcurrency,     ///< Two threads can no longer be at work together.
     DeadCode,            ///< A statement or an assertion of the passing runs is still there, but never runs.
-    LostWork,            ///< A thread no longer does an action, stores to a variable or checks an assertion.
+    LostAction,          ///< A thread no longer does an action, or no longer with some value.
+    LostWork,            ///< It no longer stores to a variable, checks an assertion or signals.
     LostSynchronization, ///< It no longer takes a lock, or no longer waits for something.
     LostRead,
     LostCase,    ///< A thread is kept from some code that it survived, and that only failing runs had.
