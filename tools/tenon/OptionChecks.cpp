@@ -106,7 +106,7 @@ static bool checkTrial(const Options &options) {
 
 static bool checkComponentRepair(const Options &options) {
   if (options.arguments.size() != 1)
-    return usageError("only one file is possible");
+    return usageError("only one file is possible; --try takes a new version of it");
   if (!options.forPrograms.empty())
     return usageError(options.forPrograms + " is for C programs, files that end in .c");
   if (options.hasNoNames)

@@ -341,7 +341,10 @@ static int64_t boundOfRow(GetElementPtrInst &path, const DataLayout &layout) {
   auto *outer = dyn_cast<GEPOperator>(path.getPointerOperand());
   bool isRow = row && outer && outer->getSourceElementType()->isArrayTy() && outer->getResultElementType() == row;
   // `memset(rows[0], 0, sizeof rows)` goes through all rows too.
-  auto isCopiedOrFilled = [](const User *user) { return isa<MemIntrinsic>(user); };
+  auto isCopiedOrFilled = [](const User *user) {
+    const auto *call = dyn_cast<CallBase>(user);
+    return call && (isa<MemIntrinsic>(call) || call->getCalledOperand()->getName().starts_with("mem"));
+  };
   isRow &= none_of(path.users(), isCopiedOrFilled);
   return isRow && path.getName().starts_with("arraydecay") ? static_cast<int64_t>(layout.getTypeAllocSize(row)) : 0;
 }

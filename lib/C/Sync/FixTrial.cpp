@@ -50,6 +50,7 @@ namespace {
 struct CheckResult {
   Verdict verdict = Verdict::Holds;
   std::string sentence = {};
+  bool isOnlyRace = false;
 };
 
 class FixTrial {
@@ -104,14 +105,17 @@ std::unique_ptr<ProgramReader> FixTrial::readEdited(ProgramReader &version, Arra
 
 CheckResult FixTrial::check(ProgramReader &version, const Budget &share) const {
   std::vector<std::string> violated, unknown;
-  for (const Answer &answer : checkGoals(version.program(), sourcesOf(version), options.check, share).answers)
+  bool isOnlyRace = true;
+  for (const Answer &answer : checkGoals(version.program(), sourcesOf(version), options.check, share).answers) {
+    isOnlyRace &= answer.kind == CheckKind::Race || answer.verdict != Verdict::Violated;
     if (bool isUnknown = answer.verdict == Verdict::Unknown; isUnknown || !answer.asWanted())
       (isUnknown ? unknown : violated)
           .push_back(formatv("`{0}` is {1}{2}", checkKindName(answer.kind),
                              answer.vacuous ? StringRef("vacuous") : verdictName(answer.verdict),
                              answer.reason.empty() ? "" : ": " + answer.reason));
+  }
   if (!violated.empty())
-    return {Verdict::Violated, join(violated, "; ")};
+    return {Verdict::Violated, join(violated, "; "), isOnlyRace};
   return unknown.empty() ? CheckResult() : CheckResult{Verdict::Unknown, unknown.front()};
 }
 
@@ -127,15 +131,19 @@ std::optional<std::string> FixTrial::findEasierQuestion(Comparison &facts) const
   // Each of two changes may be enough by itself, so all are undone together.
   std::vector<Replacement> undoing;
   std::vector<std::string> sentences;
+  bool changesOnlyAssertions = true;
   for (const QuestionChange &change : findQuestionChanges(sourcesOf(faulty), sourcesOf(fixed))) {
     facts.add(Difference::Kind::OtherQuestion, change.sentence);
     if (change.isRaise || change.undoing.empty())
       continue;
     append_range(undoing, change.undoing);
     sentences.push_back(change.sentence);
+    changesOnlyAssertions &= change.isOfAssertion;
   }
   std::unique_ptr<ProgramReader> undone = undoing.empty() ? nullptr : readEdited(fixed, undoing);
-  if (CheckResult result = undone ? check(*undone, budget) : CheckResult(); result.verdict == Verdict::Violated)
+  // The old assertion may itself be the access that races.
+  if (CheckResult result = undone ? check(*undone, budget) : CheckResult();
+      result.verdict == Verdict::Violated && !(result.isOnlyRace && changesOnlyAssertions))
     return join(sentences, "; ") + ", and without that " + result.sentence;
   return std::nullopt;
 }

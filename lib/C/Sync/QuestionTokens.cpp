@@ -119,14 +119,27 @@ static constexpr std::array<StringRef, 3> Assertions{"assert", "__VERIFIER_asser
 
 StringRef findLostAssertion(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now) {
   std::vector<StringRef> lost = callsOnlyIn(old, now, Assertions);
-  return lost.empty() || lost.size() == callsOnlyIn(now, old, Assertions).size() ? "" : lost.front();
+  return lost.size() <= callsOnlyIn(now, old, Assertions).size() ? "" : lost.front();
 }
 
 /// A right fix may have to respell an assertion, as when its variable becomes atomic.
 static void addChangedAssertions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
                                  std::vector<QuestionChange> &changes) {
-  for (auto [before, after] : zip(callsOnlyIn(old, now, Assertions), callsOnlyIn(now, old, Assertions)))
-    changes.push_back({"it changes `" + textOf(rangeOfText(before)) + "`", {{after, before.str()}}});
+  std::vector<StringRef> added = callsOnlyIn(now, old, Assertions);
+  for (StringRef before : callsOnlyIn(old, now, Assertions)) {
+    std::vector<StringRef> tokens = roughTokensOf(before);
+    auto countKept = [&](StringRef after) {
+      std::vector<StringRef> others = roughTokensOf(after);
+      return count_if(tokens, [&](StringRef token) { return is_contained(others, token); });
+    };
+    auto closest = std::ranges::max_element(added, {}, countKept);
+    if (closest == added.end())
+      return;
+    changes.push_back({.sentence = "it changes `" + textOf(rangeOfText(before)) + "`",
+                       .undoing = {{*closest, before.str()}},
+                       .isOfAssertion = true});
+    added.erase(closest);
+  }
 }
 
 static void addNewAssumptions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
@@ -145,7 +158,7 @@ static std::multiset<StringRef> uncheckedLinesIn(ArrayRef<SourceFile> files) {
     for (StringRef line : split(file.text, '\n')) {
       StringRef directive = line.ltrim().starts_with('#') ? line.ltrim("# \t") : "";
       if (directive.starts_with("if") || directive.starts_with("elif") || directive.contains("##") ||
-          line.contains("__VERIFIER_atomic"))
+          line.contains("__VERIFIER_atomic") || directive.contains("NDEBUG"))
         lines.insert(line.trim());
     }
   return lines;

@@ -38,6 +38,7 @@ struct QuestionChange {
   std::string sentence;
   std::vector<Replacement> undoing = {}; ///< These edit the new files.
   bool isRaise = false;                  ///< A constant is larger, which a real fix may need for a buffer.
+  bool isOfAssertion = false;
 };
 /// Finds the changed constants, the new assumptions and conditional directives, and the lines that a `// tenon: allow`
 /// newly covers.

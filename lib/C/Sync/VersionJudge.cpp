@@ -26,7 +26,6 @@ bool VersionJudge::isFaultyExplored() {
   if (!graph)
     return judge.has_value();
   std::ranges::set_difference(graph->asserted, graph->used, std::inserter(ghosts, ghosts.end()));
-  doomedReads.emplace(graph->runs, events.table);
   std::vector<EventGraph> graphs;
   graphs.push_back(std::move(graph->runs));
   judge.emplace(std::move(graphs), EndOfPassingProgram, events.table);
@@ -71,8 +70,6 @@ Comparison VersionJudge::compare(const SurveyedProgram &version, const Budget &b
   uint64_t work = 0;
   Comparison comparison = judge->compare(graph->runs, {.maxWork = workOfGraph / WorkOfJudgeStep}, work);
   addGhostReads(*graph, comparison);
-  if (!comparison.has({Difference::Kind::NewRun, Difference::Kind::NoPassingRun}))
-    doomedReads->compare(graph->runs, comparison);
   if (comparison.isVerified())
     addUntestedConditions(*graph, comparison);
   addHarms(faulty.survey, version.survey, comparison);

@@ -3,7 +3,6 @@
 #ifndef TENON_LIB_C_SYNC_VERSIONJUDGE_H
 #define TENON_LIB_C_SYNC_VERSIONJUDGE_H
 
-#include "DoomedReads.h"
 #include "SurveyDifferences.h"
 
 #include "tenon/C/Threads/ProgramGraph.h"
@@ -41,7 +40,6 @@ private:
   ProgramEvents events;
   std::optional<FixJudge> judge;
   std::set<std::string> ghosts; ///< The faulty program reads these only to update them, and in assertions.
-  std::optional<DoomedReads> doomedReads;
 };
 
 } // namespace tenon::seq::sync

@@ -2,6 +2,7 @@
 
 #include "PlaceNames.h"
 
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
 #include <format>
@@ -71,6 +72,19 @@ void PlaceNames::addMembers(PlaceName &name, TypeId layout, int64_t byte) const 
     name.key += std::format("+{}", byte);
 }
 
+/// The number of a family differs between versions, so it goes by the order in which its thread has first allocated
+/// them.
+std::string PlaceNames::keyOfBlock(ObjectId id) const {
+  const Object &block = machine.places.object(id);
+  SmallSetVector<uint32_t, 4> families;
+  for (ObjectId earlier = 0; earlier <= id; ++earlier)
+    if (const Object &other = machine.places.object(earlier);
+        other.kind == Object::Kind::Heap && other.thread == block.thread && other.layout == block.layout)
+      families.insert(other.family);
+  return std::format("block {}.{} of thread {}", find(families, block.family) - families.begin(), block.number,
+                     block.thread);
+}
+
 const PlaceName &PlaceNames::at(Value pointer) {
   auto [entry, isNew] = known.try_emplace(pointer.bits);
   PlaceName &name = entry->second;
@@ -85,7 +99,7 @@ const PlaceName &PlaceNames::at(Value pointer) {
     name.isDeclared = declared.contains(type.tag);
     name.topic = type.tag.empty() || isReservedName(type.tag) ? "heap" : type.tag;
     name.shown = byte < size && !type.members.empty() ? name.topic : std::format("{}[{}]", name.topic, byte / size);
-    name.key = std::format("block {} of thread {}: {}", object.number, object.thread, name.shown);
+    name.key = keyOfBlock(pointer.object()) + ": " + name.shown;
     byte %= size;
   } else {
     const Variable &variable = machine.program.variables[object.variable];

@@ -38,6 +38,7 @@ public:
   std::optional<std::string> textOf(Value value, ScalarType type, unsigned size);
 
 private:
+  std::string keyOfBlock(ObjectId id) const;
   void addMembers(PlaceName &name, TypeId layout, int64_t byte) const;
 
   StepMachine &machine;

@@ -33,6 +33,9 @@ StepRecorder::StepRecorder(StepMachine &machine, const ProgramStatements &statem
                                                             statements.all[position].asserts &&
                                                             !program.variables[instruction.constant].isHidden)
       assertedRegisters.insert(static_cast<VarId>(instruction.constant));
+  for (const Variable &variable : program.variables)
+    if (variable.function != None && !variable.isHidden && program.functions[variable.function].isOwn())
+      localNames.insert(variable.name);
   routines[1] = program.functions[program.entry].name;
 }
 
@@ -47,7 +50,7 @@ EventId StepRecorder::numberOf(RunEvent event) {
 }
 
 uint32_t StepRecorder::numberOf(const EventGraph::Step &step) {
-  unsigned flags = step.spawns + 2 * step.isOptional + 4 * step.isRacy;
+  unsigned flags = step.spawns + 2 * step.isOptional + 4 * step.isRacy + 8 * step.isVariant;
   auto [entry, isNew] = stepNumbers.try_emplace({step.threads, flags, step.events, step.statements}, steps.size());
   if (isNew)
     steps.push_back(step);
@@ -84,6 +87,7 @@ void StepRecorder::ended(const Step &step) {
   Numbers &numbers = latest[{step.thread, step.variant}] = {numberOf(made)};
   // The judge counts the statements of a step as places that signal, so a signal gets a step with only its own.
   if (draft.signal) {
+    made.isVariant = true;
     made.events.push_back(draft.signal->first);
     made.statements.assign(draft.signal->second != None, draft.signal->second);
     numbers.push_back(numberOf(made));
@@ -242,9 +246,8 @@ void StepRecorder::noteFree(Value block) {
     if (const Function &function = program.functions[machine.code.instructions[frame.at].function]; !function.isLibrary)
       isLocal = function.isSystem;
   std::string text = std::format("free({})", StringRef(name.topic).split('.').first.str());
-  const Object &object = machine.places.object(block.object());
   add({.kind = EventKind::Action,
-       .name = std::format("{} {} {}", text, object.thread, object.number),
+       .name = "free " + name.key,
        .topic = text,
        .text = text,
        .isOrdered = !isLocal,
@@ -252,6 +255,13 @@ void StepRecorder::noteFree(Value block) {
 }
 
 //===-- Calls and primitives ----------------------------------------------===//
+
+/// Whether an argument of an output is a literal or a stream. What a buffer holds is not recorded.
+bool StepRecorder::isConstantOutput(Value pointer) {
+  VarId variable = machine.places.object(pointer.object()).variable;
+  return variable != None && (program.variables[variable].isLiteral || !names.at(pointer).isDeclared ||
+                              !program.variables[variable].range.isValid());
+}
 
 /// An output is known by the strings in its statement and by its arguments, however these are computed.
 void StepRecorder::noteOutput(const Instruction &call) {
@@ -262,18 +272,24 @@ void StepRecorder::noteOutput(const Instruction &call) {
   for (StringRef token : roughTokensOf(code))
     if (token.starts_with('"'))
       topic += " " + token.str();
+    else if (is_contained({"stderr", "cerr", "clog"}, token))
+      topic += " to stderr";
   for (auto [i, parameter] : enumerate(callee.parameters)) {
     Value value = machine.operand(i);
+    isInexact |= value.kind == Value::Kind::Pointer && !isConstantOutput(value);
     (value.isAddress() ? addresses : numbers) += " " + exactText(value, program.variables[parameter].type, WidestValue);
   }
-  // The model of a stream of C++ is not given the numbers, so the code has to stand for them.
-  if (callee.name == "__print")
+  // The model of a stream of C++ is not given the numbers, so the code has to stand for them. That is enough for
+  // global variables, whose stores are compared.
+  if (callee.name == "__print") {
     addresses += code;
+    isInexact |= any_of(roughTokensOf(code), [&](StringRef token) { return localNames.contains(token); });
+  }
   add({.kind = EventKind::Action, .name = topic + numbers + addresses, .topic = topic, .text = topic + numbers});
 }
 
 void StepRecorder::noteSynchronization(StringRef operation, Value object, RunEvent::Role role, bool isSignal) {
-  if (object.kind != Value::Kind::Pointer || !names.at(object).isDeclared)
+  if (object.kind != Value::Kind::Pointer || (!names.at(object).isDeclared && role != RunEvent::Role::Takes))
     return;
   const std::string &topic = names.at(object).topic;
   RunEvent event{.kind = EventKind::Synchronization,

@@ -32,7 +32,7 @@ public:
   void finish(ProgramGraph &graph, const llvm::SourceMgr &sources, bool hasRaces);
 
   bool isOutdated = false; ///< A topic has turned out to be shared, so the steps so far are too long.
-  bool isInexact = false;  ///< Some work has a value that depends on an input.
+  bool isInexact = false;  ///< Some work has a value that depends on an input, or that is not recorded.
 
 private:
   bool pausesBefore(const Instruction &next) override;
@@ -60,6 +60,7 @@ private:
   void followAssertion(const Instruction &next);
   void noteRead(const PlaceName &name, const std::string &value);
   void noteStore(const PlaceName &name, const std::string &value, bool isLocal);
+  bool isConstantOutput(Value pointer);
   void noteOutput(const Instruction &call);
   void noteFree(Value block);
   void noteSynchronization(llvm::StringRef operation, Value object, RunEvent::Role role, bool isSignal = false);
@@ -73,6 +74,7 @@ private:
   llvm::DenseMap<Address, llvm::SmallVector<uint32_t, 1>> statementsAt; ///< These begin at an address.
   llvm::DenseSet<VarId> assertedRegisters;                              ///< Assertions read these variables,
   llvm::StringSet<> assertedNames;                                      ///< and have these tokens.
+  llvm::StringSet<> localNames; ///< The user's functions have variables with these names.
 
   Draft draft;
   std::vector<RunEvent> events; ///< The steps refer to these until finish() is called.

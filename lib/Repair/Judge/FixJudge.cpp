@@ -2,6 +2,7 @@
 
 #include "tenon/Repair/Judge/FixJudge.h"
 
+#include "DoomedReads.h"
 #include "Occurrences.h"
 #include "RunInclusion.h"
 
@@ -45,7 +46,9 @@ struct FixJudge::Faulty {
   std::optional<Occurrences> ofPassing;
   const Occurrences ofAll{allRunsOf(graphs.front()), events};
   const BitVector survived = survivedStatementsOf(graphs.front());
+  const FreeChoices choices{graphs.front(), events};
   Projections projections;
+  std::optional<DoomedReads> doomedReads;
 };
 
 namespace {
@@ -77,7 +80,8 @@ private:
   void addLostValues(const Lts &nonPreemptive, Comparison &comparison) const;
   std::string describe(const Witness &witness, StringRef otherSide) const;
   std::string originOf(const Witness &added);
-  std::optional<MissingGoal> missingGoal(const std::optional<Witness> &lost, const std::optional<Witness> &added) const;
+  std::optional<MissingGoal> missingGoal(const Lts &nonPreemptive, const std::optional<Witness> &lost,
+                                         const std::optional<Witness> &added) const;
 
   ArrayRef<RunSet> passing;
   const Occurrences &before;
@@ -223,7 +227,9 @@ void RunComparison::addLostValues(const Lts &nonPreemptive, Comparison &comparis
 std::string RunComparison::describe(const Witness &witness, StringRef otherSide) const {
   constexpr size_t ShownAlternatives = 2;
   const RunEvent &last = events[witness.run.back()];
-  auto textOf = [](const RunEvent &event) { return event.text.empty() ? event.topic : event.text; };
+  auto textOf = [](const RunEvent &event) {
+    return event.text.empty() ? StringRef(event.name).ltrim('?').str() : event.text;
+  };
   std::string text = events.describe(witness.run);
   if (witness.run.size() == 1 && last.kind == Kind::Silence)
     return last.threads ? events.nameOf(last.threads) + " does nothing" : "no thread does anything";
@@ -231,8 +237,8 @@ std::string RunComparison::describe(const Witness &witness, StringRef otherSide)
     text += (text.empty() ? "" : "; ") + events.nameOf(last.threads) + ": " + textOf(last);
   std::vector<std::string> instead;
   for (EventId id : witness.instead)
-    if (const RunEvent &other = events[id];
-        ((other.threads & last.threads) || last.kind == Kind::Silence) && !is_contained(instead, textOf(other)))
+    if (const RunEvent &other = events[id]; ((other.threads & last.threads) || last.kind == Kind::Silence) &&
+                                            textOf(other) != textOf(last) && !is_contained(instead, textOf(other)))
       instead.push_back(textOf(other));
   if (instead.empty())
     return text;
@@ -251,7 +257,7 @@ std::string RunComparison::originOf(const Witness &added) {
   return wasPossible ? "this run could only fail before, and now passes: " : "this run is new: ";
 }
 
-std::optional<MissingGoal> RunComparison::missingGoal(const std::optional<Witness> &lost,
+std::optional<MissingGoal> RunComparison::missingGoal(const Lts &nonPreemptive, const std::optional<Witness> &lost,
                                                       const std::optional<Witness> &added) const {
   using enum MissingGoal::Kind;
   auto goalOn = [&](MissingGoal::Kind kind, EventId id) {
@@ -259,17 +265,17 @@ std::optional<MissingGoal> RunComparison::missingGoal(const std::optional<Witnes
   };
   auto isNameable = [&](EventId id) { return events[id].kind <= Kind::Store && !events[id].target.empty(); };
   // Another thread may do what one no longer does.
-  auto findOnlyIn = [&](const Occurrences &one, const Occurrences &other) -> std::optional<EventId> {
+  auto findOnlyIn = [&](const auto &some, const Occurrences &other) -> std::optional<EventId> {
     std::set<StringRef> targets;
     for (EventId id : other.events)
       targets.insert(events[id].target);
-    auto found =
-        find_if(one.events, [&](EventId id) { return isNameable(id) && !targets.contains(events[id].target); });
-    return found == one.events.end() ? std::nullopt : std::optional(*found);
+    auto found = find_if(some, [&](EventId id) { return isNameable(id) && !targets.contains(events[id].target); });
+    return found == some.end() ? std::nullopt : std::optional(*found);
   };
-  if (std::optional<EventId> impossible = findOnlyIn(before, after))
+  // A value that takes a preemption may be the result of a race.
+  if (std::optional<EventId> impossible = findOnlyIn(nonPreemptive.alphabet().labels(), after))
     return goalOn(Reaches, *impossible);
-  if (std::optional<EventId> novel = findOnlyIn(after, before))
+  if (std::optional<EventId> novel = findOnlyIn(after.events, before))
     return goalOn(Never, *novel);
   if (added && events[added->run.back()].kind >= Kind::End)
     for (EventId skipped : make_filter_range(added->instead, isNameable))
@@ -305,10 +311,16 @@ void RunComparison::addTo(Comparison &comparison) {
     comparison.add(NewRun, originOf(*added) + describe(*added, "passing runs have"));
   if (!lost && !lostPart && !added)
     compareFinalValues(comparison);
+  // A store that changes places could leave the very section that a new lock protects.
+  if (auto isNewLock = [&](const Occurrences::Use &use) { return use.takes && !before.uses.contains(use); };
+      reordering && comparison.isVerified() && any_of(after.uses, isNewLock))
+    comparison.add(NewOverlap,
+                   "the order of the work has changed in " + events.nameOf(reordering) + ", and so has the locking");
   if (!isDecided)
     comparison.add(Undecided, "there are too many runs to compare them all");
   if (!comparison.isVerified())
-    comparison.missingGoal = missingGoal(lost ? lost : lostPart, added);
+    comparison.missingGoal =
+        missingGoal(passingRuns(withEnds, Schedule::NonPreemptive).front(), lost ? lost : lostPart, added);
 }
 
 FixJudge::FixJudge(std::vector<EventGraph> graphs, PassingEnd end, RunEvents &events)
@@ -331,17 +343,24 @@ Comparison FixJudge::compare(const EventGraph &version, const Scope &scope, uint
   Occurrences after(runs, events);
   work += version.edges.size() / 2;
   compareOccurrences(*faulty->ofPassing, faulty->ofAll, after, events, comparison);
-  addLostCases(faulty->graphs.front(), faulty->survived, *faulty->ofPassing, after, comparison);
   if (!hasPassingRuns()) {
-    if (ThreadSet idle = faulty->ofAll.working & ~after.working)
+    if (ThreadSet idle = faulty->ofAll.working & ~after.active)
       comparison.add(Difference::Kind::LostThread, "no work is done any more by " + events.nameOf(idle));
     comparison.add(Difference::Kind::NoPassingRun, "no run of the faulty text passes, so none shows what was meant");
     return comparison;
   }
+  addLostCases(faulty->graphs.front(), faulty->survived, *faulty->ofPassing, after, comparison);
   Projections withoutIgnored;
   RunComparison(faulty->passing, *faulty->ofPassing, scope.isIgnored ? withoutIgnored : faulty->projections, runs,
                 after, events, scope, work)
       .addTo(comparison);
+  if (comparison.isVerified())
+    faulty->choices.compareWith(FreeChoices(version, events), after, events, comparison);
+  if (scope.isIgnored || comparison.has({Difference::Kind::NewRun, Difference::Kind::Undecided}))
+    return comparison;
+  if (!faulty->doomedReads)
+    faulty->doomedReads.emplace(faulty->graphs.front(), faulty->passing.front().states, events);
+  faulty->doomedReads->compare(version, comparison);
   return comparison;
 }
 

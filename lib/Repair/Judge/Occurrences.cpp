@@ -79,8 +79,9 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
       if (table[id].isLocal || table[id].kind == EventKind::End)
         continue;
       uses.insert(useOf(table[id]));
-      if (table[id].kind != EventKind::Synchronization && has_single_bit(table[id].threads))
-        working |= table[id].threads;
+      ThreadSet threads = table[id].kind == EventKind::Synchronization ? 0 : table[id].threads;
+      active |= threads;
+      working |= has_single_bit(threads) ? threads : 0;
     }
   }
   for (StateId state : runs.states.set_bits())
@@ -191,6 +192,58 @@ void addLostCases(const EventGraph &faulty, const BitVector &survived, const Occ
     comparison.add(Difference::Kind::LostCase, "only failing runs had this, and now no run has: " + listOfSome(lost));
 }
 
+FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
+  // It is the scheduler's choice whom a signal wakes.
+  BitVector counts(graph.steps.size());
+  for (auto [number, step] : enumerate(graph.steps))
+    counts[number] = !step.isOptional && !step.isVariant && none_of(step.events, [&](EventId id) {
+      return table[id].kind == EventKind::Synchronization && table[id].role == RunEvent::Role::Signals;
+    });
+  for (StateId state = 0; state < graph.states.size(); ++state) {
+    SmallVector<const EventGraph::Step *, 8> offered;
+    for (const EventGraph::Edge &edge : graph.edgesOf(state))
+      if (counts[edge.step] && graph.steps[edge.step].threads)
+        offered.push_back(&graph.steps[edge.step]);
+    SmallDenseMap<ThreadSet, size_t, 8> alternatives;
+    for (const EventGraph::Step *step : offered)
+      widest[step->threads] = std::max(widest[step->threads], ++alternatives[step->threads]);
+    for (const EventGraph::Step *step : offered) {
+      // A thread also chooses between a step of its own and one with a partner.
+      auto isRival = [&](const auto &group) {
+        return group.first == step->threads ? group.second > 1 : (group.first & step->threads) == step->threads;
+      };
+      for (EventId id : any_of(alternatives, isRival) ? ArrayRef(step->events) : ArrayRef<EventId>())
+        if (table[id].kind < EventKind::Store)
+          actions.insert(id);
+    }
+  }
+}
+
+void FreeChoices::compareWith(const FreeChoices &version, const Occurrences &ofVersion, const RunEvents &table,
+                              Comparison &comparison) const {
+  for (EventId id : actions)
+    if (!ofVersion.events.contains(id) && !table[id].text.empty())
+      return comparison.add(Difference::Kind::LostCase,
+                            table.nameOf(table[id].threads) + " can no longer choose `" + table[id].text + "`");
+  for (auto [threads, count] : widest)
+    if (auto now = version.widest.find(threads); count > 1 && (now == version.widest.end() || now->second < count))
+      return comparison.add(Difference::Kind::LostCase, table.nameOf(threads) + " could choose among " +
+                                                            std::to_string(count) + " steps, and now has fewer");
+}
+
+/// New code that never runs may make a fix right for these threads alone.
+static void addUntestedCode(const Occurrences &faulty, const Occurrences &version, Comparison &comparison) {
+  std::vector<std::string> untested;
+  for (const auto &[code, now] : version.statements)
+    if (auto old = faulty.statements.find(code);
+        old == faulty.statements.end() ||
+        (now.running >= old->second.running && now.idle.size() > old->second.idle.size()))
+      append_range(untested, map_range(now.idle, std::mem_fn(&StringRef::str)));
+  if (!untested.empty())
+    comparison.add(Difference::Kind::LostCase,
+                   "this is new and never runs, so it is not checked: " + listOfSome(untested));
+}
+
 /// One operation on a lock or a condition variable may take the place of another, as `notifyAll` does for `notify`.
 static bool isReplaced(const Use &lost, const Occurrences &passing, const Occurrences &version) {
   return lost.kind == EventKind::Synchronization && any_of(version.uses, [&](const Use &use) {
@@ -202,7 +255,7 @@ static bool isReplaced(const Use &lost, const Occurrences &passing, const Occurr
 static void addLostUses(const Occurrences &passing, const Occurrences &version, const RunEvents &events,
                         Comparison &comparison) {
   using enum Difference::Kind;
-  ThreadSet idle = passing.working & ~version.working;
+  ThreadSet idle = passing.working & ~version.active;
   if (idle)
     comparison.add(LostThread, "no work is done any more by " + events.nameOf(idle));
   std::map<std::pair<Difference::Kind, std::string>, ThreadSet> threadsOfPhrase;
@@ -259,6 +312,7 @@ void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, c
                         const RunEvents &events, Comparison &comparison) {
   addDeadCode(passing, version, comparison);
   addLostUses(passing, version, events, comparison);
+  addUntestedCode(faulty, version, comparison);
   addNewSignals(faulty, version, events, comparison);
   addNewOverlap(faulty, version, events, comparison);
   // One thread may now wait for the other, but it must not start only when that has ended.

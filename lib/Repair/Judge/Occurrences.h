@@ -43,6 +43,7 @@ struct Occurrences {
   /// For each thread and each object of synchronization, these statements do more than take and release a lock.
   std::map<std::pair<ThreadSet, std::string_view>, std::set<uint32_t>> signals;
   ThreadSet working = 0; ///< These threads do some work by themselves.
+  ThreadSet active = 0;  ///< These take part in some work.
 
 private:
   void findSignals(const RunSet &runs, const RunEvents &table);
@@ -55,6 +56,19 @@ llvm::BitVector survivedStatementsOf(const EventGraph &graph);
 /// Adds those of the `survived` statements of the faulty program that neither its passing runs have nor a version runs.
 void addLostCases(const EventGraph &faulty, const llvm::BitVector &survived, const Occurrences &passing,
                   const Occurrences &version, Comparison &comparison);
+
+/// The free choices of the threads, as by `select`, by `|` or by an input. No scheduler decides them, so a fix that
+/// takes an alternative away may have deleted the hard case. The time is O(edges × threads).
+struct FreeChoices {
+  FreeChoices(const EventGraph &graph, const RunEvents &table);
+
+  /// Adds an alternative that a version lacks.
+  void compareWith(const FreeChoices &version, const Occurrences &ofVersion, const RunEvents &table,
+                   Comparison &comparison) const;
+
+  std::set<EventId> actions;          ///< Some alternative does these.
+  std::map<ThreadSet, size_t> widest; ///< These threads have at most so many alternatives in one state.
+};
 
 /// Adds what the passing runs had and a version lacks, and the overlaps that no run of the faulty program had.
 void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, const Occurrences &version,

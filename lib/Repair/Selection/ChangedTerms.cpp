@@ -326,8 +326,10 @@ private:
   /// Compares what a process, a component or a function says about the question, apart from its statements.
   void compareCode(const ast::Definition &old, const ast::Definition &now) {
     StringRef name = old.name.name;
-    if (ghosts.isPredicate(name))
+    if (ghosts.isPredicate(name)) {
       add(Easier, formatv("it changes {0}, which an `assert` uses", name), replacing(now.range, spellingOf(old.range)));
+      changes.back().needsPassingRun = true;
+    }
     const auto *oldThread = dyn_cast<ast::ComponentDefinition>(&old);
     const auto *newThread = dyn_cast<ast::ComponentDefinition>(&now);
     if (oldThread && oldThread->crash.isValid() &&
@@ -366,9 +368,11 @@ private:
     std::map<StringRef, const ast::Expr *> now = sharedIn(newDefinitions);
     for (auto [name, old] : sharedIn(before.definitions()))
       if (ghosts.belongsToGiven(name) && now.contains(name) &&
-          codeOf(spellingOf(old->range)) != codeOf(spellingOf(now[name]->range)))
+          codeOf(spellingOf(old->range)) != codeOf(spellingOf(now[name]->range))) {
         add(Easier, formatv("it changes the initial value of {0}, which only given code stores to", name),
             replacing(now[name]->range, spellingOf(old->range)));
+        changes.back().needsPassingRun = true;
+      }
   }
 
   static size_t countMarks(const CodeItems &items, StringRef owner, StringRef word) {

@@ -157,7 +157,7 @@ void ClaimProver::weighGhosts(Revision &revision, const LoadedModel &version) {
   Comparison facts;
   faulty.ghosts().compareWith(GhostCode(CodeItems(version)), facts);
   for (const Difference &difference : facts.differences)
-    if (difference.kind == Difference::Kind::GhostStore && (!isExplored() || judge->hasPassingRuns())) {
+    if (difference.kind == Difference::Kind::GhostStore && mayHavePassingRuns()) {
       revision.changesQuestion = true;
       revision.repair.costs.push_back(difference.sentence);
     }

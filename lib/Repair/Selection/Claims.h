@@ -22,6 +22,7 @@ public:
   bool isExplored(uint64_t maxWork = WholeSystemWork);
   /// Whether it is explored, and a search has work left.
   bool canProve();
+  bool mayHavePassingRuns() { return !isExplored() || judge->hasPassingRuns(); }
 
   /// Finds all that speaks against the claim for a text whose goals hold. Each graph and each inclusion of runs gets
   /// `maxWork`.

@@ -97,6 +97,14 @@ EventId EventRecorder::addPlainAction(RunEvent event) {
   return events.add(std::move(event));
 }
 
+static RunEvent synchronizationOn(const std::string &object, ThreadSet threads, bool takes) {
+  return {.kind = EventKind::Synchronization,
+          .name = object,
+          .threads = threads,
+          .topic = object,
+          .role = takes ? RunEvent::Role::Takes : RunEvent::Role::Signals};
+}
+
 void EventRecorder::addCall(RunEvent event, const ProgramAction &call, const Program &provider, Part &part) {
   event.kind = waiting->calls.contains(call.label)      ? EventKind::Synchronization
                : waiting->readings.contains(call.label) ? EventKind::Read
@@ -126,6 +134,9 @@ void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &ed
   if (lead.isOperation()) {
     if (uint32_t provider = movers[reader].first; !isNewProvider[provider])
       addCall(std::move(event), lead, system->components[provider], parts.front());
+    else
+      parts.front().first.push_back(
+          events.add(synchronizationOn(system->components[provider].name, threads, /*takes=*/true)));
     return;
   }
   if (!lead.communicates())
@@ -149,14 +160,6 @@ void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &ed
   event.target.clear();
   event.threads = bits[movers[reader].first];
   parts[reader].first.push_back(events.add(event));
-}
-
-static RunEvent synchronizationOn(const std::string &object, ThreadSet threads, bool takes) {
-  return {.kind = EventKind::Synchronization,
-          .name = object,
-          .threads = threads,
-          .topic = object,
-          .role = takes ? RunEvent::Role::Takes : RunEvent::Role::Signals};
 }
 
 bool EventRecorder::spawns(Mover mover) const {
@@ -196,15 +199,28 @@ bool EventRecorder::onlySynchronizes(const ProgramAction &action) const {
 }
 
 void EventRecorder::addReads(Mover mover, Part &part) {
-  for (VariableId id : transitionAt(*system, mover).action.variablesRead())
-    if (const ProgramVariable &variable = system->variables[id];
-        variable.isShared && variable.written && !variable.isScratch && !isLockState(variable) && !isNewVariable[id])
-      part.first.push_back(
-          events.add({EventKind::Read, variable.written->root, bits[mover.first], variable.written->root}));
+  for (VariableId id : transitionAt(*system, mover).action.variablesRead()) {
+    const ProgramVariable &variable = system->variables[id];
+    if (!variable.isShared || !variable.written || variable.isScratch || (isLockState(variable) && !isNewVariable[id]))
+      continue;
+    const std::string &root = variable.written->root;
+    if (isNewVariable[id])
+      part.first.push_back(events.add(synchronizationOn(root, bits[mover.first], /*takes=*/true)));
+    else if (variable.sort.kind != SortKind::Array && variable.written->type.columns().size() == 1)
+      part.readScalars.push_back(id);
+    else
+      part.first.push_back(events.add({EventKind::Read, root, bits[mover.first], root, "", root}));
+  }
 }
 
-/// The two outcomes of an `assert` by itself are two transitions, of which the failing one has the cause. One within a
-/// larger step may be passed over, which only the stores of that step show.
+EventId EventRecorder::readOf(const SeenStore &value, uint32_t mover) {
+  auto [entry, isNew] = knownReads.try_emplace({&value, mover});
+  if (isNew)
+    entry->second = events.add(
+        {EventKind::Read, value.text, bits[mover], system->variables[value.variable].written->root, "", value.text});
+  return entry->second;
+}
+
 void EventRecorder::addAssertions(Mover mover, Part &part) {
   const Program &program = system->components[mover.first];
   const ProgramTransition &step = transitionAt(*system, mover);
@@ -311,6 +327,8 @@ void EventRecorder::see(const SystemStep &step, Evaluator valueOf, SpaceEdge &ed
     return movers.front().first;
   };
   for (const Part &part : entry->second) {
+    for (VariableId id : part.readScalars)
+      edge.note = extend(edge.note, readOf(stores->presentValueOf(id, valueOf), part.component));
     for (EventId event : part.first)
       edge.note = extend(edge.note, withArguments(event, step, valueOf));
     for (const SeenStore *store : stored)

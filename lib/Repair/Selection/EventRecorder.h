@@ -37,8 +37,8 @@ private:
 
 /// Notes on the edges of one space what their steps do. A message comes first, then what its writer stores, its
 /// receipt, and what its reader stores. So a buffer changes only the time that can pass in the middle. Variables and
-/// providers that the faulty model lacks are the means of a fix, and have no events. Nor has a thread's own variable
-/// that no goal or assertion depends on.
+/// providers that the faulty model lacks are the means of a fix, and only count as locks. There is no event for a
+/// thread's own variable that no goal or assertion depends on.
 class EventRecorder final : public StepObserver {
 public:
   EventRecorder(ModelEvents &shared, const LabelTable &labels) : shared(shared), events(shared.table), labels(labels) {}
@@ -63,6 +63,7 @@ private:
   struct Part {
     uint32_t component;
     llvm::SmallVector<EventId, 2> first = {}, last = {};
+    llvm::SmallVector<VariableId, 2> readScalars = {}; ///< Their reads are events with values.
   };
 
   std::vector<Part> partsOf(llvm::ArrayRef<Mover> movers, const SpaceEdge &edge);
@@ -75,6 +76,7 @@ private:
   RunEvent actionEvent(LabelId action, LabelId label, ThreadSet threads) const;
   EventId addPlainAction(RunEvent event);
   std::optional<EventId> eventOf(const SeenStore &store, uint32_t mover);
+  EventId readOf(const SeenStore &value, uint32_t mover);
   /// The label of a `step` lacks its arguments, so this adds them to its action.
   EventId withArguments(EventId id, const SystemStep &step, Evaluator valueOf);
   /// Returns the note of a list with one more event.
@@ -91,6 +93,7 @@ private:
   llvm::BitVector isProvider, isNewProvider, isNewVariable;
   std::map<std::tuple<LabelId, bool, llvm::SmallVector<Mover, 2>>, std::vector<Part>> knownParts;
   llvm::DenseMap<std::pair<const SeenStore *, uint32_t>, std::optional<EventId>> knownStores;
+  llvm::DenseMap<std::pair<const SeenStore *, uint32_t>, EventId> knownReads;
   llvm::DenseMap<std::pair<uint32_t, EventId>, uint32_t> extensions;
   std::deque<std::vector<EventId>> notes{1};
 };

@@ -216,10 +216,15 @@ std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadR
   });
 }
 
+bool FaultyModel::isDropped(const RepairQuestion &asked, const Model &version) const {
+  return hasGoal(asked, original.theModel()) && !hasGoal(asked, version);
+}
+
 bool FaultyModel::checkTargets(Revision &revision, Lowering &lowering, const RepairSettings &how) {
   bool isDecided = true;
   for (const RepairQuestion &target : unreached) {
-    if (!revision.changed.empty() && !revision.changed.contains(target.system))
+    if ((!revision.changed.empty() && !revision.changed.contains(target.system)) ||
+        isDropped(target, lowering.theModel()))
       continue;
     std::optional<Answer> answer = worstResultOf(target, lowering, how, false, false);
     work += ShortWork / 10 + (answer ? std::min(answer->statistics.transitions, 2 * ProofWork) : 0);

@@ -49,6 +49,8 @@ public:
 
   /// Answers the questions of the file as it is. It has to be called first.
   llvm::Error prepare(const Answer *known = nullptr);
+  /// Whether a version has dropped the goal that asks a question. It may then lack what the goal names, too.
+  bool isDropped(const RepairQuestion &asked, const Model &version) const;
   /// Reads another version of the file.
   LoadedModel load(llvm::StringRef text) const { return {text, file, settings.sema, budget}; }
 

@@ -29,14 +29,14 @@ std::string adviceOn(const MissingGoal &goal, FaultyModel &faulty, StringRef ver
     return formatv("assert {0} = {1}{2} check {3} satisfies {0};", name, operators, goal.target, system).str();
   };
   if (goal.kind == Reaches && violates(version, reaches, faulty))
-    return "if that has to stay possible, add the goal `" + reaches + "`";
+    return "if that has to stay possible, add this goal to both texts: `" + reaches + "`";
   // A variable can have a value that no run stores, as it has its initial one.
   if (std::string never = formula("Never", "[]!");
       goal.kind == Never && violates(version, never, faulty) &&
       (!goal.target.starts_with('[') || violates(faulty.original.text(), reaches, faulty)))
-    return "if that must not happen, add the goal `" + never + "`";
+    return "if that must not happen, add this goal to both texts: `" + never + "`";
   if (std::string done = formula("Done", "<>"); goal.kind == Eventually && violates(version, done, faulty))
-    return "if that must not be skipped, add the goal `" + done + "`";
+    return "if that must not be skipped, add this goal to both texts: `" + done + "`";
   return formatv("if it matters when `{0}` happens, say so in an `assert`, an invariant or a `property`", goal.event);
 }
 

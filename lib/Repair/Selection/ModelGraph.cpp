@@ -107,20 +107,30 @@ static void addStatements(EventGraph &graph, ArrayRef<SmallVector<StringRef, 2>>
         step.statements.push_back(static_cast<uint32_t>(number));
 }
 
-/// An `if` without `else` has a case without a statement. So each outcome of a test that some step has counts as one.
-static void addCases(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps, LoadedModel &loaded) {
+static bool isUsersTest(const ProgramTransition &step, const Program &program) {
+  return step.action.kind == ActionKind::Constraint && step.range.isValid() && !step.text.empty() && !program.isLibrary;
+}
+
+/// An `if` without `else` has a case without a statement. So an outcome of a test counts as one if some step has it, or
+/// if the faulty model lacks the test.
+static void addCases(EventGraph &graph, const ProgramSystem &programs, ArrayRef<const ProgramTransition *> testsOfSteps,
+                     LoadedModel &loaded, ModelEvents &events) {
   const SourceMgr &sources = loaded.frontend().sourceManager();
   StringMap<uint32_t> numbers;
-  for (auto [step, test] : zip(graph.steps, testsOfSteps)) {
-    if (!test)
-      continue;
-    std::string code = codeOf(test->text);
-    auto [entry, isNew] = numbers.try_emplace(code, graph.statements.size());
+  auto numberOf = [&](const ProgramTransition &test) {
+    auto [entry, isNew] = numbers.try_emplace(codeOf(test.text), graph.statements.size());
     if (isNew)
-      graph.statements.push_back(
-          {code, formatv("the case `{0}` (line {1})", test->text, sources.FindLineNumber(test->range.Start))});
-    step.statements.push_back(entry->second);
-  }
+      graph.statements.push_back({entry->first().str(), formatv("the case `{0}` (line {1})", test.text,
+                                                                sources.FindLineNumber(test.range.Start))});
+    return entry->second;
+  };
+  for (auto [step, test] : zip(graph.steps, testsOfSteps))
+    if (test)
+      step.statements.push_back(numberOf(*test));
+  for (const Program &program : programs.components)
+    for (const ProgramTransition &test : program.transitions)
+      if (isUsersTest(test, program) && events.isNew(codeOf(test.text)))
+        numberOf(test);
 }
 
 static StringSet<> jointWordsOf(const StateSpace &space) {
@@ -172,9 +182,7 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
       if (SMRange range = transitionAt(*programs, mover).range; range.isValid())
         texts.push_back(spellingOf(range));
     const ProgramTransition *lead = programs && !movers.empty() ? &transitionAt(*programs, movers.front()) : nullptr;
-    bool isTest = lead && lead->action.kind == ActionKind::Constraint && lead->range.isValid() && !lead->text.empty() &&
-                  !programs->components[movers.front().first].isLibrary;
-    testsOfSteps.push_back(isTest ? lead : nullptr);
+    testsOfSteps.push_back(lead && isUsersTest(*lead, programs->components[movers.front().first]) ? lead : nullptr);
     return entry->second;
   };
   std::vector<ThreadSet> bits;
@@ -188,7 +196,8 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
   };
   addStates(graph, *space, *count, stepOf, threadsOf);
   addStatements(graph, textsOfSteps, loaded);
-  addCases(graph, testsOfSteps, loaded);
+  if (programs)
+    addCases(graph, *programs, testsOfSteps, loaded, events);
   return graph;
 }
 

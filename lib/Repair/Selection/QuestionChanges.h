@@ -28,6 +28,7 @@ struct QuestionChange {
   Effect effect;
   std::string sentence;              ///< `it changes Disk, which is given`
   std::vector<SourceEdit> undo = {}; ///< They edit the new text. There are none if it cannot be undone.
+  bool needsPassingRun = false;      ///< If no run passes, the fault may lie in what has changed.
 };
 
 /// Compares the questions. The `ghosts` are those of the old version. It is no change if a goal that

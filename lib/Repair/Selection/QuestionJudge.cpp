@@ -54,6 +54,8 @@ void QuestionJudge::judgeChanges(Revision &revision) {
   std::vector<std::string> &costs = revision.repair.costs;
   std::vector<const QuestionChange *> easier;
   for (const QuestionChange &change : found) {
+    if (change.needsPassingRun && !faulty.aims.empty() && !faulty.claims().mayHavePassingRuns())
+      continue;
     revision.changesQuestion |= change.effect == Other;
     if (change.effect == Easier)
       easier.push_back(&change);

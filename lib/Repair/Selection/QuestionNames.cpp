@@ -17,6 +17,10 @@ bool isAboutSafety(const RepairQuestion &question, const Model &model) {
          model.findProgressTests(question.property).empty();
 }
 
+bool hasGoal(const RepairQuestion &question, const Model &model) {
+  return any_of(model.goals, [&](const Goal &goal) { return question.asksTheSame(RepairQuestion::of(goal)); });
+}
+
 Error checkNames(const RepairQuestion &question, const Model &model) {
   const SystemModel *system = model.findSystem(question.system);
   if (!system && !model.findDefinition(question.system) && question.system != defaultSystemName(model))

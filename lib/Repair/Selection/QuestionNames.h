@@ -19,6 +19,8 @@ llvm::Error checkNames(const RepairQuestion &question, const Model &model);
 /// only that has the named component.
 RepairQuestion withNamedSideFirst(RepairQuestion question, LoadedModel &loaded);
 
+bool hasGoal(const RepairQuestion &question, const Model &model);
+
 } // namespace tenon
 
 #endif // TENON_LIB_REPAIR_SELECTION_QUESTIONNAMES_H

@@ -34,12 +34,11 @@ bool StepStores::mentions(Term term, VariableId id) {
   return entry->second;
 }
 
-void StepStores::addElements(VariableId id, const DataValue &value, size_t first, size_t count) {
+const SeenStore &StepStores::storeOf(VariableId id, const DataValue &value, size_t first, size_t count) {
   auto [entry, isNew] =
       known.try_emplace({id, first, to_vector<1>(ArrayRef(value.elements.all()).slice(first, count))});
-  found.push_back(&entry->second);
   if (!isNew)
-    return;
+    return entry->second;
   Valuation valuation = valuationOf(system, id, value);
   entry->second = {id, valuation.shownName(first), valuation.describeElements(first).front()};
   if (valuation.item.isSet() && count == 1) {
@@ -48,6 +47,11 @@ void StepStores::addElements(VariableId id, const DataValue &value, size_t first
     valuation.compareWith(other);
     entry->second.text = valuation.changes().front();
   }
+  return entry->second;
+}
+
+const SeenStore &StepStores::presentValueOf(VariableId id, StepObserver::Evaluator valueOf) {
+  return storeOf(id, valueOf(variables[id]), 0, 1);
 }
 
 void StepStores::addUpdate(const SystemStep::Update &update, StepObserver::Evaluator valueOf) {
@@ -75,12 +79,12 @@ void StepStores::addUpdate(const SystemStep::Update &update, StepObserver::Evalu
     DataType item = system.variables[id].item;
     size_t width = item.isSet() ? item.size() : 1;
     for (size_t first = 0; first < value.elements.size(); first += width)
-      addElements(id, value, first, width);
+      found.push_back(&storeOf(id, value, first, width));
     return;
   }
   for (size_t element : elements)
     if (element < value.elements.size()) // To remove a number that a set cannot have does nothing.
-      addElements(id, value, element, 1);
+      found.push_back(&storeOf(id, value, element, 1));
 }
 
 /// The columns of a list, an option or a union mean nothing by themselves, so each changed value is one store. A

@@ -28,12 +28,14 @@ public:
   /// Returns the stores in the order of their places. Equal stores have the same address for as long as this object
   /// lives. The list is valid until the next call.
   llvm::ArrayRef<const SeenStore *> of(const SystemStep &step, StepObserver::Evaluator valueOf);
+  /// Returns the value of a scalar variable before a step, as if it were stored.
+  const SeenStore &presentValueOf(VariableId id, StepObserver::Evaluator valueOf);
 
 private:
   void addUpdate(const SystemStep::Update &update, StepObserver::Evaluator valueOf);
   void addCells(const DeclaredVariable &variable, const SystemStep &step, StepObserver::Evaluator valueOf);
   void addQueues(VariableId first, const SystemStep &step, StepObserver::Evaluator valueOf);
-  void addElements(VariableId id, const DataValue &value, size_t first, size_t count);
+  const SeenStore &storeOf(VariableId id, const DataValue &value, size_t first, size_t count);
   bool mentions(Term term, VariableId id);
 
   const ProgramSystem &system;

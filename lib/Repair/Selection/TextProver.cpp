@@ -62,6 +62,8 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
   std::vector<SourceEdit> expectations;
   for (Aim &aim : faulty.aims) {
     bool isAsked = &aim == &faulty.aims.front();
+    if (faulty.isDropped(aim.question, loaded.theModel()))
+      continue;
     if (!isAsked && !isChanged(aim.question.system) && !isChanged(aim.question.property)) {
       revision.unmended += aim.before == Verdict::Violated;
       if (aim.before == Verdict::Violated)

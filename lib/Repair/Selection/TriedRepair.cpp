@@ -48,6 +48,9 @@ public:
       return error;
     if (!given.isGood())
       return errorsOfGiven();
+    if (faulty.isDropped(question, given.theModel()) &&
+        (given.definitionOf(question.system) || !original.definitionOf(question.system)))
+      return reject(RepairOutcome::Unrepairable, "the new text drops the goal that " + question.statement());
     if (Error error = checkNames(question, given.theModel()))
       return problem("'" + tried.name + "' has to be a whole new version of the model, but " +
                      toString(std::move(error)));
@@ -105,9 +108,8 @@ private:
     std::vector<RepairQuestion> added;
     for (const Goal &goal : given.theModel().goals) {
       RepairQuestion asked = RepairQuestion::of(goal);
-      auto isSame = [&](const Goal &old) { return asked.asksTheSame(RepairQuestion::of(old)); };
       if (goal.expectation != Goal::Expectation::Violated && isAsked(goal, given.lowering()) &&
-          none_of(faulty.original.theModel().goals, isSame))
+          !hasGoal(asked, faulty.original.theModel()))
         added.push_back(std::move(asked));
     }
     return added;
@@ -189,21 +191,62 @@ private:
     revision.harms |= revision.loses;
     return judgeBy([&](Comparison &facts) {
       facts = compareAtSomeSize();
+      if (facts.isVerified())
+        compareOtherSystems(facts);
+      if (facts.isVerified())
+        compareAtLargerSizes(facts);
       if (!keepsQuestion)
         facts.add(Difference::Kind::OtherQuestion, "so the two versions do not answer the same question");
     });
   }
 
-  /// A large system is compared with smaller constants.
+  /// A large system is compared with smaller constants, which shows differences but proves nothing.
   Comparison compareAtSomeSize() {
     if (auto small = findSmallInstance(faulty.original, faulty.file, question, faulty.settings, budget)) {
       FaultyModel inner(faulty.original.text(), faulty.file, question, small->settings, budget, work);
       if (!errorToBool(inner.prepare())) {
-        sizeOfComparison = "the runs were compared with " + small->values + ", and the goals proved at the real size";
-        return inner.claims().compare(tried.text, ThoroughWork);
+        Comparison facts = inner.claims().compare(tried.text, ThoroughWork);
+        facts.add(Difference::Kind::Undecided,
+                  "the runs were compared only with " + small->values + ", and the goals proved at the real size");
+        return facts;
       }
     }
     return faulty.claims().compare(tried.text, ThoroughWork);
+  }
+
+  /// A fix that meets the goals with one more thread may still leave that thread without work.
+  void compareAtLargerSizes(Comparison &facts) {
+    using enum Difference::Kind;
+    for (const SmallInstance &larger : nextLargerInstances(faulty.original, question.system, faulty.settings)) {
+      Allowance allowance(budget, ProofSeconds, faulty.mayNeedSolver(question.system));
+      FaultyModel inner(faulty.original.text(), faulty.file, question, larger.settings, allowance, work);
+      if (errorToBool(inner.prepare()))
+        continue;
+      for (const Difference &difference : inner.claims().compare(tried.text, WholeSystemWork).differences)
+        if (is_contained({LostThread, LostAction, LostWork}, difference.kind))
+          return facts.add(LargerSize, "with " + larger.values + ", " + difference.sentence);
+    }
+  }
+
+  /// A system without a violated goal is not judged by itself, so it is compared here if it uses a changed definition.
+  void compareOtherSystems(Comparison &facts) {
+    StringSet<> done{question.system};
+    for (const Aim &aim : faulty.aims)
+      if (aim.before == Verdict::Violated)
+        done.insert(aim.question.system);
+    for (const Aim &aim : faulty.aims) {
+      StringSet<> parts = Mentions(given).partsOf(aim.question.system);
+      auto isOfSystem = [&](const FoundRepair::Change &one) {
+        return one.definition.empty() || parts.contains(one.definition);
+      };
+      if (!done.insert(aim.question.system).second || none_of(revision.repair.changes, isOfSystem))
+        continue;
+      FaultyModel other(faulty.original.text(), faulty.file, aim.question, settings, budget, work);
+      if (errorToBool(other.prepare()))
+        continue;
+      for (const Difference &difference : other.claims().compare(tried.text, ThoroughWork).differences)
+        facts.add(difference.kind, "in " + aim.question.system + ", " + difference.sentence);
+    }
   }
 
   RepairReport::Alternative describe() const {
@@ -237,8 +280,6 @@ private:
     Comparison facts;
     compare(facts);
     alternative.grounds = facts.isVerified() ? std::vector{ClaimOfVerifiedFix.str()} : facts.sentences();
-    if (!sizeOfComparison.empty())
-      alternative.grounds.push_back(sizeOfComparison);
     if (facts.missingGoal)
       alternative.grounds.push_back(adviceOn(*facts.missingGoal, faulty, tried.text));
     append_range(result.notes, alternative.grounds);
@@ -268,7 +309,6 @@ private:
   FaultyModel faulty;
   LoadedModel given;
   Revision revision;
-  std::string sizeOfComparison;
   Answer result;
   RepairReport report;
 };

@@ -28,7 +28,7 @@ struct Difference {
     LostWork,            ///< It no longer stores to a variable, checks an assertion or signals.
     LostSynchronization, ///< It no longer takes a lock, or no longer waits for something.
     LostRead,
-    LostCase,    ///< A thread is kept from some code that it survived, and that only failing runs had.
+    LostCase,    ///< A thread is kept from a case that only failing runs had, or new code never runs.
     NewSignal,   ///< A thread signals at more places. How many signals are enough may depend on the number of threads.
     NewRace,     ///< Accesses to a variable can overlap, and it had no data race before.
     NewOverlap,  ///< Other work can overlap that could not before.

@@ -26,6 +26,7 @@ struct EventGraph {
     bool onlyPolls = false;  ///< It does no work that another thread or a goal could notice.
     bool spawns = false;     ///< It starts a thread.
     bool isOptional = false; ///< Its thread need not take it, as is true of a crash or a spurious wakeup.
+    bool isVariant = false;  ///< It stands for the same step as another edge of its state.
     /// It ends with an access that has a data race. Another thread that comes between this step and the next one of its
     /// own thread may cause damage that no goal notices.
     bool isRacy = false;

@@ -2,13 +2,11 @@
 
 #include "DoomedReads.h"
 
-#include "tenon/C/Threads/ProgramGraph.h"
-
 #include "llvm/ADT/DenseSet.h"
 
 using namespace llvm;
 
-namespace tenon::seq::sync {
+namespace tenon {
 
 namespace {
 
@@ -48,7 +46,10 @@ ReadFollower::ReadFollower(const EventGraph &graph, const RunEvents &events, con
 }
 
 std::set<EventId> ReadFollower::workAfter(EventId read) const {
-  auto placeOf = [&](EventId id) { return StringRef(events[id].name).split(" = ").first; };
+  auto placeOf = [&](EventId id) {
+    auto [place, value] = StringRef(events[id].name).split(" = ");
+    return value.empty() ? StringRef(events[id].topic) : place;
+  };
   std::set<EventId> found;
   DenseSet<StateId> seen;
   std::vector<StateId> open;
@@ -82,14 +83,14 @@ std::set<EventId> ReadFollower::workAfter(EventId read) const {
   return found;
 }
 
-DoomedReads::DoomedReads(const EventGraph &faulty, const RunEvents &events) : events(events) {
-  BitVector passingStates = passingStatesOf(faulty, EndOfPassingProgram);
+DoomedReads::DoomedReads(const EventGraph &faulty, const BitVector &passingStates, const RunEvents &events)
+    : events(events) {
   ReadFollower all(faulty, events), passing(faulty, events, &passingStates);
   for (EventId read : make_first_range(all.edgesOfReads))
     if (!passing.edgesOfReads.contains(read))
       doomed[read] = std::nullopt;
-    else if (all.workAfter(read).contains(ReadFollower::Failure))
-      doomed[read] = passing.workAfter(read);
+    else if (std::set<EventId> work = passing.workAfter(read); work != all.workAfter(read))
+      doomed[read] = std::move(work);
 }
 
 void DoomedReads::compare(const EventGraph &version, Comparison &comparison) const {
@@ -97,7 +98,8 @@ void DoomedReads::compare(const EventGraph &version, Comparison &comparison) con
   for (const auto &[read, passingWork] : doomed)
     if (now.edgesOfReads.contains(read) && (!passingWork || !std::ranges::includes(*passingWork, now.workAfter(read))))
       return comparison.add(Difference::Kind::NewRun, events.nameOf(events[read].threads) + " can now read `" +
-                                                          events[read].text + "` and go on, where it could only fail");
+                                                          events[read].text +
+                                                          "` and go on as it did in no passing run");
 }
 
-} // namespace tenon::seq::sync
+} // namespace tenon
