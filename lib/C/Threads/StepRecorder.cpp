@@ -116,7 +116,8 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
   graph.runs.steps = std::move(steps);
   for (const ProgramStatement &statement : statements.all)
     graph.runs.statements.push_back(
-        {statement.code, std::format("`{}` at {}", shownCodeOf(statement), placeOf(sources, statement.range))});
+        {statement.code, std::format("`{}` at {}", shownCodeOf(statement), placeOf(sources, statement.range)),
+         /*isListed=*/!statement.prints});
   for (auto [address, values] : outcomes) {
     uint32_t position = statements.around(machine.code.instructions[address]);
     // The condition of an endless loop is no choice.
@@ -336,12 +337,13 @@ void StepRecorder::runs(const Instruction &instruction) {
     noteOutput(instruction);
   else if (callee.ends_with("_destroy") && !instruction.from.empty())
     noteSynchronization("destroy", machine.operand(0), RunEvent::Role::Takes);
+  // A statement may begin with code of the library that has been inlined.
+  if (auto begun = statementsAt.find(machine.calls().back().at); begun != statementsAt.end())
+    append_range(draft.step.statements, begun->second);
   const Function &function = program.functions[instruction.function];
   if (!function.isOwn())
     return;
   routines.try_emplace(machine.runningThread(), function.name);
-  if (auto begun = statementsAt.find(machine.calls().back().at); begun != statementsAt.end())
-    append_range(draft.step.statements, begun->second);
   followAssertion(instruction);
   if (uint32_t position = statements.around(instruction); position != None && statements.all[position].asserts) {
     draft.assertion = position;

@@ -80,7 +80,7 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
         continue;
       uses.insert(useOf(table[id]));
       ThreadSet threads = table[id].kind == EventKind::Synchronization ? 0 : table[id].threads;
-      active |= threads;
+      active |= has_single_bit(table[id].threads) ? threads : table[id].threads;
       working |= has_single_bit(threads) ? threads : 0;
     }
   }
@@ -90,7 +90,7 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
   for (auto [number, statement] : enumerate(graph.statements))
     if (Places &places = statements[statement.code]; running[number])
       ++places.running;
-    else
+    else if (statement.isListed)
       places.idle.emplace_back(statement.text);
 
   // Steps that differ only in their values are of one class.
@@ -258,14 +258,17 @@ static void addLostUses(const Occurrences &passing, const Occurrences &version, 
   ThreadSet idle = passing.working & ~version.active;
   if (idle)
     comparison.add(LostThread, "no work is done any more by " + events.nameOf(idle));
+  ThreadSet withNewWait = 0;
+  for (const Use &use : version.uses)
+    withNewWait |= use.takes && !passing.uses.contains(use) ? use.threads : 0;
   std::map<std::pair<Difference::Kind, std::string>, ThreadSet> threadsOfPhrase;
   for (const Use &use : passing.uses) {
     if (version.uses.contains(use) || !(use.threads & ~idle) || isReplaced(use, passing, version))
       continue;
-    Difference::Kind kind = use.kind == EventKind::Read   ? LostRead
-                            : use.takes                   ? LostSynchronization
-                            : use.kind < EventKind::Store ? LostAction
-                                                          : LostWork;
+    Difference::Kind kind = use.kind == EventKind::Read                 ? LostRead
+                            : use.takes && !(use.threads & withNewWait) ? LostSynchronization
+                            : use.kind < EventKind::Store               ? LostAction
+                                                                        : LostWork;
     threadsOfPhrase[{kind, phraseOf(use)}] |= use.threads;
   }
   std::map<std::pair<Difference::Kind, ThreadSet>, std::vector<std::string>> phrasesOfThreads;

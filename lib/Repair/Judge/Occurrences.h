@@ -43,7 +43,7 @@ struct Occurrences {
   /// For each thread and each object of synchronization, these statements do more than take and release a lock.
   std::map<std::pair<ThreadSet, std::string_view>, std::set<uint32_t>> signals;
   ThreadSet working = 0; ///< These threads do some work by themselves.
-  ThreadSet active = 0;  ///< These take part in some work.
+  ThreadSet active = 0;  ///< These take part in some work, or in a joint action.
 
 private:
   void findSignals(const RunSet &runs, const RunEvents &table);

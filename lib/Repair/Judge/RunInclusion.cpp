@@ -96,6 +96,8 @@ private:
       return false;
     if (!shareThread(early, passed))
       return a.kind == Store || a.kind == Handshake;
+    if (a.kind == Assertion || b.kind == Assertion)
+      return false;
     return a.kind == Handshake || b.kind == Handshake || (a.kind == Store && b.kind == Store);
   }
 

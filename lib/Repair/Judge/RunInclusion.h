@@ -22,8 +22,8 @@ struct RunInclusion {
 };
 
 /// Looks for a run that all `leaders` have, and that the `follower` lacks. Each `reordering` thread of the follower may
-/// exchange its stores to different variables, and a handshake with its other events. The subset construction may take
-/// exponential time, so it adds to `work` and ends undecided beyond `maxWork`.
+/// exchange its stores to different variables, and a handshake with its actions and stores. The subset construction may
+/// take exponential time, so it adds to `work` and ends undecided beyond `maxWork`.
 RunInclusion findLostRun(llvm::ArrayRef<const Lts *> leaders, const Lts &follower, const RunEvents &events,
                          ThreadSet reordering, uint64_t &work, uint64_t maxWork);
 

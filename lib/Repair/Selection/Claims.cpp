@@ -167,8 +167,8 @@ void ClaimProver::weighGhosts(Revision &revision, const LoadedModel &version) {
 void ClaimProver::weigh(Revision &revision) {
   using enum Difference::Kind;
   for (const Difference &difference : comparisonOf(revision.repair.editedText).differences) {
-    bool isTooMuch = is_contained({LargerSize, LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace},
-                                  difference.kind);
+    bool isTooMuch =
+        is_contained({LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace}, difference.kind);
     revision.loses |= isTooMuch;
     revision.against.lostWork += difference.kind == LostWork && revision.repair.kind != RepairKind::Slip;
     if (isTooMuch)

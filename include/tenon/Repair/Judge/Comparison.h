@@ -25,8 +25,8 @@ struct Difference {
     LostConcurrency,     ///< Two threads can no longer be at work together.
     DeadCode,            ///< A statement or an assertion of the passing runs is still there, but never runs.
     LostAction,          ///< A thread no longer does an action, or no longer with some value.
-    LostWork,            ///< It no longer stores to a variable, checks an assertion or signals.
-    LostSynchronization, ///< It no longer takes a lock, or no longer waits for something.
+    LostWork,            ///< It no longer stores to a variable, checks an assertion or uses some lock.
+    LostSynchronization, ///< It no longer takes a lock, or no longer waits, and does so in no new way.
     LostRead,
     LostCase,    ///< A thread is kept from a case that only failing runs had, or new code never runs.
     NewSignal,   ///< A thread signals at more places. How many signals are enough may depend on the number of threads.

@@ -14,8 +14,9 @@ namespace tenon {
 struct EventGraph {
   /// A statement of the text, whether or not it runs.
   struct Statement {
-    std::string code; ///< It is equal in all versions that have the statement.
-    std::string text; ///< A report shows this, as in "`n++` (line 4)".
+    std::string code;     ///< It is equal in all versions that have the statement.
+    std::string text;     ///< A report shows this, as in "`n++` (line 4)".
+    bool isListed = true; ///< The steps that run it say so.
   };
 
   /// What some edges do.

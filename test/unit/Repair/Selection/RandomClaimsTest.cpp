@@ -29,13 +29,15 @@ struct Witness {
   const ReferenceRuns &before, &after;
   std::map<std::string, unsigned> &tally;
 
-  /// Independent events may change places, so each group of dependent ones is compared by itself.
+  /// Independent events may change places, so each group of dependent ones is compared by itself. A handshake
+  /// may move.
   void confirmClaim() const {
     EXPECT_TRUE(before.hasGoodRun());
     for (StringRef variable : {"", "x", "y"}) {
       SCOPED_TRACE("the events of '" + variable.str() + "'");
       auto isInGroup = [&](const Event &event) {
-        return variable.empty() ? event.kind == Event::Action : event.variable == variable;
+        bool isHandshake = event.text == "start" || event.text == "finish";
+        return variable.empty() ? event.kind == Event::Action && !isHandshake : event.variable == variable;
       };
       EXPECT_EQ(before.lostIn(after, {isInGroup, /*onlyGood=*/true, /*onlyUninterrupted=*/true}), std::nullopt);
       EXPECT_EQ(after.lostIn(before, {isInGroup}, /*amongGood=*/true), std::nullopt);
