@@ -22,12 +22,9 @@ static std::string shownCodeOf(const ProgramStatement &statement) {
 StepRecorder::StepRecorder(StepMachine &machine, const ProgramStatements &statements, ProgramEvents &common)
     : machine(machine), program(machine.program), statements(statements), common(common),
       names(machine, common.declared) {
-  for (auto [position, statement] : enumerate(statements.all)) {
-    for (StmtId id : statement.ids)
-      statementsAt[machine.code.statements[id]].push_back(static_cast<uint32_t>(position));
+  for (const ProgramStatement &statement : statements.all)
     if (statement.asserts)
       assertedNames.insert_range(roughTokensOf(statement.code));
-  }
   for (const Instruction &instruction : machine.code.instructions)
     if (uint32_t position = statements.around(instruction); instruction.code == Code::Read && position != None &&
                                                             statements.all[position].asserts &&
@@ -83,7 +80,6 @@ void StepRecorder::ended(const Step &step) {
   made.onlyPolls =
       none_of(made.events, [&](EventId id) { return events[id].kind <= EventKind::Store && !events[id].isLocal; });
   sort(made.statements);
-  made.statements.erase(llvm::unique(made.statements), made.statements.end());
   Numbers &numbers = latest[{step.thread, step.variant}] = {numberOf(made)};
   // The judge counts the statements of a step as places that signal, so a signal gets a step with only its own.
   if (draft.signal) {
@@ -281,10 +277,13 @@ void StepRecorder::noteOutput(const Instruction &call) {
     (value.isAddress() ? addresses : numbers) += " " + exactText(value, program.variables[parameter].type, WidestValue);
   }
   // The model of a stream of C++ is not given the numbers, so the code has to stand for them. That is enough for
-  // global variables, whose stores are compared.
+  // shared variables, whose stores are compared.
   if (callee.name == "__print") {
     addresses += code;
-    isInexact |= any_of(roughTokensOf(code), [&](StringRef token) { return localNames.contains(token); });
+    isInexact |= any_of(roughTokensOf(code), [&](StringRef token) {
+      auto isOfToken = [&](StringRef shared) { return shared.split('.').first == token; };
+      return localNames.contains(token) && none_of(common.shared.keys(), isOfToken);
+    });
   }
   add({.kind = EventKind::Action, .name = topic + numbers + addresses, .topic = topic, .text = topic + numbers});
 }
@@ -337,15 +336,15 @@ void StepRecorder::runs(const Instruction &instruction) {
     noteOutput(instruction);
   else if (callee.ends_with("_destroy") && !instruction.from.empty())
     noteSynchronization("destroy", machine.operand(0), RunEvent::Role::Takes);
-  // A statement may begin with code of the library that has been inlined.
-  if (auto begun = statementsAt.find(machine.calls().back().at); begun != statementsAt.end())
-    append_range(draft.step.statements, begun->second);
   const Function &function = program.functions[instruction.function];
   if (!function.isOwn())
     return;
   routines.try_emplace(machine.runningThread(), function.name);
   followAssertion(instruction);
-  if (uint32_t position = statements.around(instruction); position != None && statements.all[position].asserts) {
+  uint32_t position = statements.around(instruction);
+  if (position != None && !is_contained(draft.step.statements, position))
+    draft.step.statements.push_back(position);
+  if (position != None && statements.all[position].asserts) {
     draft.assertion = position;
     draft.depthOfAssertion = machine.calls().size();
   }

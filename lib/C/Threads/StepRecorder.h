@@ -71,10 +71,9 @@ private:
   const ProgramStatements &statements;
   ProgramEvents &common;
   PlaceNames names;
-  llvm::DenseMap<Address, llvm::SmallVector<uint32_t, 1>> statementsAt; ///< These begin at an address.
-  llvm::DenseSet<VarId> assertedRegisters;                              ///< Assertions read these variables,
-  llvm::StringSet<> assertedNames;                                      ///< and have these tokens.
-  llvm::StringSet<> localNames; ///< The user's functions have variables with these names.
+  llvm::DenseSet<VarId> assertedRegisters; ///< Assertions read these variables,
+  llvm::StringSet<> assertedNames;         ///< and have these tokens.
+  llvm::StringSet<> localNames;            ///< The user's functions have variables with these names.
 
   Draft draft;
   std::vector<RunEvent> events; ///< The steps refer to these until finish() is called.

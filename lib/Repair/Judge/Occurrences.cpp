@@ -240,8 +240,7 @@ static void addUntestedCode(const Occurrences &faulty, const Occurrences &versio
         (now.running >= old->second.running && now.idle.size() > old->second.idle.size()))
       append_range(untested, map_range(now.idle, std::mem_fn(&StringRef::str)));
   if (!untested.empty())
-    comparison.add(Difference::Kind::LostCase,
-                   "this is new and never runs, so it is not checked: " + listOfSome(untested));
+    comparison.add(Difference::Kind::LostCase, "this never runs, so it is not checked: " + listOfSome(untested));
 }
 
 /// One operation on a lock or a condition variable may take the place of another, as `notifyAll` does for `notify`.

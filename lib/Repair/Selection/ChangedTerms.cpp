@@ -190,6 +190,7 @@ private:
         bool expectsTheSame = goal.expectation == other.expectation ||
                               (isToHold(other) && (isToHold(goal) || goal.expectation == Goal::Expectation::Violated));
         return question.asksTheSame(RepairQuestion::of(other)) && expectsTheSame &&
+               (!goal.every || goal.every == other.every) &&
                ((!goal.contract && goal.mapping.empty() && other.mapping.empty()) ||
                 statementOf(goal) == statementOf(other));
       };

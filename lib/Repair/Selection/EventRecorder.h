@@ -26,7 +26,8 @@ struct ModelEvents {
     return table.bitOf(formerNames.contains(thread) ? formerNames[thread] : thread, shownName);
   }
 
-  /// Whether the faulty model lacks a variable or a provider. Each of its own has to be asked for while `isOfFaulty`.
+  /// Whether the faulty model lacks a variable, a provider or a condition. Each of its own has to be asked for while
+  /// `isOfFaulty`.
   bool isNew(llvm::StringRef name) { return isOfFaulty ? (oldNames.insert(name), false) : !oldNames.contains(name); }
 
 private:

@@ -111,26 +111,42 @@ static bool isUsersTest(const ProgramTransition &step, const Program &program) {
   return step.action.kind == ActionKind::Constraint && step.range.isValid() && !step.text.empty() && !program.isLibrary;
 }
 
-/// An `if` without `else` has a case without a statement. So an outcome of a test counts as one if some step has it, or
-/// if the faulty model lacks the test.
-static void addCases(EventGraph &graph, const ProgramSystem &programs, ArrayRef<const ProgramTransition *> testsOfSteps,
-                     LoadedModel &loaded, ModelEvents &events) {
-  const SourceMgr &sources = loaded.frontend().sourceManager();
+/// An `if` without `else` has a case without a statement. So each outcome of a test that some step has counts as one.
+static void addCases(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps, const SourceMgr &sources) {
   StringMap<uint32_t> numbers;
-  auto numberOf = [&](const ProgramTransition &test) {
-    auto [entry, isNew] = numbers.try_emplace(codeOf(test.text), graph.statements.size());
+  for (auto [step, test] : zip(graph.steps, testsOfSteps)) {
+    if (!test)
+      continue;
+    auto [entry, isNew] = numbers.try_emplace(codeOf(test->text), graph.statements.size());
     if (isNew)
-      graph.statements.push_back({entry->first().str(), formatv("the case `{0}` (line {1})", test.text,
-                                                                sources.FindLineNumber(test.range.Start))});
-    return entry->second;
+      graph.statements.push_back({entry->first().str(), formatv("the case `{0}` (line {1})", test->text,
+                                                                sources.FindLineNumber(test->range.Start))});
+    step.statements.push_back(entry->second);
+  }
+}
+
+/// Adds a statement that never runs for each new `if` that no steps take both ways, as when it tests only a size.
+static void addOneSidedTests(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps, LoadedModel &loaded,
+                             ModelEvents &events) {
+  auto addIfOneSided = [&](const ast::IfStatement::Branch &branch) {
+    StringRef head = spellingOf(branch.head), condition = spellingOf(branch.condition->range);
+    if (!events.isNew("(" + codeOf(condition) + ")"))
+      return;
+    StringSet<> outcomes;
+    for (const ProgramTransition *test : testsOfSteps)
+      if (test && test->range.Start.getPointer() < head.end() && head.begin() < test->range.End.getPointer())
+        outcomes.insert(test->text);
+    if (outcomes.size() < 2)
+      graph.statements.push_back(
+          {codeOf(head), formatv("one case of {0} (line {1})", quotedCode(head),
+                                 loaded.frontend().sourceManager().FindLineNumber(branch.head.Start))});
   };
-  for (auto [step, test] : zip(graph.steps, testsOfSteps))
-    if (test)
-      step.statements.push_back(numberOf(*test));
-  for (const Program &program : programs.components)
-    for (const ProgramTransition &test : program.transitions)
-      if (isUsersTest(test, program) && events.isNew(codeOf(test.text)))
-        numberOf(test);
+  for (const ast::Definition *definition : loaded.theModel().source.definitions)
+    ast::walk(definition, [&](ast::Node node) {
+      if (const auto *choice = node.as<ast::IfStatement>())
+        for_each(choice->branches, addIfOneSided);
+      return !node.is<ast::Expr>() && !loaded.theModel().library.contains(definition->name.name);
+    });
 }
 
 static StringSet<> jointWordsOf(const StateSpace &space) {
@@ -196,8 +212,8 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
   };
   addStates(graph, *space, *count, stepOf, threadsOf);
   addStatements(graph, textsOfSteps, loaded);
-  if (programs)
-    addCases(graph, *programs, testsOfSteps, loaded, events);
+  addCases(graph, testsOfSteps, loaded.frontend().sourceManager());
+  addOneSidedTests(graph, testsOfSteps, loaded, events);
   return graph;
 }
 

@@ -22,6 +22,7 @@
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Problem.h"
 
+#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
@@ -48,6 +49,8 @@ public:
       return error;
     if (!given.isGood())
       return errorsOfGiven();
+    if (Error error = checkIncludes())
+      return error;
     if (faulty.isDropped(question, given.theModel()) &&
         (given.definitionOf(question.system) || !original.definitionOf(question.system)))
       return reject(RepairOutcome::Unrepairable, "the new text drops the goal that " + question.statement());
@@ -65,12 +68,15 @@ public:
       return refuse(question, *after);
     if (earlier && !isTarget)
       return repeat(*earlier, *after);
-    for (const RepairQuestion &added : addedQuestions()) {
+    for (const Goal *goal : addedGoals()) {
+      RepairQuestion added = RepairQuestion::of(*goal);
       std::optional<Answer> answer = answerOf(added, given.lowering(), settings);
       if (!answer)
         return errorsOfGiven();
-      if (answer->verdict != Verdict::Holds)
+      if (goal->expectation != Goal::Expectation::Violated && answer->verdict != Verdict::Holds)
         return refuse(added, *answer);
+      if (goal->expectation == Goal::Expectation::Violated && answer->verdict == Verdict::Holds)
+        return reject(RepairOutcome::Unrepairable, "the new text expects a violation, but " + added.statement());
     }
     revision.repair.text = tried.text;
     revision.repair.changes = changesOfTried(original, given);
@@ -103,16 +109,29 @@ private:
     return (named.frontend().diagnosticEngine().hasErrors() ? named : given).failure();
   }
 
-  /// The goals that only the new text has, apart from those that it expects to fail.
-  std::vector<RepairQuestion> addedQuestions() {
-    std::vector<RepairQuestion> added;
-    for (const Goal &goal : given.theModel().goals) {
-      RepairQuestion asked = RepairQuestion::of(goal);
-      if (goal.expectation != Goal::Expectation::Violated && isAsked(goal, given.lowering()) &&
-          !hasGoal(asked, faulty.original.theModel()))
-        added.push_back(std::move(asked));
-    }
+  std::vector<const Goal *> addedGoals() {
+    std::vector<const Goal *> added;
+    for (const Goal &goal : given.theModel().goals)
+      if (isAsked(goal, given.lowering()) && !hasGoal(RepairQuestion::of(goal), faulty.original.theModel()))
+        added.push_back(&goal);
     return added;
+  }
+
+  /// The new text stands in the place of the model, so it must not count on other included files beside itself.
+  Error checkIncludes() const {
+    const SourceMgr &sources = given.frontend().sourceManager();
+    for (const ast::SourceFile &file : drop_end(given.frontend().files())) {
+      const MemoryBuffer &included = *sources.getMemoryBuffer(file.bufferId);
+      StringRef path = included.getBufferIdentifier();
+      if (file.isLibrary || !sys::fs::exists(tried.name) || !path.consume_front(sys::path::parent_path(faulty.file)))
+        continue;
+      SmallString<128> beside = sys::path::parent_path(tried.name);
+      sys::path::append(beside, sys::path::relative_path(path));
+      if (auto other = readInput(beside); other && codeOf((*other)->getBuffer()) != codeOf(included.getBuffer()))
+        return problem("'" + beside + "' differs from '" + included.getBufferIdentifier() +
+                       "', but only the main file of a model can be judged");
+    }
+    return Error::success();
   }
 
   Answer conclude(Verdict verdict, RepairOutcome outcome, std::string reason) {
@@ -195,6 +214,8 @@ private:
         compareOtherSystems(facts);
       if (facts.isVerified())
         compareAtLargerSizes(facts);
+      if (any_of(addedGoals(), [&](const Goal *goal) { return goal->every || settings.check.every; }))
+        facts.add(Difference::Kind::Undecided, "the goals that it adds were checked only at one size");
       if (!keepsQuestion)
         facts.add(Difference::Kind::OtherQuestion, "so the two versions do not answer the same question");
     });
@@ -211,7 +232,7 @@ private:
         return facts;
       }
     }
-    return faulty.claims().compare(tried.text, ThoroughWork);
+    return faulty.claims().compare(tried.text, faulty.isUnbounded(question.system) ? WholeSystemWork : ThoroughWork);
   }
 
   /// A fix that meets the goals with one more thread may still leave that thread without work.

@@ -213,7 +213,7 @@ std::optional<ReferenceRuns::Word> ReferenceRuns::lostIn(const ReferenceRuns &ot
 bool ReferenceRuns::does(const std::string &action) const {
   for (const State &state : states)
     for (const Step &step : state.steps)
-      if (is_contained(map_range(step.events, std::mem_fn(&Event::text)), action))
+      if (any_of(step.events, [&](const Event &event) { return event.text.ends_with(action); }))
         return true;
   return false;
 }
