@@ -300,6 +300,7 @@ private:
     }
     Comparison facts;
     compare(facts);
+    alternative.kind = facts.isVerified() ? RepairKind::Synchronization : RepairKind::Guess;
     alternative.grounds = facts.isVerified() ? std::vector{ClaimOfVerifiedFix.str()} : facts.sentences();
     if (facts.missingGoal)
       alternative.grounds.push_back(adviceOn(*facts.missingGoal, faulty, tried.text));
