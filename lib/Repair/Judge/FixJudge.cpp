@@ -3,7 +3,7 @@
 #include "tenon/Repair/Judge/FixJudge.h"
 
 #include "DoomedReads.h"
-#include "Occurrences.h"
+#include "LostCases.h"
 #include "RunInclusion.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -354,6 +354,8 @@ Comparison FixJudge::compare(const EventGraph &version, const Scope &scope, uint
   RunComparison(faulty->passing, *faulty->ofPassing, scope.isIgnored ? withoutIgnored : faulty->projections, runs,
                 after, events, scope, work)
       .addTo(comparison);
+  if (comparison.isVerified())
+    addUntestedCode(faulty->ofAll, after, comparison);
   if (comparison.isVerified())
     faulty->choices.compareWith(FreeChoices(version, events), after, events, comparison);
   if (scope.isIgnored || comparison.has({Difference::Kind::NewRun, Difference::Kind::Undecided}))

@@ -3,7 +3,6 @@
 #include "Occurrences.h"
 
 #include "llvm/ADT/DenseSet.h"
-#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/bit.h"
@@ -130,8 +129,7 @@ void Occurrences::intersect(const Occurrences &other) {
   working &= other.working;
 }
 
-/// Joins the first few of some phrases.
-static std::string listOfSome(ArrayRef<std::string> phrases) {
+std::string listOfSome(ArrayRef<std::string> phrases) {
   constexpr size_t Shown = 6;
   std::string text = join(phrases.take_front(Shown), ", ");
   return phrases.size() > Shown ? text + " and " + std::to_string(phrases.size() - Shown) + " more" : text;
@@ -155,92 +153,6 @@ static void addDeadCode(const Occurrences &passing, const Occurrences &version, 
       append_range(dead, map_range(now.idle, std::mem_fn(&StringRef::str)));
   if (!dead.empty())
     comparison.add(Difference::Kind::DeadCode, "this can no longer run: " + listOfSome(dead));
-}
-
-BitVector survivedStatementsOf(const EventGraph &graph) {
-  auto isSafe = [&](StateId state) { return state != ErrorState && !graph.states[state].isViolation; };
-  std::vector<ThreadSet> canRest;
-  for (const EventGraph::State &state : graph.states)
-    canRest.push_back(state.isQuiescent ? ~ThreadSet(0) : state.resting);
-  BitVector survived(graph.statements.size());
-  for (bool hasGrown = true; std::exchange(hasGrown, false);)
-    for (StateId state = graph.states.size(); state-- > 0;)
-      for (const EventGraph::Edge &edge : isSafe(state) ? graph.edgesOf(state) : ArrayRef<EventGraph::Edge>()) {
-        if (!isSafe(edge.target))
-          continue;
-        hasGrown |= (canRest[edge.target] & ~canRest[state]) != 0;
-        canRest[state] |= canRest[edge.target];
-        if (const EventGraph::Step &step = graph.steps[edge.step]; step.threads & canRest[edge.target])
-          for (uint32_t statement : step.statements)
-            survived.set(statement);
-      }
-  return survived;
-}
-
-void addLostCases(const EventGraph &faulty, const BitVector &survived, const Occurrences &passing,
-                  const Occurrences &version, Comparison &comparison) {
-  auto runs = [](const Occurrences &side, StringRef code) {
-    auto found = side.statements.find(code);
-    return found != side.statements.end() && found->second.running > 0;
-  };
-  std::vector<std::string> lost;
-  for (unsigned number : survived.set_bits())
-    if (const EventGraph::Statement &statement = faulty.statements[number];
-        !runs(passing, statement.code) && !runs(version, statement.code))
-      lost.push_back(statement.text);
-  if (!lost.empty())
-    comparison.add(Difference::Kind::LostCase, "only failing runs had this, and now no run has: " + listOfSome(lost));
-}
-
-FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
-  // It is the scheduler's choice whom a signal wakes.
-  BitVector counts(graph.steps.size());
-  for (auto [number, step] : enumerate(graph.steps))
-    counts[number] = !step.isOptional && !step.isVariant && none_of(step.events, [&](EventId id) {
-      return table[id].kind == EventKind::Synchronization && table[id].role == RunEvent::Role::Signals;
-    });
-  for (StateId state = 0; state < graph.states.size(); ++state) {
-    SmallVector<const EventGraph::Step *, 8> offered;
-    for (const EventGraph::Edge &edge : graph.edgesOf(state))
-      if (counts[edge.step] && graph.steps[edge.step].threads)
-        offered.push_back(&graph.steps[edge.step]);
-    SmallDenseMap<ThreadSet, size_t, 8> alternatives;
-    for (const EventGraph::Step *step : offered)
-      widest[step->threads] = std::max(widest[step->threads], ++alternatives[step->threads]);
-    for (const EventGraph::Step *step : offered) {
-      // A thread also chooses between a step of its own and one with a partner.
-      auto isRival = [&](const auto &group) {
-        return group.first == step->threads ? group.second > 1 : (group.first & step->threads) == step->threads;
-      };
-      for (EventId id : any_of(alternatives, isRival) ? ArrayRef(step->events) : ArrayRef<EventId>())
-        if (table[id].kind < EventKind::Store)
-          actions.insert(id);
-    }
-  }
-}
-
-void FreeChoices::compareWith(const FreeChoices &version, const Occurrences &ofVersion, const RunEvents &table,
-                              Comparison &comparison) const {
-  for (EventId id : actions)
-    if (!ofVersion.events.contains(id) && !table[id].text.empty())
-      return comparison.add(Difference::Kind::LostCase,
-                            table.nameOf(table[id].threads) + " can no longer choose `" + table[id].text + "`");
-  for (auto [threads, count] : widest)
-    if (auto now = version.widest.find(threads); count > 1 && (now == version.widest.end() || now->second < count))
-      return comparison.add(Difference::Kind::LostCase, table.nameOf(threads) + " could choose among " +
-                                                            std::to_string(count) + " steps, and now has fewer");
-}
-
-/// New code that never runs may make a fix right for these threads alone.
-static void addUntestedCode(const Occurrences &faulty, const Occurrences &version, Comparison &comparison) {
-  std::vector<std::string> untested;
-  for (const auto &[code, now] : version.statements)
-    if (auto old = faulty.statements.find(code);
-        old == faulty.statements.end() ||
-        (now.running >= old->second.running && now.idle.size() > old->second.idle.size()))
-      append_range(untested, map_range(now.idle, std::mem_fn(&StringRef::str)));
-  if (!untested.empty())
-    comparison.add(Difference::Kind::LostCase, "this never runs, so it is not checked: " + listOfSome(untested));
 }
 
 /// One operation on a lock or a condition variable may take the place of another, as `notifyAll` does for `notify`.
@@ -314,7 +226,6 @@ void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, c
                         const RunEvents &events, Comparison &comparison) {
   addDeadCode(passing, version, comparison);
   addLostUses(passing, version, events, comparison);
-  addUntestedCode(faulty, version, comparison);
   addNewSignals(faulty, version, events, comparison);
   addNewOverlap(faulty, version, events, comparison);
   // One thread may now wait for the other, but it must not start only when that has ended.

@@ -49,26 +49,8 @@ private:
   void findSignals(const RunSet &runs, const RunEvents &table);
 };
 
-/// Returns the statements after which their thread can get to its end, or back to rest, without a violation. The time
-/// is O(edges) for each pass, and there are few passes unless cycles are deeply nested.
-llvm::BitVector survivedStatementsOf(const EventGraph &graph);
-
-/// Adds those of the `survived` statements of the faulty program that neither its passing runs have nor a version runs.
-void addLostCases(const EventGraph &faulty, const llvm::BitVector &survived, const Occurrences &passing,
-                  const Occurrences &version, Comparison &comparison);
-
-/// The free choices of the threads, as by `select`, by `|` or by an input. No scheduler decides them, so a fix that
-/// takes an alternative away may have deleted the hard case. The time is O(edges × threads).
-struct FreeChoices {
-  FreeChoices(const EventGraph &graph, const RunEvents &table);
-
-  /// Adds an alternative that a version lacks.
-  void compareWith(const FreeChoices &version, const Occurrences &ofVersion, const RunEvents &table,
-                   Comparison &comparison) const;
-
-  std::set<EventId> actions;          ///< Some alternative does these.
-  std::map<ThreadSet, size_t> widest; ///< These threads have at most so many alternatives in one state.
-};
+/// Joins the first few of some phrases.
+std::string listOfSome(llvm::ArrayRef<std::string> phrases);
 
 /// Adds what the passing runs had and a version lacks, and the overlaps that no run of the faulty program had.
 void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, const Occurrences &version,

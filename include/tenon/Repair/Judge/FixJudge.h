@@ -4,13 +4,13 @@
 // Jobstmann, "Program Repair without Regret", 2013). One claim is proved about them, for models, C and C++ alike:
 //
 // - The fix adds nothing. Each of its runs does the work of some passing run, in the same order and up to the end. No
-//   two pieces of work can overlap that could not before, and no thread signals at more places. After a read
-//   that has led to failing runs, a thread does only what it did in passing ones.
+//   two pieces of work can overlap that could not before, and no thread signals at more places. After a read that has
+//   led to failing runs, a thread does only what it did in passing ones.
 // - The fix loses nothing. It has each passing run without preemption (Černý et al., "From Non-preemptive to Preemptive
 //   Scheduling using Synchronization Synthesis", 2015). Of the others it keeps what each thread did, and the values at
-//   which the variables settle. Each statement, read and synchronization of a passing run is still possible. So is
-//   the code that only failing runs had, unless its own thread failed there, and each alternative of a free choice: a
-//   fix must not just avoid a hard case.
+//   which the variables settle. Each statement, read and synchronization of a passing run is still possible.
+// - The fix avoids no hard case. Each alternative of a free choice stays, and so does the code that only failing runs
+//   had, unless its own thread failed there. Its new code runs.
 //
 // Where that fails, the judge only states the difference. It cannot know whether the author meant it.
 //
