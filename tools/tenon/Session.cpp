@@ -257,8 +257,13 @@ WorkspaceOptions Session::workspaceOptions() const {
 
 seq::ProgramOptions Session::programOptions() const {
   return {{settings.unwind, settings.checkBounds, settings.certify, settings.checkUndefined, settings.isUnwindGiven},
-          {settings.checkUndefined, settings.checkBounds, settings.maxThreads, settings.maxBlocks, settings.hasSpurious,
-           settings.coverage, settings.stuckfree},
+          {.checkUndefined = settings.checkUndefined,
+           .checkBounds = settings.checkBounds,
+           .maxThreads = settings.maxThreads,
+           .maxBlocks = settings.maxBlocks,
+           .hasSpurious = settings.hasSpurious,
+           .wantsCoverage = settings.coverage,
+           .listsStuck = settings.stuckfree},
           settings.timeout > 0};
 }
 

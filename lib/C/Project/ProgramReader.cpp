@@ -231,7 +231,9 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
   }
   besideBuiltIn = std::move(byClang);
   choice.clear();
-  own.secondReading = other;
+  // Clang takes the value that stands for an arbitrary string as a pointer.
+  if (!is_contained(map_range(own.stmts, std::mem_fn(&Stmt::kind)), StmtKind::ArbitraryString))
+    own.secondReading = other;
   if (doubt)
     own.doubts.push_back(*doubt);
   TranslationUnit unit;
