@@ -1,9 +1,6 @@
-//===- Input.cpp - The files that a run reads -----------------------------===//
+//===- Input.cpp - Reading a text file ------------------------------------===//
 
 #include "tenon/Support/Input.h"
-
-#include "llvm/ADT/SmallString.h"
-#include "llvm/Support/FileSystem.h"
 
 #include <algorithm>
 #include <map>
@@ -15,76 +12,36 @@ namespace tenon {
 
 namespace {
 
-struct NotedInputs {
+struct SavedForms {
   std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it, which then writes the report.
-  std::map<sys::fs::UniqueID, std::string> paths;
   std::map<std::string, std::string> savedTexts; ///< By path, for the files whose line ends were replaced.
   std::map<std::string, FileEncoding> encodings; ///< By path, for the files that were decoded.
 };
 
 } // namespace
 
-static NotedInputs &notedInputs() {
-  static NotedInputs inputs;
-  return inputs;
-}
-
-std::optional<sys::fs::UniqueID> fileIdentity(StringRef path) {
-  sys::fs::file_status status;
-  std::error_code error =
-      path == "-" ? sys::fs::status(sys::fs::getStdinHandle(), status) : sys::fs::status(path, status);
-  if (error || !sys::fs::is_regular_file(status))
-    return std::nullopt;
-  return status.getUniqueID();
-}
-
-std::string realPathOf(StringRef path) {
-  SmallString<128> real;
-  return sys::fs::real_path(path, real) ? "" : real.str().str();
-}
-
-bool isWithin(StringRef path, StringRef folder) {
-  return path.consume_front(folder.rtrim('/')) && (path.empty() || path.front() == '/');
-}
-
-void noteInput(StringRef path) {
-  std::scoped_lock lock(notedInputs().mutex);
-  if (std::optional<sys::fs::UniqueID> identity = fileIdentity(path))
-    notedInputs().paths.try_emplace(*identity, path.str());
-}
-
-bool isInput(StringRef path) {
-  std::scoped_lock lock(notedInputs().mutex);
-  std::optional<sys::fs::UniqueID> identity = fileIdentity(path);
-  return identity && notedInputs().paths.contains(*identity);
-}
-
-std::vector<std::string> inputPaths() {
-  std::scoped_lock lock(notedInputs().mutex);
-  std::vector<std::string> paths;
-  for (const auto &[identity, path] : notedInputs().paths)
-    paths.push_back(path);
-  std::ranges::sort(paths);
-  return paths;
+static SavedForms &savedForms() {
+  static SavedForms forms;
+  return forms;
 }
 
 static ErrorOr<std::unique_ptr<MemoryBuffer>> decodedInput(StringRef path, std::unique_ptr<MemoryBuffer> buffer) {
   FileEncoding encoding = encodingOf(buffer->getBuffer());
-  std::scoped_lock lock(notedInputs().mutex);
-  notedInputs().encodings.erase(path.str());
+  std::scoped_lock lock(savedForms().mutex);
+  savedForms().encodings.erase(path.str());
   if (encoding == FileEncoding::Bytes)
     return buffer;
   ErrorOr<std::string> text = decodedText(buffer->getBuffer());
   if (!text)
     return text.getError();
-  notedInputs().encodings[path.str()] = encoding;
+  savedForms().encodings[path.str()] = encoding;
   return MemoryBuffer::getMemBufferCopy(*text, buffer->getBufferIdentifier());
 }
 
 FileEncoding savedEncodingOf(StringRef path) {
-  std::scoped_lock lock(notedInputs().mutex);
-  auto found = notedInputs().encodings.find(path.str());
-  return found == notedInputs().encodings.end() ? FileEncoding::Bytes : found->second;
+  std::scoped_lock lock(savedForms().mutex);
+  auto found = savedForms().encodings.find(path.str());
+  return found == savedForms().encodings.end() ? FileEncoding::Bytes : found->second;
 }
 
 ErrorOr<std::unique_ptr<MemoryBuffer>> readInput(StringRef path) {
@@ -98,8 +55,8 @@ ErrorOr<std::unique_ptr<MemoryBuffer>> readInput(StringRef path) {
   StringRef saved = buffer ? (*buffer)->getBuffer() : "";
   if (saved.count('\r') == saved.count("\r\n"))
     return buffer;
-  std::scoped_lock lock(notedInputs().mutex);
-  notedInputs().savedTexts[path.str()] = saved;
+  std::scoped_lock lock(savedForms().mutex);
+  savedForms().savedTexts[path.str()] = saved;
   return MemoryBuffer::getMemBufferCopy(withLineFeeds(saved), (*buffer)->getBufferIdentifier());
 }
 
@@ -116,9 +73,9 @@ std::string withLineFeeds(StringRef text) {
 }
 
 std::string withSavedLineEnds(StringRef path, StringRef text) {
-  std::scoped_lock lock(notedInputs().mutex);
-  auto found = notedInputs().savedTexts.find(path.str());
-  return found == notedInputs().savedTexts.end() ? text.str() : withLineEndsOf(found->second, text);
+  std::scoped_lock lock(savedForms().mutex);
+  auto found = savedForms().savedTexts.find(path.str());
+  return found == savedForms().savedTexts.end() ? text.str() : withLineEndsOf(found->second, text);
 }
 
 std::string withLineEndsOf(StringRef saved, StringRef text) {

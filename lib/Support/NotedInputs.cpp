@@ -1,0 +1,69 @@
+//===- NotedInputs.cpp - Which files a run has read -----------------------===//
+
+#include "tenon/Support/Input.h"
+
+#include "llvm/ADT/SmallString.h"
+#include "llvm/Support/FileSystem.h"
+
+#include <algorithm>
+#include <map>
+#include <mutex>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+struct NotedInputs {
+  std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it, which then writes the report.
+  std::map<sys::fs::UniqueID, std::string> paths;
+};
+
+} // namespace
+
+static NotedInputs &notedInputs() {
+  static NotedInputs inputs;
+  return inputs;
+}
+
+std::optional<sys::fs::UniqueID> fileIdentity(StringRef path) {
+  sys::fs::file_status status;
+  std::error_code error =
+      path == "-" ? sys::fs::status(sys::fs::getStdinHandle(), status) : sys::fs::status(path, status);
+  if (error || !sys::fs::is_regular_file(status))
+    return std::nullopt;
+  return status.getUniqueID();
+}
+
+std::string realPathOf(StringRef path) {
+  SmallString<128> real;
+  return sys::fs::real_path(path, real) ? "" : real.str().str();
+}
+
+bool isWithin(StringRef path, StringRef folder) {
+  return path.consume_front(folder.rtrim('/')) && (path.empty() || path.front() == '/');
+}
+
+void noteInput(StringRef path) {
+  std::scoped_lock lock(notedInputs().mutex);
+  if (std::optional<sys::fs::UniqueID> identity = fileIdentity(path))
+    notedInputs().paths.try_emplace(*identity, path.str());
+}
+
+bool isInput(StringRef path) {
+  std::scoped_lock lock(notedInputs().mutex);
+  std::optional<sys::fs::UniqueID> identity = fileIdentity(path);
+  return identity && notedInputs().paths.contains(*identity);
+}
+
+std::vector<std::string> inputPaths() {
+  std::scoped_lock lock(notedInputs().mutex);
+  std::vector<std::string> paths;
+  for (const auto &[identity, path] : notedInputs().paths)
+    paths.push_back(path);
+  std::ranges::sort(paths);
+  return paths;
+}
+
+} // namespace tenon
