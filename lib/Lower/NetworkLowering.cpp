@@ -7,6 +7,7 @@
 #include "SystemMemory.h"
 
 #include "Restrictions.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Lower/InferredRanges.h"
@@ -344,6 +345,8 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
   Lowered<ProgramSystem> programs = lowerSystem(system, *this, {.keepsChoices = true, .isClosed = true});
   if (!programs)
     return programs.failure();
+  if (!FiniteStates::canEnumerate(*programs))
+    return LoweringFailure{Budget::Limit::States, whyUnbounded(system, *this)};
   GraphView limited = view;
   if (budget.stateLimit() == UINT64_MAX)
     limited.maxStates = std::min(view.maxStates, DefaultGraphStates);
