@@ -14,6 +14,17 @@ std::vector<OptionChoices> &optionChoices() {
   return choices;
 }
 
+/// LLVM's own `-h` prints the help and exits as soon as a word begins with that letter, as `--html` does. This flag
+/// takes its place, so the rest of such a word is read and refused.
+static cl::opt<bool> &shortHelp() {
+  static cl::opt<bool> flag("h", cl::ReallyHidden, cl::sub(cl::SubCommand::getAll()));
+  return flag;
+}
+
+bool hasShortHelp() {
+  return shortHelp();
+}
+
 void acceptOnly(cl::OptionCategory &category, ArrayRef<cl::SubCommand *> commands) {
   SetVector<cl::Option *> foreign;
   auto collect = [&](cl::SubCommand &command) {
@@ -21,7 +32,8 @@ void acceptOnly(cl::OptionCategory &category, ArrayRef<cl::SubCommand *> command
     cl::HideUnrelatedOptions(category, command);
     for (auto &entry : cl::getRegisteredOptions(command))
       if (entry.second->getOptionHiddenFlag() == cl::ReallyHidden ||
-          is_contained({"print-options", "print-all-options"}, entry.second->ArgStr))
+          is_contained({"print-options", "print-all-options"}, entry.second->ArgStr) ||
+          entry.second->ArgStr.starts_with("help-"))
         foreign.insert(entry.second);
   };
   collect(cl::SubCommand::getTopLevel());
@@ -29,6 +41,7 @@ void acceptOnly(cl::OptionCategory &category, ArrayRef<cl::SubCommand *> command
     collect(*command);
   for (cl::Option *option : foreign)
     option->removeArgument();
+  shortHelp();
 }
 
 bool refuseChoice(cl::Option &option, const cl::generic_parser_base &values, StringRef value) {

@@ -430,5 +430,9 @@ int main(int argc, char **argv) {
   cl::SetVersionPrinter([](raw_ostream &os) { os << "tenon-opt " << TENON_VERSION_STRING << '\n'; });
   if (!cl::ParseCommandLineOptions(argc, argv, "Tenon's pass runner\n", &errs()))
     return static_cast<int>(ExitCode::BadInput);
+  if (hasShortHelp()) {
+    cl::PrintHelpMessage();
+    return static_cast<int>(ExitCode::Success);
+  }
   return static_cast<int>(run());
 }

@@ -64,6 +64,9 @@ public:
 /// register their own, which every program that links them would accept. To be called once, before parsing.
 void acceptOnly(llvm::cl::OptionCategory &category, llvm::ArrayRef<llvm::cl::SubCommand *> commands = {});
 
+/// Says whether the parsed command line has `-h`, which the program has to answer.
+bool hasShortHelp();
+
 } // namespace tenon
 
 #endif // TENON_SUPPORT_COMMANDLINE_H
