@@ -1,5 +1,8 @@
 //===- NotedInputs.cpp - Which files a run has read -----------------------===//
 
+#include "NotedInputs.h"
+
+#include "tenon/Support/Host/Files.h"
 #include "tenon/Support/Input.h"
 
 #include "llvm/ADT/SmallString.h"
@@ -18,6 +21,7 @@ namespace {
 struct NotedInputs {
   std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it, which then writes the report.
   std::map<sys::fs::UniqueID, std::string> paths;
+  std::map<std::string, FileStamp> stamps; ///< By real path, because an editor may save a file by replacing it.
 };
 
 } // namespace
@@ -45,10 +49,24 @@ bool isWithin(StringRef path, StringRef folder) {
   return path.consume_front(folder.rtrim('/')) && (path.empty() || path.front() == '/');
 }
 
+static std::string realPathOfInput(StringRef path) {
+  return realPathOf(path == "-" ? "/dev/stdin" : path);
+}
+
 void noteInput(StringRef path) {
   std::scoped_lock lock(notedInputs().mutex);
-  if (std::optional<sys::fs::UniqueID> identity = fileIdentity(path))
-    notedInputs().paths.try_emplace(*identity, path.str());
+  std::optional<sys::fs::UniqueID> identity = fileIdentity(path);
+  if (identity && notedInputs().paths.try_emplace(*identity, path.str()).second)
+    notedInputs().stamps.try_emplace(realPathOfInput(path), fileStamp(realPathOfInput(path)));
+}
+
+bool hasChangedSinceNoted(StringRef path) {
+  std::scoped_lock lock(notedInputs().mutex);
+  // A hard link has another real path than the name under which the file was read.
+  std::optional<sys::fs::UniqueID> identity = fileIdentity(path);
+  auto noted = identity ? notedInputs().paths.find(*identity) : notedInputs().paths.end();
+  auto stamp = notedInputs().stamps.find(realPathOfInput(noted == notedInputs().paths.end() ? path : noted->second));
+  return identity && stamp != notedInputs().stamps.end() && stamp->second != fileStamp(path.str());
 }
 
 bool isInput(StringRef path) {

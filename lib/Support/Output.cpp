@@ -2,163 +2,253 @@
 
 #include "tenon/Support/Output.h"
 
+#include "Draft.h"
+#include "NotedInputs.h"
+
 #include "tenon/Support/Input.h"
+#include "tenon/Support/InputFormat.h"
 #include "tenon/Support/Problem.h"
 
-#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/Signals.h"
 
-#include <optional>
+#include <filesystem>
+#include <variant>
+
+#include <fcntl.h>
 
 using namespace llvm;
 
 namespace tenon {
 
-static Error failure(const Twine &name, std::error_code error) {
-  return createStringError(error, "cannot write " + name + ": " + error.message());
-}
-
-/// Writes everything and reports the stream's error instead of letting its destructor abort.
-static Error writeTo(raw_fd_ostream &os, const Twine &name, function_ref<Error(raw_ostream &)> write) {
-  Error problem = write(os);
-  os.flush();
-  std::error_code error = os.error();
-  os.clear_error();
-  if (error) {
-    consumeError(std::move(problem));
-    return failure(name, error);
-  }
-  return problem;
-}
-
-static Error writeDirectly(StringRef path, function_ref<Error(raw_ostream &)> write) {
-  std::error_code error;
-  raw_fd_ostream os(path, error, sys::fs::CD_OpenExisting, sys::fs::FA_Write, sys::fs::OF_None);
-  if (error)
-    return failure("'" + path + "'", error);
-  return writeTo(os, "'" + path + "'", write);
-}
-
-Error checkReplaceable(StringRef path, StringRef source) {
-  if (path == "-" || !isInput(path) || fileIdentity(path) == fileIdentity(source))
-    return Error::success();
-  return problem("'" + path + "' would be replaced, which is a file that is read");
-}
+//===----------------------------------------------------------------------===//
+// What a path names
+//===----------------------------------------------------------------------===//
 
 namespace {
 
-/// How the content for a path gets there.
-struct Destination {
-  bool isDirect = false;                     ///< It is a device or a pipe. Other files are replaced as a whole.
-  SmallString<128> file;                     ///< The path after links, so that a link stays a link.
-  std::optional<sys::fs::perms> permissions; ///< Those of the file that is replaced.
+struct OpenDescriptor {
+  int number;
 };
 
-/// A new file beside the destination, which takes its place when it is complete.
-struct Draft {
-  SmallString<128> path;
-  int descriptor = -1;
+/// A device, a pipe, or a descriptor of another process. Output is appended to it.
+struct OpenedStream {};
+
+/// A file that is created or replaced as a whole.
+struct WholeFile {
+  std::string path; ///< Symbolic links are resolved, so that a link stays a link, even if it leads to nothing yet.
 };
+
+using Destination = std::variant<OpenDescriptor, OpenedStream, WholeFile>;
 
 } // namespace
 
 static Expected<Destination> destinationOf(StringRef path) {
-  Destination destination{false, path, std::nullopt};
-  sys::fs::file_status status;
-  if (std::error_code error = sys::fs::status(path, status)) {
-    if (error != std::errc::no_such_file_or_directory || path.empty())
-      return failure("'" + path + "'", error);
-    return destination;
-  }
-  if (sys::fs::is_directory(status))
-    return failure("'" + path + "'", std::make_error_code(std::errc::is_a_directory));
-  // A new file can take the place of any other, and the administrator may write to all. So both are asked here.
-  if ((status.permissions() & sys::fs::all_write) == sys::fs::no_perms)
-    return createStringError(std::make_error_code(std::errc::permission_denied),
-                             "cannot write '" + path + "': it is read-only");
-  if (std::error_code error = sys::fs::access(path, sys::fs::AccessMode::Write))
-    return failure("'" + path + "'", error);
-  destination.isDirect = !sys::fs::is_regular_file(status);
-  sys::fs::real_path(path, destination.file);
-  destination.permissions = status.permissions();
-  return destination;
-}
-
-/// Only the name is made from a pattern. LLVM's temporary files would replace each `%` in the folder, too.
-static std::error_code openDraft(const Destination &destination, Draft &draft) {
-  std::error_code error;
-  do {
-    SmallString<32> name;
-    sys::fs::createUniquePath(".tenon-%%%%%%%%.tmp", name, /*MakeAbsolute=*/false);
-    draft.path = sys::path::parent_path(destination.file);
-    sys::path::append(draft.path, name);
-    error = sys::fs::openFileForWrite(draft.path, draft.descriptor, sys::fs::CD_CreateNew, sys::fs::OF_None,
-                                      destination.permissions.value_or(sys::fs::all_read | sys::fs::all_write));
-  } while (error == std::errc::file_exists);
-  return error;
-}
-
-Error checkWritable(StringRef path) {
   if (path == "-")
+    return OpenDescriptor{sys::fs::getStdoutHandle()};
+  sys::fs::file_status status;
+  std::error_code error = sys::fs::status(path, status);
+  if (error && (error != std::errc::no_such_file_or_directory || path.empty()))
+    return errorCodeToError(error);
+  if (sys::fs::is_directory(status))
+    return errorCodeToError(std::make_error_code(std::errc::is_a_directory));
+  std::filesystem::path file = path.str();
+  while (sys::fs::is_symlink_file(file.native())) {
+    std::string folder = realPathOf((file.parent_path() / ".").native());
+    if (int number = 0; folder == realPathOf("/proc/self/fd") && to_integer(file.filename().native(), number))
+      return OpenDescriptor{number};
+    if (isWithin(folder, "/proc"))
+      return OpenedStream{};
+    file = file.parent_path() / std::filesystem::read_symlink(file, error);
+    if (error)
+      return errorCodeToError(error);
+  }
+  if (sys::fs::exists(status) && !sys::fs::is_regular_file(status))
+    return OpenedStream{};
+  return WholeFile{file};
+}
+
+bool discardsContent(StringRef path) {
+  std::optional<Destination> destination = expectedToOptional(destinationOf(path));
+  uint64_t size = 0;
+  return destination && std::holds_alternative<WholeFile>(*destination) && !sys::fs::file_size(path, size) && size != 0;
+}
+
+//===----------------------------------------------------------------------===//
+// What may be replaced
+//===----------------------------------------------------------------------===//
+
+static FileKind kindByName(StringRef path) {
+  if (isCFile(path))
+    return FileKind::Program;
+  return StringSwitch<FileKind>(sys::path::extension(path).lower())
+      .Cases({".fsp", ".lts"}, FileKind::Model)
+      .Case(".aut", FileKind::Aut)
+      .Cases({".dot", ".gv"}, FileKind::Dot)
+      .Case(".hoa", FileKind::Hoa)
+      .Case(".agr", FileKind::Benchmark)
+      .Cases({".h", ".hh", ".hpp", ".hxx"}, FileKind::Program)
+      .Cases({".jsonl", ".ndjson", ".edn"}, FileKind::Log)
+      .Cases({".zip", ".gz"}, FileKind::Archive)
+      .Default(FileKind::Report);
+}
+
+static StringRef describeKind(FileKind kind) {
+  switch (kind) {
+  case FileKind::Report:
+    return "a report";
+  case FileKind::Model:
+    return "a model";
+  case FileKind::Aut:
+    return "an automaton in the Aldebaran format";
+  case FileKind::Dot:
+    return "a graph in DOT";
+  case FileKind::Hoa:
+    return "an automaton in HOA";
+  case FileKind::Benchmark:
+    return "a benchmark";
+  case FileKind::Program:
+    return "the source of a program";
+  case FileKind::Log:
+    return "a log";
+  case FileKind::Archive:
+    return "an archive";
+  }
+  llvm_unreachable("all kinds are covered");
+}
+
+Error checkReplaceable(StringRef path, FileKind kind) {
+  if (path != "-" && isInput(path))
+    return problem("'" + path + "' would be replaced, which is a file that is read");
+  if (!discardsContent(path))
     return Error::success();
-  Expected<Destination> destination = destinationOf(path);
-  if (!destination || destination->isDirect)
-    return destination.takeError();
-  Draft draft;
-  if (std::error_code error = openDraft(*destination, draft))
-    return failure("'" + path + "'", error);
-  (void)sys::fs::closeFile(draft.descriptor);
-  (void)sys::fs::remove(draft.path);
+  for (FileKind old : {kindByName(path), kindByName(realPathOf(path))})
+    if (old != FileKind::Report && old != kind)
+      return problem("'" + path + "' is " + describeKind(old) + ", and would be replaced by " + describeKind(kind) +
+                     "; name another file, or remove this one first");
   return Error::success();
 }
 
-/// A file that is mounted by itself, as into a container, cannot be renamed over. It gets a copy.
-static std::error_code putInPlace(const Draft &draft, const Destination &destination) {
-  if (destination.permissions)
-    (void)sys::fs::setPermissions(draft.path, *destination.permissions);
-  return sys::fs::rename(draft.path, destination.file) ? sys::fs::copy_file(draft.path, destination.file)
-                                                       : std::error_code();
+Error checkReplaceableByVersion(StringRef path, StringRef source) {
+  if (path == "-")
+    return Error::success();
+  if (hasChangedSinceNoted(path))
+    return problem("'" + path + "' has changed since it was read, so it is not replaced");
+  if (fileIdentity(path) && fileIdentity(path) == fileIdentity(source))
+    return Error::success();
+  return checkReplaceable(path, isCFile(source) ? FileKind::Program : FileKind::Model);
 }
 
-static Error writeGuarded(StringRef path, StringRef source, function_ref<Error(raw_ostream &)> write) {
-  if (path == "-") {
-    raw_fd_ostream os(sys::fs::getStdoutHandle(), /*shouldClose=*/false);
-    return writeTo(os, "standard output", write);
-  }
+//===----------------------------------------------------------------------===//
+// Writing
+//===----------------------------------------------------------------------===//
+
+static Error cannotWrite(StringRef path, std::error_code error, const Twine &cause) {
+  return createStringError(error,
+                           "cannot write " + (path == "-" ? "standard output" : "'" + path.str() + "'") + ": " + cause);
+}
+
+static Error cannotWrite(StringRef path, std::error_code error) {
+  return error ? cannotWrite(path, error, error.message()) : Error::success();
+}
+
+/// Renaming can replace any file, and the administrator may write to all. So the file's own permissions are asked.
+static Error checkPermissions(StringRef path) {
+  ErrorOr<sys::fs::perms> permissions = sys::fs::getPermissions(path);
+  if (!permissions)
+    return Error::success();
+  if ((*permissions & sys::fs::all_write) == sys::fs::no_perms)
+    return cannotWrite(path, std::make_error_code(std::errc::permission_denied), "it is read-only");
+  return cannotWrite(path, sys::fs::access(path, sys::fs::AccessMode::Write));
+}
+
+static Expected<Destination> writableDestinationOf(StringRef path) {
   Expected<Destination> destination = destinationOf(path);
   if (!destination)
-    return destination.takeError();
-  if (destination->isDirect)
-    return writeDirectly(path, write);
-  Draft draft;
-  if (std::error_code error = openDraft(*destination, draft))
-    return failure("'" + path + "'", error);
-  sys::RemoveFileOnSignal(draft.path);
-  raw_fd_ostream os(draft.descriptor, /*shouldClose=*/false);
-  Error problem = writeTo(os, "'" + path + "'", write);
-  std::error_code error = sys::fs::closeFile(draft.descriptor);
-  if (!problem) // This comes last, because `write` may read further files.
-    problem = checkReplaceable(path, source);
-  if (!problem && !error)
-    error = putInPlace(draft, *destination);
-  (void)sys::fs::remove(draft.path);
-  sys::DontRemoveFileOnSignal(draft.path);
-  if (problem || !error)
-    return problem;
-  return failure("'" + path + "'", error);
+    return cannotWrite(path, errorToErrorCode(destination.takeError()));
+  if (const auto *descriptor = std::get_if<OpenDescriptor>(&*destination)) {
+    if ((fcntl(descriptor->number, F_GETFL) & O_ACCMODE) == O_RDONLY)
+      return cannotWrite(path, std::make_error_code(std::errc::bad_file_descriptor), "it is open only for reading");
+  } else if (Error error = checkPermissions(path)) {
+    return error;
+  }
+  return destination;
 }
 
-Error writeOutput(StringRef path, function_ref<Error(raw_ostream &)> write) {
-  return writeGuarded(path, "", write);
+Error checkWritable(StringRef path) {
+  Expected<Destination> destination = writableDestinationOf(path);
+  if (!destination)
+    return destination.takeError();
+  const auto *file = std::get_if<WholeFile>(&*destination);
+  return file ? cannotWrite(path, Draft(file->path).open()) : Error::success();
+}
+
+/// Writes everything, and reports the stream's error instead of letting its destructor abort.
+static Error writeToDescriptor(int descriptor, StringRef path, function_ref<Error(raw_ostream &)> write) {
+  raw_fd_ostream os(descriptor, /*shouldClose=*/false);
+  Error problem = write(os);
+  os.flush();
+  std::error_code error = os.error();
+  os.clear_error();
+  if (!error)
+    return problem;
+  consumeError(std::move(problem));
+  return cannotWrite(path, error);
+}
+
+static Error appendToStream(StringRef path, function_ref<Error(raw_ostream &)> write) {
+  int descriptor = -1;
+  if (std::error_code error = sys::fs::openFileForWrite(path, descriptor, sys::fs::CD_OpenExisting, sys::fs::OF_Append))
+    return cannotWrite(path, error);
+  Error problem = writeToDescriptor(descriptor, path, write);
+  (void)sys::fs::closeFile(descriptor);
+  return problem;
+}
+
+static Error replaceFile(const WholeFile &file, StringRef path, function_ref<Error(raw_ostream &)> write,
+                         function_ref<Error()> checkPolicy) {
+  Draft draft(file.path);
+  if (Error error = cannotWrite(path, draft.open()))
+    return error;
+  if (Error error = writeToDescriptor(draft.descriptor(), path, write))
+    return error;
+  if (Error error = cannotWrite(path, draft.finish()))
+    return error;
+  // The policy is checked last, because `write` may read further files, and the user may save one meanwhile.
+  Error error = checkPolicy();
+  if (!error)
+    error = cannotWrite(path, draft.putInPlace());
+  if (!error)
+    return Error::success();
+  return problem(toString(std::move(error)) + "; the new content is in '" + draft.path() + "'");
+}
+
+static Error writeChecked(StringRef path, function_ref<Error(raw_ostream &)> write, function_ref<Error()> checkPolicy) {
+  Expected<Destination> destination = writableDestinationOf(path);
+  if (!destination)
+    return destination.takeError();
+  if (const auto *descriptor = std::get_if<OpenDescriptor>(&*destination))
+    return writeToDescriptor(descriptor->number, path, write);
+  if (const auto *file = std::get_if<WholeFile>(&*destination))
+    return replaceFile(*file, path, write, checkPolicy);
+  return appendToStream(path, write);
+}
+
+Error writeOutput(StringRef path, function_ref<Error(raw_ostream &)> write, FileKind kind) {
+  auto checkPolicy = [&] { return checkReplaceable(path, kind); };
+  if (Error error = checkPolicy()) // A draft is kept only if the refusal could not be foreseen.
+    return error;
+  return writeChecked(path, write, checkPolicy);
 }
 
 Error writeNewVersion(StringRef path, StringRef source, StringRef text) {
-  return writeGuarded(path, source, [&](raw_ostream &os) {
+  auto write = [&](raw_ostream &os) {
     os << text;
     return Error::success();
-  });
+  };
+  return writeChecked(path, write, [&] { return checkReplaceableByVersion(path, source); });
 }
 
 } // namespace tenon

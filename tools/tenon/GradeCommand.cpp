@@ -1,6 +1,7 @@
 //===- GradeCommand.cpp - tenon grade -------------------------------------===//
 
 #include "OptionChecks.h"
+#include "OutputFiles.h"
 #include "Session.h"
 
 #include "tenon/Services/Grade/Grade.h"

@@ -60,15 +60,15 @@ static Error writeLogsAsPage(Workspace &workspace, const logs::LogReport &report
 static ExitCode writeLogReport(const Session &session, Workspace *workspace, const logs::LogReport &report) {
   const Options &options = session.options();
   ExitCode code = report.exitCode();
-  auto writeFile = [&](StringRef path, function_ref<Error(raw_ostream &)> content) {
+  auto writeFile = [&](StringRef path, FileKind kind, function_ref<Error(raw_ostream &)> content) {
     if (!path.empty())
-      code = session.finish(writeOutput(path, content), code);
+      code = session.finish(writeOutput(path, content, kind), code);
   };
-  writeFile(options.junit, [&](raw_ostream &os) { return writeLogsAsJUnit(session, report, os); });
+  writeFile(options.junit, FileKind::Report, [&](raw_ostream &os) { return writeLogsAsJUnit(session, report, os); });
   if (workspace)
-    writeFile(options.page, [&](raw_ostream &os) { return writeLogsAsPage(*workspace, report, os); });
+    writeFile(options.page, FileKind::Report, [&](raw_ostream &os) { return writeLogsAsPage(*workspace, report, os); });
   if (report.tests && !report.tests->test.empty())
-    writeFile(options.save, [&](raw_ostream &os) {
+    writeFile(options.save, FileKind::Log, [&](raw_ostream &os) {
       os << report.tests->test;
       return Error::success();
     });
@@ -116,12 +116,6 @@ static void remarkOnRepeats(const Session &session) {
 
 static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower &, logs::LogReport &)> work) {
   const Options &options = session.options();
-  // In `--junit *.jsonl`, the first log is not an input, and would be lost.
-  if (Error error = joinErrors(checkIsEarlierMarkup("--junit", options.junit, "XML"),
-                               checkIsEarlierMarkup("--page", options.page, "HTML")))
-    return session.fail(std::move(error));
-  if (Error error = options.junit.empty() ? Error::success() : checkWritable(options.junit))
-    return session.fail(std::move(error));
   logs::LogReport report;
   report.model = options.arguments.front();
   std::unique_ptr<Workspace> workspace = session.open(report.model);

@@ -2,16 +2,15 @@
 
 #include "OptionChecks.h"
 
+#include "OutputFiles.h"
+
 #include "tenon/Support/CommandManual.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/NameSuggestion.h"
-#include "tenon/Support/Output.h"
-#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Path.h"
 #include "llvm/Support/Process.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -120,50 +119,9 @@ static bool checkComponentRepair(const Options &options) {
   return checkMutations(options);
 }
 
-/// The files need not exist yet.
-static bool isSameFile(StringRef a, StringRef b) {
-  auto folder = [](StringRef path) { return sys::path::has_parent_path(path) ? sys::path::parent_path(path) : "."; };
-  return a == b || sys::fs::equivalent(a, b) ||
-         (sys::path::filename(a) == sys::path::filename(b) && sys::fs::equivalent(folder(a), folder(b)));
-}
-
-Error checkOutputFiles(const Options &options) {
-  StringRef source = options.arguments.empty() ? StringRef() : options.arguments.front();
-  bool isReport = options.diff || options.json || options.isMutation() || options.isProgramRepair();
-  bool isRepair = options.command == Command::Repair;
-  bool isSource = options.command == Command::Fmt || (isRepair && !isReport);
-  if (Error error = checkReplaceable(options.output, isSource ? source : ""))
-    return problem(toString(std::move(error)) +
-                   (isRepair && isReport ? "; --emit-source writes the repaired source" : ""));
-  if (Error error = checkReplaceable(options.emitSource, source))
-    return error;
-  for (const std::string *file : {&options.junit, &options.page, &options.save})
-    if (Error error = checkReplaceable(*file))
-      return error;
-  if (Error error = checkReplaceable(options.emitAssumption))
-    return error;
-  if (Error error = checkReplaceable(options.emitContracts))
-    return error;
-  for (StringRef emitted : {StringRef(options.emitContracts), StringRef(options.emitSource),
-                            StringRef(options.emitAssumption), StringRef(options.page), StringRef(options.save)})
-    if (Error error = emitted.empty() ? Error::success() : checkWritable(emitted))
-      return error;
-  return Error::success();
-}
-
 static bool checkOutput(const Options &options) {
-  bool isAssumption = !options.emitAssumption.empty() && options.emitAssumption != "-";
-  if (isAssumption && isSameFile(options.emitAssumption, options.output))
-    return usageError("-o and --emit-assumption name the same file");
-  if (!options.emitSource.empty() && isSameFile(options.emitSource, options.output))
-    return usageError("--emit-source names the file that the report goes to; -o gives the report another one");
-  if (!options.emitSource.empty() && isSameFile(options.emitSource, options.emitAssumption))
-    return usageError("--emit-source and --emit-assumption name the same file");
-  if (!options.emitContracts.empty() && options.emitContracts != "-" &&
-      (isSameFile(options.emitContracts, options.output) || isSameFile(options.emitContracts, options.emitAssumption)))
-    return usageError("--emit-contracts names the same file as -o or --emit-assumption");
-  if (!options.junit.empty() && isSameFile(options.junit, options.output))
-    return usageError("--junit names the file that the report goes to; -o gives the report another one");
+  if (Error error = checkOutputsDiffer(options))
+    return usageError(toString(std::move(error)));
   if (options.command == Command::Test) // It finds its files first.
     return true;
   // A run that ends early has not read these yet, and still writes a report.
@@ -251,11 +209,6 @@ static bool checkLogs(const Options &options) {
     return usageError("standard input can be read only once");
   if (options.drive.calls == 0 || !(options.replySeconds > 0))
     return usageError("--calls and --reply-timeout take positive numbers");
-  StringRef files[] = {options.page, options.save, options.junit, options.output};
-  for (auto [position, file] : enumerate(files))
-    for (StringRef other : drop_begin(files, position + 1))
-      if (!file.empty() && isSameFile(file, other))
-        return usageError("two of -o, --junit, --page and --save name the same file");
   return true;
 }
 

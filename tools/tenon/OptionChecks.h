@@ -20,10 +20,6 @@ bool checkArguments(const Options &options);
 /// tunes a search gets a remark instead (IgnoredOptions.h).
 bool checkOptionsOfInputs(const Options &options, llvm::ArrayRef<std::string> files);
 
-/// Fails if an output would replace one of the inputs that are known so far, or if a file that is to be emitted
-/// cannot be written. Writing it would fail, too (Support/Output.h), but only after the work is done.
-llvm::Error checkOutputFiles(const Options &options);
-
 } // namespace tenon::driver
 
 #endif // TENON_TOOLS_TENON_OPTIONCHECKS_H

@@ -675,6 +675,8 @@ static void readCommonOptions(Options &options) {
   options.strict = strict;
   options.verbose = verbose;
   options.output = output;
+  for (unsigned i = 1; i < arguments.size(); ++i)
+    options.isOutputBeforeLaterArgument |= arguments.getPosition(i) == output.getPosition() + 1;
   options.timeout = std::min<double>(timeout, LongestTimeout);
   options.maxMemory = std::min<double>(maxMemory, LargestMemory);
   options.maxStates = maxStates;
@@ -908,6 +910,10 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
   if (!cl::ParseCommandLineOptions(static_cast<int>(words.size()), words.data(),
                                    "Tenon checks and repairs models and C programs\n", &errs()))
     return std::nullopt;
+  if (hasShortHelp()) { // Alone, it has been answered before.
+    usageError("-h cannot be combined with other letters");
+    return std::nullopt;
+  }
   readCommonOptions(options);
   readProgramArguments(ArrayRef(argv, argc), options);
   readCheckOptions(options);

@@ -61,9 +61,10 @@ struct Options {
 
   bool json = false, sarif = false, quiet = false, verbose = false, strict = false;
   std::string output = "-";
-  double timeout = 0;                   ///< Seconds; 0: none.
-  double maxMemory = 0;                 ///< GiB; 0: most of the machine's.
-  uint64_t maxStates = 0;               ///< Of a component with data, as a transition system.
+  bool isOutputBeforeLaterArgument = false; ///< An argument other than the first follows the file of -o directly.
+  double timeout = 0;                       ///< Seconds; 0: none.
+  double maxMemory = 0;                     ///< GiB; 0: most of the machine's.
+  uint64_t maxStates = 0;                   ///< Of a component with data, as a transition system.
   std::optional<uint64_t> searchStates; ///< The same, if it was given. It also limits searches, or the graphs of view.
   unsigned jobs = 1;
   const Engine *method = nullptr; ///< Null: auto. It is a row of the table that the help lists.

@@ -2,14 +2,13 @@
 
 #include "Outcome.h"
 
+#include "OutputFiles.h"
+
 #include "tenon/Services/Workspace/ExitCodes.h"
-#include "tenon/Support/Input.h"
-#include "tenon/Support/Output.h"
 #include "tenon/Support/WrappedLines.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 
 #include <unistd.h>
@@ -176,7 +175,7 @@ Error Outcome::write(function_ref<Error(raw_ostream &)> content) {
   isWritten = true;
   std::string path = isOutputRead ? "-" : options.output;
   lock.unlock();
-  return writeOutput(path, content);
+  return writeOutput(path, content, kindOfOutput(options));
 }
 
 void Outcome::beginDialog() {
@@ -215,12 +214,12 @@ std::vector<FileReport> Outcome::knownReports() const {
 /// A run that ends early may not have seen all that its model includes. So it replaces only an earlier report, which
 /// begins as no input does.
 bool Outcome::mayReplaceOutput() const {
-  if (isInput(options.output))
+  if (errorToBool(checkMainOutput(options)))
     return false;
-  if (!sys::fs::is_regular_file(options.output))
+  if (!discardsContent(options.output))
     return true;
   ErrorOr<std::unique_ptr<MemoryBuffer>> old = MemoryBuffer::getFileSlice(options.output, 1, 0);
-  return old && is_contained({'{', '\0'}, (*old)->getBuffer().front()); // An empty file is read as zeros.
+  return old && (*old)->getBuffer().starts_with('{');
 }
 
 Error Outcome::close(double seconds) {

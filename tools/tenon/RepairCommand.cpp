@@ -2,6 +2,7 @@
 
 #include "GivenComponent.h"
 #include "IgnoredOptions.h"
+#include "OutputFiles.h"
 #include "Session.h"
 #include "VerifyQuestions.h"
 
@@ -110,10 +111,7 @@ static Error writeAssumptions(const Session &session, const Workspace &workspace
   std::string source = join(
       map_range(make_second_range(byName), [](const Kept &kept) { return kept.comments + kept.source.str(); }), "\n");
   readAssumptionsBack(session, workspace, files, results, source);
-  return writeOutput(file, [&](raw_ostream &os) {
-    os << source;
-    return Error::success();
-  });
+  return writeModel(file, source);
 }
 
 /// The report; then the diff, or the source. Where the source is the only output, the report goes beside it.

@@ -3,7 +3,7 @@
 #include "Session.h"
 
 #include "IgnoredOptions.h"
-#include "OptionChecks.h"
+#include "OutputFiles.h"
 
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Lower/ModelFeatures.h"
@@ -292,7 +292,7 @@ bool Session::checkOutputs() const {
   Error error = checkOutputFiles(settings);
   if (!error)
     return true;
-  if (isInput(settings.output))
+  if (errorToBool(checkMainOutput(settings)))
     known.protectOutput();
   fail(std::move(error));
   return false;

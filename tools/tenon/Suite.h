@@ -39,9 +39,6 @@ struct TestCase {
 llvm::Expected<std::vector<TestCase>> findTests(llvm::ArrayRef<std::string> paths, llvm::ArrayRef<std::string> excluded,
                                                 bool takesCxx);
 
-/// Fails if an option would replace a file that is not in its format, which is XML or HTML.
-llvm::Error checkIsEarlierMarkup(llvm::StringRef option, llvm::StringRef path, llvm::StringRef format);
-
 /// The exit code that `tenon check` has for several files.
 ExitCode exitCodeOf(llvm::ArrayRef<TestCase> tests);
 

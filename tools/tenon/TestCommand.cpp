@@ -103,26 +103,6 @@ static void protectFromOutputs(const Options &options, const std::string &input)
       noteInput(input);
 }
 
-/// In `--junit *.fsp`, the first model is not an input, and would be lost.
-Error checkIsEarlierMarkup(StringRef option, StringRef path, StringRef format) {
-  if (!fileIdentity(path) || path == "-" || path.ends_with_insensitive("." + format.str()))
-    return Error::success();
-  ErrorOr<std::unique_ptr<MemoryBuffer>> old = MemoryBuffer::getFileSlice(path, 1, 0);
-  if (old && is_contained({'<', '\0'}, (*old)->getBuffer().front())) // An empty file is read as zeros.
-    return Error::success();
-  return problem(option + " would replace '" + path + "', which is not " + format);
-}
-
-static bool checkSuiteOutputs(const Session &session) {
-  const Options &options = session.options();
-  if (!session.checkOutputs())
-    return false;
-  if (options.junit.empty())
-    return true;
-  Error error = joinErrors(checkIsEarlierMarkup("--junit", options.junit, "XML"), checkWritable(options.junit));
-  return session.finish(std::move(error)) == ExitCode::Success;
-}
-
 //===----------------------------------------------------------------------===//
 // The suite
 //===----------------------------------------------------------------------===//
@@ -222,7 +202,7 @@ ExitCode runTest(Session &session) {
     return ExitCode::BadInput;
   prepareParsers(tests);
   findIncluders(session, tests);
-  if (!checkSuiteOutputs(session))
+  if (!session.checkOutputs())
     return ExitCode::BadInput;
   size_t shown = checkTests(session, tests);
 

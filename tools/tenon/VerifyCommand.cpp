@@ -3,13 +3,13 @@
 #include "GivenAssumptions.h"
 #include "GivenComponent.h"
 #include "IgnoredOptions.h"
+#include "OutputFiles.h"
 #include "VerifyQuestions.h"
 
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/Workspace/ContractDrafts.h"
-#include "tenon/Support/Output.h"
 #include "tenon/Support/Plural.h"
 #include "tenon/Support/Problem.h"
 
@@ -210,12 +210,7 @@ Expected<std::string> Verification::assumptionSource() const {
 }
 
 static Error writeUnlessEmpty(StringRef source, StringRef file) {
-  if (source.empty())
-    return Error::success();
-  return writeOutput(file, [&](raw_ostream &os) {
-    os << source;
-    return Error::success();
-  });
+  return source.empty() ? Error::success() : writeModel(file, source);
 }
 
 ExitCode Verification::run() {

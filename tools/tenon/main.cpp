@@ -17,8 +17,7 @@ static void reportUnwrittenOutput() {
   llvm::outs().flush();
   if (!llvm::outs().has_error())
     return;
-  llvm::outs().clear_error();
-  std::fputs("tenon: cannot write to standard output\n", stderr);
+  std::fprintf(stderr, "tenon: cannot write standard output: %s\n", llvm::outs().error().message().c_str());
   std::_Exit(static_cast<int>(ExitCode::BadInput));
 }
 
