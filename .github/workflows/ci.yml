@@ -27,12 +27,12 @@ jobs:
     steps:
       - name: Install what the actions need
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git zstd
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The linter reads the files that are newer than the first release.
           persist-credentials: false
       - uses: ./.github/actions/prepare
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         id: cache
         with:
           path: ${{ env.CCACHE_DIR }}
@@ -40,7 +40,7 @@ jobs:
           restore-keys: ccache-
       - run: .ci/run
       # What a failed run has compiled is of use to the next one, too.
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() && steps.cache.outcome == 'success' }}
         with:
           path: ${{ env.CCACHE_DIR }}
