@@ -40,6 +40,9 @@ endif()
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(FATAL_ERROR "Tenon needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}.")
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 22)
+  message(FATAL_ERROR "Tenon needs GCC 16 or Clang 22 or later, and ${CMAKE_CXX_COMPILER} is Clang "
+                      "${CMAKE_CXX_COMPILER_VERSION}.")
 endif()
 find_package(Threads REQUIRED)
 
