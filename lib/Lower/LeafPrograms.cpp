@@ -83,7 +83,7 @@ static Lowered<TracedParts> lowerEachPart(const SystemModel &system, Lowering &l
     } else {
       return lts.failure();
     }
-    if (Budget::Limit limit = lowering.pollBudget(result.sources.size() - 1); limit != Budget::Limit::None)
+    if (Budget::Limit limit = lowering.pollBudget(0); limit != Budget::Limit::None)
       return LoweringFailure::at(limit, lowering.theBudget());
     if (leaf.component && options.ranges == RangeTests::AtOnce && !options.makesAttempts &&
         lowering.theModel().findSystem(system.name) == &system)

@@ -107,7 +107,7 @@ Budget::Limit Lowering::pollBudget(uint64_t progress) {
   constexpr Work CallsOfPoll = 1024, WorkOfCall = 200;
   if (++budgetCalls % CallsOfPoll != 0)
     return Budget::Limit::None;
-  budget.progress({progress, 0, 0});
+  budget.progress({.states = progress, .text = progress == 0 ? "translating the model" : ""});
   return budget.spend(CallsOfPoll * WorkOfCall);
 }
 

@@ -157,8 +157,8 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
     return isComposedFirst(inner) || whole.contains(&inner) || (composesLikeLtsa && inner.hiding);
   };
   Budget::Limit limit = Budget::Limit::None;
-  auto isWithinBudget = [&](size_t leaves) {
-    limit = pollBudget(leaves);
+  auto isWithinBudget = [&](size_t) {
+    limit = pollBudget(0);
     return limit == Budget::Limit::None;
   };
   std::optional<SystemModel> system = flatten(composite, arguments, model, evaluator, {staysWhole, isWithinBudget});

@@ -94,7 +94,7 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
       actions.push_back({static_cast<uint32_t>(number), part.written});
     for (Participant::Part part : *written)
       for (LabelId image : labelsInSystem(part.written, participant.leaf, *model.labels)) {
-        if (lowering.pollBudget(participants.size()) != Budget::Limit::None)
+        if (lowering.pollBudget(0) != Budget::Limit::None)
           return {};
         if (part.isChannel)
           image = known.channelOf(image);

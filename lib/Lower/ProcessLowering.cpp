@@ -35,7 +35,8 @@ bool ProcessLowering::expand() {
 }
 
 bool ProcessLowering::withinBudget() {
-  Budget::Limit limit = lowering.pollBudget(states);
+  // The explicit states get their numbers at once, but each counts only when its transitions are made.
+  Budget::Limit limit = lowering.pollBudget(states - explicitStates + emittedStates);
   if (limit != Budget::Limit::None)
     failure = LoweringFailure::at(limit, lowering.theBudget());
   return limit == Budget::Limit::None;
@@ -225,6 +226,7 @@ bool ProcessLowering::emitBlock(const Block &block) {
   StateId state = block.base;
   return evaluator.forEachIndex(block.local->indices, env, [&](ArrayRef<Value>) {
     StateId current = emitting = state++;
+    ++emittedStates;
     if (keepsPlaces)
       firstWithin.push_back(states);
     if (block.local->idle)

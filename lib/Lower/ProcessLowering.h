@@ -95,6 +95,7 @@ private:
   llvm::StringMap<StateId> namedStates; ///< States of blocks with label indices, by `group.text`.
   StateId states = 0;
   StateId explicitStates = 0;
+  StateId emittedStates = 0; ///< The number of explicit states that emitBlock() has come to.
   StateId stopState = 0, endState = 0;
   llvm::DenseMap<StateId, StateId> alias; ///< Of explicit states that are another state.
   bool startsInError = false;

@@ -146,8 +146,8 @@ static Lowered<SystemModel> leavesOfComposite(const CompositeModel &composite, L
   if (const SystemModel *data = model.findSystem(composite.name.text))
     return SystemModel(*data);
   Budget::Limit limit = Budget::Limit::None;
-  auto isWithinBudget = [&](size_t leaves) {
-    limit = lowering.pollBudget(leaves);
+  auto isWithinBudget = [&](size_t) {
+    limit = lowering.pollBudget(0);
     return limit == Budget::Limit::None;
   };
   std::optional<SystemModel> system =
