@@ -20,7 +20,8 @@
 // The types below describe runs and systems. A lane is an index into the components of a run, and the numbers of steps
 // in waits and receipts count from 1.
 
-type Value = string | number | boolean | Value[];
+/** An integer that a `number` would round is a `bigint` (see `parsePageData`). */
+type Value = string | number | bigint | boolean | Value[];
 
 /** Who does what to whom in a step (Explore/Exchange.h). Numbers of components are lanes. */
 interface Exchange {

@@ -35,6 +35,17 @@ function appendAll(element, children) {
     if (child !== null && child !== undefined && child !== false) element.append(child);
 }
 
+/**
+ * Reads the data of a page. A `number` would round an integer beyond 2^53, so such a value or count becomes a `bigint`.
+ * @param {string} text
+ */
+function parsePageData(text) {
+  const exactly = (_, value, context = {}) =>
+    (typeof value === "number" && !Number.isSafeInteger(value) && !/[.e]/i.test(context.source) ? BigInt(context.source) : value);
+  // A reviver makes parsing several times as slow, and integers of up to 15 digits need none.
+  return JSON.parse(text, /\d{16}/.test(text) ? exactly : undefined);
+}
+
 /** `1 state`, `2 states`, `50,000 states`. */
 function count(number, noun) {
   return `${number.toLocaleString("en")} ${noun}${number === 1 ? "" : "s"}`;

@@ -16,7 +16,7 @@ const page = new EmbeddedPage(frame, {
 addEventListener('message', ({ data }: MessageEvent<PanelMessage>) => {
   if ('status' in data) return status.replaceChildren(data.status, frame.hidden ? '' : ' The results below are for older text.');
   frame.hidden = false;
-  page.show(JSON.parse(data.page));
+  page.show(parsePageData(data.page));
   status.replaceChildren(...page.tally());
 });
 editor.postMessage('ready');

@@ -130,7 +130,7 @@ export class Checker implements VerdictActions {
     if (page === null) return this.results.setStatus('The text has an error, which is named below the editor.');
     this.known = results;
     this.view.dispatch({ effects: setVerdicts.of({ results, isComplete: true }) });
-    const tally = this.results.showPage(results, JSON.parse(page));
+    const tally = this.results.showPage(results, parsePageData(page));
     if (!isTimeOver) return this.results.setStatus(tally);
     this.results.setStatus([...tally, make('span', {}, `The check has used up its ${count(this.session.seconds / 60, 'minute')}.`)], { text: 'Allow ten times as long', act: () => {
       this.session.seconds *= 10;
