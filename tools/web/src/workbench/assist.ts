@@ -1,9 +1,9 @@
 // What the language server does for the editor: completion, hover and formatting.
 
-import { autocompletion, type Completion, type CompletionContext } from '@codemirror/autocomplete';
+import { acceptCompletion, autocompletion, completionKeymap, type Completion, type CompletionContext } from '@codemirror/autocomplete';
 import { isolateHistory } from '@codemirror/commands';
-import type { Extension, Text } from '@codemirror/state';
-import { hoverTooltip, type EditorView } from '@codemirror/view';
+import { Prec, type Extension, type Text } from '@codemirror/state';
+import { EditorView, hoverTooltip, keymap, type KeyBinding } from '@codemirror/view';
 import { positionAt, spanOf, type Range, type TextEdit } from './protocol';
 import type { Session } from './session';
 
@@ -17,9 +17,21 @@ async function complete(session: Session, context: CompletionContext) {
   if (!word && !context.explicit) return null;
   const items = (await askAt<{ items: Completion[] }>(session, 'completion', context.state.doc, context.pos))?.items;
   if (!items?.length) return null;
-  // A word that is complete needs no list, which would take the next Enter for itself.
+  // A word that is complete needs no list, which would take the next arrow key for itself.
   if (!context.explicit && items.some(({ label }) => label === word?.text)) return null;
   return { from: word?.from ?? context.pos, options: items };
+}
+
+/**
+ * The list opens by itself while a new name is typed, and Enter then has to end the line. So Enter accepts a completion only
+ * if the user has asked for the list or moved in it since the last edit. Tab always accepts one.
+ */
+function completionKeys(): Extension {
+  let isChoosing = false;
+  const listKeys = completionKeymap.filter(({ run }) => run !== acceptCompletion)
+    .map((binding): KeyBinding => ({ ...binding, run: (view) => (isChoosing = binding.run!(view)) }));
+  const keys = [...listKeys, { key: 'Enter', run: (view: EditorView) => isChoosing && acceptCompletion(view) }, { key: 'Tab', run: acceptCompletion }];
+  return [Prec.highest(keymap.of(keys)), EditorView.updateListener.of(({ docChanged }) => (isChoosing &&= !docChanged))];
 }
 
 /** Of Markdown, the server uses only code, paragraphs and a bold word at the start. All else, such as HTML in a comment, stays text. */
@@ -29,7 +41,7 @@ function hoverBox(markdown: string): HTMLElement {
 }
 
 export function assistance(session: Session): Extension {
-  return [autocompletion({ override: [(context) => complete(session, context)], icons: false }),
+  return [autocompletion({ override: [(context) => complete(session, context)], icons: false, defaultKeymap: false }), completionKeys(),
     hoverTooltip(async ({ state }, offset) => {
       const hover = await askAt<{ contents: { value: string }; range: Range }>(session, 'hover', state.doc, offset);
       if (!hover) return null;

@@ -56,7 +56,7 @@ function showSyntax(): void {
 
 export function showHelp(): void {
   const keys = [['Ctrl+Enter', 'check now, and go to the results'], ['Tab, Shift+Tab', 'leave the editor, and go from button to button'], ['Escape', 'go back to the editor'],
-    ['Ctrl+Space', 'complete a name'], ['F8', 'go to the next error'], ['Ctrl+F', 'find and replace'], ['Ctrl+/', 'turn lines into comments, and back'],
+    ['Ctrl+Space', 'list the names that fit; Tab takes one'], ['F8', 'go to the next error'], ['Ctrl+F', 'find and replace'], ['Ctrl+/', 'turn lines into comments, and back'],
     ['Shift+Alt+F', 'format the text'], ['Ctrl+Z', 'undo, also a repair'], ['Ctrl+O, Ctrl+S', 'open files, save the model'], ['?', 'in the results: show their keys']];
   showDialog('Tenon’s workbench', [
     make('p', { tabindex: -1, autofocus: true }, withCode('Write a model in the editor, and Tenon checks it while you type. Ask with goals such as `check deadlockfree SYSTEM;` and ' +

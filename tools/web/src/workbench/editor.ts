@@ -1,6 +1,5 @@
 // The editor, and the list of errors and warnings below it.
 
-import { acceptCompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, insertNewlineKeepIndent } from '@codemirror/commands';
 import { bracketMatching } from '@codemirror/language';
 import { lintKeymap, setDiagnostics } from '@codemirror/lint';
@@ -17,7 +16,7 @@ export function editorState(doc: string, more: Extension): EditorState {
   return EditorState.create({ doc, extensions: [more, colors, marks, history(), lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(),
     bracketMatching(), EditorView.lineWrapping, EditorView.contentAttributes.of({ 'aria-label': 'The text of the model' }),
     placeholder('Write a model, such as  SWITCH = (on -> off -> SWITCH).'),
-    keymap.of([{ key: 'Tab', run: acceptCompletion }, { key: 'Enter', run: insertNewlineKeepIndent }, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...lintKeymap])] });
+    keymap.of([{ key: 'Enter', run: insertNewlineKeepIndent }, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...lintKeymap])] });
 }
 
 export function reveal(view: EditorView, offset: number): void {
