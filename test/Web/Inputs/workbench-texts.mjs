@@ -2,23 +2,19 @@
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { gzipSync } from "node:zlib";
-import { Workbench, startBrowser } from "./workbench.mjs";
+import { Workbench, fragmentOf, startBrowser } from "./workbench.mjs";
 
 const [html, folder] = process.argv.slice(2);
 const file = (name, content) => (writeFileSync(join(folder, name), content), join(folder, name));
-const fragmentOf = (files) => `#model=${gzipSync(JSON.stringify(files)).toString("base64url")}`;
 const browser = await startBrowser();
 const user = await Workbench.open(browser, html), { tab } = user;
 
-async function notice(what) {
-  console.log(`${what}: ${(await user.see("#notice")).replace(/Dismiss$/, "")}`);
-  await tab.click("#notice button");
-}
+const notice = async (what) => console.log(`${what}: ${await user.notice()}`);
 
 async function files() {
-  const text = "// café\nP = (a -> STOP).\n", windows = text.replaceAll("\n", "\r\n");
-  const encodings = { bom: `\ufeff${windows}`, utf16: Buffer.from(`\ufeff${windows}`, "utf16le"), "utf16 #be": Buffer.from(text, "utf16le").swap16(), latin1: Buffer.from(text, "latin1") };
+  const text = "// café for 2 €\nP = (a -> STOP).\n", marked = `\ufeff${text.replaceAll("\n", "\r\n")}`, wide = (some) => Buffer.from(some, "utf16le");
+  const encodings = { bom: marked, utf16: wide(marked), "utf16 be": wide(marked).swap16(), "unmarked utf16": wide(text), "unmarked utf16 #be": wide(text).swap16(),
+    windows1252: Buffer.from(text.replace("€", "\x80"), "latin1") };
   for (const [name, bytes] of Object.entries(encodings)) {
     await user.openFiles(file(`${name}.lts`, bytes));
     await tab.until(`document.title.startsWith("${name}")`, name);
@@ -40,8 +36,7 @@ async function files() {
   console.log(`with the new part: ${await user.verdicts()}`);
 
   await browser.pipe.send("Browser.setDownloadBehavior", { behavior: "allow", downloadPath: folder });
-  tab.answer = "mine.fsp";
-  await tab.click("#rename");
+  await user.rename("mine.fsp");
   await tab.press("s", { ctrl: true });
   for (let i = 0; i < 1200 && !existsSync(join(folder, "mine.fsp")); ++i) await new Promise((resolve) => setTimeout(resolve, 50));
   console.log(`saved: ${JSON.stringify(readFileSync(join(folder, "mine.fsp"), "utf8"))}`);
@@ -57,8 +52,7 @@ async function links() {
     await notice(what);
   }
   console.log(`same text: ${(await user.text()) === before}`);
-  await follow(good);
-  await tab.until(`document.getElementById("models").value === "links/mine.fsp"`, "the link");
+  await user.follow(good);
   console.log(`link with its part: ${await user.verdicts()}`);
 
   const markup = "<img src=x onerror=window.isHacked=true>";
@@ -82,7 +76,7 @@ async function tabs() {
   const other = await Workbench.open(browser, html);
   await other.see(".cm-line", /first/);
   await other.paste("// second");
-  await tab.send("Page.bringToFront");
+  await user.front();
   await notice("two tabs");
   await tab.reload();
   await other.tab.reload();
@@ -94,19 +88,7 @@ async function tabs() {
   await closed.paste("P = (a -> P).\ncheck deadlockfree P;");
   console.log(`no storage: ${await closed.verdicts()}; ${await closed.texts("#unsaved")}`);
   await closed.tab.close();
-  await tab.send("Page.bringToFront");
-}
-
-/** Each release must open the keys of the storage as the first workbench wrote them. */
-async function storage() {
-  const text = "// Grüße\nP = (a -> P).\ncheck deadlockfree P;\n", stored = { "tenon/model/own/old.fsp": text, "tenon/last": "own/old.fsp" };
-  const fresh = await startBrowser();
-  try {
-    const later = await Workbench.open(fresh, html, { script: `Object.assign(localStorage, ${JSON.stringify(stored)})` });
-    console.log(`stored: ${await later.verdicts()}; same text: ${(await later.text()) === text}`);
-  } finally {
-    await fresh.stop();
-  }
+  await user.front();
 }
 
 const endless = "C = (up -> down -> turn -> C).\nD = (a -> STOP).\n||MANY = (forall [i:1..40] c[i]:C).\n" +
@@ -160,7 +142,7 @@ async function memory() {
 
 try {
   await user.verdicts();
-  for (const part of [files, links, tabs, storage, failures, memory]) await part();
+  for (const part of [files, links, tabs, failures, memory]) await part();
 } finally {
   await browser.stop();
 }

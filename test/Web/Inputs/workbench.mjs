@@ -1,8 +1,15 @@
 // A user of the workbench: what the scripts of its tests and its benchmark share.
 
+import { gzipSync } from "node:zlib";
 import { Browser } from "../../View/Inputs/browser.mjs";
 
 export const startBrowser = (flags) => Browser.start({ width: 1366, height: 768, flags });
+
+/** The end of a link that holds these files. */
+export const fragmentOf = (files) => `#model=${gzipSync(JSON.stringify(files)).toString("base64url")}`;
+
+/** This runs in the browser. The folder of a link has a random name, so it is called by its label. */
+const pathOf = (option) => option.value.replace(/^links[^/]*/, option.parentElement.label.replace("From ", ""));
 
 export class Workbench {
   static async open(browser, html, options) {
@@ -46,7 +53,39 @@ export class Workbench {
   }
 
   models() {
-    return this.tab.evaluate(`[...document.querySelectorAll("#models option")].map((e) => e.selected ? "[" + e.value + "]" : e.value).join(" ")`);
+    return this.tab.evaluate(`[...document.querySelectorAll("#models option")].map((e) => e.selected ? "[" + (${pathOf})(e) + "]" : (${pathOf})(e)).join(" ")`);
+  }
+
+  /** Chooses a model from the list. */
+  select(path) {
+    return this.tab.evaluate(`{
+      const list = document.getElementById("models");
+      list.value = [...list.options].find((option) => (${pathOf})(option) === ${JSON.stringify(path)}).value;
+      list.dispatchEvent(new Event("change"));
+    }`);
+  }
+
+  /** Opens a link in this tab, and waits until another model is shown. */
+  async follow(fragment) {
+    const shown = `document.getElementById("models").value`, before = await this.tab.evaluate(shown);
+    await this.tab.evaluate(`location.hash = "${fragment}"`);
+    await this.tab.until(`${shown} !== ${JSON.stringify(before)}`, "the model of the link");
+  }
+
+  async rename(name) {
+    this.tab.answer = name;
+    await this.tab.click("#rename");
+  }
+
+  /** Waits for a notice, dismisses it, and returns its text. */
+  async notice() {
+    const text = await this.see("#notice");
+    await this.tab.click("#notice button");
+    return text.replace(/Dismiss$/, "");
+  }
+
+  front() {
+    return this.tab.send("Page.bringToFront");
   }
 
   async paste(text) {

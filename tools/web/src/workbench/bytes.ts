@@ -34,15 +34,25 @@ export async function inflate(bytes: Bytes, limit = Infinity): Promise<Bytes> {
   return all;
 }
 
-/** Reads UTF-8, UTF-16 with or without a byte order mark, and Latin-1 as Windows writes it. Returns null for what is no text. */
-export function decodeText(bytes: Bytes): string | null {
-  const [first, second] = bytes;
-  const wide = (first === 0xff && second === 0xfe) || second === 0 ? 'utf-16le' : (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : null;
-  let text: string;
+/** The encoding of a file without a byte order mark. A model begins with an ASCII character, which has a zero byte in UTF-16. */
+function unmarkedEncoding(bytes: Bytes): string {
+  if (bytes[0] === 0) return 'utf-16be';
+  if (bytes[1] === 0) return 'utf-16le';
   try {
-    text = new TextDecoder(wide ?? 'utf-8', { fatal: true }).decode(bytes);
+    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return 'utf-8';
   } catch {
-    text = new TextDecoder('windows-1252').decode(bytes);
+    return 'windows-1252';
   }
+}
+
+/** Reads UTF-8, UTF-16 and Windows-1252. The browser lets a byte order mark decide. Returns null for what is no text. */
+export async function readText(file: Blob): Promise<string | null> {
+  const reader = new FileReader();
+  reader.readAsText(file, unmarkedEncoding(new Uint8Array(await file.arrayBuffer())));
+  const text = await new Promise<string>((resolve, reject) => {
+    reader.onload = () => resolve(reader.result as string);
+    reader.onerror = () => reject(reader.error);
+  });
   return text.includes('\0') ? null : text;
 }

@@ -12,7 +12,7 @@ import { verdicts } from './verdicts';
 
 const session = new Session();
 const view = new EditorView({ parent: byId('editor') });
-const checker: Checker = new Checker(session, view, () => library.files());
+const checker: Checker = new Checker(session, view, () => library.filesToCheck());
 const library = new Library(showText, () => checker.restart());
 
 const extensions = [assistance(session), verdicts(checker), EditorView.updateListener.of(({ docChanged, state }) => {

@@ -2,9 +2,11 @@
 
 import type { TextFile } from './models';
 
-/** A model finds the files that it includes in its own folder. So a link cannot change what the user's models mean. */
-export const folders = { own: 'Your models', examples: 'From the examples', links: 'From links' };
-export type Folder = keyof typeof folders;
+/**
+ * A model finds the files that it includes in its own folder. Each link has a folder, so that it cannot change what other
+ * models mean. The folder that is just called `links` has those of the releases that kept all links together.
+ */
+export type Folder = 'own' | 'examples' | `links${string}`;
 
 export interface Model extends TextFile {
   folder: Folder;
@@ -13,6 +15,9 @@ export interface Model extends TextFile {
 const prefix = 'tenon/model/', lastKey = 'tenon/last';
 
 export const pathOf = ({ folder, name }: Omit<Model, 'text'>) => `${folder}/${name}`;
+
+/** Returns the path of the model that a key of the storage holds, if it holds one. */
+export const pathOfKey = (key: string | null) => (key?.startsWith(prefix) ? key.slice(prefix.length) : undefined);
 
 /** Even a look at a storage throws where the user has forbidden it. */
 function attempt<T>(act: () => T): T | undefined {
@@ -23,54 +28,88 @@ function attempt<T>(act: () => T): T | undefined {
   }
 }
 
+const storedText = (path: string) => attempt(() => localStorage.getItem(prefix + path)) ?? undefined;
+
 export class Shelf {
-  /** The texts, by their paths, that the storage has refused. They last as long as the tab. */
-  readonly unsaved = new Map<string, string>();
+  /** The models that the storage has refused, by their paths, each with the text that the storage had there instead. */
+  private readonly refused = new Map<string, { model: Model; stored?: string }>();
+
+  /** The models that last only as long as the tab. */
+  unsaved(): Model[] {
+    return [...this.refused.values()].map(({ model }) => model);
+  }
 
   get(path: string): Model | undefined {
-    const text = this.unsaved.get(path) ?? attempt(() => localStorage.getItem(prefix + path));
-    const [folder, name] = path.split('/');
-    return typeof text === 'string' && folder in folders ? { folder: folder as Folder, name, text } : undefined;
+    const text = this.refused.get(path)?.model.text ?? storedText(path), [folder, name] = path.split('/');
+    return text !== undefined && /^(own$|examples$|links)/.test(folder) ? { folder: folder as Folder, name, text } : undefined;
   }
 
   all(folder?: Folder): Model[] {
-    const stored = (attempt(() => Object.keys(localStorage)) ?? []).filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
-    return [...new Set([...stored, ...this.unsaved.keys()])].sort().filter((path) => !folder || path.startsWith(`${folder}/`)).flatMap((path) => this.get(path) ?? []);
+    const stored = (attempt(() => Object.keys(localStorage)) ?? []).flatMap((key) => pathOfKey(key) ?? []);
+    return [...new Set([...stored, ...this.refused.keys()])].sort().filter((path) => !folder || path.startsWith(`${folder}/`)).flatMap((path) => this.get(path) ?? []);
+  }
+
+  /** The folders of the links, the oldest first. */
+  linkFolders(): Folder[] {
+    return [...new Set(this.all().map(({ folder }) => folder))].filter((folder) => folder.startsWith('links')).sort();
+  }
+
+  /** Returns the folder of a link that has just these files, or else a new one, which no other tab chooses at the same time. */
+  folderOfLink(files: TextFile[]): Folder {
+    const fits = (models: Model[]) => models.length === files.length &&
+      files.every((file) => models.some(({ name, text }) => name === file.name && text === file.text));
+    return this.linkFolders().find((folder) => fits(this.all(folder))) ?? `links-${Date.now()}-${crypto.getRandomValues(new Uint32Array(1))[0]}`;
   }
 
   put(model: Model): void {
-    try {
-      localStorage.setItem(prefix + pathOf(model), model.text);
-      this.unsaved.delete(pathOf(model));
-    } catch {
-      this.unsaved.set(pathOf(model), model.text);
-    }
-  }
-
-  remove(model: Model): void {
-    this.unsaved.delete(pathOf(model));
-    attempt(() => localStorage.removeItem(prefix + pathOf(model)));
+    if (!this.store(model)) this.refused.set(pathOf(model), { model, stored: storedText(pathOf(model)) });
   }
 
   /** Puts a model under the first of `a.fsp`, `a-2.fsp`, … that has no other text. */
   putBeside(model: Model): Model {
-    for (let number = 1; ; ++number) {
-      const copy = { ...model, name: number === 1 ? model.name : model.name.replace(/(\.[^.]*)?$/, `-${number}$1`) };
-      if ((this.get(pathOf(copy))?.text ?? copy.text) !== copy.text) continue;
-      this.put(copy);
-      return copy;
-    }
+    const copy = { ...model, name: this.freeName(model) };
+    this.put(copy);
+    return copy;
   }
 
-  /** Puts a model under its own name, by which others include it. Another text of that name moves aside, and is returned. */
-  add(model: Model): Model | undefined {
-    const before = this.get(pathOf(model));
-    if (!before || before.text === model.text) return void this.put(model);
-    // It has the name for a moment, so that the other text gets a new one.
-    this.unsaved.set(pathOf(model), model.text);
-    const moved = this.putBeside(before);
-    if (!this.unsaved.has(pathOf(moved))) this.put(model); // A full storage keeps the text that it has.
-    return moved;
+  /**
+   * Puts the models of a folder under their own names, by which they include each other. The first of a name wins. Other
+   * texts of these names move aside, and their old and new names are returned. If the storage has no room to move one,
+   * nothing is replaced, and the result is null.
+   */
+  add(models: Model[]): [before: string, now: string][] | null {
+    const names = models.map(({ name }) => name), moves: [string, string][] = [];
+    const firsts = models.filter(({ name }, i) => names.indexOf(name) === i);
+    const displaced = firsts.flatMap((model) => [this.get(pathOf(model)) ?? model].filter(({ text }) => text !== model.text));
+    for (const model of [...displaced, ...models.filter((one) => !firsts.includes(one))]) {
+      const name = this.freeName(model, names);
+      if (!this.copy(model, name)) return null;
+      moves.push([model.name, name]);
+    }
+    for (const model of firsts) this.put(model);
+    return moves;
+  }
+
+  /** Returns false, and changes nothing, if the storage has no room for that. */
+  rename(model: Model, name: string): boolean {
+    if (!this.copy(model, name)) return false;
+    this.remove(model);
+    return true;
+  }
+
+  remove(model: Model): void {
+    this.refused.delete(pathOf(model));
+    attempt(() => localStorage.removeItem(prefix + pathOf(model)));
+    this.retry();
+  }
+
+  /** Offers the refused models to the storage again. One whose name another tab has used meanwhile gets a new name. */
+  retry(): void {
+    for (const [path, { model, stored }] of [...this.refused]) {
+      this.refused.delete(path);
+      if ([stored, undefined].includes(storedText(path))) this.put(model);
+      else this.putBeside(model);
+    }
   }
 
   /** The model that this tab has shown last, or else any tab. */
@@ -81,5 +120,30 @@ export class Shelf {
 
   setLast(model: Model): void {
     attempt(() => [sessionStorage, localStorage].forEach((storage) => storage.setItem(lastKey, pathOf(model))));
+  }
+
+  /** Returns whether the storage has taken the model. */
+  private store(model: Model): boolean {
+    try {
+      localStorage.setItem(prefix + pathOf(model), model.text);
+    } catch {
+      return false;
+    }
+    this.refused.delete(pathOf(model));
+    return true;
+  }
+
+  /** The copy is to take the place of the model. So if that is in the storage, the copy has to get there too, or this fails. */
+  private copy(model: Model, name: string): boolean {
+    if (storedText(pathOf(model)) !== undefined) return this.store({ ...model, name });
+    this.put({ ...model, name });
+    return true;
+  }
+
+  private freeName({ folder, name: wanted, text }: Model, reserved: string[] = []): string {
+    for (let number = 1; ; ++number) {
+      const name = number === 1 ? wanted : wanted.replace(/(\.[^.]*)?$/, `-${number}$1`);
+      if (!reserved.includes(name) && (this.get(pathOf({ folder, name }))?.text ?? text) === text) return name;
+    }
   }
 }
