@@ -1,6 +1,6 @@
 # Finds everything that Tenon is built from, and names all that is missing in one message. It defines the targets
-# tenon::llvm, tenon::antlr4, tenon::z3, tenon::minisat, tenon::utf8proc, tenon::dtl, tenon::libz and tenon::re2, and
-# the command TENON_ANTLR.
+# tenon::llvm, tenon::antlr4, tenon::z3, tenon::minisat, tenon::utf8proc, tenon::dtl, tenon::libz, tenon::libarchive and
+# tenon::re2, and the command TENON_ANTLR.
 
 # Notes that `what` is missing, with its packages in Debian and in conda-forge.
 macro(tenon_lacks what debian conda)
@@ -135,8 +135,28 @@ if(NOT TARGET tenon::libz)
   tenon_lacks("zlib (LIBZ_INCLUDE_DIR, LIBZ_LIBRARY)" zlib1g-dev zlib)
 endif()
 
-# The C library has iconv. But where GNU libiconv is installed, as with conda, its header comes first and needs its library.
-tenon_find_library(iconv iconv.h iconv)
+# The shared libarchive loads libxml2 and ICU, which adds 3 ms to every start. From the static one, the linker takes only
+# the reader of ZIP, which needs the libraries below. Nettle stays shared, because it is under the LGPL.
+tenon_find_library(libarchive archive.h archive STATIC)
+set(packages libarchive-dev libbz2-dev liblzma-dev libzstd-dev nettle-dev)
+if(NOT TARGET tenon::libarchive)
+  tenon_lacks("libarchive (LIBARCHIVE_INCLUDE_DIR, LIBARCHIVE_LIBRARY)" "${packages}" "libarchive;liblzma-devel")
+elseif(LIBARCHIVE_LIBRARY MATCHES "[.]a$")
+  if(IS_DIRECTORY ${compiler_prefix}/conda-meta)
+    set(files libbz2.so liblzma.so libzstd.so libcrypto.so libiconv.so)
+  else()
+    set(files libbz2.a liblzma.a libzstd.a libnettle.so)
+  endif()
+  foreach(file IN LISTS files)
+    find_library(LIBARCHIVE_${file} ${file})
+    if(LIBARCHIVE_${file})
+      target_link_libraries(tenon::libarchive INTERFACE ${LIBARCHIVE_${file}})
+    else()
+      tenon_lacks("${file}, for libarchive (LIBARCHIVE_${file})" "${packages}" liblzma-devel)
+    endif()
+  endforeach()
+  target_link_libraries(tenon::libarchive INTERFACE tenon::libz)
+endif()
 
 # From 2023 on, RE2 is built on Abseil. Its archive then lacks dozens of others, which only the shared library names.
 find_path(RE2_INCLUDE_DIR re2/re2.h)

@@ -90,7 +90,6 @@ std::vector<StringRef> AllowComments::namesIn(StringRef comment) {
 }
 
 void AllowComments::read(StringRef text, bool isMain) {
-  text.consume_front("\xef\xbb\xbf");
   std::vector<StringRef> comments = commentsIn(text);
   std::string code = text.str();
   for (StringRef comment : comments)

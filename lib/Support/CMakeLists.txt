@@ -1,5 +1,5 @@
 tenon_add_library(Support OPTIMIZE 2
-  COLD AllowComments BracketSplit CommandHelp CommandLine CommandManual Completion Diagnostics Draft FileEncoding Input
+  COLD AllowComments BracketSplit CommandHelp CommandLine CommandManual Completion Diagnostics Draft Input
        InputFormat NameSuggestion NotedInputs OptionReference Output PrintedDiagnostics WorkerPool)
 target_link_libraries(tenonSupport PUBLIC tenon::llvm PRIVATE tenon::utf8proc)
 tenon_add_to_host(tenonFullHost Linux Host/Linux tenonSupport Threads::Threads)

@@ -130,8 +130,6 @@ namespace {
 constexpr size_t MaxLineBytes = 160;
 constexpr unsigned TabStop = 8;
 constexpr llvm::StringLiteral Ellipsis = "...";
-/// What editors of some systems put before the first line; not part of it.
-constexpr llvm::StringLiteral ByteOrderMark = "\xef\xbb\xbf";
 
 bool isContinuationByte(char c) {
   return (static_cast<unsigned char>(c) & 0xc0) == 0x80;
@@ -208,7 +206,6 @@ private:
 PlacedDiagnostic::Position positionOf(const llvm::SourceMgr &sources, unsigned buffer, llvm::SMLoc at) {
   const char *start = sources.getMemoryBuffer(buffer)->getBufferStart();
   llvm::StringRef before(start, static_cast<size_t>(at.getPointer() - start));
-  before.consume_front(ByteOrderMark);
   llvm::StringRef line = before.substr(before.rfind('\n') + 1); // npos counts as -1.
   // A byte that continues a character adds no unit, and a character of four bytes has two.
   size_t units = 0;

@@ -1,9 +1,11 @@
-//===- FileEncoding.cpp - Texts that were saved in UTF-16 -----------------===//
+//===- FileEncoding.cpp - From saved bytes to text and back ---------------===//
 
 #include "tenon/Support/FileEncoding.h"
 
 #include "llvm/Support/ConvertUTF.h"
 #include "llvm/Support/JSON.h"
+
+#include <numeric>
 
 using namespace llvm;
 
@@ -11,40 +13,126 @@ namespace tenon {
 
 namespace {
 
-/// Lets an error code say that a text is not what its mark says.
+/// Lets an error code say that a text does not go on as it begins.
 class EncodingErrors : public std::error_category {
 public:
   const char *name() const noexcept override { return "encoding"; }
   std::string message(int /*condition*/) const override {
-    return "it begins with the byte order mark of UTF-16, but is no text in UTF-16; save it as UTF-8";
+    return "it begins like UTF-16, but is no text in UTF-16; save it as UTF-8";
   }
 };
 
 } // namespace
 
-FileEncoding encodingOf(StringRef saved) {
-  if (saved.starts_with("\xff\xfe"))
-    return FileEncoding::Utf16Little;
-  return saved.starts_with("\xfe\xff") ? FileEncoding::Utf16Big : FileEncoding::Bytes;
+static StringRef byteOrderMarkOf(FileEncoding encoding) {
+  static constexpr StringRef Marks[] = {"", "\xef\xbb\xbf", "\xff\xfe", "\xfe\xff"};
+  return Marks[std::to_underlying(encoding)];
 }
 
-ErrorOr<std::string> decodedText(StringRef saved) {
-  if (encodingOf(saved) == FileEncoding::Bytes)
-    return saved.str();
+FileEncoding withoutUtf16(FileEncoding encoding) {
+  return encoding == FileEncoding::MarkedUtf8 ? encoding : FileEncoding::Bytes;
+}
+
+static bool isUtf16(FileEncoding encoding) {
+  return withoutUtf16(encoding) != encoding;
+}
+
+std::string inUtf8(StringRef text) {
+  std::string result;
+  for (size_t valid = 0; !json::isUTF8(text, &valid); text = text.substr(valid + 1)) {
+    auto byte = static_cast<unsigned char>(text[valid]);
+    result += text.take_front(valid);
+    result += {static_cast<char>(0xc0 | byte >> 6), static_cast<char>(0x80 | (byte & 0x3f))};
+  }
+  return result += text;
+}
+
+/// Returns the number of bytes before a last character that is incomplete.
+static size_t lengthOfWholeCharacters(StringRef bytes, FileEncoding encoding) {
+  if (isUtf16(encoding)) {
+    constexpr int SurrogateMask = 0xfc, FirstOfPair = 0xd8;
+    size_t even = bytes.size() / 2 * 2, highFromEnd = encoding == FileEncoding::Utf16Big ? 2 : 1;
+    return even != 0 && (bytes[even - highFromEnd] & SurrogateMask) == FirstOfPair ? even - 2 : even;
+  }
+  for (size_t back = 1; back <= std::min<size_t>(bytes.size(), UNI_MAX_UTF8_BYTES_PER_CODE_POINT - 1); ++back)
+    if (UTF8 byte = bytes[bytes.size() - back]; (byte & 0xc0) != 0x80)
+      return getNumBytesForUTF8(byte) > back ? bytes.size() - back : bytes.size();
+  return bytes.size();
+}
+
+/// Takes the mark off the pending bytes. The encoding stays unknown while further bytes could change it.
+void TextDecoder::findEncoding(bool isAtEnd) {
+  for (FileEncoding marked : {FileEncoding::MarkedUtf8, FileEncoding::Utf16Little, FileEncoding::Utf16Big}) {
+    StringRef mark = byteOrderMarkOf(marked);
+    if (pending.starts_with(mark)) {
+      pending.erase(0, mark.size());
+      found = marked;
+      return;
+    }
+    if (!isAtEnd && mark.starts_with(pending))
+      return;
+  }
+  if (decoding == Decoding::Lenient && pending.size() >= 2 && (pending[0] == 0) != (pending[1] == 0))
+    found = pending[0] == 0 ? FileEncoding::Utf16Big : FileEncoding::Utf16Little;
+  else if (decoding == Decoding::Exact || pending.size() >= 2 || isAtEnd)
+    found = FileEncoding::Bytes;
+}
+
+void TextDecoder::append(StringRef piece, std::string &text) {
+  // Most logs are ASCII. Unlike llvm::isASCII(), this test has no branch, so it takes many bytes at once.
+  if (decoding == Decoding::Exact ||
+      std::accumulate(piece.bytes_begin(), piece.bytes_end(), UTF8(0), std::bit_or<UTF8>()) < 0x80) {
+    text += piece;
+    isAtLineStart = piece.empty() ? isAtLineStart : StringRef("\r\n").contains(piece.back());
+    return;
+  }
+  StringRef mark = byteOrderMarkOf(FileEncoding::MarkedUtf8);
+  std::string valid = inUtf8(piece);
+  for (StringRef rest = valid; !rest.empty();) {
+    if (isAtLineStart && rest.consume_front(mark))
+      continue;
+    StringRef run = rest.take_front(rest.find(mark.front(), 1));
+    text += run;
+    isAtLineStart = StringRef("\r\n").contains(run.back());
+    rest = rest.substr(run.size());
+  }
+}
+
+std::error_code TextDecoder::decode(StringRef bytes, bool areLast, std::string &text) {
   static const EncodingErrors errors;
-  std::string bytes = saved.str(), text; // LLVM wants the units aligned, which they are in a copy.
-  if (!convertUTF16ToUTF8String(ArrayRef<char>(bytes.data(), bytes.size()), text) || StringRef(text).contains('\0'))
-    return std::error_code(1, errors);
-  return text;
+  pending += bytes;
+  if (!found)
+    findEncoding(areLast);
+  if (!found)
+    return {};
+  bool mayLeaveRest = !areLast || (decoding == Decoding::Lenient && isUtf16(*found));
+  StringRef whole = StringRef(pending).take_front(mayLeaveRest ? lengthOfWholeCharacters(pending, *found) : SIZE_MAX);
+  if (isUtf16(*found)) {
+    std::string marked = (byteOrderMarkOf(*found) + whole).str(), converted; // The mark tells LLVM the byte order.
+    if (!convertUTF16ToUTF8String(ArrayRef(marked.data(), marked.size()), converted) || converted.contains('\0'))
+      return {1, errors};
+    append(converted, text);
+  } else {
+    append(whole, text);
+  }
+  pending.erase(0, whole.size());
+  return {};
+}
+
+ErrorOr<DecodedText> decodedText(StringRef saved, Decoding decoding) {
+  TextDecoder decoder(decoding);
+  std::string text;
+  if (std::error_code error = decoder.decode(saved, /*areLast=*/true, text))
+    return error;
+  return DecodedText{std::move(text), decoder.encoding()};
 }
 
 std::string encodedText(StringRef text, FileEncoding encoding) {
-  if (encoding == FileEncoding::Bytes)
-    return text.str();
+  std::string bytes = byteOrderMarkOf(encoding).str();
+  if (!isUtf16(encoding))
+    return bytes += text;
   SmallVector<UTF16> units;
   convertUTF8ToUTF16String(json::isUTF8(text) ? text.str() : json::fixUTF8(text), units);
-  units.insert(units.begin(), UNI_UTF16_BYTE_ORDER_MARK_NATIVE);
-  std::string bytes;
   for (UTF16 unit : units) {
     auto low = static_cast<char>(unit & 0xff), high = static_cast<char>(unit >> 8);
     bytes += encoding == FileEncoding::Utf16Little ? std::string{low, high} : std::string{high, low};

@@ -12,10 +12,15 @@ namespace tenon {
 
 namespace {
 
+/// What readInput() has changed in a file.
+struct SavedForm {
+  FileEncoding encoding = FileEncoding::Bytes;
+  std::string text = {}; ///< The text with its own line ends. It is empty if these were not replaced.
+};
+
 struct SavedForms {
   std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it, which then writes the report.
-  std::map<std::string, std::string> savedTexts; ///< By path, for the files whose line ends were replaced.
-  std::map<std::string, FileEncoding> encodings; ///< By path, for the files that were decoded.
+  std::map<std::string, SavedForm> byPath;
 };
 
 } // namespace
@@ -25,23 +30,13 @@ static SavedForms &savedForms() {
   return forms;
 }
 
-static ErrorOr<std::unique_ptr<MemoryBuffer>> decodedInput(StringRef path, std::unique_ptr<MemoryBuffer> buffer) {
-  FileEncoding encoding = encodingOf(buffer->getBuffer());
+static SavedForm savedFormOf(StringRef path) {
   std::scoped_lock lock(savedForms().mutex);
-  savedForms().encodings.erase(path.str());
-  if (encoding == FileEncoding::Bytes)
-    return buffer;
-  ErrorOr<std::string> text = decodedText(buffer->getBuffer());
-  if (!text)
-    return text.getError();
-  savedForms().encodings[path.str()] = encoding;
-  return MemoryBuffer::getMemBufferCopy(*text, buffer->getBufferIdentifier());
+  return savedForms().byPath[path.str()];
 }
 
 FileEncoding savedEncodingOf(StringRef path) {
-  std::scoped_lock lock(savedForms().mutex);
-  auto found = savedForms().encodings.find(path.str());
-  return found == savedForms().encodings.end() ? FileEncoding::Bytes : found->second;
+  return savedFormOf(path).encoding;
 }
 
 ErrorOr<std::unique_ptr<MemoryBuffer>> readInput(StringRef path) {
@@ -50,14 +45,17 @@ ErrorOr<std::unique_ptr<MemoryBuffer>> readInput(StringRef path) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer =
       path == "-" ? MemoryBuffer::getSTDIN()
                   : MemoryBuffer::getFile(path, /*IsText=*/false, /*RequiresNullTerminator=*/true, /*IsVolatile=*/true);
-  if (buffer)
-    buffer = decodedInput(path, std::move(*buffer));
-  StringRef saved = buffer ? (*buffer)->getBuffer() : "";
-  if (saved.count('\r') == saved.count("\r\n"))
-    return buffer;
+  ErrorOr<DecodedText> decoded = buffer ? decodedText((*buffer)->getBuffer()) : buffer.getError();
+  if (!decoded)
+    return decoded.getError();
+  SavedForm form{decoded->encoding};
+  if (StringRef text = decoded->text; text.count('\r') != text.count("\r\n"))
+    form.text = std::exchange(decoded->text, withLineFeeds(text));
+  if (form.encoding != FileEncoding::Bytes || !form.text.empty())
+    buffer = MemoryBuffer::getMemBufferCopy(decoded->text, (*buffer)->getBufferIdentifier());
   std::scoped_lock lock(savedForms().mutex);
-  savedForms().savedTexts[path.str()] = saved;
-  return MemoryBuffer::getMemBufferCopy(withLineFeeds(saved), (*buffer)->getBufferIdentifier());
+  savedForms().byPath[path.str()] = std::move(form);
+  return buffer;
 }
 
 std::string withLineFeeds(StringRef text) {
@@ -73,9 +71,8 @@ std::string withLineFeeds(StringRef text) {
 }
 
 std::string withSavedLineEnds(StringRef path, StringRef text) {
-  std::scoped_lock lock(savedForms().mutex);
-  auto found = savedForms().savedTexts.find(path.str());
-  return found == savedForms().savedTexts.end() ? text.str() : withLineEndsOf(found->second, text);
+  std::string saved = savedFormOf(path).text;
+  return saved.empty() ? text.str() : withLineEndsOf(saved, text);
 }
 
 std::string withLineEndsOf(StringRef saved, StringRef text) {

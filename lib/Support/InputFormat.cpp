@@ -14,7 +14,6 @@ namespace tenon {
 constexpr llvm::StringLiteral Blanks = " \t\r\n\f";
 
 static llvm::StringRef skipBlanksAndComments(llvm::StringRef text) {
-  text.consume_front("\xef\xbb\xbf"); // The mark that some editors put first.
   for (;;) {
     text = text.ltrim(Blanks);
     if (text.starts_with("//") || text.starts_with("#"))

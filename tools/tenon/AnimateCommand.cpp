@@ -878,9 +878,7 @@ Error Console::load(StringRef file) {
     return problem("cannot read '" + file + "': " + buffer.getError().message());
   animation->goBack(0);
   forgetPlan();
-  StringRef steps = (*buffer)->getBuffer();
-  steps.consume_front("\xef\xbb\xbf");
-  for (StringRef line : split(steps, '\n')) {
+  for (StringRef line : split((*buffer)->getBuffer(), '\n')) {
     if (line.starts_with("set ")) {
       if (Error error = setVariable(line.split("//").first.drop_front(4).trim()))
         return problem("'" + line + "' of '" + file + "': " + toString(std::move(error)));

@@ -427,7 +427,10 @@ Error writeInSavedEncoding(StringRef path, StringRef source, StringRef text) {
 
 Error writeSource(const Options &options, StringRef path, StringRef text) {
   StringRef source = options.arguments.front();
-  return path.empty() ? Error::success() : writeInSavedEncoding(path, source, withSavedLineEnds(source, text));
+  std::string saved = withSavedLineEnds(source, text);
+  if (path == "-")
+    saved = encodedText(saved, withoutUtf16(savedEncodingOf(source)));
+  return path.empty() ? Error::success() : writeInSavedEncoding(path, source, saved);
 }
 
 } // namespace tenon::driver

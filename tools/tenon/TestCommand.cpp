@@ -123,9 +123,8 @@ static void prepareParsers(ArrayRef<TestCase> tests) {
 static bool mayInclude(const TestCase &test) {
   if (test.status != TestCase::Status::Unchecked || !sys::fs::is_regular_file(test.path))
     return false;
-  ErrorOr<std::unique_ptr<MemoryBuffer>> saved = MemoryBuffer::getFile(test.path);
-  ErrorOr<std::string> text = saved ? decodedText((*saved)->getBuffer()) : saved.getError();
-  return text && StringRef(*text).contains("include");
+  ErrorOr<std::unique_ptr<MemoryBuffer>> text = readInput(test.path);
+  return text && (*text)->getBuffer().contains("include");
 }
 
 /// Only a file that nothing includes counts as an includer, since it is sure to be checked. So files that include each

@@ -1,6 +1,9 @@
-//===- tenon/Support/FileEncoding.h - Texts that were saved in UTF-16 -----===//
+//===- tenon/Support/FileEncoding.h - From saved bytes to text and back ---===//
 //
-// Tenon works on UTF-8. Windows PowerShell and some editors save UTF-16, which they begin with a byte order mark.
+// All text enters Tenon through TextDecoder, so no parser knows about encodings or byte order marks.
+//
+// The decoder follows fixed rules and uses no statistical detector. Those of ICU and uchardet take some UTF-8 files
+// with a single accent for Latin-1, and a detector has to see much of a pipe before the first line can be judged.
 //
 //===----------------------------------------------------------------------===//
 
@@ -10,21 +13,61 @@
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/ErrorOr.h"
 
+#include <optional>
 #include <string>
 
 namespace tenon {
 
-enum class FileEncoding { Bytes, Utf16Little, Utf16Big };
+/// `Bytes` stands for every encoding that extends ASCII and has no byte order mark, such as UTF-8 and Windows-1252.
+enum class FileEncoding { Bytes, MarkedUtf8, Utf16Little, Utf16Big };
 
-/// Tells UTF-16 by its byte order mark. All else, UTF-8 included, is taken byte for byte.
-FileEncoding encodingOf(llvm::StringRef saved);
+enum class Decoding {
+  /// For sources, which may be written back. Only a byte order mark selects an encoding, and bytes that are not UTF-8
+  /// stay as they are, as they do for a C compiler. encodedText() restores every byte.
+  Exact,
+  /// For logs and submissions, which are only read. The text is always valid UTF-8, as inUtf8() makes it. UTF-16 needs
+  /// no mark if it begins with ASCII, and may be cut off. Any line may begin with a mark, as in files that were joined.
+  Lenient
+};
 
-/// Returns UTF-16 as UTF-8 without the mark, and other texts as they are. It fails if the mark is not followed by text
-/// in UTF-16, as in a file that was cut off or that is in UTF-32. The time is linear.
-llvm::ErrorOr<std::string> decodedText(llvm::StringRef saved);
+/// Turns the bytes of a file or pipe into UTF-8 without a byte order mark, piece by piece and in linear time.
+class TextDecoder {
+public:
+  explicit TextDecoder(Decoding how = Decoding::Exact) : decoding(how) {}
 
-/// The inverse of decodedText(). Bytes that are not UTF-8 become U+FFFD in UTF-16.
+  /// Appends the text of the next bytes to `text`, and holds back only an incomplete character or mark. It fails if
+  /// the bytes begin like UTF-16 and do not go on so, as in UTF-32.
+  std::error_code decode(llvm::StringRef bytes, bool areLast, std::string &text);
+  FileEncoding encoding() const { return found.value_or(FileEncoding::Bytes); }
+
+private:
+  void findEncoding(bool isAtEnd);
+  void append(llvm::StringRef piece, std::string &text);
+
+  Decoding decoding;
+  std::optional<FileEncoding> found;
+  std::string pending;
+  bool isAtLineStart = true;
+};
+
+struct DecodedText {
+  std::string text;
+  FileEncoding encoding = FileEncoding::Bytes;
+};
+
+/// Runs a TextDecoder on all bytes of a file.
+llvm::ErrorOr<DecodedText> decodedText(llvm::StringRef saved, Decoding decoding = Decoding::Exact);
+
+/// Returns the bytes that decodedText() turns into this text and encoding. In UTF-16, bytes that are not UTF-8 become
+/// U+FFFD.
 std::string encodedText(llvm::StringRef text, FileEncoding encoding);
+
+/// Returns the encoding to use where UTF-16 is impossible, as in a diff. It differs from the given one only for UTF-16.
+FileEncoding withoutUtf16(FileEncoding encoding);
+
+/// Reads the bytes that are not UTF-8 as Latin-1. That may show wrong letters, but keeps different names apart, which
+/// replacement characters would not.
+std::string inUtf8(llvm::StringRef text);
 
 } // namespace tenon
 

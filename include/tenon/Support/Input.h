@@ -14,8 +14,8 @@
 
 namespace tenon {
 
-/// Reads a text file, or standard input for `-`, and notes it as an input. UTF-16 is decoded, and the line ends are
-/// as withLineFeeds() makes them, so no parser has to know about others.
+/// Reads a text file, or standard input for `-`, and notes it as an input. The text is as decodedText() and
+/// withLineFeeds() make it, so no parser has to know about encodings, byte order marks or other line ends.
 llvm::ErrorOr<std::unique_ptr<llvm::MemoryBuffer>> readInput(llvm::StringRef path);
 /// Returns the encoding in which readInput() has last found a file.
 FileEncoding savedEncodingOf(llvm::StringRef path);

@@ -88,7 +88,7 @@ bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std:
     return false;
   StringRef text = given ? *given : (*saved)->getBuffer();
   sources.add(path, text);
-  // Clang reads no UTF-16.
+  // Clang reads no UTF-16, and would count a byte order mark in its columns.
   bool isOther = (given && (!saved || *given != (*saved)->getBuffer())) || savedEncodingOf(path) != FileEncoding::Bytes;
   return isOther && !replacementOf(path, texts) && texts.try_emplace(path, text).second;
 }

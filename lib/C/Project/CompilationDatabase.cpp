@@ -111,7 +111,7 @@ static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::
     return joinedPath(home == folders.end() ? folders.front() : *home, name);
   };
   std::vector<std::string> sources;
-  ErrorOr<std::unique_ptr<MemoryBuffer>> text = MemoryBuffer::getFile(path);
+  ErrorOr<std::unique_ptr<MemoryBuffer>> text = readInput(path);
   for (StringRef line : split(text ? (*text)->getBuffer() : "", '\n'))
     if ((line = line.ltrim()).consume_front("#") && (line = line.ltrim()).consume_front("include"))
       if (StringRef name = line.ltrim().substr(1); isCFile(name = name.take_front(name.find_first_of("\">"))))
@@ -148,9 +148,7 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(path);
   if (!buffer)
     return wrong(buffer.getError().message() + "; CMake writes a database with -DCMAKE_EXPORT_COMPILE_COMMANDS=ON");
-  StringRef text = (*buffer)->getBuffer();
-  text.consume_front("\xef\xbb\xbf");
-  Expected<json::Value> parsed = json::parse(text);
+  Expected<json::Value> parsed = json::parse((*buffer)->getBuffer());
   if (!parsed)
     return wrong(toString(parsed.takeError()));
   if (!parsed->getAsArray())
@@ -238,7 +236,7 @@ std::vector<TranslationUnit> CompilationDatabase::definersOf(StringRef name) {
     definers.emplace();
     for (auto [position, own] : enumerate(sources))
       for (const std::string &source : own)
-        if (auto text = MemoryBuffer::getFile(source))
+        if (auto text = readInput(source))
           for (StringRef defined : namesDefinedIn((*text)->getBuffer()))
             if (std::vector<size_t> &known = (*definers)[defined]; !is_contained(known, position))
               known.push_back(position);

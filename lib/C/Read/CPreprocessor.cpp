@@ -197,7 +197,7 @@ void CPreprocessor::readText(llvm::ArrayRef<Word> words) {
 
 void CPreprocessor::readFile(llvm::StringRef text) {
   llvm::SaveAndRestore outer(conditionals, {});
-  Words words = lex(text.drop_front(text.starts_with("\xef\xbb\xbf") ? 3 : 0), false);
+  Words words = lex(text, false);
   if (depth > 0 && !words.empty() && !mayGrow(words.size(), words.front().source.range))
     return;
   for (llvm::ArrayRef rest(words); !rest.empty();) {

@@ -117,9 +117,8 @@ static std::map<std::string, std::string> pairTestFiles(ArrayRef<std::string> so
   return pairs;
 }
 
-/// Editors on Windows add a byte order mark and carriage returns, which are no part of a test.
+/// Editors on Windows add carriage returns, which are no part of a test.
 static std::string plainTestText(StringRef text) {
-  text.consume_front("\xEF\xBB\xBF");
   SmallVector<StringRef> lines;
   text.split(lines, "\r\n");
   return join(lines, "\n");

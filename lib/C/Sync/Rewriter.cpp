@@ -10,7 +10,6 @@ namespace tenon::seq::sync {
 
 StringRef Rewriter::lineBefore(const char *place) const {
   StringRef head = between(outline.fileOf({place, 0})->text.begin(), place);
-  head.consume_front("\xef\xbb\xbf");
   return head.substr(head.rfind('\n') + 1);
 }
 
@@ -114,7 +113,6 @@ void Rewriter::include(const ast::CFunction &function, StringRef header) {
   const char *start = function.range.Start.getPointer();
   StringRef head = between(outline.fileOf({start, 0})->text.begin(), start);
   std::string name = "<" + header.str() + ">";
-  head.consume_front("\xef\xbb\xbf");
   const char *place = head.begin();
   for (StringRef line : split(head, '\n')) {
     if (line.starts_with("#include") && line.contains(name))

@@ -244,7 +244,6 @@ bool AutReader::readTransition() {
 }
 
 std::optional<Lts> AutReader::read(std::string name) {
-  cursor.accept("\xef\xbb\xbf");
   if (!readHeader())
     return std::nullopt;
   uint64_t transitions = 0;

@@ -23,10 +23,7 @@ struct HoaToken {
 /// The tokens of a text, with one of them in view.
 class HoaTokens {
 public:
-  HoaTokens(llvm::StringRef text, DiagnosticEngine &diagnostics) : cursor(text, diagnostics) {
-    cursor.accept("\xef\xbb\xbf");
-    advance();
-  }
+  HoaTokens(llvm::StringRef text, DiagnosticEngine &diagnostics) : cursor(text, diagnostics) { advance(); }
   const HoaToken &current() const { return token; }
   /// False at an error.
   bool advance();

@@ -289,7 +289,6 @@ std::optional<System> Reader::read() {
 }
 
 std::optional<System> read(llvm::StringRef text, DiagnosticEngine &diagnostics) {
-  text.consume_front("\xef\xbb\xbf");
   return Reader(text, diagnostics).read();
 }
 

@@ -25,12 +25,15 @@ std::string diffOfFiles(ArrayRef<FileChange> files) {
   for (const FileChange &file : files) {
     std::string real = realPathOf(file.path);
     StringRef name = real.empty() ? file.path : StringRef(real).substr(folder.size()).ltrim('/');
-    std::string diff =
-        unifiedDiff(withSavedLineEnds(file.path, file.before), withSavedLineEnds(file.path, file.after), name);
+    FileEncoding encoding = file.encoding.value_or(savedEncodingOf(file.path));
+    auto asSaved = [&](StringRef text) {
+      return encodedText(withSavedLineEnds(file.path, text), withoutUtf16(encoding));
+    };
+    std::string diff = unifiedDiff(asSaved(file.before), asSaved(file.after), name);
     // What follows a tab in a header is a comment.
     if (!diff.empty() && !wayUp.empty())
       diff.insert(diff.find('\n'), ("\t(apply in " + wayUp + ")").str());
-    if (!diff.empty() && savedEncodingOf(file.path) != FileEncoding::Bytes)
+    if (!diff.empty() && encoding != withoutUtf16(encoding))
       diff.insert(diff.find('\n'), "\t(convert the file from UTF-16 to UTF-8 first)");
     all += diff;
   }

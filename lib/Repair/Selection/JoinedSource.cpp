@@ -55,8 +55,7 @@ JoinedSource::JoinedSource(const Frontend &frontend) {
   for (auto [file, source] : zip(files, parsed)) {
     StringRef text = sources.getMemoryBuffer(source->bufferId)->getBuffer();
     file.mark = formatv("\n{0}\n", newMark());
-    file.skipped = text.starts_with("\xef\xbb\xbf") ? 3 : 0;
-    std::vector<SourceEdit> edits{{0, file.skipped, file.mark}};
+    std::vector<SourceEdit> edits{{0, 0, file.mark}};
     for (const ast::Definition *definition : source->definitions) {
       const auto *include = dyn_cast<ast::IncludeDefinition>(definition);
       const auto *import = dyn_cast<ast::ImportDefinition>(definition);
@@ -85,7 +84,6 @@ std::vector<std::string> JoinedSource::split(StringRef version) const {
     assert(begin != StringRef::npos && "a repair changes only definitions");
     StringRef rest = version.substr(begin + file.mark.size());
     version = version.take_front(begin);
-    text = file.text.substr(0, file.skipped);
     for (const auto &[own, old] : file.statements) {
       assert(rest.contains(own) && "a repair changes no include and no import");
       auto [head, tail] = rest.split(own);

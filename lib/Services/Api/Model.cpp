@@ -27,6 +27,7 @@ struct GivenModel {
   std::optional<std::string> text; ///< There is none if the file could not be read.
   api::Values constants;
   std::error_code flaw = {}; ///< Why the text could not be decoded.
+  FileEncoding encoding = FileEncoding::Bytes;
 };
 
 namespace {
@@ -156,8 +157,10 @@ api::Report ApiCall::withRepair(api::Report report, StringRef repaired) const {
   // The text of a benchmark is its translation, whose line ends nobody has saved.
   bool isAsGiven = model.text && workspace->frontend().format() == InputFormat::Source;
   StringRef before = isAsGiven ? StringRef(*model.text) : workspace->text();
-  report.repairedText = withLineEndsOf(before, repaired);
-  report.diff = diffOfFiles(FileChange{model.path, before, report.repairedText});
+  std::string after = withLineEndsOf(before, repaired);
+  FileEncoding encoding = isAsGiven ? withoutUtf16(model.encoding) : FileEncoding::Bytes;
+  report.repairedText = encodedText(after, encoding);
+  report.diff = diffOfFiles(FileChange{model.path, before, after, encoding});
   return report;
 }
 
@@ -217,7 +220,10 @@ api::Report ApiCall::tryRepair(StringRef text) {
     return reporter.report();
   if (!scope.component.empty())
     return conclude(problem("the option component is for repair()")).report();
-  Expected<RepairedModel> judged = tryFix(*workspace, {withLineFeeds(text.str()), "<new text>"}, scope, {});
+  ErrorOr<DecodedText> decoded = decodedText(text);
+  if (!decoded)
+    return conclude(problem("cannot read the new text: " + decoded.getError().message())).report();
+  Expected<RepairedModel> judged = tryFix(*workspace, {withLineFeeds(decoded->text), "<new text>"}, scope, {});
   if (!judged)
     return conclude(judged.takeError()).report();
   return withRepair(conclude().report(std::move(judged->results)), judged->text);
@@ -284,10 +290,12 @@ struct api::Model::Source {
       else if (auto file = MemoryBuffer::getFile(given.path, /*IsText=*/false, /*RequiresNullTerminator=*/false,
                                                  /*IsVolatile=*/true))
         given.text = (*file)->getBuffer();
-      if (ErrorOr<std::string> plain = decodedText(given.text.value_or("")); !plain)
-        given.flaw = plain.getError();
-      else if (given.text)
-        given.text = std::move(*plain);
+      if (ErrorOr<DecodedText> decoded = decodedText(given.text.value_or("")); !decoded) {
+        given.flaw = decoded.getError();
+      } else if (given.text) {
+        given.text = std::move(decoded->text);
+        given.encoding = decoded->encoding;
+      }
       Report loading = answerCall(given, {}, std::mem_fn(&ApiCall::load));
       model.source = std::make_shared<const Source>(Source{std::move(given), std::move(loading)});
     });

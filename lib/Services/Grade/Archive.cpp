@@ -1,7 +1,7 @@
 //===- Archive.cpp - The files in a ZIP archive ---------------------------===//
 
 #include "SavedFiles.h"
-#include "ZipFormat.h"
+#include "ZipReader.h"
 
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Problem.h"
@@ -47,40 +47,54 @@ static SavedFile fileOfEntry(const std::string &archive, const ZipEntry &entry) 
 static Error listArchive(const std::string &path, StringRef bytes, unsigned depth, Allowance limit, Allowance &outer,
                          std::vector<SavedFile> &files);
 
-static Error readEntry(const ZipEntry &entry, SavedFile &file, unsigned depth, Allowance &left,
+static Error readEntry(ZipReader &zip, const ZipEntry &entry, SavedFile &file, unsigned depth, Allowance &left,
                        std::vector<SavedFile> &files) {
   bool isArchive = isArchiveName(file.path);
   if (isArchive && depth == MaxNesting)
     return problem("archives may be nested at most " + Twine(MaxNesting) + " deep");
   if (entry.isLink)
     return problem("it is a link");
-  Expected<std::string> bytes = unpackZipEntry(entry, isArchive ? OfStudent.bytes : MaxSavedBytes, left.bytes);
+  if (entry.hasPassword)
+    return problem("it has a password");
+  Expected<std::string> bytes = zip.unpack(isArchive ? OfStudent.bytes : MaxSavedBytes, left.bytes);
   if (!bytes)
     return bytes.takeError();
   return isArchive ? listArchive(file.path, *bytes, depth + 1, OfStudent, left, files)
-                   : savedText(std::move(*bytes)).moveInto(file.text);
+                   : savedText(*bytes).moveInto(file.text);
+}
+
+/// It stops without an error once the allowance is used up.
+static Error listEntries(const std::string &path, StringRef bytes, unsigned depth, Allowance &left,
+                         std::vector<SavedFile> &found) {
+  Expected<ZipReader> zip = ZipReader::open(bytes);
+  if (!zip)
+    return zip.takeError();
+  while (left.bytes >= 0) {
+    std::optional<ZipEntry> entry;
+    if (Error error = zip->next().moveInto(entry))
+      return error;
+    if (!entry || --left.files < 0)
+      break;
+    SavedFile file = fileOfEntry(path, *entry);
+    left.bytes -= int64_t(file.path.size());
+    if (!file.isFolder && !file.isLitter &&
+        (isArchiveName(file.path) || isModelName(file.path) || file.path.ends_with(".aut")))
+      file.problem = toString(readEntry(*zip, *entry, file, depth, left, found));
+    file.isFolder |= isArchiveName(file.path) && file.problem.empty();
+    found.push_back(std::move(file));
+  }
+  return Error::success();
 }
 
 /// The work is charged to `outer` even if it fails.
 static Error listArchive(const std::string &path, StringRef bytes, unsigned depth, Allowance limit, Allowance &outer,
                          std::vector<SavedFile> &files) {
-  Expected<std::vector<ZipEntry>> entries = readZipDirectory(bytes);
-  if (!entries)
-    return entries.takeError();
   Allowance left = limit;
   std::vector<SavedFile> found;
-  for (const ZipEntry &entry : *entries) {
-    if (left.bytes < 0 || --left.files < 0)
-      break;
-    SavedFile file = fileOfEntry(path, entry);
-    left.bytes -= int64_t(file.path.size());
-    if (!file.isFolder && !file.isLitter &&
-        (isArchiveName(file.path) || isModelName(file.path) || file.path.ends_with(".aut")))
-      file.problem = toString(readEntry(entry, file, depth, left, found));
-    file.isFolder |= isArchiveName(file.path) && file.problem.empty();
-    found.push_back(std::move(file));
-  }
+  Error error = listEntries(path, bytes, depth, left, found);
   outer = {outer.bytes - (limit.bytes - left.bytes), outer.files - (limit.files - left.files)};
+  if (error)
+    return error;
   if (left.bytes < 0 || left.files < 0)
     return problem("it holds more than " + (left.bytes < 0 ? std::to_string(limit.bytes >> 20) + " MiB"
                                                            : std::to_string(limit.files) + " files"));

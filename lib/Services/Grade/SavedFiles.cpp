@@ -5,9 +5,7 @@
 #include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Problem.h"
 
-#include "llvm/Support/ConvertUTF.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 
@@ -15,40 +13,26 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::string asUtf8(std::string bytes) {
-  // A model begins with ASCII, so a zero tells the order of bytes where there is no mark.
-  if (bytes.size() > 1 && (bytes[0] == 0) != (bytes[1] == 0))
-    bytes.insert(0, bytes[0] == 0 ? "\xfe\xff" : "\xff\xfe");
-  if (encodingOf(bytes) != FileEncoding::Bytes)
-    if (ErrorOr<std::string> decoded = decodedText(StringRef(bytes).take_front(bytes.size() / 2 * 2)))
-      return std::move(*decoded);
-  if (bytes.starts_with("\xef\xbb\xbf"))
-    bytes.erase(0, 3);
-  if (json::isUTF8(bytes))
-    return bytes;
-  std::vector<UTF32> latin(StringRef(bytes).bytes_begin(), StringRef(bytes).bytes_end());
-  std::string text;
-  convertUTF32ToUTF8String(latin, text);
-  return text;
-}
-
 Expected<std::string> readSavedText(StringRef path) {
   if (sys::fs::file_status status;
       !sys::fs::status(path, status) && (!is_regular_file(status) || status.getSize() > MaxSavedBytes))
     return problem("cannot read '" + path + "': it is not a file of at most " + Twine(MaxSavedBytes >> 20) + " MiB");
-  noteInput(path); // readInput() would take bytes of UTF-16 without a mark for line ends.
+  noteInput(path);
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFile(path);
   if (!buffer)
     return problem("cannot read '" + path + "': " + buffer.getError().message());
-  return savedText((*buffer)->getBuffer().str());
+  return savedText((*buffer)->getBuffer());
 }
 
-Expected<std::string> savedText(std::string bytes) {
-  std::string saved = asUtf8(std::move(bytes)), text;
-  if (saved.starts_with("PK\3\4"))
+Expected<std::string> savedText(StringRef bytes) {
+  if (bytes.starts_with("PK\3\4"))
     return problem("a ZIP file is read only with --by-student, or if nothing else is named, and must end in .zip");
-  if (saved.starts_with("{\\rtf") || saved.starts_with("%PDF") || StringRef(saved).contains('\0'))
+  ErrorOr<DecodedText> decoded = decodedText(bytes, Decoding::Lenient);
+  if (!decoded || decoded->text.starts_with("{\\rtf") || decoded->text.starts_with("%PDF") ||
+      decoded->text.contains('\0'))
     return problem("the file was not saved as plain text");
+  const std::string &saved = decoded->text;
+  std::string text;
   for (size_t i = 0; i < saved.size(); ++i)
     if (saved[i] != '\r' || saved[i + 1] != '\n')
       text += saved[i] == '\r' ? '\n' : saved[i];

@@ -47,7 +47,7 @@ bool isArchiveName(llvm::StringRef path);
 /// A regular file in UTF-8, UTF-16 or Latin-1 and with any line ends, as UTF-8 with line feeds.
 llvm::Expected<std::string> readSavedText(llvm::StringRef path);
 /// The same for the bytes of a file.
-llvm::Expected<std::string> savedText(std::string bytes);
+llvm::Expected<std::string> savedText(llvm::StringRef bytes);
 
 /// The files, and the models in the folders, each once and in the order of names. Other files below the folders, those
 /// of the exercise among them, are noted in the book as skipped. So are links that a student may have made. When

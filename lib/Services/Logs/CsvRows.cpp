@@ -2,8 +2,6 @@
 
 #include "CsvRows.h"
 
-#include "JsonValues.h"
-
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -48,7 +46,7 @@ CsvRow splitRow(StringRef text, char delimiter) {
       row.mistake = CsvRow::Mistake::OpenQuote;
     else if (isQuoted && !all_of(plain, isBlank))
       row.mistake = CsvRow::Mistake::TextBehindQuote;
-    row.cells.push_back(inUtf8(quoted ? StringRef(*quoted) : plain.trim()));
+    row.cells.push_back(quoted ? std::move(*quoted) : plain.trim().str());
   } while (row.mistake == CsvRow::Mistake::None && rest.consume_front(StringRef(&delimiter, 1)));
   size_t end = row.mistake == CsvRow::Mistake::None ? text.size() - rest.size() : row.offsets.back();
   row.length = end + lengthOfLine(text.substr(end));

@@ -106,7 +106,7 @@ json::Value EdnParser::atom() {
   if (int64_t number = 0; to_integer(word.ltrim('+').rtrim('N'), number, 10))
     return number;
   // Other numbers keep all their digits as strings.
-  return inUtf8(word.drop_front(word.front() == ':' || word.front() == '\\' ? 1 : 0));
+  return word.drop_front(word.front() == ':' || word.front() == '\\' ? 1 : 0).str();
 }
 
 json::Value EdnParser::value(unsigned depth) {

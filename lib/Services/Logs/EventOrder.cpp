@@ -30,10 +30,10 @@ EventOrder::EventOrder(LogReader &log, LogTime skew) : chains(1) {
     events.push_back(std::move(*event));
   }
   if (!log.hasFailed())
-    arrange(std::move(events), skew);
+    arrange(std::move(events), log.timeline, skew);
 }
 
-void EventOrder::arrange(std::vector<Event> events, LogTime skew) {
+void EventOrder::arrange(std::vector<Event> events, const Timeline &timeline, LogTime skew) {
   if (!events.empty() && events.front().clock)
     return orderByClocks(std::move(events));
   if (events.empty() || events.front().source == events.back().source) {
@@ -46,6 +46,8 @@ void EventOrder::arrange(std::vector<Event> events, LogTime skew) {
   for (Event &event : std::exchange(events, {})) {
     if (files.empty() || files.back().back().source != event.source)
       files.emplace_back();
+    if (event.time)
+      event.time->time = timeline.placeOf(event.time->time);
     files.back().push_back(std::move(event));
   }
   chains.resize(files.size());
@@ -69,13 +71,13 @@ void EventOrder::orderByTimes(std::vector<std::vector<Event>> files, LogTime ske
   std::vector<std::pair<LogTime, size_t>> sequence;
   for (auto [chain, file, times] : enumerate(files, latest))
     for (const Event &event : file) {
-      times.push_back(times.empty() ? *event.time : std::max(times.back(), *event.time));
+      times.push_back(times.empty() ? event.time->time : std::max(times.back(), event.time->time));
       sequence.emplace_back(times.back(), chain);
     }
   for (std::vector<Event> &file : files) {
-    LogTime earliest = *file.back().time;
+    LogTime earliest = file.back().time->time;
     for (Event &event : reverse(file)) {
-      earliest = std::min(earliest, *event.time);
+      earliest = std::min(earliest, event.time->time);
       for (const std::vector<LogTime> &times : latest)
         event.needs.push_back(partition_point(times, [&](LogTime time) { return time + skew < earliest; }) -
                               times.begin());

@@ -16,7 +16,9 @@ public:
   /// Times order the events of different sources if they differ by more than the skew.
   EventOrder(LogReader &log, LogTime skew);
   /// The events of each source have to stand together, and in their order.
-  explicit EventOrder(std::vector<Event> events, LogTime skew = {}) { arrange(std::move(events), skew); }
+  explicit EventOrder(std::vector<Event> events, const Timeline &timeline = {}, LogTime skew = {}) {
+    arrange(std::move(events), timeline, skew);
+  }
 
   /// The event of a chain after so many others, or null.
   const Event *at(size_t chain, uint64_t position) {
@@ -41,7 +43,7 @@ public:
 private:
   bool readOne(bool mayWait);
   void append(size_t chain, Event event);
-  void arrange(std::vector<Event> events, LogTime skew);
+  void arrange(std::vector<Event> events, const Timeline &timeline, LogTime skew);
   void orderByTimes(std::vector<std::vector<Event>> files, LogTime skew);
   void orderByClocks(std::vector<Event> events);
 

@@ -2,6 +2,7 @@
 
 #include "Events.h"
 
+#include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -26,7 +27,7 @@ static json::Value valueNamed(StringRef text, const Model &model) {
       constant != model.source.constants.end() && constant->second.isNumber())
     return constant->second.number();
   size_t column = 0;
-  return expectedToOptional(parseLine(text, column)).value_or(inUtf8(text));
+  return expectedToOptional(parseLine(text, column)).value_or(text.str());
 }
 
 Error EventParser::configure(const FollowOptions &options) {
@@ -70,7 +71,7 @@ Error EventParser::configure(const FollowOptions &options) {
     skew = *duration;
   }
   if (!options.null.empty())
-    reader.null = valueNamed(options.null, model);
+    reader.null = valueNamed(inUtf8(options.null), model);
   isNumbering = !options.numbered.empty();
   if (isNumbering)
     special = specialValuesOf(rules.system);
@@ -528,7 +529,7 @@ Error EventParser::readTimeOf(Event &event) {
     return problem("this time has another form than those before it, so they cannot be compared");
   if (written->form == WrittenTime::Form::Number && skew.form != WrittenTime::Form::Number)
     return problem("this time has no unit, so give --skew as a plain number on the same scale");
-  event.time = written->time;
+  event.time = written;
   return Error::success();
 }
 

@@ -22,7 +22,7 @@ struct Event {
   std::string originals; ///< What its numbers stand for.
   std::string session;
   SlotValues state;
-  std::optional<LogTime> time;
+  std::optional<WrittenTime> time;
   std::optional<std::vector<uint64_t>> clock;
   uint32_t source = 0;
   uint32_t column = 0; ///< It is 0 unless the event is an element of its record.

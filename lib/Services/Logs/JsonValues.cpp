@@ -2,6 +2,8 @@
 
 #include "JsonValues.h"
 
+#include "ExactJson.h"
+
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Plural.h"
 #include "tenon/Support/Problem.h"
@@ -9,33 +11,11 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
+#include <re2/re2.h>
+
 using namespace llvm;
 
 namespace tenon::logs {
-
-std::string inUtf8(StringRef text) {
-  std::string result;
-  for (size_t valid = 0; !json::isUTF8(text, &valid); text = text.substr(valid + 1)) {
-    auto byte = static_cast<unsigned char>(text[valid]);
-    result += text.take_front(valid);
-    result += {static_cast<char>(0xc0 | byte >> 6), static_cast<char>(0x80 | (byte & 0x3f))};
-  }
-  return result += text;
-}
-
-static std::string withQuotedInfinities(StringRef text) {
-  std::string quoted;
-  for (bool isInString = false; !text.empty();) {
-    for (StringRef word : {"NaN", "Infinity", "-Infinity"})
-      if (!isInString && text.consume_front(word))
-        quoted += jsonText(word);
-    StringRef next = text.take_front(text.starts_with("\\") ? 2 : 1);
-    isInString ^= next == "\"";
-    quoted += next;
-    text = text.drop_front(next.size());
-  }
-  return quoted;
-}
 
 Expected<json::Value> parseLine(StringRef line, size_t &column) {
   int depth = 0;
@@ -51,14 +31,12 @@ Expected<json::Value> parseLine(StringRef line, size_t &column) {
     }
   }
   Expected<json::Value> value = json::parse(line);
-  if (value)
+  if (value && !mayLoseInformation(line))
     return value;
+  // The position of an error has to be that in the line as it was written.
   std::string message = toString(value.takeError());
-  if (!json::isUTF8(line)) // Members that do not matter may be in any encoding.
-    return parseLine(inUtf8(line), column);
-  if (line.contains("NaN") || line.contains("Infinity"))
-    if (std::optional<json::Value> quoted = expectedToOptional(json::parse(withQuotedInfinities(line))))
-      return std::move(*quoted);
+  if (std::optional<json::Value> exact = expectedToOptional(json::parse(withExactValues(line))))
+    return std::move(*exact);
   auto [place, reason] = StringRef(message).split("]: ");
   if (!to_integer(place.split("byte=").second, column, 10) || column == 0)
     column = 1;
@@ -141,6 +119,16 @@ static Error noMember(DataType type, StringRef name) {
                  suggestion(name, SmallVector<StringRef>(type.members().begin(), type.members().end())));
 }
 
+/// Numbering is right for IDs, but would silently replace an amount such as `1,200`, `(3.50)` or `12 %` by 1, 2 or 3.
+static StringRef adviceOnString(StringRef text) {
+  static const RE2 amount(
+      R"([-+\x{2212}(\p{Sc}\p{Zs}]*(\d+([,.'_\x{2019}\p{Zs}]\d\d)*([,.'_\x{2019}\p{Zs}]\d{3})+|\d*))"
+      R"(([,.]\d+)?([eE][-+]?\d+)?[-)%\p{Sc}\p{Zs}]*)");
+  if (any_of(text, isDigit) && !all_of(text.ltrim('-'), isDigit) && RE2::FullMatch(text.str(), amount))
+    return "; write it in plain digits, without thousands separators, decimals or a unit";
+  return "; --number FIELD gives numbers to strings";
+}
+
 Error ValueReader::readScalar(DataType type, const json::Value &value, Numbers &numbers) {
   std::optional<int64_t> number = integerIn(value);
   bool isBool = type.is(DataType::Kind::Bool);
@@ -164,7 +152,7 @@ Error ValueReader::readScalar(DataType type, const json::Value &value, Numbers &
                    std::to_string(Open + 1));
   if (!number)
     return problem(shortened(jsonText(value)) + " is not an integer of 64 bits" +
-                   (value.getAsString() && !isWithinNull ? "; --number FIELD gives numbers to strings" : ""));
+                   (value.getAsString() && !isWithinNull ? adviceOnString(*value.getAsString()) : ""));
   numbers.push_back(*number);
   return Error::success();
 }

@@ -18,11 +18,7 @@ using SlotValues = std::vector<std::pair<unsigned, int64_t>>;
 /// The parsers recurse, so they refuse values that are nested more deeply.
 constexpr int MaxNesting = 500;
 
-/// Reads the bytes that are not UTF-8 as Latin-1. That may show wrong letters, but keeps different names apart, which
-/// replacement characters would not.
-std::string inUtf8(llvm::StringRef text);
-/// Parses one value. `NaN` and `Infinity`, which Python writes, become strings. After an error, `column` says where it
-/// is.
+/// Parses one value, as withExactValues() spells it. After an error, `column` says where it is.
 llvm::Expected<llvm::json::Value> parseLine(llvm::StringRef line, size_t &column);
 std::string jsonText(const llvm::json::Value &value);
 /// A string without its quotes, and anything else as JSON.

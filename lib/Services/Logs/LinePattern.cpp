@@ -6,6 +6,7 @@
 #include "JsonValues.h"
 #include "Outline.h"
 
+#include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -52,12 +53,15 @@ std::string LinePattern::withoutNames(StringRef text) {
     if (atom != "(")
       continue;
     namesBefore.push_back(names.size());
+    for (StringRef opener : {"?=", "?!", "?<=", "?<!"})
+      if (text.starts_with(opener))
+        looksAround = "(" + opener.str();
     StringRef rest = text;
     if (!text.starts_with("?")) {
       plain += "?:";
     } else if ((rest.consume_front("?<") || rest.consume_front("?P<")) && rest.contains('>') &&
                !StringRef("=!>").contains(rest.front())) {
-      names.push_back(inUtf8(rest.split('>').first));
+      names.push_back(rest.split('>').first.str());
       text = rest.split('>').second;
     }
   }
@@ -66,9 +70,13 @@ std::string LinePattern::withoutNames(StringRef text) {
 
 Expected<LinePattern> LinePattern::create(StringRef text) {
   LinePattern pattern;
-  pattern.expression = std::make_shared<const RE2>(pattern.withoutNames(text), RE2::Quiet);
-  if (pattern.expression->error_code() == RE2::ErrorBadPerlOp)
-    return problem("--pattern cannot look ahead or behind, and a named group is written (?<name>...)");
+  pattern.expression = std::make_shared<const RE2>(pattern.withoutNames(inUtf8(text)), RE2::Quiet);
+  if (!pattern.looksAround.empty())
+    return problem("--pattern cannot look ahead or behind, as " + pattern.looksAround + "...) does");
+  if (RE2::ErrorCode code = pattern.expression->error_code();
+      code == RE2::ErrorBadPerlOp || code == RE2::ErrorBadNamedCapture)
+    return problem("--pattern has no group that begins with " + inUtf8(pattern.expression->error_arg()) +
+                   "; a group is written (...), (?:...), (?<name>...) or with flags, as in (?i)");
   if (!pattern.expression->ok())
     return problem("--pattern is no regular expression: " + pattern.expression->error());
   if (pattern.names.empty())
@@ -111,8 +119,6 @@ bool hasWord(StringRef text) {
 }
 
 std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
-  if (!json::isUTF8(text))
-    return match(inUtf8(text));
   SmallVector<re2::StringPiece, 8> groups(names.size() + 1);
   if (!expression->Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, groups.data(),
                          static_cast<int>(groups.size())) ||

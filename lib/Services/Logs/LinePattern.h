@@ -41,6 +41,7 @@ private:
 
   std::shared_ptr<const re2::RE2> expression;
   std::vector<std::string> names; ///< There is one for each group that captures.
+  std::string looksAround;        ///< The opening of a group that looks ahead or behind, which RE2 cannot.
 };
 
 /// Whether a text has more than blanks and punctuation.

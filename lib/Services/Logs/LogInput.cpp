@@ -12,6 +12,8 @@ namespace tenon::logs {
 
 static constexpr size_t InputBlock = size_t(1) << 16;
 
+/// libarchive cannot take the place of zlib here. It checks neither the checksum of gzip nor what follows the last
+/// member, and it waits for 64 KiB of a pipe.
 struct LogInput::Gzip {
   Gzip() {
     constexpr int WithGzipHeader = 16;
@@ -125,27 +127,25 @@ bool LogInput::beginMember() {
   return true;
 }
 
-bool LogInput::readUnpacked() {
+void LogInput::readUnpacked() {
   if (bytesRead == 0 && !recognizePacking())
-    return false;
+    return;
   if (saved.empty() && !(gzip && gzip->mayHaveMore) && !readSaved()) {
     if (gzip && !gzip->isBetweenMembers)
       fail("it is packed with gzip, and its end is missing");
-    return false;
+    return;
   }
   if (!gzip) {
-    unpacked += saved;
-    saved.clear();
-    return true;
+    std::swap(unpacked, saved);
+    return;
   }
   if (gzip->isBetweenMembers && !beginMember())
-    return !failure;
+    return;
   z_stream &stream = gzip->stream;
-  size_t kept = unpacked.size();
-  unpacked.resize(kept + InputBlock);
+  unpacked.resize(InputBlock);
   stream.next_in = reinterpret_cast<Bytef *>(saved.data());
   stream.avail_in = saved.size();
-  stream.next_out = reinterpret_cast<Bytef *>(&unpacked[kept]);
+  stream.next_out = reinterpret_cast<Bytef *>(unpacked.data());
   stream.avail_out = InputBlock;
   int status = inflate(&stream, Z_NO_FLUSH);
   saved.erase(0, saved.size() - stream.avail_in);
@@ -154,39 +154,6 @@ bool LogInput::readUnpacked() {
   gzip->mayHaveMore = stream.avail_out == 0 && !gzip->isBetweenMembers;
   if (status != Z_OK && status != Z_STREAM_END && status != Z_BUF_ERROR)
     fail("it is packed with gzip, and is damaged");
-  return !failure;
-}
-
-/// Without a mark, UTF-16 shows in the zero that goes with the first letter.
-void LogInput::recognizeEncoding() {
-  while (unpacked.size() < 2)
-    if (!readUnpacked())
-      break;
-  encoding = encodingOf(unpacked);
-  if (encoding != FileEncoding::Bytes)
-    unpacked.erase(0, 2);
-  else if (unpacked.size() >= 2 && (unpacked[0] == 0) != (unpacked[1] == 0))
-    encoding = unpacked[0] == 0 ? FileEncoding::Utf16Big : FileEncoding::Utf16Little;
-}
-
-bool LogInput::decode() {
-  if (encoding == FileEncoding::Bytes) {
-    buffer += unpacked;
-    unpacked.clear();
-    return true;
-  }
-  constexpr int SurrogateMask = 0xfc, FirstOfPair = 0xd8;
-  bool isBig = encoding == FileEncoding::Utf16Big;
-  size_t whole = unpacked.size() / 2 * 2;
-  if (whole != 0 && (unpacked[whole - (isBig ? 2 : 1)] & SurrogateMask) == FirstOfPair)
-    whole -= 2;
-  ErrorOr<std::string> decoded = decodedText((isBig ? "\xfe\xff" : "\xff\xfe") + unpacked.substr(0, whole));
-  unpacked.erase(0, whole);
-  if (decoded)
-    buffer += *decoded;
-  else
-    fail("it begins like UTF-16, but does not go on so; save it in UTF-8");
-  return !failure;
 }
 
 /// Serial consoles may end their lines with a carriage return alone.
@@ -204,19 +171,21 @@ bool LogInput::readMore() {
   constexpr size_t KeptOfPipe = size_t(4) << 20, LongestRecord = size_t(64) << 20;
   if (text().size() > LongestRecord)
     fail("what begins in line " + Twine(line) + " is longer than 64 MiB");
-  if (failure || isAtEnd || !isWithinBudget() || !readUnpacked())
+  if (failure || isAtEnd || !isWithinBudget())
+    return false;
+  readUnpacked();
+  if (failure)
     return false;
   if (!isPipe || !hasBeginning || start > KeptOfPipe) {
     buffer.erase(0, std::exchange(start, 0));
     hasBeginning = false;
   }
-  if (!encoding)
-    recognizeEncoding();
   size_t old = buffer.size();
-  if (!decode())
-    return false;
+  if (std::error_code error = decoder.decode(unpacked, isAtEnd, buffer))
+    fail(error.message());
+  unpacked.clear();
   unifyLineEnds(old);
-  return true;
+  return !failure && (!isAtEnd || buffer.size() != old);
 }
 
 size_t LogInput::endOfLine(size_t position) {
@@ -232,14 +201,6 @@ void LogInput::drop(size_t count) {
   line += breaks;
   column = breaks == 0 ? column + count : count - dropped.rfind('\n');
   start += count;
-}
-
-bool LogInput::dropByteOrderMark() {
-  constexpr StringRef Mark = "\xef\xbb\xbf";
-  if (column != 1 || !text().starts_with(Mark.take_front()) || !has(Mark.size() - 1) || !text().starts_with(Mark))
-    return false;
-  start += Mark.size();
-  return true;
 }
 
 bool LogInput::isReady() {
@@ -262,7 +223,7 @@ void LogInput::rewind() {
   for (std::string *stage : {&saved, &unpacked, &buffer})
     stage->clear();
   gzip.reset();
-  encoding.reset();
+  decoder = TextDecoder(Decoding::Lenient);
   failure.reset();
   isAtEnd = false;
 }

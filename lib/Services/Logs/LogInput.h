@@ -11,7 +11,7 @@
 
 namespace tenon::logs {
 
-/// Reads a file, a pipe or a text bit by bit. It unpacks gzip, and turns UTF-16 into UTF-8.
+/// Reads a file, a pipe or a text bit by bit. It unpacks gzip, and its text is valid UTF-8.
 class LogInput {
 public:
   /// The budget may be null. Otherwise it ends the reading, and also the waiting for a pipe.
@@ -32,8 +32,6 @@ public:
   /// The position behind the line that this one lies in, including its end.
   size_t endOfLine(size_t position);
   void drop(size_t count);
-  /// Says whether there was one. Where files have been joined, any line may begin with it.
-  bool dropByteOrderMark();
   /// Whether a whole line that is not blank, or the end, can be read without waiting.
   bool isReady();
   /// A pipe can go back to its start only during its first megabytes.
@@ -54,9 +52,7 @@ private:
   bool readSaved();
   bool recognizePacking();
   bool beginMember();
-  bool readUnpacked();
-  void recognizeEncoding();
-  bool decode();
+  void readUnpacked();
   void unifyLineEnds(size_t from);
   bool readMore();
 
@@ -67,7 +63,7 @@ private:
   std::string saved, unpacked, buffer; ///< The bytes pass through these in turn.
   size_t start = 0;
   std::unique_ptr<Gzip> gzip;
-  std::optional<FileEncoding> encoding;
+  TextDecoder decoder{Decoding::Lenient};
   char lineEnd = 0; ///< It is 0 until a line has ended.
   bool isAtEnd = false, hasBeginning = true;
 };

@@ -29,6 +29,7 @@ bool LogReader::rewind() {
   records.reset();
   nextElement = elements.size();
   noted = {};
+  timeline = {};
   parser.beginLog(/*isAgain=*/true);
   result = {};
   return true;
@@ -107,10 +108,12 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
     fail("either all events have a clock, or none");
   } else {
     hasClocks = event.clock.has_value();
-    if (lastTime && !event.clock && *event.time + parser.skew.time < *lastTime &&
-        !std::exchange(noted.timeGoesBack, true))
+    if (lastTime && !event.clock && event.time->time + parser.skew.time < *lastTime &&
+        !Timeline::seemsToPassMidnight(*lastTime, *event.time) && !std::exchange(noted.timeGoesBack, true))
       note("the time goes back here; within a file, the order of the lines counts");
-    lastTime = event.time;
+    lastTime = event.time.transform([](const WrittenTime &written) { return written.time; });
+    if (event.time && !event.clock && sources.size() > 1)
+      timeline.add(current, *event.time);
     sourceHasEvent = true;
     return event;
   }
@@ -139,7 +142,9 @@ bool LogReader::readRecord() {
       if (result.ignored != ignoredBeforeSource && !parser.tally.doubt)
         parser.tally.doubt = {"all lines of '" + sources[current].name + "' were skipped", sources[current].name};
     }
-    ++current;
+    if (++current == inputs.size())
+      if (Error error = timeline.finish())
+        fail(toString(std::move(error)));
     records.reset();
     return false;
   }

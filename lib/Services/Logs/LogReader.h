@@ -6,6 +6,7 @@
 #include "Events.h"
 #include "LogProgress.h"
 #include "Records.h"
+#include "Timeline.h"
 
 #include <deque>
 
@@ -30,6 +31,7 @@ public:
   bool rewind();
 
   const llvm::ArrayRef<LogSource> sources;
+  Timeline timeline; ///< It has the times of merged logs once all have been read.
 
 private:
   void note(const llvm::Twine &text);

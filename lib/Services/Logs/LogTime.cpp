@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-static constexpr int64_t Billion = 1'000'000'000, SecondsInMinute = 60, SecondsInHour = 3600, SecondsInDay = 86400;
+static constexpr int64_t Billion = LogTime::Billion, SecondsInMinute = 60, SecondsInHour = 3600;
 
 LogTime LogTime::operator+(const LogTime &duration) const {
   int64_t fraction = billionths + duration.billionths, sum = 0;
@@ -33,68 +33,127 @@ static bool takeOneOf(StringRef &text, StringRef characters) {
   return !text.empty() && characters.contains(text.front()) && text.consume_front(text.take_front());
 }
 
-static bool takeDecimal(StringRef &text, StringRef points, LogTime &time) {
-  if (!takeDigits(text, time.whole))
-    return false;
+/// Takes the point and the digits of a fraction, if there is one, and returns it in billionths.
+static int64_t takeFraction(StringRef &text, StringRef points) {
+  int64_t billionths = 0;
   if (takeOneOf(text, points))
     for (int64_t weight = Billion / 10, digit = 0; takeDigits(text, digit, 1); weight /= 10)
-      time.billionths += digit * weight;
+      billionths += digit * weight;
+  return billionths;
+}
+
+static bool takeDecimal(StringRef &text, LogTime &time) {
+  if (!takeDigits(text, time.whole))
+    return false;
+  time.billionths = takeFraction(text, ".");
   return true;
 }
 
-static std::optional<LogTime> readTimeOfDay(StringRef text) {
-  int64_t hours = 0, minutes = 0;
-  LogTime time;
-  if (!takeDigits(text, hours, 2) || !takeOneOf(text, ":") || !takeDigits(text, minutes, 2) || !takeOneOf(text, ":") ||
-      !takeDecimal(text, ".,", time) || hours > 24 || minutes > 59 || time.whole > 60)
-    return std::nullopt;
-  time.whole += hours * SecondsInHour + minutes * SecondsInMinute;
-  text = text.ltrim();
-  if (int sign = text.starts_with("-") ? -1 : 1; takeOneOf(text, "+-")) {
-    minutes = 0;
-    if (!takeDigits(text, hours, 2))
+/// Takes `hh`, `hh:mm` or `hh:mm:ss`, with or without the colons. The last part may have a fraction.
+static std::optional<LogTime> takeClockTime(StringRef &text) {
+  int64_t parts[3] = {}, count = 0;
+  do {
+    if (!takeDigits(text, parts[count++], 2))
       return std::nullopt;
-    takeOneOf(text, ":");
-    takeDigits(text, minutes, 2);
-    time.whole -= sign * (hours * SecondsInHour + minutes * SecondsInMinute);
-  }
-  return is_contained({"", "Z", "z", "UTC", "GMT"}, text.ltrim()) ? std::optional(time) : std::nullopt;
+  } while (count < 3 && (takeOneOf(text, ":") || (!text.empty() && isDigit(text.front()))));
+  auto [hours, minutes, seconds] = parts;
+  if (hours > 24 || minutes > 59 || seconds > 60)
+    return std::nullopt;
+  int64_t billionths = takeFraction(text, ".,") * (count == 1 ? SecondsInHour : count == 2 ? SecondsInMinute : 1);
+  LogTime time{hours * SecondsInHour + minutes * SecondsInMinute + seconds + billionths / Billion,
+               billionths % Billion};
+  return seconds == 60 ? LogTime{time.whole - 1, time.billionths + Billion} : time;
 }
 
-static std::optional<LogTime> readDate(StringRef text) {
-  int64_t year = 0, month = 0, day = 0;
-  if (text.take_while(isDigit).size() != 4 || !takeDigits(text, year) || !takeOneOf(text, "-/") ||
-      !takeDigits(text, month, 2) || !takeOneOf(text, "-/") || !takeDigits(text, day, 2) || !takeOneOf(text, "Tt "))
+static std::optional<LogTime> readTimeOfDay(StringRef text) {
+  std::optional<LogTime> time = takeClockTime(text);
+  if (!time)
     return std::nullopt;
-  auto date = std::chrono::year(static_cast<int>(year)) / static_cast<int>(month) / static_cast<int>(day);
-  std::optional<LogTime> time = date.ok() ? readTimeOfDay(text) : std::nullopt;
+  text = text.ltrim();
+  if (int sign = text.starts_with("+") ? 1 : -1; takeOneOf(text, "+-") || text.consume_front("\u2212")) {
+    std::optional<LogTime> offset = takeClockTime(text);
+    if (!offset)
+      return std::nullopt;
+    time->whole -= sign * offset->whole;
+  } else if (!takeOneOf(text, "Zz")) {
+    return is_contained({"", "UTC", "GMT"}, text) ? time : std::nullopt;
+  }
+  // Beside an offset, the name of the zone adds nothing. Java writes `+01:00[Europe/Paris]`, and Go `+0100 CET`.
+  return all_of(text.ltrim(), isUpper) || (text.starts_with("[") && text.ends_with("]")) ? time : std::nullopt;
+}
+
+/// Takes `2026-03-01`, `2026-060` or `2026-W09-7`, with hyphens, with slashes or with neither.
+static std::optional<std::chrono::sys_days> takeDate(StringRef &text) {
+  using namespace std::chrono;
+  int64_t yearNumber = 0, first = 0, second = 0;
+  if (text.take_while(isDigit).size() < 4 || !takeDigits(text, yearNumber, 4))
+    return std::nullopt;
+  year theYear(static_cast<int>(yearNumber));
+  takeOneOf(text, "-/");
+  if (text.take_while(isDigit).size() == 3 && takeDigits(text, first)) {
+    sys_days date = sys_days(theYear / January / 1) + days(first - 1);
+    return year_month_day(date).year() == theYear ? std::optional(date) : std::nullopt;
+  }
+  bool isWeek = takeOneOf(text, "W");
+  if (!takeDigits(text, first, 2))
+    return std::nullopt;
+  takeOneOf(text, "-/");
+  if (!takeDigits(text, second, 2))
+    return std::nullopt;
+  if (!isWeek) {
+    year_month_day date = theYear / static_cast<int>(first) / static_cast<int>(second);
+    return date.ok() ? std::optional(sys_days(date)) : std::nullopt;
+  }
+  // A week begins on Monday, and belongs to the year of its Thursday.
+  sys_days thursday = sys_days(theYear / January / Thursday[1]) + weeks(first - 1);
+  bool exists = second >= 1 && second <= 7 && year_month_day(thursday).year() == theYear;
+  return exists ? std::optional(thursday + days(second - 4)) : std::nullopt;
+}
+
+/// A date without a time stands for the beginning of its day.
+static std::optional<LogTime> readDate(StringRef text) {
+  std::optional<std::chrono::sys_days> date = takeDate(text);
+  if (!date || (!text.empty() && !takeOneOf(text, "Tt ")))
+    return std::nullopt;
+  std::optional<LogTime> time = text.empty() ? LogTime() : readTimeOfDay(text);
   if (time)
-    time->whole += std::chrono::sys_days(date).time_since_epoch().count() * SecondsInDay;
+    time->whole += date->time_since_epoch().count() * LogTime::SecondsInDay;
   return time;
+}
+
+static std::optional<LogTime> readNumericTime(StringRef text) {
+  bool isNegative = text.consume_front("-");
+  LogTime time;
+  if (!takeDecimal(text, time) || !text.empty())
+    return std::nullopt;
+  return isNegative ? LogTime{-time.whole - 1, 0} + LogTime{0, Billion - time.billionths} : time;
 }
 
 std::optional<WrittenTime> readTime(const json::Value &value) {
   std::string text = plainText(value);
-  if (value.getAsNumber() && !value.getAsInteger()) { // The shortest digits are those that the log had.
-    char digits[64];
-    auto [end, error] = std::to_chars(digits, std::end(digits), *value.getAsNumber(), std::chars_format::fixed);
+  double number = value.getAsNumber().value_or(0);
+  if (value.getAsString() ? StringRef(text).find_first_of("eE") != StringRef::npos && to_float(text, number)
+                          : value.getAsNumber() && !value.getAsInteger()) {
+    char digits[64]; // The shortest digits are those that the log had.
+    auto [end, error] = std::to_chars(digits, std::end(digits), number, std::chars_format::fixed);
     text.assign(digits, error == std::errc() ? end : digits);
   }
+  if (std::optional<LogTime> time = readNumericTime(text))
+    return WrittenTime{*time};
   if (std::optional<LogTime> time = readDate(text))
     return WrittenTime{*time, WrittenTime::Form::Date};
-  if (std::optional<LogTime> time = readTimeOfDay(text))
-    return WrittenTime{*time, WrittenTime::Form::TimeOfDay};
-  StringRef rest = text;
-  bool isNegative = rest.consume_front("-");
-  LogTime time;
-  if (!takeDecimal(rest, ".", time) || !rest.empty())
-    return std::nullopt;
-  return WrittenTime{isNegative ? LogTime{-time.whole - 1, 0} + LogTime{0, Billion - time.billionths} : time};
+  // Without a date, only a T or the colons show that digits are a time of day. `12:30.5` may count minutes and seconds.
+  StringRef rest = text, digits = rest.take_while([](char c) { return isDigit(c) || c == ':'; });
+  bool hasFraction = rest.substr(digits.size(), 1).find_first_of(".,") == 0;
+  if (takeOneOf(rest, "Tt") || digits.count(':') > (hasFraction ? 1 : 0))
+    if (std::optional<LogTime> time = readTimeOfDay(rest))
+      return WrittenTime{*time, WrittenTime::Form::TimeOfDay};
+  return std::nullopt;
 }
 
 std::optional<WrittenTime> readDuration(StringRef text) {
   LogTime time;
-  if (!takeDecimal(text, ".", time))
+  if (!takeDecimal(text, time))
     return std::nullopt;
   if (text.empty())
     return WrittenTime{time};

@@ -11,7 +11,10 @@ namespace tenon::logs {
 
 /// A moment or a duration, exact to nine decimal places.
 struct LogTime {
-  int64_t whole = 0, billionths = 0; ///< The second is never negative.
+  static constexpr int64_t Billion = 1'000'000'000, SecondsInDay = 86400;
+
+  int64_t whole = 0;
+  int64_t billionths = 0; ///< It is never negative. A leap second continues the second before it, from Billion on.
 
   auto operator<=>(const LogTime &) const = default;
   /// The sum stops at the greatest time.
@@ -25,7 +28,8 @@ struct WrittenTime {
   Form form = Form::Number;
 };
 
-/// Reads a number, `14:37:20.5`, or a date as in ISO 8601, which is in UTC unless it has an offset.
+/// Reads a number, a time of day such as `14:37:20.5`, or a date with a time in any form of ISO 8601. A time is in UTC
+/// unless it has an offset. std::chrono::parse() cannot do this: it refuses leap seconds, `24:00` and decimal commas.
 std::optional<WrittenTime> readTime(const llvm::json::Value &value);
 /// Reads a number that is not negative, and that may have the unit s, ms, us or ns.
 std::optional<WrittenTime> readDuration(llvm::StringRef text);

@@ -185,8 +185,6 @@ std::string RecordReader::whyNoRecord(bool isFirst) {
 
 std::optional<Record> RecordReader::next() {
   while (input.has(0)) {
-    if (input.dropByteOrderMark())
-      continue;
     if (table) {
       if (std::optional<Record> row = table->next())
         return row;

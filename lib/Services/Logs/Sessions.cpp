@@ -131,7 +131,7 @@ bool SessionFollower::keepVariablesOf(const Event &event) {
 }
 
 Judgement SessionFollower::search(Session &session, Stretch stretch, LogResult &own) {
-  EventOrder order(session.waiting, subject.parser.skew.time);
+  EventOrder order(session.waiting, reader.timeline, subject.parser.skew.time);
   stretch.from = session.states;
   stretch.doubt = session.doubt;
   stretch.isLogOver = !stretch.isTentative && reader.isAtEnd() && !reader.hasFailed() && !subject.options.requiresEnd;

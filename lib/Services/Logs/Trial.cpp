@@ -6,6 +6,7 @@
 #include "PendingSteps.h"
 #include "Surroundings.h"
 
+#include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -159,7 +160,7 @@ void Trial::exchange(json::Object line, const NamedAction *action) {
   std::vector<Event> events;
   if (Error silence = adapter->exchange(request).moveInto(reply)) {
     failWith(std::move(silence), ", after it was sent " + request);
-  } else if (Error nonsense = readReply(reply, std::move(line), action, events)) {
+  } else if (Error nonsense = readReply(inUtf8(reply), std::move(line), action, events)) {
     bool isNonsense = passes();
     if (isNonsense)
       answer = DriveResult::Answer::Nonsense;

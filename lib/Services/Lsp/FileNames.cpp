@@ -66,9 +66,7 @@ std::optional<std::string> savedText(StringRef path) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(path);
   if (!buffer)
     return std::nullopt;
-  StringRef text = (*buffer)->getBuffer();
-  text.consume_front("\xef\xbb\xbf");
-  return text.str();
+  return (*buffer)->getBuffer().str();
 }
 
 } // namespace tenon::lsp

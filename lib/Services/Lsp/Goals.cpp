@@ -332,7 +332,6 @@ static std::string unsavedFile(const ParsedText &parsed) {
     // Editors may send other line ends than they save.
     auto linesOf = [](StringRef text) {
       SmallVector<StringRef> lines;
-      text.consume_front("\xef\xbb\xbf");
       SplitString(text, lines, "\r\n");
       return lines;
     };

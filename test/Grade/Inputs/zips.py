@@ -13,7 +13,7 @@ class Style:
     folders: bool = False  # Each folder has an entry.
     stored: bool = False
     streamed: bool = False  # The sizes follow the data.
-    names: str = "utf-8"  # Or "cp932", or "cp437" where it can spell the name, or "extra" for the field of Info-ZIP.
+    names: str = "utf-8"  # Or "cp932", "gbk", "cp437" where it can spell the name, or "extra" for the field of Info-ZIP.
     before: bytes = b""
     comment: bytes = b""
     declared: int = None  # The size that every entry claims to have.
@@ -25,8 +25,8 @@ def field(tag, content):
 
 def spelled(name, style):
     """Returns the bytes of a name, and the extra field that goes with them."""
-    if style.names == "cp932":
-        return name.encode("cp932"), b""
+    if style.names in ("cp932", "gbk"):
+        return name.encode(style.names), b""
     short = name.encode("cp437", "replace")
     if style.names == "extra":
         return short, field(0x7075, struct.pack("<BI", 1, zlib.crc32(short)) + name.encode())

@@ -3,6 +3,8 @@
 #ifndef TENON_REPAIR_EDITS_FILEDIFF_H
 #define TENON_REPAIR_EDITS_FILEDIFF_H
 
+#include "tenon/Support/FileEncoding.h"
+
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 
@@ -10,9 +12,10 @@
 
 namespace tenon {
 
-/// Two versions of a file's text, with the line ends that readInput() gives them.
+/// Two versions of a file's text, in the form that readInput() gives it.
 struct FileChange {
   llvm::StringRef path, before, after;
+  std::optional<FileEncoding> encoding = {}; ///< By default, it is the one that readInput() has found.
 };
 
 /// Returns the unifiedDiff() of each file in a form that `patch -p0` and `git apply -p0` take. Both refuse links, `..`

@@ -36,8 +36,7 @@ public:
 private:
   struct File {
     std::string path, text;
-    std::string mark;   ///< It stands in front of the file, in place of its byte order mark.
-    size_t skipped = 0; ///< The length of that mark.
+    std::string mark; ///< It stands in front of the file.
     /// The `include` and `import` statements that had to change, in their order: what stands for each, and what it was.
     std::vector<std::pair<std::string, std::string>> statements = {};
   };

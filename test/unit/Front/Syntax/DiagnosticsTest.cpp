@@ -77,13 +77,6 @@ TEST_F(DiagnosticsTest, LongLinesAreCut) {
   EXPECT_EQ(lines[1][lines[2].find('^')], '!');
 }
 
-TEST_F(DiagnosticsTest, ByteOrderMarkIsNoColumn) {
-  load("\xef\xbb\xbf"
-       "ab");
-  engine.error(range(4, 5), "b");
-  EXPECT_EQ(print(), "m.fsp:1:2: error: b\nab\n ^\n");
-}
-
 TEST_F(DiagnosticsTest, SortedByPlaceAndCounted) {
   load("abc\n", "a.fsp");
   llvm::SMRange early = range(0, 1), late = range(2, 3);

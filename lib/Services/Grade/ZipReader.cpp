@@ -1,0 +1,96 @@
+//===- ZipReader.cpp - The entries of a ZIP archive -----------------------===//
+
+#include "ZipReader.h"
+
+#include "tenon/Support/Problem.h"
+
+#include "llvm/Support/ConvertUTF.h"
+#include "llvm/Support/JSON.h"
+
+#include <archive.h>
+#include <archive_entry.h>
+
+#include <array>
+#include <clocale>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// An archive does not name its code page, so a name that is not UTF-8 is read in the format's default, code page 437.
+/// That keeps different names apart. In code pages of East Asia, the second byte of a character may be that of a
+/// backslash. It must not separate folders, or two students could become one.
+static std::string decodedZipName(StringRef name) {
+  constexpr std::u32string_view UpperHalfOfCodePage437 =
+      U"ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐"
+      U"└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0";
+  if (json::isUTF8(name))
+    return name.str();
+  std::vector<UTF32> codes;
+  bool isAfterHigh = false;
+  for (uint8_t byte : name.bytes()) {
+    codes.push_back(byte >= 128 ? UpperHalfOfCodePage437[byte - 128] : byte == '\\' && isAfterHigh ? U'＼' : byte);
+    isAfterHigh = byte >= 128;
+  }
+  std::string text;
+  convertUTF32ToUTF8String(codes, text);
+  return text;
+}
+
+ZipReader::ZipReader(StringRef all) : bytes(all), reader(archive_read_new(), archive_read_free) {
+  if (!reader)
+    report_bad_alloc_error("libarchive");
+}
+
+Expected<ZipReader> ZipReader::open(StringRef bytes) {
+  ZipReader zip(bytes);
+  // The streaming reader would pass over damaged entries in silence, because it does not use the central directory.
+  if (archive_read_support_format_zip_seekable(zip.reader.get()) != ARCHIVE_OK ||
+      archive_read_open_memory(zip.reader.get(), bytes.data(), bytes.size()) != ARCHIVE_OK)
+    return problem("it is no ZIP archive, or is empty, damaged or one part of a split archive");
+  return zip;
+}
+
+Expected<std::optional<ZipEntry>> ZipReader::next() {
+  // libarchive converts names to the encoding of the thread's locale, and drops those that do not fit.
+  static const locale_t utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+  locale_t outer = uselocale(utf8);
+  archive_entry *header = nullptr;
+  int status = archive_read_next_header(reader.get(), &header);
+  const char *name = status == ARCHIVE_OK || status == ARCHIVE_WARN ? archive_entry_pathname(header) : nullptr;
+  uselocale(outer);
+  if (status == ARCHIVE_EOF)
+    return std::nullopt;
+  // An archive that was cut off may end with the directory of an inner archive, which libarchive takes for its own.
+  // Entries then stand before the first one that is listed.
+  constexpr StringRef EntrySignature = "PK\3\4";
+  bool lacksEntries = archive_file_count(reader.get()) == 1 && bytes.starts_with(EntrySignature) &&
+                      bytes.take_front(archive_filter_bytes(reader.get(), 0)).count(EntrySignature) > 1;
+  if (!name || lacksEntries)
+    return problem("it is damaged");
+  ZipEntry entry{.name = decodedZipName(name),
+                 .isLink = archive_entry_filetype(header) == AE_IFLNK,
+                 .hasPassword = archive_entry_is_encrypted(header) != 0,
+                 .time = archive_entry_mtime(header)};
+  entry.isFolder = entry.name.ends_with('/') || entry.name.ends_with('\\');
+  return entry;
+}
+
+Expected<std::string> ZipReader::unpack(uint64_t most, int64_t &allowance) {
+  int64_t begin = archive_filter_bytes(reader.get(), 0);
+  std::string content;
+  std::array<char, 16384> chunk;
+  la_ssize_t count = 0;
+  while (content.size() <= most && (count = archive_read_data(reader.get(), chunk.data(), chunk.size())) > 0)
+    content.append(chunk.data(), count);
+  allowance -= std::max(archive_filter_bytes(reader.get(), 0) - begin, static_cast<int64_t>(content.size()));
+  if (content.size() > most)
+    return problem("it is larger than " + Twine(most >> 20) + " MiB");
+  if (count < 0) {
+    const char *cause = archive_error_string(reader.get());
+    return problem("it is damaged, or cannot be unpacked" + (cause ? " (" + StringRef(cause).trim().str() + ")" : ""));
+  }
+  return content;
+}
+
+} // namespace tenon

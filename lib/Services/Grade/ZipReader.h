@@ -1,0 +1,44 @@
+//===- ZipReader.h - The entries of a ZIP archive -------------------------===//
+
+#ifndef TENON_LIB_SERVICES_GRADE_ZIPREADER_H
+#define TENON_LIB_SERVICES_GRADE_ZIPREADER_H
+
+#include "llvm/ADT/StringRef.h"
+#include "llvm/Support/Error.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+
+struct archive;
+
+namespace tenon {
+
+struct ZipEntry {
+  std::string name; ///< In UTF-8, with `/` or `\` between its parts.
+  bool isFolder = false, isLink = false, hasPassword = false;
+  int64_t time = 0; ///< Its last change, in seconds since 1970.
+};
+
+/// Reads an archive from memory with libarchive. It enables none of that library's filters, which can run programs.
+class ZipReader {
+public:
+  /// The bytes have to outlive the reader.
+  static llvm::Expected<ZipReader> open(llvm::StringRef bytes);
+
+  /// Returns the next entry, or nothing behind the last one. It fails if the archive is damaged.
+  llvm::Expected<std::optional<ZipEntry>> next();
+  /// Unpacks the entry that next() has returned, if it is whole and has at most `most` bytes, whatever size it
+  /// declares. The bytes that were read or unpacked are subtracted from `allowance`, also if it fails.
+  llvm::Expected<std::string> unpack(uint64_t most, int64_t &allowance);
+
+private:
+  explicit ZipReader(llvm::StringRef all);
+
+  llvm::StringRef bytes;
+  std::unique_ptr<archive, int (*)(archive *)> reader;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_GRADE_ZIPREADER_H

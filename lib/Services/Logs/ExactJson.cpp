@@ -1,0 +1,86 @@
+//===- ExactJson.cpp - Values that a parser of JSON would lose ------------===//
+
+#include "ExactJson.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/ConvertUTF.h"
+
+#include <cfloat>
+#include <charconv>
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+static bool isInNumber(char c) {
+  return isDigit(c) || c == '.' || c == '-' || c == '+' || c == 'e' || c == 'E';
+}
+
+static std::string significantDigits(StringRef number) {
+  std::string digits = number.take_until([](char c) { return toLower(c) == 'e'; }).ltrim("-0.").rtrim("0.").str();
+  std::erase(digits, '.');
+  return digits;
+}
+
+/// A double stands for the shortest decimal that rounds to it, which is the one that most programs write.
+static bool losesDigits(StringRef number) {
+  double value = 0;
+  auto isWhole = [&](std::from_chars_result read) { return read.ptr == number.end() && read.ec == std::errc(); };
+  if (int64_t integer = 0; isWhole(std::from_chars(number.begin(), number.end(), integer)))
+    return false;
+  if (uint64_t integer = 0; all_of(number.ltrim('-'), isDigit))
+    return any_of(number, isDigit) && !isWhole(std::from_chars(number.begin(), number.end(), integer));
+  if (!isWhole(std::from_chars(number.begin(), number.end(), value)))
+    return false;
+  char shortest[32];
+  char *end = std::to_chars(shortest, std::end(shortest), value, std::chars_format::scientific).ptr;
+  return significantDigits(number) != significantDigits(StringRef(shortest, end - shortest));
+}
+
+/// Says whether a text begins with the escape of one of the 1,024 surrogates from `first` on.
+static bool beginsWithSurrogate(StringRef text, unsigned first) {
+  unsigned unit = 0;
+  return text.consume_front("\\u") && to_integer(text.take_front(4), unit, 16) && unit >= first && unit < first + 1024;
+}
+
+std::string withExactValues(StringRef json) {
+  constexpr size_t EscapeLength = 6;
+  std::string exact;
+  for (bool isInString = false; !json.empty();) {
+    StringRef token = json.take_front(json.starts_with("\\") ? 2 : 1);
+    if (!isInString && token != "\"") {
+      if (StringRef word = json.take_while([](char c) { return isAlpha(c) || isInNumber(c); }); !word.empty())
+        token = word;
+      bool needsQuotes = is_contained({"NaN", "Infinity", "-Infinity"}, token) || losesDigits(token);
+      exact += needsQuotes ? ('"' + token + "\"").str() : token.str();
+    } else if (bool isHigh = beginsWithSurrogate(json, UNI_SUR_HIGH_START);
+               isHigh || beginsWithSurrogate(json, UNI_SUR_LOW_START)) {
+      bool isPair = isHigh && beginsWithSurrogate(json.substr(EscapeLength), UNI_SUR_LOW_START);
+      token = json.take_front(isPair ? 2 * EscapeLength : EscapeLength);
+      exact += isPair ? token.str() : "\\ufffd" + token.drop_front(2).lower();
+    } else {
+      isInString ^= token == "\"";
+      exact += token;
+    }
+    json = json.drop_front(token.size());
+  }
+  return exact;
+}
+
+bool mayLoseInformation(StringRef json) {
+  if (json.contains('\\') && json.contains_insensitive("\\ud"))
+    return true;
+  // A double keeps DBL_DIG digits, so only a longer number matters, and these steps cannot miss one.
+  for (size_t place = DBL_DIG; place < json.size(); place += DBL_DIG + 1) {
+    size_t begin = place;
+    for (; place < json.size() && isInNumber(json[place]); ++place)
+      continue;
+    while (begin != place && begin != 0 && isInNumber(json[begin - 1]))
+      --begin;
+    if (place - begin > DBL_DIG && losesDigits(json.slice(begin, place)))
+      return true;
+  }
+  return false;
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,80 @@
+//===- Timeline.cpp - One scale for the times of merged logs --------------===//
+//
+// Times of day have two readings: all belong to one day, or the logs begin after their longest pause and pass midnight.
+// The lines of each file decide between these, because times do not go back by much. If the lines fit both readings,
+// only logs that would be short are taken to pass midnight.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Timeline.h"
+
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+/// Two times of day that are at most this far apart are not taken to be most of a day apart in the other direction.
+static constexpr int64_t NearSeconds = LogTime::SecondsInDay / 4;
+
+bool Timeline::seemsToPassMidnight(LogTime before, const WrittenTime &after) {
+  return after.form == WrittenTime::Form::TimeOfDay && before.whole - after.time.whole > NearSeconds;
+}
+
+void Timeline::add(size_t source, const WrittenTime &written) {
+  if (written.form == WrittenTime::Form::TimeOfDay)
+    secondsOfDay[source].push_back(written.time.whole);
+  if (written.time.billionths >= LogTime::Billion)
+    secondsBeforeLeaps.insert(written.time.whole);
+}
+
+LogTime Timeline::placeOf(LogTime time) const {
+  auto unwrapped = [&](int64_t second) {
+    return firstSecond ? mod(second - *firstSecond, LogTime::SecondsInDay) : second;
+  };
+  int64_t whole = unwrapped(time.whole);
+  int64_t leaps = count_if(secondsBeforeLeaps, [&](int64_t second) { return unwrapped(second) < whole; });
+  return LogTime{whole, time.billionths} + LogTime{leaps};
+}
+
+int64_t Timeline::longestStepBack() const {
+  int64_t longest = 0;
+  for (const std::vector<int64_t> &seconds : make_second_range(secondsOfDay))
+    for (auto [before, after] : zip(seconds, drop_begin(seconds)))
+      longest = std::max(longest, placeOf({before}).whole - placeOf({after}).whole);
+  return longest;
+}
+
+Error Timeline::finish() {
+  std::set<int64_t> written, onClock; // They differ where an offset has moved a time into another day.
+  for (const std::vector<int64_t> &seconds : make_second_range(secondsOfDay))
+    for (int64_t second : seconds) {
+      written.insert(second);
+      onClock.insert(mod(second, LogTime::SecondsInDay));
+    }
+  if (written.empty())
+    return Error::success();
+  int64_t longestPause = 0, afterPause = 0, previous = *onClock.rbegin() - LogTime::SecondsInDay;
+  for (int64_t second : onClock)
+    if (int64_t pause = second - std::exchange(previous, second); pause > longestPause)
+      std::tie(longestPause, afterPause) = std::pair(pause, second);
+  int64_t shortestSpan = LogTime::SecondsInDay - longestPause, stepBack = longestStepBack();
+  bool isClear = true;
+  if (shortestSpan < *written.rbegin() - *written.begin()) {
+    firstSecond = afterPause;
+    int64_t overnightStepBack = longestStepBack();
+    isClear = overnightStepBack != stepBack || shortestSpan <= NearSeconds;
+    if (overnightStepBack > stepBack)
+      firstSecond.reset();
+    else
+      stepBack = overnightStepBack;
+  }
+  if (!isClear || stepBack > NearSeconds)
+    return problem("the times of day may pass midnight, and do not show which events belong to the next day; write "
+                   "them with their dates, or merge the logs without times");
+  return Error::success();
+}
+
+} // namespace tenon::logs
