@@ -1,6 +1,6 @@
 # Finds everything that Tenon is built from, and names all that is missing in one message. It defines the targets
-# tenon::llvm, tenon::antlr4, tenon::z3, tenon::minisat, tenon::utf8proc, tenon::dtl, tenon::libz, tenon::libarchive and
-# tenon::re2, and the command TENON_ANTLR.
+# tenon::llvm, tenon::llvmLsp, tenon::antlr4, tenon::z3, tenon::minisat, tenon::utf8proc, tenon::cgraph, tenon::dtl,
+# tenon::libz, tenon::libarchive and tenon::re2, and the command TENON_ANTLR.
 
 # Notes that `what` is missing, with its packages in Debian and in conda-forge.
 macro(tenon_lacks what debian conda)
@@ -62,6 +62,7 @@ if(LLVM_FOUND)
   list(FILTER libraries EXCLUDE REGEX "z3|ZLIB|zstd")
   set_target_properties(LLVMSupport PROPERTIES INTERFACE_LINK_LIBRARIES "${libraries}")
   add_library(tenon::llvm ALIAS LLVMSupport)
+  add_library(tenon::llvmLsp ALIAS LLVMSupportLSP)
 else()
   tenon_lacks("LLVM 22 or later (LLVM_DIR)" llvm-22-dev llvmdev)
 endif()
@@ -175,6 +176,12 @@ endif()
 tenon_find_library(utf8proc utf8proc.h utf8proc STATIC)
 if(NOT TARGET tenon::utf8proc)
   tenon_lacks("utf8proc (UTF8PROC_INCLUDE_DIR, UTF8PROC_LIBRARY)" libutf8proc-dev libutf8proc)
+endif()
+
+# Neither Debian nor conda-forge has an archive of it.
+tenon_find_library(cgraph cgraph.h cgraph SUFFIXES graphviz)
+if(NOT TARGET tenon::cgraph)
+  tenon_lacks("Graphviz's libcgraph (CGRAPH_INCLUDE_DIR, CGRAPH_LIBRARY)" libgraphviz-dev graphviz)
 endif()
 
 include(${CMAKE_CURRENT_LIST_DIR}/Dtl.cmake)

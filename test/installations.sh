@@ -98,7 +98,7 @@ by_conda() {
   local example run=(micromamba run --prefix "$work/conda")
   [[ -d conda ]] || micromamba create --yes --quiet --prefix "$work/conda" --override-channels --channel conda-forge \
     'gxx>=16' 'cmake>=4.4' ninja ccache 'llvmdev>=22' antlr antlr-cpp-runtime libz3 libarchive \
-    liblzma-devel libutf8proc re2 zlib esbuild
+    liblzma-devel libutf8proc re2 zlib esbuild graphviz
   last_commit conda-source
   "${run[@]}" cmake -S conda-source -B conda-build -G Ninja
   "${run[@]}" cmake --build conda-build --parallel "$jobs"

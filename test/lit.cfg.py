@@ -63,6 +63,10 @@ if config.tenon_sanitize in ("ON", "1", "TRUE"):
     config.available_features.add("sanitizer")
 if shutil.which("spin") and shutil.which("cc"):
     config.available_features.add("spin")
+config.available_features.update(tool for tool in ("autfilt", "gvpr", "xmllint") if shutil.which(tool))
+if shutil.which("jsonschema") and os.environ.get("TENON_SARIF_SCHEMA"):
+    config.available_features.add("sarif-schema")
+    config.substitutions.append(("%sarif-schema", os.path.abspath(os.environ["TENON_SARIF_SCHEMA"])))
 if shutil.which("chromium") and shutil.which("node"):
     config.available_features.add("browser")
 if shutil.which("node") and os.path.isdir(os.path.join(config.tenon_source_dir, "tools/vscode/node_modules")):

@@ -9,10 +9,12 @@ import sys
 from xml.etree import ElementTree
 
 REMEDIES = {
+    "autfilt": "put Spot, from conda-forge, into PATH",
     "browser": "install Chromium and Node.js",
     "code-server": "put code-server, from npm or conda-forge, into PATH",
     "corpus": "set TENON_CORPUS",
     "mpi": "./dev mpi installs it",
+    "sarif-schema": "install jsonschema, and set TENON_SARIF_SCHEMA",
     "soak": "set TENON_RUNS=1",
     "web": "./dev web builds it",
 }

@@ -15,7 +15,6 @@
 
 #include <algorithm>
 #include <limits>
-#include <unistd.h>
 
 namespace tenon {
 
@@ -191,7 +190,8 @@ private:
       bool valid = length <= rest.size() && llvm::isLegalUTF8Sequence(bytes, bytes + length) &&
                    !(first == 0xc2 && static_cast<unsigned char>(rest[1]) < 0xa0);
       length = valid ? length : 1;
-      append(valid ? rest.take_front(length) : llvm::StringRef("?"), 1);
+      llvm::StringRef character = valid ? rest.take_front(length) : "?";
+      append(character, columnsOf(character));
     }
     columns.insert(columns.end(), length, start);
     return length;
@@ -217,7 +217,7 @@ PlacedDiagnostic::Position positionOf(const llvm::SourceMgr &sources, unsigned b
 class Renderer {
 public:
   Renderer(const llvm::SourceMgr &sources, llvm::raw_ostream &os)
-      : sources(sources), os(os), width(&os == &llvm::errs() ? terminalWidth(STDERR_FILENO) : 0) {}
+      : sources(sources), os(os), width(&os == &llvm::errs() ? terminalWidth(StandardStream::Error) : 0) {}
 
   void render(const Diagnostic &diagnostic) {
     const char *at = diagnostic.range.Start.getPointer();

@@ -4,29 +4,43 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/ConvertUTF.h"
+#include "llvm/Support/Process.h"
+#include "llvm/Support/Unicode.h"
 
 #include <cstdlib>
-#include <sys/ioctl.h>
 
 using namespace llvm;
 
 namespace tenon {
 
-size_t terminalWidth(int descriptor) {
+size_t terminalWidth(StandardStream stream) {
   constexpr size_t Narrowest = 40;
   size_t width = 0;
+  // LLVM heeds COLUMNS only on a terminal.
   if (const char *given = std::getenv("COLUMNS"); !given || !to_integer(given, width, 10))
-    if (winsize size{}; ioctl(descriptor, TIOCGWINSZ, &size) == 0)
-      width = size.ws_col;
+    width = stream == StandardStream::Output ? sys::Process::StandardOutColumns() : sys::Process::StandardErrColumns();
   return width == 0 ? 0 : std::max(width, Narrowest);
 }
 
-static bool beginsCharacter(char byte) {
-  return (static_cast<unsigned char>(byte) & 0xc0) != 0x80;
+/// Returns the bytes of the first character of a text that is not empty. A byte that is not UTF-8 stands alone.
+static StringRef leadingCharacter(StringRef text) {
+  return text.take_front(std::max(getUTF8SequenceSize(text.bytes_begin(), text.bytes_end()), 1U));
+}
+
+/// A character that cannot be printed counts as one column.
+static size_t columnsOfCharacter(StringRef character) {
+  int columns = sys::unicode::columnWidthUTF8(character);
+  return columns < 0 ? 1 : static_cast<size_t>(columns);
 }
 
 size_t columnsOf(StringRef text) {
-  return count_if(text, beginsCharacter);
+  size_t columns = 0;
+  for (StringRef character; !text.empty(); text = text.drop_front(character.size())) {
+    character = leadingCharacter(text);
+    columns += columnsOfCharacter(character);
+  }
+  return columns;
 }
 
 /// The end of the text if it fits. Otherwise this is the best blank in the room. A word that is longer than the room
@@ -36,7 +50,9 @@ static size_t placeToBreak(StringRef text, size_t room) {
   std::tuple<bool, bool, int, bool> leastCost;
   int depth = 0;
   size_t column = 0;
-  for (size_t i = 0; i < text.size(); ++i) {
+  StringRef character;
+  for (size_t i = 0; i < text.size(); i += character.size()) {
+    character = leadingCharacter(text.substr(i));
     depth += StringRef("([{").contains(text[i]) - StringRef(")]}").contains(text[i]);
     if (column > room)
       return best.value_or(withinWord.value_or(text.find(' ', i)));
@@ -49,7 +65,7 @@ static size_t placeToBreak(StringRef text, size_t room) {
       if (!best || cost <= leastCost || std::get<0>(leastCost))
         std::tie(best, leastCost) = std::pair(i, cost);
     }
-    column += beginsCharacter(text[i]);
+    column += columnsOfCharacter(character);
   }
   return column <= room ? text.size() : best.value_or(withinWord.value_or(text.size()));
 }

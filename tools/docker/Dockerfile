@@ -8,7 +8,7 @@ WORKDIR /source
 RUN ./dev optimized --version && build/toolchain/bin/cmake --install build/optimized --prefix /opt/tenon --strip
 
 FROM debian:bookworm-slim
-RUN apt-get update && apt-get install -y --no-install-recommends libz3-4 && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install -y --no-install-recommends libz3-4 libcgraph6 && rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/tenon /usr/local
 WORKDIR /models
 ENTRYPOINT ["tenon"]

@@ -7,6 +7,8 @@
 
 #include "llvm/Support/FileSystem.h"
 
+#include <cstdio>
+
 namespace tenon::driver {
 
 ExitCode runLsp(Session &session) {
@@ -20,7 +22,7 @@ ExitCode runLsp(Session &session) {
     server.maxMemory = options.maxMemory;
 
   server.searchStates = options.searchStates;
-  bool isShutDown = lsp::serve(llvm::sys::fs::getStdinHandle(), llvm::sys::fs::getStdoutHandle(), server);
+  bool isShutDown = lsp::serve(stdin, llvm::sys::fs::getStdoutHandle(), server);
   return isShutDown ? ExitCode::Success : ExitCode::Failure;
 }
 

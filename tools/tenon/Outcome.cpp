@@ -11,8 +11,6 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
 
-#include <unistd.h>
-
 using namespace llvm;
 
 namespace tenon::driver {
@@ -162,7 +160,7 @@ ReportOptions Outcome::style(bool asSource) {
           .verbose = options.verbose,
           .asSource = asSource,
           .warnings = warningCount(),
-          .width = options.output == "-" && !asSource ? terminalWidth(STDOUT_FILENO) : 0};
+          .width = options.output == "-" && !asSource ? terminalWidth(StandardStream::Output) : 0};
 }
 
 void Outcome::protectOutput() {

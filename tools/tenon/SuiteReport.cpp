@@ -91,18 +91,13 @@ std::vector<Alert> alertsOfSuite(ArrayRef<TestCase> tests) {
 }
 
 static std::string xmlText(StringRef text, bool isAttribute = false) {
-  std::string result;
-  for (char c : printable(text, "\t\n\r")) {
-    // A reader would turn white space in an attribute into blanks, and a carriage return into a line feed.
-    bool isChanged = c == '\r' || (isAttribute && (c == '\t' || c == '\n'));
-    result += c == '<'    ? "&lt;"
-              : c == '>'  ? "&gt;"
-              : c == '&'  ? "&amp;"
-              : c == '"'  ? "&quot;"
-              : isChanged ? "&#" + std::to_string(c) + ";"
-                          : std::string(1, c);
-  }
-  return result;
+  std::string escaped;
+  raw_string_ostream os(escaped);
+  printHTMLEscaped(printable(text, "\t\n\r"), os);
+  // A reader would turn white space in an attribute into blanks, and a carriage return into a line feed.
+  for (char c : StringRef(isAttribute ? "\r\t\n" : "\r"))
+    escaped = join(split(escaped, c), "&#" + std::to_string(c) + ";");
+  return escaped;
 }
 
 static std::string xmlAttribute(StringRef name, StringRef value) {

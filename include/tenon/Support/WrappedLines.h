@@ -7,11 +7,13 @@
 
 namespace tenon {
 
-/// The columns of the terminal at a file descriptor, or those of the variable COLUMNS if it is set. The result is at
-/// least 40, or 0 for a pipe or file, whose lines stay whole for the programs that search them.
-size_t terminalWidth(int descriptor);
+enum class StandardStream { Output, Error };
 
-/// The characters of a text in UTF-8.
+/// The columns of the terminal behind a stream, or those of the variable COLUMNS if it is set. The result is at
+/// least 40, or 0 for a pipe or file, whose lines stay whole for the programs that search them.
+size_t terminalWidth(StandardStream stream);
+
+/// The columns that a text in UTF-8 takes on a terminal: two for a wide character, and none for a combining one.
 size_t columnsOf(llvm::StringRef text);
 
 /// Writes the rest of a line of which so many columns are `used`. What does not fit the width goes on in lines with

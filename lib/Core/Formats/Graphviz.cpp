@@ -1,6 +1,6 @@
 //===- Graphviz.cpp - LTSs as graphs --------------------------------------===//
 
-#include "GraphvizTokens.h"
+#include "DotGraph.h"
 
 #include "tenon/Core/Formats/Formats.h"
 

@@ -38,6 +38,10 @@ private:
     std::vector<StateId> offered;
     std::vector<StateId> failing; ///< With a move to ERROR.
   };
+  struct Option {
+    std::string heading; ///< A comment that names the action, or nothing if that of the previous option goes on.
+    std::string statement;
+  };
 
   Participant participantOf(size_t component, Action local) const;
   std::string isIn(size_t component, ArrayRef<StateId> states) const;
@@ -47,12 +51,16 @@ private:
   void addTau();
   void addCombinations(ArrayRef<Participant> participants);
   void addOption(std::vector<std::string> guard, ArrayRef<std::string> effect);
+  void writeOptions(ArrayRef<Option> part, unsigned indentation);
 
   static constexpr size_t MaxCombinations = 10000;
+  /// Spin's parser needs stack for each option of a choice, and runs out at about 20,000.
+  static constexpr size_t MaxOptionsInChoice = 1000;
 
   const Network &net;
   raw_ostream &os;
-  std::string options;
+  std::vector<Option> options;
+  std::string nextHeading;
 };
 
 } // namespace
@@ -113,10 +121,26 @@ void PromelaWriter::addOption(std::vector<std::string> guard, ArrayRef<std::stri
   erase_if(guard, [](const std::string &part) { return part.empty(); });
   // Spin refuses a loop at one state without a condition.
   std::string condition = !guard.empty() ? join(guard, " && ") : effect.empty() ? "_nr_pr > 0" : "true";
-  if (effect.empty())
-    options += "  :: " + condition + "\n";
-  else
-    options += "  :: d_step { " + condition + " -> " + join(effect, "; ") + " }\n";
+  options.push_back({std::exchange(nextHeading, {}),
+                     effect.empty() ? condition : "d_step { " + condition + " -> " + join(effect, "; ") + " }"});
+}
+
+/// A choice at the start of an option is no step of its own, so nesting changes neither states nor transitions.
+void PromelaWriter::writeOptions(ArrayRef<Option> part, unsigned indentation) {
+  size_t groupSize = 1;
+  while (groupSize * MaxOptionsInChoice < part.size())
+    groupSize *= MaxOptionsInChoice;
+  for (; !part.empty(); part = part.drop_front(std::min(groupSize, part.size()))) {
+    if (groupSize > 1) {
+      os.indent(indentation) << ":: if\n";
+      writeOptions(part.take_front(groupSize), indentation + 3);
+      os.indent(indentation + 3) << "fi\n";
+      continue;
+    }
+    if (!part.front().heading.empty())
+      os.indent(indentation) << part.front().heading << '\n';
+    os.indent(indentation) << ":: " << part.front().statement << '\n';
+  }
 }
 
 void PromelaWriter::addCombinations(ArrayRef<Participant> participants) {
@@ -163,7 +187,7 @@ Error PromelaWriter::addAction(LabelId label) {
                                "the action '%s' has more than %zu combinations of local moves, too many for Promela",
                                net.table->text(label).str().c_str(), MaxCombinations);
   }
-  options += "  " + comment(net.table->text(label)) + "\n";
+  nextHeading = comment(net.table->text(label));
   addCombinations(participants);
   std::vector<std::string> guard, failures;
   for (const Participant &p : participants) {
@@ -188,7 +212,7 @@ void PromelaWriter::addTau() {
     if (!component.lts->hasTau())
       continue;
     Participant p = participantOf(c, TauAction);
-    options += "  " + comment("tau of " + component.name) + "\n";
+    nextHeading = comment("tau of " + component.name);
     for (const Move &move : p.moves) {
       std::string guard = isIn(c, move.sources);
       if (move.target)
@@ -203,6 +227,7 @@ void PromelaWriter::addTau() {
       alwaysFails |= failing.back().empty();
     }
   }
+  nextHeading = comment("tau");
   if (alwaysStays || !staying.empty())
     addOption({alwaysStays ? "" : join(staying, " || ")}, {});
   if (alwaysFails || !failing.empty())
@@ -266,11 +291,12 @@ Error PromelaWriter::write() {
       return error;
   addTau();
   if (options.empty())
-    options = "  :: false\n";
+    options.push_back({"", "false"});
   std::optional<std::string> termination = terminationGuard();
   os << comment(net.name) << "\n\n";
   declare();
-  os << "\nactive proctype System() {\n  do\n" << options;
+  os << "\nactive proctype System() {\n  do\n";
+  writeOptions(options, 2);
   if (termination)
     os << "  /* END */\n  :: " << *termination << " -> break\n";
   os << "  od";

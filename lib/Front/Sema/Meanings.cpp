@@ -42,7 +42,8 @@ SymbolTable Meanings::table() const {
   SymbolTable result;
   result.all = symbols;
   for (const Occurrence &use : make_second_range(uses))
-    result.uses.push_back({use.range, same.findLeader(use.symbol), use.isDefinition});
+    if (!symbols[use.symbol].name.empty()) // The parser makes up an empty name where one is missing, as behind a dot.
+      result.uses.push_back({use.range, same.findLeader(use.symbol), use.isDefinition});
   result.sort();
   return result;
 }

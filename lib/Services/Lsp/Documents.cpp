@@ -59,7 +59,7 @@ std::string Session::uriOf(StringRef path) const {
 }
 
 json::Object Session::workspaceEdit(json::Object changes) {
-  if (!canCheckVersions)
+  if (!client.canCheckVersions)
     return json::Object{{"changes", std::move(changes)}};
   json::Array list;
   for (const auto *change : json::sortedElements(changes)) {
@@ -94,7 +94,7 @@ void Session::didOpen(const Params &params) {
   bool isC =
       is_contained({"c", "cpp"}, item->getString("languageId").value_or("")) || isCFile(path) || path.ends_with(".h");
   auto document = std::make_unique<Document>(uri->str(), text->str(), isC, options.workspace.sema.overrides,
-                                             item->getInteger("version").value_or(0), encoding);
+                                             item->getInteger("version").value_or(0), client.encoding);
   // Who follows a mark into an included file has changed nothing, and keeps the verdicts.
   bool isAsSaved = !documentAt(path) && savedText(path) == *text;
   documents.erase(uri->str());

@@ -2,6 +2,7 @@
 
 #include "FileNames.h"
 
+#include "tenon/Services/Report/FileUri.h"
 #include "tenon/Support/Input.h"
 
 #include "llvm/ADT/SmallString.h"
@@ -13,7 +14,8 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-/// A `%` that begins no escape stands for itself, and so does `%00`, which no path can contain.
+/// A `%` that begins no escape stands for itself, and so does `%00`, which no path can contain. LLVM's URIForFile is
+/// of no use here: it refuses other schemes, and turns the backslashes of a name into slashes.
 static std::string withoutEscapes(StringRef text) {
   std::string result;
   for (size_t i = 0; i < text.size(); ++i) {
@@ -50,14 +52,8 @@ std::string identityOfFile(StringRef path) {
 
 std::string uriOfPath(StringRef path) {
   // Links are kept, because the editor knows its folders by them. But behind a link, `..` leads elsewhere.
-  std::string identity = identityOfFile(path), spelled = withoutDots(path), uri = "file://";
-  for (char c : identityOfFile(spelled) == identity ? spelled : identity) {
-    if (isAlnum(c) || StringRef("/-_.~").contains(c))
-      uri += c;
-    else
-      uri += "%" + toHex(StringRef(&c, 1));
-  }
-  return uri;
+  std::string identity = identityOfFile(path), spelled = withoutDots(path);
+  return fileUri(identityOfFile(spelled) == identity ? spelled : identity);
 }
 
 std::optional<std::string> savedText(StringRef path) {

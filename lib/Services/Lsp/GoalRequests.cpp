@@ -41,7 +41,7 @@ static std::optional<GoalNumber> goalFrom(const json::Value *value) {
 }
 
 void Session::refreshLenses() {
-  if (canRefreshLenses)
+  if (client.canRefreshLenses)
     ask("workspace/codeLens/refresh", nullptr);
 }
 
@@ -111,7 +111,7 @@ void Session::executeCommand(const Params &params, const Request &request) {
     bool applies = arguments->size() > 2 && (*arguments)[2].getAsBoolean().value_or(false);
     return repair(*open, goal, request, [this, request, applies](OpenDocument &document, json::Object answer) {
       const json::Array *fixes = answer.getArray("fixes");
-      if (applies && canApplyEdits && !fixes->empty())
+      if (applies && client.canApplyEdits && !fixes->empty())
         apply(document, fixes->front());
       else
         offerRepair(document, answer);
@@ -121,7 +121,7 @@ void Session::executeCommand(const Params &params, const Request &request) {
   if (command == StringRef("tenon.apply")) {
     auto state = open->goals.find(goal);
     std::optional<uint64_t> number = arguments->size() > 3 ? (*arguments)[2].getAsUINT64() : std::nullopt;
-    if (!canApplyEdits)
+    if (!client.canApplyEdits)
       return fail(request, ErrorCode::RequestFailed, "the editor takes no edits from the server");
     if (!number || state == open->goals.end() || *number >= state->second.fixes.size())
       return fail(request, ErrorCode::InvalidParams, "no such repair was offered");
@@ -246,9 +246,9 @@ void Session::offerRepair(OpenDocument &open, const json::Object &answer) {
                 title + ": " + text.split('\n').first);
   }
   std::string label = fixes.front().getAsObject()->getString("title")->str();
-  if (!canApplyEdits && !takesActionLiterals)
+  if (!client.canApplyEdits && !client.takesActionLiterals)
     return show(3, *answer.getString("text")); // This editor can take the repair in no form.
-  if (!showsMessages || !canApplyEdits || !canAskUser)
+  if (!showsMessages || !client.canApplyEdits || !client.canAskUser)
     return show(3, label + "; choose it among the code actions");
   ask("window/showMessageRequest",
       json::Object{{"type", 3}, {"message", label}, {"actions", json::Array{json::Object{{"title", "Apply"}}}}},

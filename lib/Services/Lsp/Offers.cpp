@@ -97,18 +97,18 @@ std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Off
   if (state.fixes.empty()) {
     json::Object action =
         repairOf(state.isViolated ? "quickfix" : "source.repair", "Look for a repair: " + offer.subject, true);
-    if (canResolveEdits && state.isViolated) {
+    if (client.canResolveEdits && state.isViolated) {
       action["data"] = json::Object{{"arguments", *action.getObject("command")->get("arguments")}};
       action.erase("command");
     }
     return {action};
   }
   std::vector<json::Object> actions;
-  for (size_t i = 0; i < state.fixes.size() && (takesActionLiterals || canApplyEdits); ++i) {
+  for (size_t i = 0; i < state.fixes.size() && (client.takesActionLiterals || client.canApplyEdits); ++i) {
     json::Object action = repairOf("quickfix", *state.fixes[i].getAsObject()->getString("title"), i);
     action["isPreferred"] =
         i == 0 && state.fixes[i].getAsObject()->getString("kind") != repairKindName(RepairKind::Guess);
-    if (takesActionLiterals) {
+    if (client.takesActionLiterals) {
       action["edit"] = editOf(open, state.fixes[i]);
       action.erase("command");
     } else {
@@ -182,12 +182,13 @@ void Session::codeAction(OpenDocument &open, const Params &params, const Request
       bool isFix = kind == "quickfix";
       if (isFix)
         action["diagnostics"] = diagnosticsAbout(context, offer.goal);
-      (isFix ? fixes : others).push_back(takesActionLiterals ? json::Value(std::move(action)) : *action.get("command"));
+      (isFix ? fixes : others)
+          .push_back(client.takesActionLiterals ? json::Value(std::move(action)) : *action.get("command"));
     }
   if (isInvoked && open.faultyText && *open.faultyText != text.text() && isAskedFor(context, "source.try")) {
     constexpr StringLiteral Title = "Judge my fix";
     json::Object command{{"title", Title}, {"command", "tenon.try"}, {"arguments", json::Array{open.document->uri}}};
-    if (takesActionLiterals)
+    if (client.takesActionLiterals)
       others.push_back(json::Object{{"title", Title}, {"kind", "source.try"}, {"command", std::move(command)}});
     else
       others.push_back(std::move(command));

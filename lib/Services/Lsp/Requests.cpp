@@ -51,7 +51,8 @@ void Session::completion(OpenDocument &open, const Params &params, const Request
   constexpr int64_t TriggerCharacter = 2;
   const json::Object *context = params.getObject("context");
   bool isUnasked = context && context->getInteger("triggerKind") == TriggerCharacter;
-  reply(request, completionsAt(*open.document, text, offsetIn(open, params).value_or(0), open.known, isUnasked));
+  size_t offset = offsetIn(open, params).value_or(0);
+  reply(request, client.fitCompletions(completionsAt(*open.document, text, offset, open.known, isUnasked)));
 }
 
 void Session::hover(OpenDocument &open, const Params &params, const Request &request) {
@@ -60,7 +61,7 @@ void Session::hover(OpenDocument &open, const Params &params, const Request &req
   size_t offset = offsetIn(open, params).value_or(0);
   Job job = jobAbout(open, JobKind::Look, [offset](const Snapshot &snapshot) { return hoverTask(snapshot, offset); });
   job.request = request;
-  job.done = [this, request](json::Value answer) { reply(request, std::move(answer)); };
+  job.done = [this, request](json::Value answer) { reply(request, client.fitHover(std::move(answer))); };
   start(std::move(job));
 }
 
@@ -74,7 +75,7 @@ void Session::searchName(OpenDocument &open, const Params &params, const Request
                          std::function<json::Value(NameSearch &)> task, std::function<void(json::Value)> done) {
   size_t offset = offsetIn(open, params).value_or(0);
   Job job = jobAbout(open, kind, [this, offset, task = std::move(task)](const Snapshot &snapshot) {
-    Surroundings around{latestDocuments(), folders, encoding, options.workspace.sema};
+    Surroundings around{latestDocuments(), folders, client.encoding, options.workspace.sema};
     NameSearch search(snapshot.document, offset, around);
     return task(search);
   });
@@ -97,7 +98,7 @@ void Session::highlight(OpenDocument &open, const Params &params, const Request 
 }
 
 void Session::outline(OpenDocument &open, const Params &, const Request &request) {
-  reply(request, with(open, [](const Snapshot &snapshot) { return outlineOf(snapshot); }));
+  reply(request, client.fitOutline(with(open, outlineOf), open.document->uri));
 }
 
 /// A text with errors, and a C program, stay as they are.

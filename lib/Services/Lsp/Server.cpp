@@ -11,6 +11,8 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/LSP/Transport.h"
 
 #include <algorithm>
 
@@ -18,9 +20,17 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-bool serve(int input, int output, const ServerOptions &options) {
-  return Session(options, [output](const json::Value &message) { return writeAll(output, framed(message)); })
-      .run(input);
+bool serve(std::FILE *input, int output, const ServerOptions &options) {
+  raw_fd_ostream os(output, /*shouldClose=*/false);
+  auto write = [&os](const json::Value &message) {
+    std::string content = formatv("{0}", message);
+    os << "Content-Length: " << content.size() << "\r\n\r\n" << content;
+    os.flush();
+    bool isWritten = !os.has_error();
+    os.clear_error();
+    return isWritten;
+  };
+  return Session(options, write).run(input);
 }
 
 Server::Server(const ServerOptions &options, MessageSink sink)
@@ -38,14 +48,23 @@ int Server::work() {
   return wait;
 }
 
+static bool processExists(int64_t process) {
+  return sys::fs::exists("/proc/" + Twine(process));
+}
+
 /// All messages that are there are read before the first is answered: so a request can be taken back, and of many edits
 /// only the last is analyzed.
-bool Session::run(int input) {
+bool Session::run(std::FILE *input) {
+  constexpr int MillisecondsBetweenLooksAtEditor = 1000;
+  std::setvbuf(input, nullptr, _IONBF, 0); // Polling would not see a message that waits in a buffer.
   for (readInput(input); !isOver; readInput(input)) {
     int wait = step();
-    if (isOver)
+    // Another process may hold the input open after the editor has died.
+    if (isOver || (wait != 0 && editorProcess && !processExists(*editorProcess)))
       break;
-    std::vector<int> descriptors = {input};
+    if (editorProcess && (wait < 0 || wait > MillisecondsBetweenLooksAtEditor))
+      wait = MillisecondsBetweenLooksAtEditor;
+    std::vector<int> descriptors = {fileno(input)};
     for (const Job &job : jobs)
       if (job.worker)
         descriptors.push_back(job.worker->pollDescriptor());
@@ -77,19 +96,18 @@ void Session::receive(StringRef content) {
     fail(Request(), ErrorCode::ParseError, toString(message.takeError()));
 }
 
-void Session::readInput(int input) {
-  while (waitForInput(input, 0)) {
-    char buffer[65536];
-    size_t count = expectedToStdOptional(sys::fs::readNativeFile(input, buffer)).value_or(0);
-    if (count == 0) {
+/// LLVM's JSONTransport has a loop of its own, which could not wait for workers too. So only its input is used.
+void Session::readInput(std::FILE *input) {
+  llvm::lsp::JSONTransportInputOverFile stream(input);
+  while (waitForInput(fileno(input), 0)) {
+    if (std::string content; succeeded(stream.readMessage(content))) {
+      receive(content);
+    } else if (stream.isEndOfInput() || stream.hasError()) {
       isOver = queue.empty();
       break;
-    }
-    reader.append(StringRef(buffer, count));
-    while (std::optional<std::string> content = reader.next())
-      receive(*content);
-    if (reader.tookOffence())
+    } else {
       log("something that is no message was skipped");
+    }
   }
 }
 
@@ -226,61 +244,14 @@ void Session::cancel(const json::Value &id) {
              "cancelled");
 }
 
-static const json::Value *memberAt(const json::Object *object, std::initializer_list<StringRef> path) {
-  const json::Value *value = nullptr;
-  for (StringRef key : path) {
-    value = object ? object->get(key) : nullptr;
-    object = value ? value->getAsObject() : nullptr;
-  }
-  return value;
-}
-
-static bool flag(const json::Object *object, std::initializer_list<StringRef> path) {
-  const json::Value *value = memberAt(object, path);
-  return value && value->getAsBoolean().value_or(value->kind() == json::Value::Object);
-}
-
-static bool lists(const json::Object *object, std::initializer_list<StringRef> path, StringRef item) {
-  const json::Value *value = memberAt(object, path);
-  return value && value->getAsArray() && is_contained(*value->getAsArray(), json::Value(item));
-}
-
-static json::Object capabilities(StringRef encoding) {
-  return json::Object{
-      {"positionEncoding", encoding},
-      {"textDocumentSync", json::Object{{"openClose", true}, {"change", 2}, {"save", false}}},
-      {"completionProvider", json::Object{{"triggerCharacters", json::Array{".", " "}}}},
-      {"hoverProvider", true},
-      {"definitionProvider", true},
-      {"referencesProvider", true},
-      {"documentHighlightProvider", true},
-      {"documentSymbolProvider", true},
-      {"documentFormattingProvider", true},
-      {"renameProvider", json::Object{{"prepareProvider", true}}},
-      {"codeLensProvider", json::Object{{"resolveProvider", false}}},
-      {"codeActionProvider",
-       json::Object{{"codeActionKinds", json::Array{"quickfix", "source"}}, {"resolveProvider", true}}},
-      {"executeCommandProvider", json::Object{{"commands", json::Array{"tenon.check", "tenon.view", "tenon.repair",
-                                                                       "tenon.apply", "tenon.cancel", "tenon.try"}}}},
-      {"workspace",
-       json::Object{{"workspaceFolders", json::Object{{"supported", true}, {"changeNotifications", true}}}}},
-  };
-}
-
 void Session::initialize(const Params &params, const Request &request) {
   if (isInitialized)
     return fail(request, ErrorCode::InvalidRequest, "initialize comes once");
   isInitialized = true;
-  const json::Object *client = params.getObject("capabilities");
-  if (lists(client, {"general", "positionEncodings"}, "utf-8"))
-    encoding = PositionEncoding::Utf8;
-  canShowProgress = flag(client, {"window", "workDoneProgress"});
-  canRefreshLenses = flag(client, {"workspace", "codeLens", "refreshSupport"});
-  canApplyEdits = flag(client, {"workspace", "applyEdit"});
-  canResolveEdits = lists(client, {"textDocument", "codeAction", "resolveSupport", "properties"}, "edit");
-  canAskUser = flag(client, {"window", "showMessage"});
-  canCheckVersions = flag(client, {"workspace", "workspaceEdit", "documentChanges"});
-  takesActionLiterals = canResolveEdits || flag(client, {"textDocument", "codeAction", "codeActionLiteralSupport"});
+  client = Client(params.getObject("capabilities"));
+  // A server in a container cannot see its editor's process, and must not take that for its end.
+  if (std::optional<int64_t> process = params.getInteger("processId"); process && processExists(*process))
+    editorProcess = process;
   changeFolders(params.getArray("workspaceFolders"), nullptr);
   if (std::optional<StringRef> uri = params.getString("rootUri"); uri && folders.empty())
     folders.push_back(pathOfUri(*uri));
@@ -291,7 +262,7 @@ void Session::initialize(const Params &params, const Request &request) {
     if (std::optional<double> seconds = own->getNumber("timeout"); seconds && *seconds > 0)
       options.checkSeconds = *seconds;
   }
-  reply(request, json::Object{{"capabilities", capabilities(encoding == PositionEncoding::Utf8 ? "utf-8" : "utf-16")},
+  reply(request, json::Object{{"capabilities", client.serverCapabilities()},
                               {"serverInfo", json::Object{{"name", "tenon"}, {"version", TENON_VERSION_STRING}}}});
 }
 
@@ -316,16 +287,29 @@ Session::Job Session::jobAbout(const OpenDocument &open, JobKind kind, Task task
 }
 
 void Session::start(Job job, const Twine &progressTitle) {
-  if (job.isHeavy() && canShowProgress) {
+  if (job.isHeavy() && client.canShowProgress) {
     job.progressToken = "tenon/" + std::to_string(++lastId);
-    ask("window/workDoneProgress/create", json::Object{{"token", job.progressToken}});
-    notify("$/progress", json::Object{{"token", job.progressToken},
-                                      {"value", json::Object{{"kind", "begin"},
-                                                             {"title", utf8(progressTitle.str())},
-                                                             {"cancellable", true}}}});
+    ask("window/workDoneProgress/create", json::Object{{"token", job.progressToken}},
+        [this, token = job.progressToken, title = progressTitle.str()](const json::Value &) {
+          beginProgress(token, title);
+        });
   }
   jobs.push_back(std::move(job));
   startWaiting();
+}
+
+/// A client keeps a token until it hears of its end, so it is told of a job that is already over, too.
+void Session::beginProgress(const std::string &token, StringRef title) {
+  sendProgress(token, json::Object{{"kind", "begin"}, {"title", utf8(title)}, {"cancellable", true}});
+  auto job = find_if(jobs, [&](const Job &other) { return other.progressToken == token; });
+  if (job == jobs.end())
+    sendProgress(token, json::Object{{"kind", "end"}});
+  else
+    job->showsProgress = true;
+}
+
+void Session::sendProgress(const std::string &token, json::Value value) {
+  notify("$/progress", json::Object{{"token", token}, {"value", std::move(value)}});
 }
 
 /// The last resort for steps that do not ask a budget, such as the expansion of a set with too many labels: then the
@@ -358,8 +342,8 @@ void Session::startWaiting() {
 }
 
 void Session::endProgress(const Job &job) {
-  if (!job.progressToken.empty())
-    notify("$/progress", json::Object{{"token", job.progressToken}, {"value", json::Object{{"kind", "end"}}}});
+  if (job.showsProgress)
+    sendProgress(job.progressToken, json::Object{{"kind", "end"}});
 }
 
 void Session::abandon(std::list<Job>::iterator job, ErrorCode code, const Twine &why) {
@@ -410,9 +394,9 @@ void Session::hear(Job &job, StringRef report) {
     said["uri"] = utf8(job.uri);
     said["version"] = findUri(job.uri)->document->version;
     notify("tenon/result", std::move(value));
-  } else if (!job.progressToken.empty()) {
+  } else if (job.showsProgress) {
     said["kind"] = "report";
-    notify("$/progress", json::Object{{"token", job.progressToken}, {"value", std::move(value)}});
+    sendProgress(job.progressToken, std::move(value));
   }
 }
 

@@ -9,11 +9,13 @@
 #ifndef TENON_LIB_SERVICES_LSP_SESSION_H
 #define TENON_LIB_SERVICES_LSP_SESSION_H
 
+#include "Client.h"
 #include "FaultMarks.h"
 #include "Features.h"
 
-#include "tenon/Services/Lsp/Transport.h"
 #include "tenon/Support/Host/Worker.h"
+
+#include "llvm/Support/LSP/Protocol.h"
 
 #include <chrono>
 #include <deque>
@@ -27,13 +29,14 @@ class Session {
 public:
   Session(const ServerOptions &options, MessageSink sink) : options(options), sink(std::move(sink)) {}
   /// Serves a stream until its end, and says whether that was a proper one.
-  bool run(int input);
+  bool run(std::FILE *input);
   void receive(llvm::StringRef content);
   /// Does the next thing that is due and returns 0, or else returns the milliseconds until one is, or -1.
   int step();
 
 private:
   using Clock = std::chrono::steady_clock;
+  using ErrorCode = llvm::lsp::ErrorCode;
   using Params = llvm::json::Object;
 
   //===--- Messages (Server.cpp) ------------------------------------------===//
@@ -42,7 +45,7 @@ private:
   struct Request {
     llvm::json::Value id = nullptr;
   };
-  void readInput(int input);
+  void readInput(std::FILE *input);
   void handle(llvm::json::Value message);
   void handleRequest(llvm::StringRef method, const Params &params, const Request &request);
   void handleNotification(llvm::StringRef method, const Params &params);
@@ -70,7 +73,8 @@ private:
     std::unique_ptr<Worker> worker; ///< Null: it waits.
     Clock::time_point deadline;     ///< Then it is abandoned.
     std::string progressToken;
-    std::string lastWords; ///< Why it is breaking down, if its host can tell.
+    bool showsProgress = false; ///< The client has accepted the token.
+    std::string lastWords;      ///< Why it is breaking down, if its host can tell.
     std::optional<GoalNumber> goal;
     /// The identities of the files that the editor has changed or closed while the worker ran.
     std::set<std::string> changedFiles, closedFiles;
@@ -95,6 +99,8 @@ private:
       job = next;
     }
   }
+  void beginProgress(const std::string &token, llvm::StringRef title);
+  void sendProgress(const std::string &token, llvm::json::Value value);
   void endProgress(const Job &job);
 
   //===--- Documents (Documents.cpp) --------------------------------------===//
@@ -142,7 +148,7 @@ private:
   /// Calls with a view of the document as it is.
   template <typename Function> auto with(OpenDocument &open, Function function) {
     ParsedText &text = parsed(open);
-    Locator locator(*open.document, text, encoding, [this](llvm::StringRef path) { return uriOf(path); });
+    Locator locator(*open.document, text, client.encoding, [this](llvm::StringRef path) { return uriOf(path); });
     Snapshot snapshot{*open.document, text, locator, options};
     return function(snapshot);
   }
@@ -221,14 +227,12 @@ private:
 
   ServerOptions options;
   MessageSink sink;
-  MessageReader reader;
   std::deque<llvm::json::Value> queue;
   bool isInitialized = false, isShutDown = false, isOver = false, hasFailed = false;
   int64_t lastId = 0;
   std::map<int64_t, std::function<void(const llvm::json::Value &)>> questions; ///< Put to the client.
-  PositionEncoding encoding = PositionEncoding::Utf16;
-  bool canShowProgress = false, canRefreshLenses = false, canApplyEdits = false, canResolveEdits = false;
-  bool canAskUser = false, canCheckVersions = false, takesActionLiterals = false;
+  Client client;
+  std::optional<int64_t> editorProcess; ///< The server ends with it.
   bool showsMessages = true;
   std::vector<std::string> folders;
   std::map<std::string, OpenDocument> documents;           ///< By URI.

@@ -1,4 +1,5 @@
 tenon_add_library(Report OPTIMIZE g DEPENDS Support Lts Runs Goals Edits Selection)
+target_link_libraries(tenonReport PRIVATE tenon::llvmLsp)
 
 # SARIF describes each warning as the table of the manual does, but without its links; see SarifReport.cpp.
 cmake_path(SET warnings NORMALIZE ${CMAKE_CURRENT_SOURCE_DIR}/../../../docs/warnings.md)

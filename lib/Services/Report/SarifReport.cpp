@@ -1,13 +1,15 @@
 //===- SarifReport.cpp - Results for code scanning ------------------------===//
 //
 // The format is "Static Analysis Results Interchange Format (SARIF) Version 2.1.0" by OASIS. GitHub asks for more than
-// its schema does: each result needs a place with a line, and so does each step of a trace.
+// its schema does: each result needs a place with a line, and so does each step of a trace. Each rule needs a full
+// description and a help text, and a path must not lead through a symbolic link.
 //
 //===----------------------------------------------------------------------===//
 
 #include "tenon/Services/Report/SarifReport.h"
 
 #include "tenon/Config/Version.h"
+#include "tenon/Services/Report/FileUri.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
@@ -29,6 +31,7 @@ namespace {
 struct SarifRule {
   StringRef id, description;
   Alert::Level level = Alert::Level::Warning;
+  std::string help = {};
 };
 
 } // namespace
@@ -73,17 +76,23 @@ static StringRef describeGoalKind(CheckKind kind) {
 }
 
 static std::vector<SarifRule> allSarifRules() {
-  static constexpr SarifRule NamedWarnings[] = {
+  static constexpr std::pair<StringRef, StringRef> NamedWarnings[] = {
 #include "tenon/Config/WarningMeanings.inc"
   };
   std::vector<SarifRule> rules;
   for (int number = 0; !describeGoalKind(static_cast<CheckKind>(number)).empty(); ++number) {
     auto kind = static_cast<CheckKind>(number);
-    rules.push_back({checkKindName(kind), describeGoalKind(kind), Alert::Level::Error});
+    rules.push_back({checkKindName(kind), describeGoalKind(kind), Alert::Level::Error,
+                     "The message gives the verdict, and the code flow shows a counterexample if there is one. "
+                     "`tenon view FILE` writes a page that explains the result."});
   }
-  rules.push_back({InputErrorRule, "The input or the call has an error.", Alert::Level::Error});
-  rules.push_back({UndecidedRule, "A limit or an interrupt has ended the check before its verdict."});
-  append_range(rules, NamedWarnings);
+  rules.push_back({InputErrorRule, "The input or the call has an error.", Alert::Level::Error,
+                   "Correct the error that the message names, and run Tenon again."});
+  rules.push_back({UndecidedRule, "A limit or an interrupt has ended the check before its verdict.",
+                   Alert::Level::Warning, "Raise the limit that the message names, or check a smaller system."});
+  for (auto [name, meaning] : NamedWarnings)
+    rules.push_back({name, meaning, Alert::Level::Warning,
+                     ("If you mean this, write `// tenon: allow " + name + "` at the end of the line.").str()});
   return rules;
 }
 
@@ -94,17 +103,6 @@ static StringRef sarifLevelOf(Alert::Level level) {
 //===----------------------------------------------------------------------===//
 // Places and texts
 //===----------------------------------------------------------------------===//
-
-/// Encodes every byte but the slash and the unreserved characters of RFC 3986. A colon would look like a scheme.
-static std::string percentEncoded(StringRef path) {
-  std::string uri;
-  for (char c : path)
-    if (isAlnum(c) || StringRef("/-._~").contains(c))
-      uri += c;
-    else
-      uri += "%" + toHex(StringRef(&c, 1));
-  return uri;
-}
 
 /// SARIF takes a single brace for a placeholder, and `table[2](0)` for a link. It has no escape for the latter.
 static json::Object sarifMessageOf(StringRef text) {
@@ -123,7 +121,7 @@ class SarifWriter {
 public:
   explicit SarifWriter(raw_ostream &os) : json(os, 2) {
     // Without a current folder, the paths stay as they were given.
-    if (sys::fs::current_path(root))
+    if (sys::fs::real_path(".", root))
       root.clear();
     else if (!root.ends_with("/"))
       root += '/';
@@ -143,7 +141,7 @@ private:
 
   json::OStream json;
   std::vector<SarifRule> rules = allSarifRules();
-  SmallString<128> root; ///< The current folder, with a slash at its end.
+  SmallString<128> root; ///< The current folder, without links, and with a slash at its end.
 };
 
 } // namespace
@@ -151,15 +149,14 @@ private:
 void SarifWriter::writeArtifact(StringRef file) {
   SmallString<128> path(sys::path::is_absolute(file) ? "" : root.str());
   path += file;
-  // A reader takes `..` out of a URI by its text, but behind a link it leads elsewhere.
-  SmallString<128> direct = path;
-  sys::path::remove_dots(direct, /*remove_dot_dot=*/true);
-  if (SmallString<128> real; direct != path && !sys::fs::equivalent(direct, path) && !sys::fs::real_path(path, real))
-    direct = real;
-
-  StringRef name = direct;
+  SmallString<128> real;
+  if (!sys::fs::is_regular_file(path) || sys::fs::real_path(path, real)) {
+    real = path;
+    sys::path::remove_dots(real, /*remove_dot_dot=*/true);
+  }
+  StringRef name = real;
   bool isBelowRoot = !root.empty() && name.consume_front(root);
-  json.attribute("uri", (sys::path::is_absolute(name) ? "file://" : "") + percentEncoded(name));
+  json.attribute("uri", sys::path::is_absolute(name) ? fileUri(name) : relativeUri(name));
   if (isBelowRoot)
     json.attribute("uriBaseId", RootName);
 }
@@ -231,6 +228,8 @@ void SarifWriter::writeTool() {
     writeObjects(json, "rules", rules, [&](const SarifRule &rule) {
       json.attribute("id", rule.id);
       json.attribute("shortDescription", json::Object{{"text", rule.description}});
+      json.attribute("fullDescription", json::Object{{"text", rule.description}});
+      json.attribute("help", json::Object{{"text", (rule.description + " " + rule.help).str()}});
       json.attribute("defaultConfiguration", json::Object{{"level", sarifLevelOf(rule.level)}});
     });
   });
@@ -255,8 +254,7 @@ void SarifWriter::writeLog(ArrayRef<Alert> alerts) {
     json.attributeObject("tool", [&] { writeTool(); });
     json.attributeArray("invocations", [&] { json.object([&] { writeInvocation(alerts); }); });
     if (!root.empty())
-      json.attribute("originalUriBaseIds",
-                     json::Object{{RootName, json::Object{{"uri", "file://" + percentEncoded(root)}}}});
+      json.attribute("originalUriBaseIds", json::Object{{RootName, json::Object{{"uri", fileUri(root)}}}});
     json.attribute("columnKind", "utf16CodeUnits");
     writeObjects(json, "results", alerts, [&](const Alert &alert) { writeAlert(alert); });
   };

@@ -14,7 +14,14 @@ FULL = {
     "general": {"positionEncodings": ["utf-8", "utf-16"]},
     "window": {"workDoneProgress": True, "showMessage": {}},
     "workspace": {"applyEdit": True, "codeLens": {"refreshSupport": True}},
-    "textDocument": {"codeAction": {"resolveSupport": {"properties": ["edit"]}}},
+    "textDocument": {
+        "codeAction": {"resolveSupport": {"properties": ["edit"]}},
+        "completion": {"completionItem": {"documentationFormat": ["markdown"]},
+                       "completionItemKind": {"valueSet": list(range(1, 26))}},
+        "documentSymbol": {"hierarchicalDocumentSymbolSupport": True, "symbolKind": {"valueSet": list(range(1, 27))}},
+        "hover": {"contentFormat": ["markdown", "plaintext"]},
+        "rename": {"prepareSupport": True},
+    },
 }
 
 # No method decides the goal of this model, which is its third definition, on any machine.
@@ -38,6 +45,7 @@ class Client:
         self.questions = []
         self.replies = {}
         self.choice = None  # What is chosen when the server asks.
+        self.refuses_progress = False
         self.may_break = False
         self.last_id = 0
         self.versions = {}
@@ -89,7 +97,10 @@ class Client:
             answer = self.choice if message["method"] == "window/showMessageRequest" else None
             if message["method"] == "workspace/applyEdit":
                 answer = {"applied": True}
-            self.send(id=message["id"], result=answer)
+            if message["method"] == "window/workDoneProgress/create" and self.refuses_progress:
+                self.send(id=message["id"], error={"code": -32603, "message": "no"})
+            else:
+                self.send(id=message["id"], result=answer)
         elif "method" in message:
             text = json.dumps(message)
             assert self.may_break or "broke down" not in text, text
@@ -157,6 +168,7 @@ class Client:
 
     def ends_of_progress(self):
         """The kinds of all notes on progress but the reports, whose number depends on the speed of the machine."""
+        self.error("$/nothing")  # Its answer comes behind the server's reaction to an accepted token.
         return [note["value"]["kind"] for note in self.messages_of("$/progress") if note["value"]["kind"] != "report"]
 
     def at(self, method, uri, position, **more):

@@ -76,7 +76,7 @@ llvm::Error writeHoa(const Lts &lts, llvm::raw_ostream &os, LabelStyle style = L
 /// for each action and combination of local moves. States and transitions of the model (in Spin without partial-order
 /// reduction) are those of searchSafety() one to one; a deadlock is an invalid end state, a move to ERROR fails an
 /// assertion and is a loop at its source. Each state of successful termination, though, has one more step, to a valid
-/// end state of its own. Hiding does not matter and is left out.
+/// end state of its own. Hiding does not matter and is left out. Many options are nested, so that Spin can parse them.
 ///
 /// Fails, having written nothing, if the network has priority or if an action has more than 10,000 combinations.
 /// O(transitions), and for each action the product of its participants' choices of a target.
@@ -93,11 +93,12 @@ void writeJson(const Lts &lts, llvm::raw_ostream &os);
 std::optional<Lts> readAut(llvm::StringRef text, std::string name, const std::shared_ptr<LabelTable> &table,
                            DiagnosticEngine &diagnostics);
 
-/// Reads the part of Graphviz's language that draws transition systems: one directed graph, every edge with a label;
-/// each line of the label is an action. The first state is the target of the edge without a label from a node that is
-/// not drawn (`shape=point|none|plaintext|plain` or `style=invis`); without one, it is the only node with
-/// `peripheries=2` and no shape, as mCRL2 marks it, and else the first node that is mentioned. A node ERROR, and nodes
-/// named or labelled END, are what they say if no edge leaves them.
+/// Reads one directed graph with Graphviz's parser, in O(n log n). Every edge needs a label, each line of which is an
+/// action. An edge counts in the directions in which its arrowheads are drawn, and is refused if it has none, or two
+/// different ones. The first state is the target of the edge without a label from a node that is not drawn
+/// (`shape=point|none|plaintext|plain` or `style=invis`); without one, it is the only node that differs from the
+/// defaults by `peripheries=2` and not by its shape, as mCRL2 marks it, and else the first node that is mentioned. A
+/// node ERROR, and nodes named or labelled END, are what they say if no edge leaves them.
 std::optional<Lts> readDot(llvm::StringRef text, std::string name, const std::shared_ptr<LabelTable> &table,
                            DiagnosticEngine &diagnostics);
 

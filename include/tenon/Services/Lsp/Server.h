@@ -18,6 +18,7 @@
 #include "llvm/Support/JSON.h"
 
 #include <cstdint>
+#include <cstdio>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -33,8 +34,9 @@ struct ServerOptions {
   std::optional<uint64_t> searchStates; ///< The state limit for each search of a check.
 };
 
-/// Serves until the client says `exit` or closes its end. Returns false if that was without `shutdown`.
-bool serve(int input, int output, const ServerOptions &options);
+/// Serves until the client says `exit`, closes its end, or its process ends. Returns false if that was without
+/// `shutdown`. Nothing must have been read from `input` before.
+bool serve(std::FILE *input, int output, const ServerOptions &options);
 
 class Session;
 /// Takes a message to the client. It returns false if nobody listens any more.

@@ -162,28 +162,74 @@ TEST_F(ImportTest, DotReadsTheLanguage) {
   EXPECT_EQ(lts.alphabet().size(), 3u);
 }
 
+TEST_F(ImportTest, DotExpandsGroups) {
+  for (const char *group : {"{b c}", "b, c", "subgraph s {b; {c}}"})
+    EXPECT_EQ(dot(std::string("a -> ") + group + " -> a [label=x]"),
+              "des(0,4,3)\n(0,x,1)\n(0,x,2)\n(1,x,0)\n(2,x,0)\n");
+}
+
+TEST_F(ImportTest, DotMergesEdges) {
+  EXPECT_EQ(autOf(InputFormat::Dot, "strict digraph { a -> b [label=x]; { a -> b [label=y] } }"),
+            "des(0,1,2)\n(0,y,1)\n");
+  EXPECT_EQ(dot("a -> b [key=k, label=x]; a -> b [key=k, label=y]; a -> b [key=l, label=z]"),
+            "des(0,2,2)\n(0,y,1)\n(0,z,1)\n");
+}
+
+TEST_F(ImportTest, DotCountsArrowsAsDrawn) {
+  auto edge = [](const std::string &attributes) {
+    return "digraph { s [shape=point]; s -> a; a -> b [label=x " + attributes + "] }";
+  };
+  for (const char *forward : {"", "dir=forward", "arrowtail=normal", "dir=both arrowtail=none"})
+    EXPECT_EQ(autOf(InputFormat::Dot, edge(forward)), "des(0,1,2)\n(0,x,1)\n") << forward;
+  for (const char *back : {"dir=back", "dir=both arrowhead=none"})
+    EXPECT_EQ(autOf(InputFormat::Dot, edge(back)), "des(0,1,2)\n(1,x,0)\n") << back;
+  EXPECT_EQ(autOf(InputFormat::Dot, edge("dir=both")), "des(0,2,2)\n(0,x,1)\n(1,x,0)\n");
+  for (const char *unclear : {"dir=none", "arrowhead=none", "dir=back arrowtail=none", "dir=both arrowtail=dot"})
+    EXPECT_EQ(dotError(edge(unclear)),
+              "1:38: the direction of this edge is unclear; it needs one arrowhead, or two equal ones");
+  EXPECT_EQ(dot("edge [dir=back]; s [shape=point]; a -> b [label=x]; b -> s"), "des(0,1,2)\n(0,x,1)\n");
+}
+
+TEST_F(ImportTest, DotReadsLongTokens) {
+  std::string dashes(100000, '-'), name(100000, 'n');
+  EXPECT_EQ(dot("/* " + dashes + " */ " + name + " -> b [tooltip=\"" + dashes + "\" label=x]"),
+            "des(0,1,2)\n(0,x,1)\n");
+  EXPECT_NE(dotError("digraph g " + name).find("syntax error"), std::string::npos);
+}
+
+/// The library's scanner is global, and must not take the next file for the rest of a string or a comment.
+TEST_F(ImportTest, DotForgetsBadFiles) {
+  std::string chain;
+  for (int i = 0; i < 20000; ++i)
+    chain += "a -> ";
+  for (const std::string &start : {std::string(), std::string("digraph {"), std::string("digraph { ~"),
+                                   std::string("digraph { a }"), "digraph {" + chain})
+    for (const char *open : {"/* a", "\"a", "<a <b <c", "\"a\\", "@ a", "} {"}) {
+      EXPECT_NE(dotError(start + open + " ~"), "") << open;
+      EXPECT_EQ(dot("a -> b [label=x]"), "des(0,1,2)\n(0,x,1)\n") << open;
+    }
+}
+
 TEST_F(ImportTest, DotErrorsTellThePlace) {
   EXPECT_EQ(dotError("graph { a -- b }"),
             "1:1: a graph without directions is no transition system; it has to be a 'digraph'");
-  EXPECT_EQ(dotError("digraph {\n  a -- b }"), "2:5: an edge without direction is no transition; write '->'");
-  EXPECT_EQ(dotError("digraph { a -> b\n }"),
-            "1:11: an edge needs a label, which names the action; a silent step is 'tau'");
-  EXPECT_EQ(dotError("digraph { a -> b [label=<x<i>y</i>>] }"), "1:25: an HTML label cannot be the name of an action");
-  EXPECT_EQ(dotError("digraph { <a> -> b [label=x] }"), "1:11: HTML cannot be the name of a node here");
-  EXPECT_EQ(dotError("digraph { a -> { b c } [label=x] }"), "1:16: an edge joins two nodes here, not groups of them");
-  EXPECT_EQ(dotError("digraph { { b c } -> a [label=x] }"), "1:19: an edge joins two nodes here, not groups of them");
-  EXPECT_EQ(dotError("digraph { a -> b [label=\"x] }"), "1:25: the text in quotes has no end");
-  EXPECT_EQ(dotError("digraph { a -> b [label=] }"), "1:25: expected a value, found ']'");
-  EXPECT_EQ(dotError("digraph { a /* b"), "1:13: the comment has no end");
-  EXPECT_EQ(dotError("digraph { a"), "1:9: the graph has no '}'");
-  EXPECT_EQ(dotError("digraph { }"), "1:12: the graph has no nodes");
-  EXPECT_EQ(dotError("digraph { a } digraph { b }"), "1:15: unexpected 'digraph' after the graph; a file has one");
+  EXPECT_EQ(dotError("digraph {\n  a -- b }"), "2:5: Graphviz finds a syntax error near '--'");
+  EXPECT_EQ(dotError("digraph { a -> b\n c -> d [label=x] }"),
+            "1:13: an edge needs a label, which names the action; a silent step is 'tau'");
+  EXPECT_EQ(dotError("digraph { a -> b [label=<x<i>y</i>>] }"), "1:13: an HTML label cannot be the name of an action");
+  EXPECT_EQ(dotError("digraph { a [label=\"x\ny\"]\n a -> b [label=] }"),
+            "3:16: Graphviz finds a syntax error near ']'");
+  EXPECT_EQ(dotError("digraph { a"), "1:1: Graphviz finds a syntax error at the end of the text");
+  EXPECT_EQ(dotError("digraph { }"), "1:1: the graph has no nodes");
+  EXPECT_EQ(dotError("digraph { a } digraph { b }"), "1:15: unexpected text after the graph; a file has one");
   EXPECT_EQ(dotError("digraph { i [shape=point] i -> a; j [shape=none]; j -> b }"),
-            "1:51: a second arrow to a first state; a transition system has one");
-  EXPECT_EQ(dotError("tree { }"), "1:1: expected 'digraph', found 'tree'");
+            "1:53: a second arrow to a first state; a transition system has one");
+  EXPECT_EQ(dotError("// nothing"), "1:1: expected 'digraph'");
+  EXPECT_EQ(dotError("tree { }"), "1:1: Graphviz finds a syntax error near 'tree'");
   EXPECT_EQ(dotError("digraph { a -> b [label=\"x.1\\nx(1)\"] }"),
-            "1:25: the actions 'x.1' and 'x(1)' would have the same label 'x.1'");
-  EXPECT_EQ(dotError("digraph { a ~ b }"), "1:13: unexpected character");
+            "1:13: the actions 'x.1' and 'x(1)' would have the same label 'x.1'");
+  EXPECT_EQ(dotError(llvm::StringLiteral::withInnerNUL("digraph { \"a\0b\" }")),
+            "1:13: a graph cannot contain a null character");
 }
 
 //===----------------------------------------------------------------------===//

@@ -75,7 +75,8 @@ export class Session {
     };
     // The server takes messages in their order, so nothing has to wait for this answer.
     this.send({ id: ++this.lastId, method: 'initialize', params: {
-      capabilities: { window: { workDoneProgress: true } }, initializationOptions: { timeout: this.seconds, messages: false } } });
+      capabilities: { window: { workDoneProgress: true }, textDocument: { hover: { contentFormat: ['markdown'] } } },
+      initializationOptions: { timeout: this.seconds, messages: false } } });
     this.send({ method: 'initialized', params: {} });
     return server;
   }

@@ -1,0 +1,254 @@
+//===- DotGraph.cpp - A graph as Graphviz reads it ------------------------===//
+//
+// libcgraph keeps no positions, but diagnostics and the comments that allow a construct need them. So the parser gets
+// its text in short pieces, and each node or edge is placed in the text that had been read when it was created.
+//
+// This file uses only what Graphviz 2.42 and 14 have in common.
+//
+//===----------------------------------------------------------------------===//
+
+#include "DotGraph.h"
+
+#include "TextCursor.h"
+
+#include "tenon/Core/Formats/Formats.h"
+#include "tenon/Support/Characters.h"
+
+#include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/ScopeExit.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <cgraph.h>
+
+#include <mutex>
+
+namespace tenon {
+
+namespace {
+
+/// One call of libcgraph's parser. Only one may exist at a time, because the library's callbacks have no other way to
+/// find it.
+class DotParse {
+public:
+  explicit DotParse(llvm::StringRef text);
+  DotParse(const DotParse &) = delete;
+  DotParse &operator=(const DotParse &) = delete;
+  ~DotParse();
+
+  /// The graph, or null after an error or if the text has none.
+  Agraph_t *graph() const { return hasError ? nullptr : root; }
+  /// The text behind the graph.
+  llvm::StringRef rest() const { return text.substr(offset); }
+  /// Reports why there is no graph.
+  void reportError(DiagnosticEngine &diagnostics) const;
+  DotGraph takeGraph();
+
+private:
+  int readPiece(llvm::MutableArrayRef<char> buffer);
+  void noteObject(int kind, void *object);
+  /// Finds the last occurrence of a name or an arrow in the text that has just been read.
+  llvm::SMRange placeOf(llvm::StringRef token) const;
+
+  static inline DotParse *current = nullptr;
+
+  llvm::StringRef text, lastPiece;
+  size_t offset = 0, offsetOfLastObject = 0;
+  // The graph refers to these three until it is closed.
+  Agiddisc_t names = AgIdDisc;
+  Agiodisc_t input = AgIoDisc;
+  Agdisc_t discipline = AgDefaultDisc;
+  Agraph_t *root = nullptr;
+  bool hasError = false;
+  std::vector<void *> graphs, nodes, edges;
+  DotGraph result; ///< Until takeGraph(), it has only the places, and the default shapes and rings.
+};
+
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// Parsing
+//===----------------------------------------------------------------------===//
+
+static llvm::StringRef dotAttribute(void *object, llvm::StringLiteral name) {
+  return agget(object, const_cast<char *>(name.data()));
+}
+
+DotParse::DotParse(llvm::StringRef text) : text(text), lastPiece(text.take_front(0)) {
+  current = this;
+  input.afread = [](void *, char *buffer, int size) { return current->readPiece({buffer, static_cast<size_t>(size)}); };
+  names.idregister = [](void *, int kind, void *object) { current->noteObject(kind, object); };
+  names.map = [](void *state, int kind, char *name, IDTYPE *id, int create) {
+    std::string canonical = canonicalName(name);
+    return AgIdDisc.map(state, kind, name ? canonical.data() : nullptr, id, create);
+  };
+  discipline.id = &names;
+  discipline.io = &input;
+  agreseterrors();
+  root = agread(this, &discipline);
+  hasError = agerrors() >= AGERR;
+}
+
+/// After an error, the scanner of Graphviz 2.42 can remain within a comment, a string or HTML, and would go on there
+/// with the next file. The text below closes whichever is open, and stops at the next `@`, which stands for the end.
+DotParse::~DotParse() {
+  if (root)
+    agclose(root);
+  if (!graph())
+    agmemread(("@*/@\"@" + std::string(text.count('<'), '>') + "@").c_str());
+}
+
+/// A piece ends at a brace, so that the parser takes nothing behind the graph, and with each statement, so that
+/// positions are exact. It has spaces for all blanks of Unicode, and no invisible characters or CRLF.
+int DotParse::readPiece(llvm::MutableArrayRef<char> buffer) {
+  if (agerrors() >= AGERR)
+    return 0;
+  // The scanner reads an unfinished token again for each piece, which would make a huge token slow.
+  constexpr size_t LongestExactStatement = 1 << 14;
+  llvm::StringRef ends = offset - offsetOfLastObject > LongestExactStatement ? "}" : "}-;\n";
+  size_t begin = offset, count = 0;
+  while (count < buffer.size() && offset < text.size() && (count == 0 || !ends.contains(buffer[count - 1]))) {
+    auto [kind, bytes] = firstCharacter(rest());
+    if (kind != TextCharacter::Invisible && !rest().starts_with("\r\n"))
+      buffer[count++] = kind == TextCharacter::Blank ? ' ' : text[offset];
+    offset += kind == TextCharacter::Other ? 1 : bytes.size();
+  }
+  if (llvm::StringRef piece = text.slice(begin, offset).trim(); !piece.empty())
+    lastPiece = piece;
+  return static_cast<int>(count);
+}
+
+llvm::SMRange DotParse::placeOf(llvm::StringRef token) const {
+  constexpr size_t Reach = 1024;
+  llvm::StringRef recent = text.take_front(offset).take_back(Reach);
+  auto joins = [&](size_t at) {
+    auto isNamePart = [](char c) { return llvm::isAlnum(c) || c == '_'; };
+    return at > 0 && at < recent.size() && isNamePart(recent[at - 1]) && isNamePart(recent[at]);
+  };
+  for (size_t end = recent.size(); end >= token.size() && !token.empty(); --end)
+    if (recent.take_front(end).ends_with(token) && !joins(end - token.size()) && !joins(end))
+      return TextCursor::rangeOf(recent.slice(end - token.size(), end));
+  return TextCursor::rangeOf(lastPiece);
+}
+
+/// A new node has its default attributes, and not yet its own.
+void DotParse::noteObject(int kind, void *object) {
+  offsetOfLastObject = offset;
+  if (kind == AGRAPH) {
+    if (graphs.empty())
+      result.where = TextCursor::rangeOf(lastPiece.take_until([](char c) { return c == '{'; }).rtrim());
+    graphs.push_back(object);
+  } else if (kind == AGNODE) {
+    nodes.push_back(object);
+    DotGraph::Node &node = result.nodes.emplace_back();
+    node.shape = dotAttribute(object, "shape");
+    node.hasRing = dotAttribute(object, "peripheries") == "2";
+    node.where = placeOf(agnameof(object));
+  } else {
+    edges.push_back(object);
+    result.edges.emplace_back().where = placeOf("->");
+  }
+}
+
+void DotParse::reportError(DiagnosticEngine &diagnostics) const {
+  if (!hasError) {
+    diagnostics.error(TextCursor::rangeOf(lastPiece), "expected 'digraph'");
+    return;
+  }
+  // The line in the library's message is left out, because it miscounts behind strings of several lines.
+  std::unique_ptr<char, decltype(&std::free)> message(aglasterr(), &std::free);
+  llvm::StringRef line = llvm::StringRef(message.get()).split('\n').first;
+  llvm::StringRef detail = line.rsplit(" in line ").second.ltrim("0123456789");
+  llvm::StringRef token = detail;
+  bool hasToken = token.consume_front(" near '") && token.consume_back("'");
+  diagnostics.error(hasToken ? placeOf(token) : TextCursor::rangeOf(lastPiece),
+                    "Graphviz finds a syntax error" + (detail.empty() ? " at the end of the text" : detail));
+}
+
+//===----------------------------------------------------------------------===//
+// Attributes
+//===----------------------------------------------------------------------===//
+
+static DotGraph::Direction drawnDirection(void *edge) {
+  using enum DotGraph::Direction;
+  llvm::StringRef dir = dotAttribute(edge, "dir");
+  auto arrowhead = [&](llvm::StringLiteral end, bool isDrawn) -> llvm::StringRef {
+    llvm::StringRef shape = isDrawn ? dotAttribute(edge, end) : "none";
+    return shape.empty() ? "normal" : shape;
+  };
+  llvm::StringRef head = arrowhead("arrowhead", dir != "back" && dir != "none");
+  llvm::StringRef tail = arrowhead("arrowtail", dir == "back" || dir == "both");
+  if (head == tail)
+    return head == "none" ? Unclear : Both;
+  if (tail == "none")
+    return Forward;
+  return head == "none" ? Back : Unclear;
+}
+
+DotGraph DotParse::takeGraph() {
+  llvm::DenseMap<void *, uint32_t> numbers;
+  for (auto [object, node] : llvm::zip_equal(nodes, result.nodes)) {
+    numbers.try_emplace(object, numbers.size());
+    node.name = agnameof(object);
+    node.label = dotAttribute(object, "label");
+    node.style = dotAttribute(object, "style");
+    node.isIdle = dotAttribute(object, IdleStateMark) == "true";
+    bool hasDefaultRing = std::exchange(node.hasRing, dotAttribute(object, "peripheries") == "2");
+    std::string defaultShape = std::exchange(node.shape, dotAttribute(object, "shape"));
+    node.hasOnlyRing = node.hasRing && !hasDefaultRing && node.shape == defaultShape;
+  }
+  for (auto [object, edge] : llvm::zip_equal(edges, result.edges)) {
+    edge.tail = numbers.at(agtail(static_cast<Agedge_t *>(object)));
+    edge.head = numbers.at(aghead(static_cast<Agedge_t *>(object)));
+    llvm::StringRef label = dotAttribute(object, "label");
+    edge.label = label;
+    edge.hasMarkup =
+        label.find_first_of("<&\\\n") != llvm::StringRef::npos && aghtmlstr(const_cast<char *>(label.data()));
+    edge.direction = drawnDirection(object);
+  }
+  for (void *object : graphs)
+    if (llvm::StringRef labels = dotAttribute(object, DotIdleLabels); !labels.empty())
+      result.idleLabels.push_back(labels.str());
+  return std::move(result);
+}
+
+/// Whether a text has only blanks and comments, which may stand between a graph's name and its body.
+static bool isDotFiller(llvm::StringRef text) {
+  std::string wrapped = ("digraph g\n" + text + "\n{}").str();
+  DotParse parse(wrapped);
+  return parse.graph() && parse.rest().empty();
+}
+
+/// Parses the graph at the start of the text, and removes it from the text.
+static std::optional<DotGraph> consumeDotGraph(llvm::StringRef &text, DiagnosticEngine &diagnostics) {
+  DotParse parse(text);
+  if (!parse.graph()) {
+    parse.reportError(diagnostics);
+    return std::nullopt;
+  }
+  DotGraph graph = parse.takeGraph();
+  if (!agisdirected(parse.graph())) {
+    diagnostics.error(graph.where, "a graph without directions is no transition system; it has to be a 'digraph'");
+    return std::nullopt;
+  }
+  text = parse.rest().ltrim();
+  return graph;
+}
+
+std::optional<DotGraph> parseDot(llvm::StringRef text, DiagnosticEngine &diagnostics) {
+  // The library would cut a name there, and so take two names for one.
+  if (size_t at = text.find('\0'); at != llvm::StringRef::npos) {
+    diagnostics.error(TextCursor::rangeOf(text.substr(at, 1)), "a graph cannot contain a null character");
+    return std::nullopt;
+  }
+  static std::mutex library;
+  std::scoped_lock lock(library);
+  llvm::scope_exit restoreMessages([level = agseterr(AGMAX)] { agseterr(level); }); // At this level it prints none.
+  std::optional<DotGraph> graph = consumeDotGraph(text, diagnostics);
+  if (graph && !isDotFiller(text)) {
+    diagnostics.error(TextCursor::rangeOf(text.take_front(1)), "unexpected text after the graph; a file has one");
+    return std::nullopt;
+  }
+  return graph;
+}
+
+} // namespace tenon

@@ -1,0 +1,143 @@
+//===- Client.cpp - What a client understands -----------------------------===//
+
+#include "Client.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+static const json::Value *memberAt(const json::Object *object, std::initializer_list<StringRef> path) {
+  const json::Value *value = nullptr;
+  for (StringRef key : path) {
+    value = object ? object->get(key) : nullptr;
+    object = value ? value->getAsObject() : nullptr;
+  }
+  return value;
+}
+
+static bool flag(const json::Object *object, std::initializer_list<StringRef> path) {
+  const json::Value *value = memberAt(object, path);
+  return value && value->getAsBoolean().value_or(value->kind() == json::Value::Object);
+}
+
+static bool lists(const json::Object *object, std::initializer_list<StringRef> path, StringRef item) {
+  const json::Value *value = memberAt(object, path);
+  return value && value->getAsArray() && is_contained(*value->getAsArray(), json::Value(item));
+}
+
+Client::Client(const json::Object *capabilities) {
+  if (lists(capabilities, {"general", "positionEncodings"}, "utf-8"))
+    encoding = PositionEncoding::Utf8;
+  canShowProgress = flag(capabilities, {"window", "workDoneProgress"});
+  canRefreshLenses = flag(capabilities, {"workspace", "codeLens", "refreshSupport"});
+  canApplyEdits = flag(capabilities, {"workspace", "applyEdit"});
+  canResolveEdits = lists(capabilities, {"textDocument", "codeAction", "resolveSupport", "properties"}, "edit");
+  canAskUser = flag(capabilities, {"window", "showMessage"});
+  canCheckVersions = flag(capabilities, {"workspace", "workspaceEdit", "documentChanges"});
+  takesActionLiterals =
+      canResolveEdits || flag(capabilities, {"textDocument", "codeAction", "codeActionLiteralSupport"});
+  canPrepareRename = flag(capabilities, {"textDocument", "rename", "prepareSupport"});
+  takesNestedSymbols = flag(capabilities, {"textDocument", "documentSymbol", "hierarchicalDocumentSymbolSupport"});
+  takesMarkdownInHovers = lists(capabilities, {"textDocument", "hover", "contentFormat"}, "markdown");
+  takesMarkdownInCompletions =
+      lists(capabilities, {"textDocument", "completion", "completionItem", "documentationFormat"}, "markdown");
+  // A client that lists its kinds also promises to cope with others.
+  takesAllSymbolKinds = memberAt(capabilities, {"textDocument", "documentSymbol", "symbolKind", "valueSet"}) != nullptr;
+  takesAllCompletionKinds =
+      memberAt(capabilities, {"textDocument", "completion", "completionItemKind", "valueSet"}) != nullptr;
+}
+
+json::Object Client::serverCapabilities() const {
+  // The protocol allows these options only for a client that has announced the feature.
+  json::Value rename = true, actions = true;
+  if (canPrepareRename)
+    rename = json::Object{{"prepareProvider", true}};
+  if (takesActionLiterals)
+    actions = json::Object{{"codeActionKinds", json::Array{"quickfix", "source"}}, {"resolveProvider", true}};
+  return json::Object{
+      {"positionEncoding", encoding == PositionEncoding::Utf8 ? "utf-8" : "utf-16"},
+      {"textDocumentSync", json::Object{{"openClose", true}, {"change", 2}, {"save", false}}},
+      {"completionProvider", json::Object{{"triggerCharacters", json::Array{".", " "}}}},
+      {"hoverProvider", true},
+      {"definitionProvider", true},
+      {"referencesProvider", true},
+      {"documentHighlightProvider", true},
+      {"documentSymbolProvider", true},
+      {"documentFormattingProvider", true},
+      {"renameProvider", std::move(rename)},
+      {"codeLensProvider", json::Object{{"resolveProvider", false}}},
+      {"codeActionProvider", std::move(actions)},
+      {"executeCommandProvider", json::Object{{"commands", json::Array{"tenon.check", "tenon.view", "tenon.repair",
+                                                                       "tenon.apply", "tenon.cancel", "tenon.try"}}}},
+      {"workspace",
+       json::Object{{"workspaceFolders", json::Object{{"supported", true}, {"changeNotifications", true}}}}},
+  };
+}
+
+/// The server's Markdown has only a bold word at the start, blocks of code, and backticks, which plain messages use
+/// too.
+static std::string plainTextOf(const json::Value &markup) {
+  StringRef markdown = *markup.getAsObject()->getString("value");
+  std::string text;
+  if (markdown.consume_front("**")) {
+    auto [word, rest] = markdown.split("**");
+    text = word;
+    markdown = rest;
+  }
+  auto isText = [](StringRef line) { return !line.starts_with("```"); };
+  return text + join(make_filter_range(split(markdown, '\n'), isText), "\n");
+}
+
+/// Every client knows the first 18 kinds of symbols and of completions.
+static void fitKind(json::Object &item, int64_t substitute) {
+  constexpr int64_t LastBasicKind = 18;
+  if (item.getInteger("kind") > LastBasicKind)
+    item["kind"] = substitute;
+}
+
+json::Value Client::fitHover(json::Value hover) const {
+  if (json::Object *object = hover.getAsObject(); object && !takesMarkdownInHovers) {
+    json::Value &contents = (*object)["contents"];
+    contents = json::Object{{"kind", "plaintext"}, {"value", plainTextOf(contents)}};
+  }
+  return hover;
+}
+
+json::Value Client::fitCompletions(json::Value items) const {
+  constexpr int64_t Value = 12;
+  for (json::Value &entry : *items.getAsArray()) {
+    json::Object &item = *entry.getAsObject();
+    if (!takesAllCompletionKinds)
+      fitKind(item, Value);
+    if (json::Value *documentation = item.get("documentation"); documentation && !takesMarkdownInCompletions)
+      *documentation = plainTextOf(*documentation);
+  }
+  return items;
+}
+
+json::Value Client::fitOutline(json::Value symbols, StringRef uri) const {
+  constexpr int64_t Constant = 14;
+  json::Array flat;
+  auto visit = [&](this auto &self, json::Array &siblings, std::optional<StringRef> container) -> void {
+    for (json::Value &entry : siblings) {
+      json::Object &symbol = *entry.getAsObject();
+      if (!takesAllSymbolKinds)
+        fitKind(symbol, Constant);
+      json::Object information{{"name", symbol["name"]},
+                               {"kind", symbol["kind"]},
+                               {"location", json::Object{{"uri", uri.str()}, {"range", symbol["range"]}}}};
+      if (container)
+        information["containerName"] = container->str();
+      flat.push_back(std::move(information));
+      if (json::Array *children = symbol.getArray("children"))
+        self(*children, symbol.getString("name"));
+    }
+  };
+  visit(*symbols.getAsArray(), std::nullopt);
+  return takesNestedSymbols ? std::move(symbols) : json::Value(std::move(flat));
+}
+
+} // namespace tenon::lsp

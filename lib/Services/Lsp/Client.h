@@ -1,0 +1,36 @@
+//===- Client.h - What a client understands -------------------------------===//
+
+#ifndef TENON_LIB_SERVICES_LSP_CLIENT_H
+#define TENON_LIB_SERVICES_LSP_CLIENT_H
+
+#include "tenon/Services/Lsp/Positions.h"
+
+#include "llvm/Support/JSON.h"
+
+namespace tenon::lsp {
+
+/// The capabilities that a client has announced. Answers are computed in their richest form, and the `fit` functions
+/// reduce them to what this client understands, in linear time.
+class Client {
+public:
+  explicit Client(const llvm::json::Object *capabilities = nullptr);
+
+  /// The capabilities with which the server answers `initialize`.
+  llvm::json::Object serverCapabilities() const;
+  llvm::json::Value fitHover(llvm::json::Value hover) const;
+  llvm::json::Value fitCompletions(llvm::json::Value items) const;
+  llvm::json::Value fitOutline(llvm::json::Value symbols, llvm::StringRef uri) const;
+
+  PositionEncoding encoding = PositionEncoding::Utf16;
+  bool canShowProgress = false, canRefreshLenses = false, canApplyEdits = false, canResolveEdits = false;
+  bool canAskUser = false, canCheckVersions = false, takesActionLiterals = false;
+
+private:
+  bool canPrepareRename = false, takesNestedSymbols = false;
+  bool takesMarkdownInHovers = false, takesMarkdownInCompletions = false;
+  bool takesAllSymbolKinds = false, takesAllCompletionKinds = false;
+};
+
+} // namespace tenon::lsp
+
+#endif // TENON_LIB_SERVICES_LSP_CLIENT_H
