@@ -51,5 +51,8 @@ tenon_folder = os.path.dirname(find_tenon())
 os.symlink(find_filecheck(), os.path.join(scratch, "FileCheck"))
 config.environment["PATH"] = os.pathsep.join([scratch, tenon_folder, config.environment["PATH"]])
 
+# lit clears the environment. These variables choose Tenon's Clang, its log and its checks of itself.
+config.environment.update({name: value for name, value in os.environ.items() if name.startswith("TENON_")})
+
 # `%exits 1 COMMAND` succeeds if the command exits with 1. LLVM's `not` could not tell a violation from a syntax error.
 config.substitutions.append(("%exits", """sh -c '"$@"; test $? -eq "$0"'"""))

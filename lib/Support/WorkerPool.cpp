@@ -2,8 +2,11 @@
 
 #include "tenon/Support/WorkerPool.h"
 
+#include "tenon/Support/SystemFailure.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"
+#include "llvm/Support/Error.h"
 
 using namespace llvm;
 
@@ -64,8 +67,8 @@ void runJobs(size_t count, size_t atOnce, function_ref<std::string(size_t job)> 
     while (next < count && pool.hasRoom() && pool.start(next, [&] { return work(next); }))
       ++next;
     if (pool.isIdle())
-      onEnd({next++, EndedJob::Status::Refused});
-    else if (std::optional<EndedJob> ended = pool.poll(WorkerPool::PollMilliseconds))
+      failBySystem("cannot start a process", errnoAsErrorCode());
+    if (std::optional<EndedJob> ended = pool.poll(WorkerPool::PollMilliseconds))
       onEnd(*ended);
   }
   for (const EndedJob &ended : pool.abandonAll())

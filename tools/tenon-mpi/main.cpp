@@ -7,7 +7,8 @@
 #include "../tenon/Session.h"
 
 #include "tenon/Engines/Cluster/Cluster.h"
-#include "tenon/Support/Host/Files.h"
+#include "tenon/Support/Host/Cgroups.h"
+#include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/Support/FormatVariadic.h"
@@ -56,13 +57,21 @@ static void tellOfInterrupt() {
     tellPosition("was told to stop");
 }
 
-/// The ranks of a machine share most of its memory, unless the command line says what each may use.
+/// The memory of a machine or of a cgroup is divided among the ranks in it, unless the command line says what each may
+/// use.
 static double memoryOfRank(double givenGiB) {
   std::vector<uint64_t> given{std::bit_cast<uint64_t>(givenGiB)};
   job.ranks->broadcast(given);
   if (given.front() != 0)
     return std::bit_cast<double>(given.front());
-  return defaultMaxMemory(systemLimits().container) / job.ranks->countOnThisMachine();
+  std::vector<CgroupMemory> limits = cgroupMemoryLimits();
+  limits.push_back({/*group=*/0, physicalMemory()}); // No inode has this number.
+  std::vector<uint64_t> members =
+      Ranks::gatherOnThisMachine(to_vector(map_range(limits, std::mem_fn(&CgroupMemory::group))));
+  size_t share = SystemLimits::None;
+  for (const CgroupMemory &limit : limits)
+    share = std::min(share, limit.bytes / count(members, limit.group));
+  return defaultMaxMemory(share);
 }
 
 [[noreturn]] static void runOutOfMemory() {
@@ -182,7 +191,7 @@ static void lead(Options &options) {
 }
 
 int main(int argc, char **argv) {
-  surviveClosedPipes();
+  reportFailuresOfSystem();
   sigset_t signals;
   sigemptyset(&signals);
   for (int signal : {SIGINT, SIGTERM})

@@ -21,7 +21,7 @@
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Support/CommandLine.h"
 #include "tenon/Support/ExitCode.h"
-#include "tenon/Support/Host/Files.h"
+#include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/InputFormat.h"
 #include "tenon/Support/Output.h"
 
@@ -425,7 +425,7 @@ static ExitCode run() {
 }
 
 int main(int argc, char **argv) {
-  surviveClosedPipes();
+  reportFailuresOfSystem();
   acceptOnly(category);
   cl::SetVersionPrinter([](raw_ostream &os) { os << "tenon-opt " << TENON_VERSION_STRING << '\n'; });
   if (!cl::ParseCommandLineOptions(argc, argv, "Tenon's pass runner\n", &errs()))

@@ -4,10 +4,11 @@
 #define TENON_TOOLS_TENON_CHILDPROGRAM_H
 
 #include "tenon/Services/Logs/Drive.h"
+#include "tenon/Support/Host/ChildProcess.h"
 
 namespace tenon::driver {
 
-/// A command in a process group of its own, which ends with this object, and also if Tenon is killed.
+/// A command that answers each line with a line. It gets time to tidy up before it is killed.
 class ChildProgram final : public logs::Adapter {
 public:
   ChildProgram(std::vector<std::string> words, double replySeconds, const Budget &limits)
@@ -21,9 +22,6 @@ public:
   llvm::Expected<bool> finish() override;
 
 private:
-  bool startKeeper();
-  /// Says whether the program ends within this time.
-  bool endsWithin(double seconds);
   /// Throws away some output, so that the program does not wait for a reader. Returns false at the end of it.
   bool drain();
   llvm::Error death();
@@ -32,8 +30,7 @@ private:
   std::vector<std::string> command;
   double patience;
   const Budget &budget;
-  int child = 0, keeper = 0, status = 0;
-  int input = -1, output = -1, lifeline = -1;
+  std::unique_ptr<ChildProcess> child;
   std::string received;
   uint64_t exchanges = 0;
 };

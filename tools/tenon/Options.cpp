@@ -572,7 +572,7 @@ bool parseDefinitions(Options &options) {
     if (name.empty() || (!hasValue && options.database.empty() && none_of(options.arguments, isCFile)))
       return usageError("-D" + text + ": NAME=VALUE is needed");
     // A macro without a value is 1, as for a C compiler.
-    options.definitions[canonicalName(name)] = hasValue ? canonicalName(value) : "1";
+    options.definitions[name.str()] = hasValue ? value : "1";
   }
   return true;
 }
@@ -593,7 +593,7 @@ bool parseSizes(Options &options) {
   if (!isName || (text.contains('=') && !isRange))
     return usageError("--every takes a constant and possibly its values, as in N, N=2.. or N=1..8, and not '" + text +
                       "'");
-  if (options.definitions.contains(sizes.constant))
+  if (is_contained(map_range(make_first_range(options.definitions), canonicalName), sizes.constant))
     return usageError("--every " + name + " and -D " + name + " exclude each other; --every " + name +
                       "=2.. begins at 2");
   if (any_of(options.arguments, isCFile))

@@ -13,6 +13,7 @@
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Support/Activity.h"
+#include "tenon/Support/Characters.h"
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Input.h"
@@ -212,8 +213,14 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
     ExitCode undecided = session.undecided(progress ? reason + progress() : reason);
     session.exit(hasFailed ? ExitCode::Failure : undecided);
   };
+  auto fail = [&](const std::string &cause) {
+    if (options.command == Command::Check)
+      session.outcome().abandon(cause);
+    session.exit(session.fail(problem(cause)));
+  };
   // A server has nothing to tell before its end, and its limits are those of each check.
-  runSupervised({run, cancel, giveUp, &session.budget(), options.timeout, /*isWatched=*/options.command != Command::Lsp,
+  runSupervised({run, cancel, giveUp, fail, &session.budget(), options.timeout,
+                 /*isWatched=*/options.command != Command::Lsp,
                  /*readsTerminal=*/options.command == Command::Animate, session.showActivity});
 }
 
@@ -250,7 +257,8 @@ WorkspaceOptions Session::workspaceOptions() const {
   if (settings.method)
     how.check.method.engine = how.check.engines->findMethod(settings.method->name)->engine;
   how.sema.language = {settings.ltsa};
-  how.sema.overrides = settings.definitions;
+  for (const auto &[name, value] : settings.definitions)
+    how.sema.overrides[canonicalName(name)] = value;
   how.check.every = settings.every;
   return how;
 }

@@ -2,12 +2,12 @@
 
 #include "TestWorkers.h"
 
-#include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Parcel.h"
 #include "tenon/Support/Plural.h"
 #include "tenon/Support/Printable.h"
+#include "tenon/Support/SystemFailure.h"
 #include "tenon/Support/WorkerPool.h"
 
 #include "llvm/ADT/BitVector.h"
@@ -59,7 +59,7 @@ static TestCase workWithinLimits(const Options &options, const TestCase &test, T
         work(run->session, run->test);
         run->end.set_value();
       }))
-    return undecidedTest(test, describeShortage(Shortage::Threads));
+    failBySystem("cannot start a thread", std::make_error_code(std::errc::resource_unavailable_try_again));
   while (end.wait_for(std::chrono::milliseconds(20)) != std::future_status::ready) {
     bool isLate = run->session.seconds() > options.secondsEach * 1.1 + 3;
     if (isLate || static_cast<double>(Budget::residentBytes()) > options.memoryEach * BytesInGiB * 1.1 + SpareBytes)
@@ -74,8 +74,6 @@ static void carryMembers(Parcel &parcel, TestResult &result) {
 }
 
 static std::string whyUnanswered(EndedJob::Status status, const Budget &budget) {
-  if (status == EndedJob::Status::Refused)
-    return describeShortage(Shortage::Threads);
   if (status == EndedJob::Status::Abandoned)
     return budget.describe(Budget::Limit::Cancelled);
   return "its check crashed, was killed or got no more memory; `tenon check` may say more";

@@ -2,7 +2,7 @@
 
 #include "Session.h"
 
-#include "tenon/Support/Host/Files.h"
+#include "tenon/Support/Host/Supervisor.h"
 
 #include "llvm/Support/raw_ostream.h"
 
@@ -22,7 +22,7 @@ static void reportUnwrittenOutput() {
 }
 
 int main(int argc, char **argv) {
-  surviveClosedPipes();
+  reportFailuresOfSystem();
   llvm::outs();
   std::atexit(reportUnwrittenOutput);
   int exitCode;

@@ -14,10 +14,9 @@ struct EndedJob {
     Answered,
     Crashed,   ///< Its worker has ended without an answer.
     Abandoned, ///< It was still running when the caller cancelled.
-    Refused,   ///< The system had no process for it, or the host has no workers.
   };
   size_t job = 0;
-  Status status = Status::Refused;
+  Status status = Status::Crashed;
   std::string answer = {}; ///< It is empty unless the job has answered. Parcel.h has its format.
   double seconds = 0;      ///< The time on the clock since its worker began.
 };
@@ -62,9 +61,9 @@ private:
 };
 
 /// Starts the jobs from 0 to `count` - 1 in their order, at most `atOnce` at a time, and passes on each as it ends. A
-/// job that gets no process waits for a running one to end, and is refused if there is none. `isCancelled` is asked
-/// only while jobs are left. Once it says so, the running jobs are abandoned, and the others neither start nor are
-/// passed on. No worker is left on return.
+/// job that gets no process waits for a running one to end, and the command fails (SystemFailure.h) if there is
+/// none. `isCancelled` is asked only while jobs are left. Once it says so, the running jobs are abandoned, and the
+/// others neither start nor are passed on. No worker is left on return. The host must have workers.
 void runJobs(size_t count, size_t atOnce, llvm::function_ref<std::string(size_t job)> work,
              llvm::function_ref<bool()> isCancelled, llvm::function_ref<void(const EndedJob &)> onEnd);
 

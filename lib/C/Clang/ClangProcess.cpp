@@ -6,11 +6,6 @@
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Program.h"
-
-#include <csignal>
-#include <thread>
 
 using namespace llvm;
 
@@ -60,6 +55,13 @@ static constexpr const char *BitcodeFlags[] = {
     // Tenon prints the line below a message itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 
+/// The descriptors to which Clang writes.
+enum ClangOutput : unsigned { StandardOutput = 1, MessageOutput, BitcodeOutput, RuleOutput };
+
+static std::string pathOfOutput(ClangOutput output) {
+  return "/dev/fd/" + std::to_string(output);
+}
+
 /// Older versions of Clang know the standards of 2023 only by the names of their drafts, which all versions accept.
 static std::string withDraftName(StringRef flag) {
   if (!standardNamedBy(flag).ends_with("23"))
@@ -72,10 +74,26 @@ static bool hasSizedDelete(const TranslationUnit &unit) {
   return !is_contained({"98", "03", "0x", "11"}, unit.standard().take_back(2));
 }
 
-Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
-  if (Error error = makeFolder())
-    return error;
-  append_range(arguments, std::array{"-w", "-D__NO_CTYPE"});
+/// A few macros can make Clang take all memory, so it gets only what the budget has left.
+static size_t memoryOfClang(const Budget &budget) {
+  constexpr size_t Least = size_t(512) << 20, Most = size_t(64) << 30;
+  size_t bytes = Most;
+  while (bytes > Least && !budget.allows(bytes))
+    bytes /= 2;
+  return bytes;
+}
+
+ClangProcess::ClangProcess(const ClangInstallation &clang, const Budget &budget, bool isRelease)
+    : clang(clang), budget(budget), isRelease(isRelease) {
+  folder.write("pthread.h", PthreadHeader);
+  if (!isRelease)
+    folder.write("assert.h", AssertHeader);
+}
+
+Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
+  arguments.insert(arguments.begin(), clang.path);
+  // After a crash, Clang would leave a copy of the program in TMPDIR.
+  append_range(arguments, std::array{"-w", "-D__NO_CTYPE", "-fno-crash-diagnostics"});
   if (unit.isCxx()) {
     // GCC only warns if braces narrow a variable.
     append_range(arguments, std::array{"-xc++", "-std=gnu++17", "-Wno-c++11-narrowing"});
@@ -105,123 +123,49 @@ Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, 
     }
     // Clang would look for such a header in Tenon's working folder first, which the project's compiler never saw.
     std::string name = ".forced" + std::to_string(arguments.size());
-    if (Error error = write(name, ("#include \"" + header + "\n").str()))
-      return error;
-    arguments.push_back(kind.str() + pathOf(name));
+    arguments.push_back(kind.str() + folder.write(name, ("#include \"" + header + "\n").str()));
   }
   // With its assertions, libstdc++ tests indices and has all of std::string in its headers. No flag may take them away.
   if (unit.isCxx())
     arguments.emplace_back("-D_GLIBCXX_ASSERTIONS");
   // Clang would take such a name for a flag, or for a file of flags.
   arguments.push_back((is_contained({'-', '@'}, unit.path.front()) ? "./" : "") + unit.path);
-  return run(arguments);
-}
-
-ClangProcess::~ClangProcess() {
-  if (!folder.empty())
-    (void)sys::fs::remove_directories(folder);
-}
-
-Error ClangProcess::makeFolder() {
-  if (!folder.empty())
-    return Error::success();
-  if (std::error_code error = sys::fs::createUniqueDirectory("tenon-clang", folder)) {
-    folder.clear();
-    return problem("cannot make a temporary folder for Clang: " + error.message());
-  }
-  if (Error error = isRelease ? Error::success() : write("assert.h", AssertHeader))
-    return error;
-  return write("pthread.h", PthreadHeader);
-}
-
-Error ClangProcess::write(const Twine &name, StringRef text) const {
-  return writeToOutput(pathOf(name), [&](raw_ostream &file) {
-    file << text;
-    return Error::success();
-  });
-}
-
-Expected<ClangProcess::Ending> ClangProcess::run(ArrayRef<std::string> arguments) {
-  if (Error error = makeFolder())
-    return error;
-  SmallVector<StringRef> words{clang.path};
-  append_range(words, arguments);
-  std::string output = pathOf(".output"), messages = pathOf(".messages"), failure;
-  for (StringRef stale : {output, messages})
-    (void)sys::fs::remove(stale);
-  const std::optional<StringRef> streams[] = {"", output, messages};
-  // A few macros can make Clang take all memory, so it gets only what the budget has left.
-  constexpr unsigned LeastMebibytes = 512;
-  unsigned mebibytes = 1 << 16;
-  while (mebibytes > LeastMebibytes && !budget.allows(size_t(mebibytes) << 20))
-    mebibytes /= 2;
-  sys::ProcessInfo child = sys::ExecuteNoWait(clang.path, words, std::nullopt, streams, mebibytes, &failure), ended;
-  if (!child.Pid)
-    return problem("cannot start '" + clang.path + "': " + failure);
-  while (!(ended = sys::Wait(child, /*SecondsToWait=*/0, &failure)).Pid) {
-    if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
-      kill(child.Pid, SIGKILL);
-      sys::Wait(child, std::nullopt);
-      return createStringError(std::make_error_code(std::errc::operation_canceled), budget.describe(limit));
-    }
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
-  }
-  auto written = MemoryBuffer::getFile(output, false, false, /*IsVolatile=*/true),
-       said = MemoryBuffer::getFile(messages);
-  if (ended.ReturnCode < 0 || !written || !said)
-    return problem("'" + clang.path + "' has failed: " + failure);
-  return Ending{ended.ReturnCode == 0, std::move(*written), (*said)->getBuffer().str()};
-}
-
-Expected<std::string> ClangProcess::ask(ArrayRef<std::string> arguments) {
-  Expected<Ending> ending = run(arguments);
-  if (!ending)
-    return ending.takeError();
-  if (!ending->succeeded)
-    return problem(ending->messages);
-  return ending->output->getBuffer().str();
+  Expected<ProgramOutput> output =
+      runProgram(arguments, {.outputs = RuleOutput, .maxDataBytes = memoryOfClang(budget)}, budget);
+  if (!output || output->exitCode == 0)
+    return output;
+  StringRef firstMessage = StringRef(output->texts[MessageOutput]).split('\n').first;
+  if (output->exitCode != 1 || firstMessage.empty())
+    return problem("'" + clang.path + "' " + output->end + (firstMessage.empty() ? "" : ": ") + firstMessage);
+  return output;
 }
 
 Expected<PreprocessedText> ClangProcess::preprocess(TranslationUnit unit, StringRef text) {
-  constexpr StringLiteral Name = "directives.c";
-  if (Error error = makeFolder())
-    return error;
-  if (Error error = write(Name, text))
-    return error;
-  unit.path = pathOf(Name);
-  std::vector<std::string> arguments{"-E", "-P", "-fno-caret-diagnostics", "-fno-color-diagnostics"};
-  Expected<Ending> ending = runOn(unit, std::move(arguments));
-  if (!ending)
-    return ending.takeError();
-  if (!ending->succeeded && ending->messages.empty())
-    return problem("'" + clang.path + "' has failed");
-  return PreprocessedText{ending->output->getBuffer().str(), ending->succeeded ? "" : std::move(ending->messages)};
+  unit.path = folder.write("directives.c", text);
+  Expected<ProgramOutput> output = runOn(unit, {"-E", "-P", "-fno-caret-diagnostics", "-fno-color-diagnostics"});
+  if (!output)
+    return output.takeError();
+  return PreprocessedText{output->texts[StandardOutput], output->exitCode == 0 ? "" : output->texts[MessageOutput]};
 }
 
 /// Appends the flags that have Clang read these texts instead of the files with these paths.
-Error ClangProcess::addReplacements(const std::map<std::string, std::string> &texts,
-                                    std::vector<std::string> &arguments) {
-  if (Error error = makeFolder())
-    return error;
+void ClangProcess::addReplacements(const std::map<std::string, std::string> &texts,
+                                   std::vector<std::string> &arguments) {
   for (const auto &[path, text] : texts) {
-    std::string name = ".text" + std::to_string(arguments.size());
-    if (Error error = write(name, text))
-      return error;
-    std::string pair = (StringRef(path).starts_with("@") ? "./" : "") + path + ";" + pathOf(name);
+    std::string copy = folder.write(".text" + Twine(arguments.size()), text);
+    std::string pair = (StringRef(path).starts_with("@") ? "./" : "") + path + ";" + copy;
     append_range(arguments, std::array<std::string, 4>{"-Xclang", "-remap-file", "-Xclang", pair});
   }
-  return Error::success();
 }
 
 Expected<std::string> ClangProcess::listDefinitions(const TranslationUnit &unit,
                                                     const std::map<std::string, std::string> &texts) {
   std::vector<std::string> arguments{"-E", "-dD"};
-  if (Error error = addReplacements(texts, arguments))
-    return error;
-  Expected<Ending> ending = runOn(unit, std::move(arguments));
-  if (!ending)
-    return ending.takeError();
-  return ending->output->getBuffer().str();
+  addReplacements(texts, arguments);
+  Expected<ProgramOutput> output = runOn(unit, std::move(arguments));
+  if (!output)
+    return output.takeError();
+  return std::move(output->texts[StandardOutput]);
 }
 
 /// Reads the rule that `-MMD` writes for `make`.
@@ -251,19 +195,14 @@ static bool wrapsAround(const TranslationUnit &unit) {
 
 Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
                                             const std::map<std::string, std::string> &texts) {
-  if (Error error = makeFolder())
-    return error;
-  std::string rule = pathOf(".rule"), bitcode = pathOf(".bitcode");
-  for (StringRef stale : {rule, bitcode})
-    (void)sys::fs::remove(stale);
   std::vector<std::string> arguments(std::begin(BitcodeFlags), std::end(BitcodeFlags));
-  append_range(arguments, std::array<std::string, 2>{"-o", bitcode});
+  append_range(arguments, std::array<std::string, 2>{"-o", pathOfOutput(BitcodeOutput)});
   // Clang would know the results of these without their header.
   for (const NeededHeader &needed : NeededHeaders)
     arguments.push_back(("-fno-builtin-" + needed.function).str());
-  append_range(arguments, std::array<std::string, 4>{"-MMD", "-MTunit", "-MF" + rule, "-isystem" + folder.str().str()});
-  if (Error error = addReplacements(texts, arguments))
-    return error;
+  append_range(arguments, std::array<std::string, 4>{"-MMD", "-MTunit", "-MF" + pathOfOutput(RuleOutput),
+                                                     "-isystem" + folder.path()});
+  addReplacements(texts, arguments);
   if (!wrapsAround(unit))
     arguments.emplace_back("-fsanitize=signed-integer-overflow");
   // Clang gives a function the hash of its type from version 17 on.
@@ -271,19 +210,18 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
     arguments.emplace_back("-fsanitize=function");
   if (unit.isCxx() && !is_contained(unit.flags, "-fno-rtti"))
     arguments.emplace_back("-fsanitize=vptr");
-  Expected<Ending> ending = runOn(unit, std::move(arguments));
-  if (!ending)
-    return ending.takeError();
-  Compilation result{.messages = std::move(ending->messages), .layouts = std::move(ending->output)};
-  if (ending->succeeded) {
-    auto written = MemoryBuffer::getFile(bitcode, false, false, /*IsVolatile=*/true);
-    if (!written)
+  Expected<ProgramOutput> output = runOn(unit, std::move(arguments));
+  if (!output)
+    return output.takeError();
+  Compilation result{.messages = std::move(output->texts[MessageOutput]),
+                     .ownFiles = prerequisitesOf(output->texts[RuleOutput]),
+                     .layouts = std::move(output->texts[StandardOutput])};
+  if (output->exitCode == 0) {
+    if (output->texts[BitcodeOutput].empty())
       return problem("'" + clang.path + "' has written no bitcode");
-    result.bitcode = std::move(*written);
+    result.bitcode = MemoryBuffer::getMemBufferCopy(output->texts[BitcodeOutput]);
   }
-  if (auto written = MemoryBuffer::getFile(rule))
-    result.ownFiles = prerequisitesOf((*written)->getBuffer());
-  erase_if(result.ownFiles, [&](StringRef path) { return path.starts_with(pathOf("")); });
+  erase_if(result.ownFiles, [&](StringRef path) { return path.starts_with(folder.path() + "/"); });
   return result;
 }
 

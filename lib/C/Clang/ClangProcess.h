@@ -4,8 +4,9 @@
 #define TENON_LIB_C_CLANG_CLANGPROCESS_H
 
 #include "tenon/C/Clang/ClangReader.h"
+#include "tenon/Support/Host/ChildProcess.h"
+#include "tenon/Support/Host/TemporaryFolder.h"
 
-#include "llvm/ADT/SmallString.h"
 #include "llvm/Support/MemoryBuffer.h"
 
 namespace tenon::seq::bitcode {
@@ -18,18 +19,14 @@ struct Compilation {
   std::unique_ptr<llvm::MemoryBuffer> bitcode = nullptr; ///< It is null after errors.
   std::string messages;
   std::vector<std::string> ownFiles = {}; ///< The file and those of its headers that are not of the system.
-  std::unique_ptr<llvm::MemoryBuffer> layouts = nullptr; ///< Clang's description of the structs in the bitcode.
+  std::string layouts = {};               ///< Clang's description of the structs in the bitcode.
 };
 
-/// Starts Clang without a shell. What it writes goes to a temporary folder, which is removed with this object.
+/// Runs Clang, which answers through pipes. So a full disk cannot pass for an error in the program.
 class ClangProcess {
 public:
   /// With `isRelease`, NDEBUG turns assertions off.
-  ClangProcess(const ClangInstallation &clang, const Budget &budget, bool isRelease = false)
-      : clang(clang), budget(budget), isRelease(isRelease) {}
-  ~ClangProcess();
-  ClangProcess(const ClangProcess &) = delete;
-  ClangProcess &operator=(const ClangProcess &) = delete;
+  ClangProcess(const ClangInstallation &clang, const Budget &budget, bool isRelease = false);
 
   /// `texts` are read instead of the files with these paths. The error is about the process, and not about the text.
   llvm::Expected<Compilation> compile(const TranslationUnit &unit, const std::map<std::string, std::string> &texts);
@@ -38,28 +35,16 @@ public:
                                               const std::map<std::string, std::string> &texts);
   /// The text is read with the flags of the unit, but not in its folder.
   llvm::Expected<PreprocessedText> preprocess(TranslationUnit unit, llvm::StringRef text);
-  /// Returns the standard output, or an error if the exit code is not 0.
-  llvm::Expected<std::string> ask(llvm::ArrayRef<std::string> arguments);
 
 private:
-  struct Ending {
-    bool succeeded = false;
-    std::unique_ptr<llvm::MemoryBuffer> output;
-    std::string messages;
-  };
-
-  llvm::Error makeFolder();
-  std::string pathOf(const llvm::Twine &name) const { return (folder + "/" + name).str(); }
-  llvm::Error write(const llvm::Twine &name, llvm::StringRef text) const;
-  llvm::Error addReplacements(const std::map<std::string, std::string> &texts, std::vector<std::string> &arguments);
-  /// Runs Clang with these arguments, the flags that say how the unit is read, and its path.
-  llvm::Expected<Ending> runOn(const TranslationUnit &unit, std::vector<std::string> arguments);
-  llvm::Expected<Ending> run(llvm::ArrayRef<std::string> arguments);
+  void addReplacements(const std::map<std::string, std::string> &texts, std::vector<std::string> &arguments);
+  /// Runs Clang with these arguments, the flags that say how the unit is read, and its path. The exit code is 0 or 1.
+  llvm::Expected<ProgramOutput> runOn(const TranslationUnit &unit, std::vector<std::string> arguments);
 
   const ClangInstallation &clang;
   const Budget &budget;
   const bool isRelease;
-  llvm::SmallString<128> folder;
+  TemporaryFolder folder; ///< It has Tenon's headers, and the texts that Clang reads instead of files.
 };
 
 } // namespace tenon::seq::bitcode

@@ -138,8 +138,7 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compileExactly(const Transl
   Candidate result{nullptr, std::move(compilation.ownFiles), std::move(compilation.messages), given};
   if (!compilation.bitcode)
     return result;
-  StringRef layouts = compilation.layouts->getBuffer();
-  if (Error error = parseWithBitFieldRuns(*compilation.bitcode, layouts, context).moveInto(result.module)) {
+  if (Error error = parseWithBitFieldRuns(*compilation.bitcode, compilation.layouts, context).moveInto(result.module)) {
     diagnostics.error(SMRange(),
                       "cannot read what Clang has made of '" + unit.path + "': " + toString(std::move(error)));
     return std::nullopt;

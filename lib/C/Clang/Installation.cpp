@@ -19,15 +19,18 @@ namespace tenon::seq {
 /// LLVM reads the bitcode of all earlier versions, but Clang says only since 14 which arguments need a value.
 static constexpr unsigned OldestClang = 14, NewestClang = LLVM_VERSION_MAJOR;
 
-/// Its version is 0 if the program does not answer as Clang does.
-static ClangInstallation installationAt(const std::string &path) {
-  ClangInstallation clang{path};
-  Budget unlimited;
-  std::optional<std::string> macros =
-      expectedToStdOptional(bitcode::ClangProcess(clang, unlimited).ask({"-E", "-dM", "-xc", "-"}));
-  StringRef version = macros ? StringRef(*macros).split("#define __clang_major__ ").second : "";
-  (void)version.consumeInteger(10, clang.version);
-  return clang;
+/// Runs the preprocessor of a compiler, and returns the number with which the value of a predefined macro begins. That
+/// is 0 if the compiler lacks the macro. The error says why the compiler does not run.
+static Expected<unsigned> askForMacro(const std::string &compiler, StringRef macro, bool isCxx) {
+  Expected<ProgramOutput> output =
+      runProgram({compiler, "-E", "-dM", "-nostdinc", isCxx ? "-xc++" : "-xc", "-"}, {.outputs = 2}, Budget());
+  if (!output)
+    return output.takeError();
+  if (StringRef message = StringRef(output->texts[2]).split('\n').first; output->exitCode != 0)
+    return problem("'" + compiler + "' " + output->end + (message.empty() ? "" : ": ") + message);
+  unsigned value = 0;
+  (void)StringRef(output->texts[1]).split(("#define " + macro + " ").str()).second.consumeInteger(10, value);
+  return value;
 }
 
 static std::optional<std::string> chosenClang() {
@@ -52,11 +55,14 @@ Expected<ClangInstallation> findClang() {
   if (numbered.version == NewestClang)
     return numbered;
   ErrorOr<std::string> path = sys::findProgramByName(chosenClang().value_or("clang"));
-  ClangInstallation plain = path ? installationAt(*path) : ClangInstallation();
+  ClangInstallation plain{path ? *path : ""};
+  std::string failure = path ? toString(askForMacro(*path, "__clang_major__", false).moveInto(plain.version)) : "";
   if (isSupported(plain) && plain.version >= numbered.version)
     return plain;
   if (numbered.version)
     return numbered;
+  if (!failure.empty())
+    return problem(failure);
   std::string versions = std::to_string(OldestClang) + " to " + std::to_string(NewestClang);
   if (plain.version)
     return problem("'" + plain.path + "' is Clang " + Twine(plain.version) + ", but this Tenon reads the output of " +
@@ -95,13 +101,9 @@ std::optional<std::string> defaultStandardOf(StringRef compiler, bool isCxx) {
   std::optional<std::string> path = findOnPath(compiler);
   if (!path)
     return std::nullopt;
-  Budget unlimited;
-  std::optional<std::string> macros = expectedToStdOptional(
-      bitcode::ClangProcess({*path}, unlimited).ask({"-E", "-dM", "-nostdinc", isCxx ? "-xc++" : "-xc", "-"}));
-  unsigned version = 0;
-  if (!macros || StringRef(*macros)
-                     .split(isCxx ? "#define __cplusplus " : "#define __STDC_VERSION__ ")
-                     .second.consumeInteger(10, version))
+  unsigned version =
+      expectedToStdOptional(askForMacro(*path, isCxx ? "__cplusplus" : "__STDC_VERSION__", isCxx)).value_or(0);
+  if (version == 0)
     return std::nullopt;
   // A draft has a number below that of its standard.
   for (auto [published, year] : isCxx ? ArrayRef(OfCxx) : ArrayRef(OfC))

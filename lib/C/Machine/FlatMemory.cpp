@@ -16,8 +16,10 @@ static uint64_t maskOfBytes(unsigned size) {
   return ~uint64_t(0) >> (64 - 8 * size);
 }
 
-FlatMemory::FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces)
-    : code(code), pieces(pieces), objects(program.variables.size() + 1), globals(objects.size()) {
+FlatMemory::FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces, const Budget &budget,
+                       std::function<void()> onLack)
+    : code(code), pieces(pieces), budget(budget), onLack(std::move(onLack)), objects(program.variables.size() + 1),
+      globals(objects.size()) {
   for (auto [id, variable] : enumerate(program.variables))
     if (variable.function == None)
       objects[id + 1] = {{code.storage[id].bytes, static_cast<VarId>(id), variable.layout}, 0, true};
@@ -30,9 +32,21 @@ void FlatMemory::reset() {
   usedGlobals.clear();
   others.clear();
   pageBytes = 0;
+  isOverBudget = false;
+}
+
+/// Counts memory that is about to be allocated. Asking the budget costs a system call, so that is done for portions.
+void FlatMemory::grow(size_t bytes) {
+  constexpr size_t Portion = size_t(1) << 20;
+  unaskedBytes += bytes;
+  if (unaskedBytes < Portion || budget.allows(std::exchange(unaskedBytes, 0)))
+    return;
+  isOverBudget = true;
+  onLack();
 }
 
 Value FlatMemory::create(ObjectFacts facts, int byte) {
+  grow(objects.size() == objects.capacity() ? objects.size_in_bytes() : sizeof(Object));
   objects.push_back({facts, byte});
   return Value::pointer(static_cast<ObjectId>(objects.size() - 1));
 }
@@ -53,9 +67,10 @@ void FlatMemory::addPage(ObjectId id, size_t number) {
   Object &object = objects[id];
   if (id < globals && object.pages.empty())
     usedGlobals.push_back(id);
-  if (number >= object.pages.size())
-    object.pages.resize(number + 1);
   auto size = static_cast<size_t>(object.pageSize());
+  size_t pageCount = std::max(object.pages.size(), number + 1);
+  grow(2 * size + WidestValue + (pageCount - object.pages.size()) * sizeof(void *));
+  object.pages.resize(pageCount);
   pageBytes += size;
   uint8_t *page = new uint8_t[2 * size + WidestValue];
   object.pages[number].reset(page);
@@ -187,7 +202,10 @@ void FlatMemory::copy(Value to, Value from, int64_t count) {
   separate(to, count);
   copiedBytes.clear();
   copiedTags.clear();
+  grow(2 * static_cast<size_t>(count));
   while (std::ssize(copiedBytes) < count) {
+    if (isOverBudget)
+      return;
     Span span = spanAt(from.movedBy(std::ssize(copiedBytes)));
     int64_t part = std::min(span.room, count - std::ssize(copiedBytes));
     copiedBytes.insert(copiedBytes.end(), span.bytes, span.bytes + part);
@@ -199,7 +217,7 @@ void FlatMemory::copy(Value to, Value from, int64_t count) {
       copiedOthers.emplace_back(to.bits + i, others.lookup(from.bits + i));
   for (const auto &[start, stored] : copiedOthers)
     others[start] = stored;
-  for (int64_t done = 0; done < count;) {
+  for (int64_t done = 0; done < count && !isOverBudget;) {
     Span span = spanAt(to.movedBy(done));
     int64_t part = std::min(span.room, count - done);
     std::copy_n(&copiedBytes[done], part, span.bytes);

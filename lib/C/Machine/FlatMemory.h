@@ -9,6 +9,7 @@
 #define TENON_LIB_C_MACHINE_FLATMEMORY_H
 
 #include "tenon/C/Machine/Machine.h"
+#include "tenon/Support/Budget.h"
 
 #include <memory>
 
@@ -18,7 +19,10 @@ class FlatMemory {
 public:
   static constexpr int NoByte = -1;
 
-  FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces);
+  /// `onLack` is called if the budget allows no further growth. The access at hand is then completed, unless it is a
+  /// fill or a copy.
+  FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces, const Budget &budget,
+             std::function<void()> onLack);
 
   /// Leaves the global variables, as they are at the start.
   void reset();
@@ -27,7 +31,7 @@ public:
   void destroy(ObjectId id);
   ObjectFacts factsOf(ObjectId id) const { return objects[id].facts; }
   /// A run that goes astray must not take all the memory of the machine.
-  bool isExhausted() const { return objects.size() > (1U << 21) || pageBytes > (size_t(1) << 30); }
+  bool isExhausted() const { return isOverBudget || objects.size() > (1U << 21) || pageBytes > (size_t(1) << 30); }
 
   // The bytes have to be within a living object.
   Value read(Value pointer, unsigned size);
@@ -58,6 +62,7 @@ private:
     unsigned size = 0;
   };
 
+  void grow(size_t bytes);
   Span spanAt(Value pointer);
   void addPage(ObjectId id, size_t number);
   void dropPages(Object &object);
@@ -68,6 +73,10 @@ private:
 
   const Bytecode &code;
   PieceTable &pieces;
+  const Budget &budget;
+  std::function<void()> onLack;
+  size_t unaskedBytes = 0; ///< The growth since the budget was last asked.
+  bool isOverBudget = false;
   llvm::SmallVector<Object, 0> objects;
   size_t globals = 0, pageBytes = 0;
   std::vector<ObjectId> usedGlobals;

@@ -14,8 +14,9 @@ namespace tenon::seq {
 
 class Runner::SingleRun final : public Machine {
 public:
-  explicit SingleRun(const Program &program)
-      : Machine(program, Purpose::Run), memory(program, code, pieces), originalSize(code.instructions.size()),
+  SingleRun(const Program &program, const Budget &budget)
+      : Machine(program, Purpose::Run), budget(budget),
+        memory(program, code, pieces, budget, [this] { endByBudget(); }), originalSize(code.instructions.size()),
         originalRoutines(code.routines), originalStart(code.start) {}
 
   Outcome runAll(const InputValues &values, const RunOptions &runOptions, const Substitution &mutants,
@@ -25,6 +26,7 @@ public:
 private:
   void mutate(const Substitution &mutants);
   void end(Outcome::Kind kind, const char *what = "", const Twine &detail = "");
+  void endByBudget();
   void spend(int64_t bytes);
   Value create(ObjectFacts facts, int byte);
   /// What new memory holds that takes no arbitrary values.
@@ -74,6 +76,7 @@ private:
   void report(Fault fault, const char *what, const Twine &detail) override;
   void stop(Stop why) override;
 
+  const Budget &budget;
   FlatMemory memory;
   const size_t originalSize;
   const std::vector<Bytecode::Routine> originalRoutines;
@@ -140,7 +143,12 @@ Outcome Runner::SingleRun::runAll(const InputValues &values, const RunOptions &r
     uint64_t count = run(std::min(StepsBetweenLooks, options.maxSteps + 1 - steps));
     steps += count;
     spend(0);
+    // Registers, large numbers and observers take memory too.
+    if (!isOver && !budget.allows(0))
+      endByBudget();
   }
+  if (outcome.lacksMemory)
+    memory.reset(); // The caller goes on within the same budget.
   outcome.steps = steps;
   outcome.gap = lastGap;
   return outcome;
@@ -185,6 +193,13 @@ void Runner::SingleRun::stop(Stop why) {
                                 : Outcome::Kind::BoundReached);
 }
 
+void Runner::SingleRun::endByBudget() {
+  if (isOver)
+    return;
+  end(Outcome::Kind::StepsExhausted);
+  outcome.lacksMemory = true;
+}
+
 void Runner::SingleRun::spend(int64_t bytes) {
   steps += static_cast<uint64_t>(bytes) / WidestValue;
   if (steps > options.maxSteps || memory.isExhausted())
@@ -211,6 +226,7 @@ bool Runner::SingleRun::fill(Value to, int64_t byte, int64_t count) {
   spend(count == factsOf(to, false).bytes ? 0 : count);
   if (!isOver && count)
     memory.fill(to, static_cast<int>(byte), count);
+  spend(0); // The room for objects may have ended in the middle.
   return true;
 }
 
@@ -394,7 +410,7 @@ bool Runner::SingleRun::watch(const Instruction &now) {
   return true;
 }
 
-Runner::Runner(const Program &program) : machine(std::make_unique<SingleRun>(program)) {}
+Runner::Runner(const Program &program, const Budget &budget) : machine(std::make_unique<SingleRun>(program, budget)) {}
 
 Runner::~Runner() = default;
 

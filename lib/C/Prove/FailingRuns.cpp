@@ -12,18 +12,24 @@ namespace tenon::seq {
 
 namespace {
 
-/// Lists the inputs that a run takes.
+/// Lists the inputs that a run takes. A long run takes zeros once the given values are used up, and those are only
+/// counted.
 struct TakenInputs final : RunObserver {
   explicit TakenInputs(const Program &program) : program(program) {}
 
   void took(InputId id, uint64_t element, const Number &value) override {
+    constexpr size_t ManyInputs = 10'000;
     unsigned repeated = counts[program.inputs[id].name] += element == 0;
-    named.push_back({nameOfInput(program, id, element, repeated), DataValue{Sort::integer(), {Rational(value)}}});
+    if (value == 0 && named.size() >= ManyInputs)
+      ++unlistedZeros;
+    else
+      named.push_back({nameOfInput(program, id, element, repeated), DataValue{Sort::integer(), {Rational(value)}}});
   }
 
   const Program &program;
   StringMap<unsigned> counts;
   std::vector<Valuation> named;
+  uint64_t unlistedZeros = 0;
 };
 
 class InputSampler {
@@ -74,11 +80,14 @@ private:
 } // namespace
 
 std::optional<Answer> violationOn(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
-                                  const InputValues &inputs) {
+                                  const InputValues &inputs, const Budget &budget) {
   TakenInputs taken(program);
-  if (!Runner(program).run(inputs, unboundedRun(options), Substitution(), {}, &taken).isError())
+  if (!Runner(program, budget).run(inputs, unboundedRun(options), Substitution(), {}, &taken).isError())
     return std::nullopt;
-  return replayViolation(program, sources, options, inputs, std::move(taken.named));
+  std::optional<Answer> violation = replayViolation(program, sources, options, inputs, std::move(taken.named), budget);
+  if (violation && taken.unlistedZeros != 0)
+    violation->notes.emplace_back("the inputs that are not listed are 0");
+  return violation;
 }
 
 std::optional<InputValues> sampleFailingInputs(const Program &program, const BoundedOptions &options,
@@ -87,7 +96,7 @@ std::optional<InputValues> sampleFailingInputs(const Program &program, const Bou
   if (program.inputs.empty())
     return std::nullopt;
   InputSampler sampler(program);
-  Runner runner(program);
+  Runner runner(program, budget);
   RunOptions running = unboundedRun(options);
   for (uint32_t size : {16U, 128U, 1024U, 4096U, 32768U}) {
     running.maxSteps = StepsOfRound * size;

@@ -9,7 +9,7 @@ namespace tenon::seq {
 
 /// Runs the program on these inputs, and reports its error if it has one.
 std::optional<Answer> violationOn(const Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
-                                  const InputValues &inputs);
+                                  const InputValues &inputs, const Budget &budget);
 
 /// Tries a fixed sample of inputs, the small ones first, for a fraction of a second. That finds many errors which take
 /// more rounds than a solver can follow.

@@ -20,7 +20,7 @@ std::optional<Answer> decideByLongRun(const Program &program, const SourceMgr &s
   running.maxSteps = MostSteps;
   // Where undefined behavior is ignored, a variable that is read without a value is an input.
   running.checkUnset = true;
-  Outcome outcome = Runner(program).run({}, running);
+  Outcome outcome = Runner(program, budget).run({}, running);
   bool hasEnded =
       !outcome.gap && (outcome.kind == Outcome::Kind::Finished || outcome.kind == Outcome::Kind::AssumptionFailed);
   if ((!hasEnded && !outcome.isError()) || (outcome.kind == Outcome::Kind::Undefined && !options.checkUndefined))
@@ -36,7 +36,7 @@ std::optional<Answer> decideByLongRun(const Program &program, const SourceMgr &s
   answer.notes.push_back("the run has " + std::to_string(outcome.steps) + " operations, and the trace only the first");
   running.maxSteps = ShownSteps;
   SourcePlace fault = placeOfError(program, sources, outcome);
-  answer.counterexample = describeRun(program, sources, {}, running, Substitution(), {}, outcome);
+  answer.counterexample = describeRun(program, sources, {}, running, Substitution(), {}, outcome, budget);
   answer.counterexample->fault = std::move(fault);
   return answer;
 }

@@ -29,12 +29,13 @@ static Answer checkInTurns(const Program &program, const SourceMgr &sources, con
   if (bounded.verdict != Verdict::Unknown || lacksFormula(bounded) || budget.exceeded() != Budget::Limit::None)
     return bounded;
 
-  auto replay = [&](const InputValues &inputs) { return violationOn(program, sources, options, inputs); };
+  auto replay = [&](const InputValues &inputs) { return violationOn(program, sources, options, inputs, budget); };
   ProofSearch search(program, sources, options, replay, budget);
   if (std::optional<Answer> answer = search.playUpTo(1))
     return *answer;
   if (std::optional<InputValues> inputs = sampleFailingInputs(program, options, budget))
-    return *replay(*inputs);
+    if (std::optional<Answer> answer = replay(*inputs))
+      return *answer;
   if (std::optional<Answer> answer = decideByLongRun(program, sources, options, budget))
     return *answer;
   if (wasInterrupted && budget.exceeded() == Budget::Limit::None)

@@ -32,8 +32,8 @@ private:
 
 } // namespace
 
-BehaviorSample::BehaviorSample(const Program &sequential, const RunOptions &runOptions)
-    : program(sequential), options(runOptions), runner(sequential) {
+BehaviorSample::BehaviorSample(const Program &sequential, const RunOptions &runOptions, const Budget &runBudget)
+    : program(sequential), options(runOptions), budget(runBudget), runner(sequential, runBudget) {
   constexpr size_t Wanted = 100, Tries = 400;
   std::vector<int64_t> constants = {0, 1, 2, 3, 10};
   for (const Expr &expr : program.exprs)
@@ -132,7 +132,7 @@ bool BehaviorSample::holdsBeyondBound(const Substitution &mutants, ArrayRef<Numb
   if (!ending) {
     ending.emplace();
     Program lenient = withoutAssertions(program);
-    Runner original(lenient);
+    Runner original(lenient, budget);
     for (InputValues &inputs : smallInputs())
       if (original.run(inputs, {NoBound, false, Steps}).kind == Outcome::Kind::Finished)
         ending->push_back(std::move(inputs));

@@ -16,7 +16,7 @@ Program withoutAssertions(Program program);
 /// constants and their neighbors, and any others.
 class BehaviorSample {
 public:
-  BehaviorSample(const Program &program, const RunOptions &options);
+  BehaviorSample(const Program &program, const RunOptions &options, const Budget &budget);
 
   size_t size() const { return runs.size(); }
   /// How many runs decide, assign and return the same in a mutant; nullopt if it has an error in one of the runs that
@@ -39,6 +39,7 @@ private:
 
   const Program &program;
   RunOptions options;
+  const Budget &budget;
   Runner runner;
   std::vector<Run> runs;
   std::vector<InputValues> others;                ///< Inputs with an error.

@@ -57,7 +57,7 @@ static bool outgrowsFormula(const Program &program, MutantRules rules, uint64_t 
   solver.add(rules.violation(terms, formula));
   rules.run.checkBounds = program.hasBytesBesideCells();
   return solver.check(budget) == SmtAnswer::Satisfiable &&
-         !Runner(lenient).run(inputsOf(lenient, formula, solver), rules.run).isError();
+         !Runner(lenient, budget).run(inputsOf(lenient, formula, solver), rules.run).isError();
 }
 
 static MutantRules rulesOf(const Program &program, const MutationRepairOptions &options, const Budget &budget) {
@@ -117,7 +117,7 @@ public:
          MutantFormula &formula, MutationRepairResult &repairs)
       : program(sequential), options(repairOptions), budget(runBudget), mutants(formula), result(repairs),
         validator(formula, repairOptions, repairs.statistics, runBudget), enumerator(countsOf(formula)),
-        behavior(sequential, formula.rules.run), runner(sequential) {}
+        behavior(sequential, formula.rules.run, runBudget), runner(sequential, runBudget) {}
 
   void run(const std::function<void(const ProgramRepair &)> &onRepair);
 
@@ -263,7 +263,7 @@ SmtAnswer Search::reaches(const Program &version, StmtId assertion) const {
   Program probe = failingAt(assertion, version);
   MutantRules rules{mutants.rules.run};
   rules.run.checkBounds = rules.run.checkUndefined = false;
-  if (Runner(probe).run(result.counterexample, rules.run).kind == Outcome::Kind::AssertionFailed)
+  if (Runner(probe, budget).run(result.counterexample, rules.run).kind == Outcome::Kind::AssertionFailed)
     return SmtAnswer::Satisfiable;
   return canBreak(probe, rules, usualEffort(), budget);
 }

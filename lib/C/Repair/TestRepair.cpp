@@ -54,9 +54,9 @@ private:
     size_t missing = 0; ///< So much of the expected output was not written.
 
     bool passes() const { return outcome.kind == Outcome::Kind::Finished && missing == 0; }
-    bool needsMoreSteps() const { return outcome.kind == Outcome::Kind::StepsExhausted; }
+    bool needsMoreSteps() const { return outcome.kind == Outcome::Kind::StepsExhausted && !outcome.lacksMemory; }
     /// Tenon cannot follow the run, which is no fault of the program.
-    bool isUndecided() const { return outcome.kind == Outcome::Kind::BoundReached; }
+    bool isUndecided() const { return outcome.kind == Outcome::Kind::BoundReached || outcome.lacksMemory; }
     bool isUnfinished() const {
       return needsMoreSteps() || isUndecided() || outcome.kind == Outcome::Kind::StackOverflow;
     }
@@ -114,6 +114,7 @@ private:
   std::vector<Version> repairs;
   std::vector<Version> oddRepairs; ///< They have more oddities than the original, and count only if there is no other.
   std::set<uint64_t> examined, measured;
+  bool hasLackedMemory = false; ///< A candidate may have been right, but its run did not fit into the budget.
   Stopwatch watch;
 
   static bool isNew(const Version &version, std::set<uint64_t> &known) {
@@ -148,7 +149,7 @@ TestSearch::Trial TestSearch::attempt(Runner &runner, const ProgramTest &test, u
 TestSearch::Baseline TestSearch::survey(const Program &program) {
   constexpr uint64_t StepsForCharacter = 200, Growth = 4;
   Baseline baseline;
-  Runner runner(program);
+  Runner runner(program, budget);
   uint64_t most = &program == &original.program() ? MostSteps : MostSteps / Patience;
   for (size_t test = 0; test < tests.size() && !isLate(); ++test) {
     BranchRecorder recorder(program);
@@ -203,12 +204,14 @@ std::string TestSearch::failureOf(const ProgramTest &test, const Trial &trial) c
   if (std::string impasse = describeImpasse(original.program(), original.sourceManager(), trial.outcome);
       !impasse.empty())
     return name + impasse;
+  if (trial.outcome.lacksMemory)
+    return name + budget.describe(Budget::Limit::Memory);
   if (trial.isUnfinished())
     return name + "the program does not end, or takes too long";
   if (trial.outcome.isError() && trial.outcome.kind != Outcome::Kind::WrongOutput)
     return name + describeError(original.program(), original.sourceManager(), trial.outcome) +
            (trial.outcome.isUndefined() && !reading.checkBounds ? " (--undefined=ignore allows it)" : "");
-  Runner(original.program())
+  Runner(original.program(), budget)
       .run({}, runOptions(test.input, Patience * FewSteps + trial.outcome.steps, appendingTo(output)));
   return name + describeDifference(output, test, isExact);
 }
@@ -230,7 +233,7 @@ void TestSearch::describe(const Baseline &baseline) {
 
 /// Says so if a program passes the tests only because some white space does not count.
 void TestSearch::describeWhiteSpace(const Program &program, StringRef subject) {
-  Runner runner(program);
+  Runner runner(program, budget);
   for (const ProgramTest &test : tests.take_front(isExact ? 0 : given))
     if (uint64_t steps = MostSteps; !isLate())
       if (auto output = outputOf(runner, test.input, steps); output && *output != test.exactOutput)
@@ -258,11 +261,12 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
   if (!frontend)
     return Answer::Fails;
   ++result.statistics.candidates;
-  Runner runner(frontend->program());
+  Runner runner(frontend->program(), budget);
   std::vector<size_t> slow;
   bool hasMended = false;
   for (auto test = baseline.order.begin(); test != baseline.order.end(); ++test) {
     Trial trial = attempt(runner, tests[*test], std::min(patience * baseline.steps[*test], MostSteps));
+    hasLackedMemory |= trial.outcome.lacksMemory;
     if (isLate() || (trial.isUnfinished() && !hasMended))
       return Answer::Unfinished;
     if (trial.isUnfinished()) {
@@ -333,7 +337,7 @@ void TestSearch::keepPromising(const Version &base, ArrayRef<SlipEdit> edits, co
     std::unique_ptr<CFrontend> frontend = isNew(version, measured) ? read(version) : nullptr;
     if (!frontend || countOddities(*frontend) > oddities)
       continue;
-    Runner runner(frontend->program());
+    Runner runner(frontend->program(), budget);
     Conduct conduct;
     version.passed = 0;
     version.progress = 0;
@@ -369,7 +373,7 @@ void TestSearch::rank() {
     varied =
         varyTests(read(repairs.front())->program(), tests.take_front(given), {Inputs, reading.checkUndefined}, budget);
   auto outputsOf = [&](const Program &program) {
-    Runner runner(program);
+    Runner runner(program, budget);
     Outputs outputs;
     uint64_t steps = MostSteps / Compared;
     for (const ProgramTest &test : varied)
@@ -427,6 +431,8 @@ TestRepairResult TestSearch::run() {
     describeWhiteSpace(read({result.repairs.front()})->program(), "repair 1");
   else if (!result.failing && !result.differing)
     describeWhiteSpace(original.program(), "the program");
+  if (result.repairs.empty() && hasLackedMemory && result.limit == Budget::Limit::None)
+    result.limit = Budget::Limit::Memory;
   result.statistics.seconds = watch.seconds();
   return std::move(result);
 }

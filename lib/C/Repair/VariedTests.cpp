@@ -47,7 +47,7 @@ struct InputReading {
 
 class InputWatcher final : public RunObserver {
 public:
-  explicit InputWatcher(const Program &watched) : program(watched), runner(watched) {}
+  InputWatcher(const Program &watched, const Budget &budget) : program(watched), runner(watched, budget) {}
 
   InputReading read(const std::string &input, uint64_t steps, bool checkUndefined) {
     reading = {input};
@@ -239,7 +239,7 @@ std::vector<ProgramTest> varyTests(const Program &program, ArrayRef<ProgramTest>
   constexpr size_t Shortest = 30, AttemptsForTest = 10;
   constexpr uint64_t StepsForTest = 300'000, Growth = 4;
   TestVariation variation(program, options);
-  InputWatcher watcher(program);
+  InputWatcher watcher(program, budget);
   uint64_t steps = StepsForTest, spent = 0, allSteps = StepsForTest * options.count;
   auto read = [&](const std::string &input, uint64_t most) {
     InputReading reading = watcher.read(input, most, options.checkUndefined);

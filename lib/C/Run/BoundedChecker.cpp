@@ -60,10 +60,10 @@ private:
 
 /// The run in which all inputs are 0. It is the only one if it takes none.
 struct PlainRun : RunObserver {
-  PlainRun(const Program &program, RunOptions options) {
+  PlainRun(const Program &program, RunOptions options, const Budget &budget) {
     // Where undefined behavior is ignored, a variable without a value is an input. That matters only if it is read.
     options.checkUnset = true;
-    outcome = Runner(program).run({}, options, Substitution(), {}, this);
+    outcome = Runner(program, budget).run({}, options, Substitution(), {}, this);
     hasTaken |= !options.checkUndefined && outcome.kind == Outcome::Kind::Undefined;
   }
   void took(InputId, uint64_t, const Number &) override { hasTaken = true; }
@@ -124,6 +124,8 @@ private:
     if (!earlier.plain || earlier.plain->hasTaken)
       return "";
     const Outcome &outcome = earlier.plain->outcome;
+    if (outcome.lacksMemory)
+      return "no violation until " + budget.describe(Budget::Limit::Memory);
     if (outcome.kind == Outcome::Kind::StepsExhausted)
       return outcome.steps > RunOptions().maxSteps
                  ? "no violation in the first ten million operations, which are the limit of a run"
@@ -149,7 +151,8 @@ private:
 
   /// A program that takes no input has one execution, which decides if it ends soon enough.
   bool runsWithoutInputs() {
-    const PlainRun &run = earlier.plain ? *earlier.plain : earlier.plain.emplace(program, unboundedRun(options));
+    const PlainRun &run =
+        earlier.plain ? *earlier.plain : earlier.plain.emplace(program, unboundedRun(options), budget);
     if (run.hasTaken || !limitOfRun().empty() || (run.outcome.gap && !run.outcome.isError()))
       return false;
     if (run.outcome.isError())
@@ -205,6 +208,7 @@ private:
   SmtAnswer check(Term goal) {
     if (goal->op() == TermOp::Constant && goal->constant().numerator == 0)
       return SmtAnswer::Unsatisfiable;
+    SmtWatch watch(smt, budget); // A push turns the assumptions into clauses, which can take all memory.
     solver.push();
     solver.add(goal);
     SmtAnswer answer = solver.check(budget);
@@ -282,7 +286,7 @@ private:
   }
 
   void replay(const InputValues &values, std::vector<Valuation> listed, SMRange failure = {}) {
-    std::optional<Answer> violation = replayViolation(program, sources, options, values, std::move(listed));
+    std::optional<Answer> violation = replayViolation(program, sources, options, values, std::move(listed), budget);
     if (!violation)
       return decline("a formula cannot express all that the program does with pointers, jumps or its library" +
                      (failure.isValid() ? ", as at " + placeOf(sources, failure) : ""));
@@ -342,11 +346,11 @@ RunOptions unboundedRun(const BoundedOptions &options) {
 }
 
 std::optional<Answer> replayViolation(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
-                                      const InputValues &inputs, std::vector<Valuation> named) {
+                                      const InputValues &inputs, std::vector<Valuation> named, const Budget &budget) {
   Answer answer;
   Outcome outcome;
   answer.counterexample =
-      describeRun(program, sources, inputs, unboundedRun(options), Substitution(), std::move(named), outcome);
+      describeRun(program, sources, inputs, unboundedRun(options), Substitution(), std::move(named), outcome, budget);
   if (!outcome.isError())
     return std::nullopt;
   answer.verdict = Verdict::Violated;
@@ -456,7 +460,7 @@ bool hasNoRun(const Program &program, const BoundedOptions &options, const Budge
     return false;
   RunOptions running = unboundedRun(options);
   running.maxSteps = FewSteps;
-  PlainRun plain(program, running);
+  PlainRun plain(program, running, budget);
   if (plain.outcome.kind != Outcome::Kind::AssumptionFailed)
     return false;
   if (!plain.hasTaken || !hasSolver() || program.floating.isValid())

@@ -150,6 +150,8 @@ private:
     Run::Step step = stepAt(sources, range, text.empty() ? textOf(range) : std::move(text), functionName());
     if (steps.empty() || steps.back().shown() != step.shown() || lastName == name || name.empty())
       steps.push_back(std::move(step));
+    if (size_t count = leaveOutMiddle(steps))
+      steps[KeptSteps] = stepAt(sources, {}, textOfOmission(leftOut += count), steps[KeptSteps].movers.front());
     lastName = name;
     std::optional<Rational> shown = type.isFloat ? decimalOf(type, static_cast<int64_t>(value)) : Rational(value);
     if (!name.empty() && shown)
@@ -161,13 +163,14 @@ private:
   std::vector<FunctionId> functions;
   std::vector<ExprId> calls; ///< Of them.
   std::string lastName;
+  size_t leftOut = 0;
 };
 
 } // namespace
 
 Run describeRun(const Program &program, const SourceMgr &sources, const InputValues &inputs, const RunOptions &options,
-                const Substitution &mutants, std::vector<Valuation> named, Outcome &outcome) {
-  Runner runner(program);
+                const Substitution &mutants, std::vector<Valuation> named, Outcome &outcome, const Budget &budget) {
+  Runner runner(program, budget);
   RunRecorder recorder(program, sources);
   outcome = runner.run(inputs, options, mutants, {}, &recorder);
   Run result;

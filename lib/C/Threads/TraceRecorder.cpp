@@ -168,15 +168,13 @@ void TraceRecorder::dropRepetition() {
 
 /// Keeps the beginning and the end of a very long run.
 void TraceRecorder::shorten() {
-  constexpr size_t Kept = 500;
-  if (lines.size() < 4 * Kept)
+  size_t count = leaveOutMiddle(lines);
+  if (count == 0)
     return;
-  size_t count = lines.size() - 2 * Kept;
-  lines.erase(lines.begin() + Kept, lines.end() - Kept);
   linesLeftOut += count;
-  lines[Kept] = {lines[Kept].thread, {}, "(" + std::to_string(linesLeftOut + 1) + " steps are left out)"};
+  lines[KeptSteps] = {lines[KeptSteps].thread, {}, textOfOmission(linesLeftOut)};
   for (Hold &hold : held)
-    hold.line = hold.line > Kept + count ? hold.line - count : std::min(hold.line, Kept);
+    hold.line = hold.line > KeptSteps + count ? hold.line - count : std::min(hold.line, KeptSteps);
 }
 
 void TraceRecorder::add(std::string name, Value value, ScalarType type, bool isWrite) {

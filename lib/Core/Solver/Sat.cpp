@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Solver/Sat.h"
 
+#include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
 
 #include "minisat/core/Solver.h"
@@ -75,38 +76,49 @@ lbool SatSolver::Engine::search(const Budget &budget, uint64_t mostConflicts, Bu
   return answer;
 }
 
-SatSolver::SatSolver() : engine(std::make_unique<Engine>()) {}
+/// Makes a call in which MiniSat allocates. Once that has failed, a variable or a clause may be missing, so no further
+/// call is made.
+static void callMinisat(Budget::Limit &limit, llvm::function_ref<void()> call) {
+  if (limit == Budget::Limit::Memory)
+    return;
+  try {
+    call();
+  } catch (const Minisat::OutOfMemoryException &) {
+    noteShortage(Shortage::Allocation);
+    limit = Budget::Limit::Memory;
+  }
+}
+
+SatSolver::SatSolver() {
+  callMinisat(limitReached, [&] { engine = std::make_unique<Engine>(); });
+}
+
 SatSolver::~SatSolver() = default;
 
 SatLiteral SatSolver::addVariable() {
-  ++variables;
-  engine->pending += 150;
-  return SatLiteral(static_cast<uint32_t>(engine->solver.newVar()));
+  callMinisat(limitReached, [&] {
+    engine->pending += 150;
+    engine->solver.newVar();
+  });
+  return SatLiteral(static_cast<uint32_t>(variables++));
 }
 
 void SatSolver::addClause(llvm::ArrayRef<SatLiteral> clause) {
   ++clauses;
-  engine->pending += 200 + 20 * clause.size();
-  engine->fillBuffer(clause);
-  try {
+  callMinisat(limitReached, [&] {
+    engine->pending += 200 + 20 * clause.size();
+    engine->fillBuffer(clause);
     engine->solver.addClause_(engine->buffer);
-  } catch (const Minisat::OutOfMemoryException &) {
-    limitReached = Budget::Limit::Memory;
-  }
+  });
 }
 
 SatSolver::Answer SatSolver::solve(llvm::ArrayRef<SatLiteral> assumptions, const Budget &budget) {
-  // A clause that was lost stays lost.
-  if (limitReached == Budget::Limit::Memory)
-    return Answer::Unknown;
   failed.clear();
-  engine->fillBuffer(assumptions);
   lbool answer = l_Undef;
-  try {
+  callMinisat(limitReached, [&] {
+    engine->fillBuffer(assumptions);
     answer = engine->search(budget, mostConflicts, limitReached);
-  } catch (const Minisat::OutOfMemoryException &) {
-    limitReached = Budget::Limit::Memory;
-  }
+  });
   if (answer == l_Undef)
     return Answer::Unknown;
   if (answer == l_True)

@@ -5,6 +5,7 @@
 #include "llvm/Support/ErrorHandling.h"
 
 #include <chrono>
+#include <numeric>
 #include <thread>
 
 // The bindings for C++ would need another library.
@@ -26,10 +27,6 @@ Ranks::Ranks() : requests(std::make_unique<Requests>()) {
     llvm::report_fatal_error("this MPI cannot be used by a program with threads", /*gen_crash_diag=*/false);
   MPI_Comm_rank(MPI_COMM_WORLD, &ownRank);
   MPI_Comm_size(MPI_COMM_WORLD, &rankCount);
-  MPI_Comm machine = MPI_COMM_NULL;
-  MPI_Comm_split_type(MPI_COMM_WORLD, MPI_COMM_TYPE_SHARED, 0, MPI_INFO_NULL, &machine);
-  MPI_Comm_size(machine, &localCount);
-  MPI_Comm_free(&machine);
 }
 
 Ranks::~Ranks() {
@@ -51,6 +48,20 @@ void Ranks::broadcast(std::vector<uint64_t> &words) {
   words.resize(size);
   inPieces(words, start);
   wait();
+}
+
+std::vector<uint64_t> Ranks::gatherOnThisMachine(llvm::ArrayRef<uint64_t> words) {
+  MPI_Comm machine = MPI_COMM_NULL;
+  MPI_Comm_split_type(MPI_COMM_WORLD, MPI_COMM_TYPE_SHARED, 0, MPI_INFO_NULL, &machine);
+  int rankCount = 0, size = static_cast<int>(words.size());
+  MPI_Comm_size(machine, &rankCount);
+  std::vector<int> sizes(rankCount), starts(rankCount);
+  MPI_Allgather(&size, 1, MPI_INT, sizes.data(), 1, MPI_INT, machine);
+  std::exclusive_scan(sizes.begin(), sizes.end(), starts.begin(), 0);
+  std::vector<uint64_t> all(starts.back() + sizes.back());
+  MPI_Allgatherv(words.data(), size, MPI_UINT64_T, all.data(), sizes.data(), starts.data(), MPI_UINT64_T, machine);
+  MPI_Comm_free(&machine);
+  return all;
 }
 
 void Ranks::unite(llvm::MutableArrayRef<uint64_t> bits) {

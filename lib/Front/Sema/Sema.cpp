@@ -6,6 +6,7 @@
 #include "OpenAnalysis.h"
 
 #include "tenon/Front/Sema/Reanalysis.h"
+#include "tenon/Support/Characters.h"
 #include "tenon/Support/NameSuggestion.h"
 
 #include "llvm/ADT/SmallString.h"
@@ -360,7 +361,7 @@ std::optional<Value> Analyzer::overrideValue(StringRef name, SMRange where) {
   if (entry == options.overrides.end() || isInLibrary(where))
     return std::nullopt;
   usedOverrides.insert(name);
-  std::optional<Value> value = parseOverride(entry->second, *model->labels);
+  std::optional<Value> value = parseOverride(canonicalName(entry->second), *model->labels);
   if (!value)
     diagnostics.error(where, "-D gives '" + name + "' the value '" + entry->second +
                                  "', which is neither a 32-bit number nor a label");

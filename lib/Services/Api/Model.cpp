@@ -91,7 +91,7 @@ bool ApiCall::open(bool takesHoles) {
   WorkspaceOptions how;
   how.check.certify = options.certify;
   for (const auto &[name, value] : model.constants)
-    how.sema.overrides[canonicalName(name)] = canonicalName(value);
+    how.sema.overrides[canonicalName(name)] = value;
   workspace.emplace(std::move(how), budget);
   workspace->frontend().overlay = [this](StringRef path) {
     return path == model.path && model.text ? std::optional(withLineFeeds(*model.text)) : std::nullopt;

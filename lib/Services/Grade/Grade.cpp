@@ -4,9 +4,9 @@
 
 #include "Marking.h"
 
-#include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/Parcel.h"
+#include "tenon/Support/SystemFailure.h"
 #include "tenon/Support/WorkerPool.h"
 
 #include <ctime>
@@ -56,7 +56,7 @@ static Submission markWithinLimits(Exercise &exercise, const HandedFile &file, H
       [&exercise, &file, level] { return markFile(exercise, file, level, Budget()); });
   std::future<Submission> result = task->get_future();
   if (!startWithLargeStack([task] { (*task)(); }))
-    return undecidedBecause(describeShortage(Shortage::Threads));
+    failBySystem("cannot start a thread", std::make_error_code(std::errc::resource_unavailable_try_again));
   while (result.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) {
     if (double(std::clock()) / CLOCKS_PER_SEC > options.seconds)
       return undecidedBecause(wording.describe(Budget::Limit::Time));
@@ -99,11 +99,8 @@ static std::string markApart(Exercise &exercise, ArrayRef<HandedFile> files, Hin
       stopped = budget.describe(limit);
     return !stopped.empty();
   };
-  runJobs(files.size(), exercise.options.jobs, mark, isStopped, [&](const EndedJob &ended) {
-    if (ended.status == EndedJob::Status::Refused)
-      stopped = describeShortage(Shortage::Threads);
-    results[ended.job] = unpackParcel<Submission>(ended.answer);
-  });
+  runJobs(files.size(), exercise.options.jobs, mark, isStopped,
+          [&](const EndedJob &ended) { results[ended.job] = unpackParcel<Submission>(ended.answer); });
   return stopped;
 }
 

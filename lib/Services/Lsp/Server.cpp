@@ -319,6 +319,15 @@ static void limitMemory(double gib) {
   limitData(static_cast<size_t>(std::min((gib * 1.25 + Own) * GiB, static_cast<double>(SIZE_MAX / 2))));
 }
 
+/// A failure of the system, such as a full disk, ends the job with its cause, and the server goes on.
+static void failAlone() {
+  remove_fatal_error_handler();
+  install_fatal_error_handler([](void *, const char *reason, bool) {
+    Worker::report(formatv("{0}", json::Value(json::Object{{"failure", utf8(reason)}})).str());
+    std::_Exit(1);
+  });
+}
+
 void Session::startWaiting() {
   auto runsHeavily = [](const Job &job) { return job.worker && job.isHeavy(); };
   for (auto job = jobs.begin(); job != jobs.end();) {
@@ -332,12 +341,13 @@ void Session::startWaiting() {
     noteShortage(Shortage::Unknown);
     current->worker = Worker::start([&] {
       limitMemory(options.maxMemory);
+      failAlone();
       std::string text;
       raw_string_ostream(text) << current->work();
       return text;
     });
     if (!current->worker)
-      abandon(current, ErrorCode::InternalError, "the system has no more processes");
+      abandon(current, ErrorCode::InternalError, "cannot start a process: " + errnoAsErrorCode().message());
   }
 }
 
@@ -367,7 +377,7 @@ void Session::finish(std::list<Job>::iterator job) {
     static constexpr const char *Names[] = {"analysis", "lowering", "look", "search", "renaming", "check", "repair"};
     std::string message =
         std::string("the ") + Names[static_cast<size_t>(ended.kind)] + " of " + ended.uri + " broke down";
-    if (Shortage last = lastShortage(); last == Shortage::Allocation || last == Shortage::Threads)
+    if (Shortage last = lastShortage(); last == Shortage::Allocation)
       message += ": " + describeShortage(last);
     else if (!ended.lastWords.empty())
       message += ": " + ended.lastWords;

@@ -2,6 +2,9 @@
 
 #include "tenon/Support/WorkerPool.h"
 
+#include "tenon/Support/Host/Supervisor.h"
+#include "tenon/Support/SystemFailure.h"
+
 #include <gtest/gtest.h>
 
 #include <csignal>
@@ -129,11 +132,19 @@ TEST(WorkerPool, AJobWithoutAProcessWaitsForAnotherToEnd) {
     EXPECT_EQ(all[job].answer, std::to_string(job));
 }
 
-TEST(WorkerPool, RefusesJobsIfThereAreNoWorkers) {
-  std::vector<EndedJob> all = runWithSpareFiles(0, 3);
-  ASSERT_EQ(all.size(), 3U);
-  for (size_t job = 0; job < all.size(); ++job) {
-    EXPECT_EQ(all[job].job, job);
-    EXPECT_EQ(all[job].status, Status::Refused);
-  }
+TEST(WorkerPoolDeathTest, FailsWithTheCauseIfNoJobCanStart) {
+  auto run = [] {
+    reportFailuresOfSystem();
+    runWithSpareFiles(0, 3);
+  };
+  EXPECT_EXIT(run(), testing::ExitedWithCode(2), "tenon: cannot start a process: Too many open files");
+}
+
+TEST(WorkerPoolDeathTest, AWorkerPassesOnAFailureOfTheSystem) {
+  auto work = [](size_t) -> std::string { failBySystem("cannot write", make_error_code(std::errc::io_error)); };
+  auto run = [&] {
+    reportFailuresOfSystem();
+    runJobs(1, 1, work, never, [](const EndedJob &) {});
+  };
+  EXPECT_EXIT(run(), testing::ExitedWithCode(2), "tenon: cannot write: Input/output error");
 }

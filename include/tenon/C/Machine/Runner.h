@@ -14,6 +14,7 @@
 
 #include "tenon/C/Machine/Gap.h"
 #include "tenon/C/Read/SequentialProgram.h"
+#include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/DynamicAPInt.h"
 
@@ -52,7 +53,7 @@ struct Outcome {
     WrongOutput,
     AssumptionFailed,
     BoundReached,   ///< `statement` is the loop, or `expr` a recursive call or the place of the gap.
-    StepsExhausted, ///< The run has used up its steps, or the room for objects.
+    StepsExhausted, ///< The run has used up its steps, the room for objects, or the memory of the budget.
     StackOverflow,  ///< At the call `expr`, the compiled program would have used up a stack of 8 MiB.
   };
   Kind kind = Kind::Finished;
@@ -63,6 +64,7 @@ struct Outcome {
   uint64_t steps = 0;
   /// If this is set, the platform could also have gone another way, or the run could not be followed.
   std::optional<Gap> gap = {};
+  bool lacksMemory = false; ///< With StepsExhausted: the memory of the budget has ended the run.
   bool isUndefined() const { return kind == Kind::OutOfBounds || kind == Kind::Undefined; }
   bool isError() const { return kind == Kind::AssertionFailed || kind == Kind::WrongOutput || isUndefined(); }
 };
@@ -85,8 +87,9 @@ public:
 /// functions may not.
 class Runner {
 public:
-  /// Compiles the program, in linear time.
-  explicit Runner(const Program &program);
+  /// Compiles the program, in linear time. Runs keep to the memory of the budget, which must outlive the runner. Their
+  /// time is limited only by their steps, so that a violation can still be replayed after the deadline.
+  Runner(const Program &program, const Budget &budget);
   ~Runner();
   Runner(const Runner &) = delete;
   Runner &operator=(const Runner &) = delete;

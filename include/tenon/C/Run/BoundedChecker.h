@@ -51,7 +51,7 @@ RunOptions unboundedRun(const BoundedOptions &options);
 /// Returns the violation that the program has on these inputs, of which `named` are listed, if it has one.
 std::optional<Answer> replayViolation(const Program &program, const llvm::SourceMgr &sources,
                                       const BoundedOptions &options, const InputValues &inputs,
-                                      std::vector<Valuation> named);
+                                      std::vector<Valuation> named, const Budget &budget);
 
 /// What a proof is worth if the program has no assertion. Otherwise the result is empty.
 std::string remarkOnProof(const Program &program, const BoundedOptions &options);
@@ -64,10 +64,10 @@ std::string nameOfInput(const Program &program, InputId id, uint64_t element, un
 bool refuseFloating(const Program &program, DiagnosticEngine &diagnostics);
 
 /// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
-/// their values.
+/// their values. Of a very long run, only the beginning and the end are kept.
 Run describeRun(const seq::Program &program, const llvm::SourceMgr &sources, const seq::InputValues &inputs,
                 const seq::RunOptions &options, const seq::Substitution &mutants, std::vector<Valuation> named,
-                seq::Outcome &outcome);
+                seq::Outcome &outcome, const Budget &budget);
 
 /// Why a run that `describeRun` has described fails, as in "division by 0 at prog.c:3:10: 7 / 0".
 std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
@@ -90,6 +90,21 @@ std::string placeOf(const llvm::SourceMgr &sources, llvm::SMRange range);
 std::string textOf(llvm::SMRange range);
 /// The step of a trace in which a function or thread does `text` at a place.
 Run::Step stepAt(const llvm::SourceMgr &sources, llvm::SMRange range, std::string text, const std::string &function);
+
+/// The trace of a very long run keeps so many steps of its beginning, and at least as many of its end.
+constexpr size_t KeptSteps = 500;
+/// Takes the middle out of a very long trace, and returns the number of steps that it has removed. If that is not 0,
+/// the caller replaces the step at KeptSteps by a note, whose text is textOfOmission() of all removed steps.
+template <typename Step> size_t leaveOutMiddle(std::vector<Step> &trace) {
+  if (trace.size() < 4 * KeptSteps)
+    return 0;
+  size_t count = trace.size() - 2 * KeptSteps;
+  trace.erase(trace.begin() + KeptSteps, trace.end() - KeptSteps);
+  return count;
+}
+inline std::string textOfOmission(size_t removed) {
+  return "(" + std::to_string(removed + 1) + " steps are left out)";
+}
 
 } // namespace tenon::seq
 

@@ -23,10 +23,11 @@ public:
 
   unsigned own() const { return ownRank; }
   unsigned count() const { return rankCount; }
-  unsigned countOnThisMachine() const { return localCount; }
 
   /// Gives every rank the words of rank 0.
   void broadcast(std::vector<uint64_t> &words);
+  /// Returns the words of all ranks on this machine, one after the other.
+  static std::vector<uint64_t> gatherOnThisMachine(llvm::ArrayRef<uint64_t> words);
   /// Sets each bit that some rank has set.
   void unite(llvm::MutableArrayRef<uint64_t> bits);
   /// Starts to fill `all` with the value of each rank. Both are in use until wait() returns.
@@ -46,7 +47,7 @@ private:
   void startGathering(const void *value, void *all, int bytes);
 
   std::unique_ptr<Requests> requests;
-  int ownRank = 0, rankCount = 1, localCount = 1;
+  int ownRank = 0, rankCount = 1;
 };
 
 } // namespace tenon

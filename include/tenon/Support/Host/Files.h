@@ -18,9 +18,6 @@ bool waitForInput(llvm::ArrayRef<int> descriptors, int milliseconds);
 using FileStamp = std::array<int64_t, 4>;
 FileStamp fileStamp(const std::string &path);
 
-/// Makes a closed pipe an error of writing, which can be reported, instead of the end of the process.
-void surviveClosedPipes();
-
 } // namespace tenon
 
 #endif // TENON_SUPPORT_HOST_FILES_H

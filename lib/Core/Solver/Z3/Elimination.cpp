@@ -114,7 +114,7 @@ Projection project(SmtContext &context, ArrayRef<Term> variables, Term condition
     z3::expr formula = bridge.translate(condition);
     z3::solver solver = bridge.quickSolver();
     bridge.setEffort(solver, DefaultSmtEffort / 10);
-    solver.add(formula);
+    bridge.add(solver, formula);
     for (unsigned i = 0; i <= maxModels && budget.exceeded() == Budget::Limit::None; ++i) {
       z3::check_result answer = bridge.reason([&] { return solver.check(); });
       if (answer != z3::sat) {
@@ -126,7 +126,7 @@ Projection project(SmtContext &context, ArrayRef<Term> variables, Term condition
       if (!part || hasVariables(part, variables))
         break;
       parts.push_back(part);
-      solver.add(!bridge.translate(part));
+      bridge.add(solver, !bridge.translate(part));
     }
   } catch (const z3::exception &) {
     result.complete = false;

@@ -163,7 +163,7 @@ void HornSolver::findPossible() {
   bridge.setEffort(solver, DefaultSmtEffort / 50);
   for (const HornClause &clause : problem.clauses) {
     solver.push();
-    solver.add(bridge.translate(clause.constraint));
+    bridge.add(solver, bridge.translate(clause.constraint));
     isPossible.push_back(bridge.reason([&] { return solver.check(); }) != z3::unsat);
     solver.pop();
   }
@@ -202,6 +202,7 @@ bool HornSolver::readSolution(HornAnswer &answer) {
 
 HornAnswer HornSolver::solve(const Budget &budget) {
   HornAnswer answer;
+  bridge.resume();
   setParameters();
   declare();
   findPossible();

@@ -29,7 +29,7 @@ Z3Bridge &SmtContext::z3() const {
 }
 
 SmtWatch::SmtWatch(SmtContext &context, const Budget &budget)
-    : watch(std::make_unique<Watch>([&context] { context.z3().interrupt(); }, budget)) {}
+    : watch(std::make_unique<Watch>([&bridge = context.z3()] { bridge.interrupt(); }, budget)) {}
 SmtWatch::~SmtWatch() {
   watch->stop();
 }
@@ -95,12 +95,12 @@ bool SmtSolver::Engine::isUnsatisfiableInNumbers(const Budget &budget) {
     Term translated = condition ? numbers.condition(condition) : nullptr;
     if (!translated)
       return false;
-    other.add(bridge.translate(translated));
+    bridge.add(other, bridge.translate(translated));
   }
   if (!numbers.sawWords())
     return false;
   for (Term definition : numbers.definitions())
-    other.add(bridge.translate(definition));
+    bridge.add(other, bridge.translate(definition));
   return checkWatched(other, z3::expr_vector(bridge.context), budget) == SmtAnswer::Unsatisfiable;
 }
 
@@ -114,10 +114,10 @@ void SmtSolver::Engine::renewBitSolver() {
       solver.push();
     for (const auto &[condition, level] : conditions)
       if (level == current)
-        solver.add(bridge.translate(condition));
+        bridge.add(solver, bridge.translate(condition));
     for (Term assumption : named)
       if (const Name &known = names.find(assumption)->second; known.level == current)
-        solver.add(z3::implies(known.name, bridge.translate(assumption)));
+        bridge.add(solver, z3::implies(known.name, bridge.translate(assumption)));
   }
 }
 
@@ -151,7 +151,9 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
   // good.
   if (answer == SmtAnswer::Unknown && theory == SmtTheory::Bits && limit == Budget::Limit::None &&
       StringRef(reason).contains("interpreted functions")) {
-    renewBitSolver();
+    guarded([&] { renewBitSolver(); });
+    if (isBroken)
+      return SmtAnswer::Unknown;
     bridge.setEffort(solver, effort, theory);
     answer = checkWatched(solver, assumed, budget);
   }
@@ -169,9 +171,9 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
   z3::solver thorough(bridge.context);
   bridge.setEffort(thorough, effort);
   for (const z3::expr &condition : solver.assertions())
-    thorough.add(condition);
+    bridge.add(thorough, condition);
   for (const z3::expr &condition : assumed)
-    thorough.add(condition);
+    bridge.add(thorough, condition);
   answer = checkWatched(thorough, z3::expr_vector(bridge.context), budget);
   for (unsigned i = 0; answer == SmtAnswer::Unsatisfiable && i < assumed.size(); ++i)
     core.push_back(i);
@@ -200,7 +202,7 @@ z3::expr SmtSolver::Engine::literal(Term assumption) {
   if (known != names.end())
     return known->second.name;
   z3::expr name = bridge.context.bool_const(("a" + std::to_string(assumption->id())).c_str());
-  solver.add(z3::implies(name, condition));
+  bridge.add(solver, z3::implies(name, condition));
   names.emplace(assumption, Name{name, levels});
   return name;
 }
@@ -251,7 +253,7 @@ void SmtSolver::pop(unsigned levels) {
 
 void SmtSolver::add(Term condition) {
   engine->conditions.emplace_back(condition, engine->levels);
-  engine->guarded([&] { engine->solver.add(engine->bridge.translate(condition)); });
+  engine->guarded([&] { engine->bridge.add(engine->solver, engine->bridge.translate(condition)); });
 }
 
 void SmtSolver::addForAll(ArrayRef<Term> variables, Term condition) {
@@ -262,7 +264,7 @@ void SmtSolver::addForAll(ArrayRef<Term> variables, Term condition) {
     z3::expr_vector bound(engine->bridge.context);
     for (Term variable : variables)
       bound.push_back(engine->bridge.translate(variable));
-    engine->solver.add(z3::forall(bound, engine->bridge.translate(condition)));
+    engine->bridge.add(engine->solver, z3::forall(bound, engine->bridge.translate(condition)));
   });
 }
 

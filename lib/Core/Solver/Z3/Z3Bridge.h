@@ -10,6 +10,7 @@
 #include "z3++.h"
 
 #include <atomic>
+#include <mutex>
 #include <unordered_map>
 
 namespace tenon {
@@ -37,11 +38,13 @@ public:
     return std::move(*result);
   }
 
-  /// Any thread may call it. After a failure, Z3 would turn to a frame that is gone.
-  void interrupt() {
-    if (!hasFailed)
-      context.interrupt();
-  }
+  /// Any thread may call it. The context then stays cancelled until resume(): tactics fail, and a solver drops the
+  /// conditions that are added to it without an error.
+  void interrupt();
+  /// Makes the context usable again if it is cancelled. A watch whose budget has ended soon interrupts it again.
+  void resume();
+  /// Adds a condition to a solver, and throws if an interrupt may have dropped it.
+  void add(z3::solver &solver, const z3::expr &condition);
 
   z3::sort sortOf(const Sort &sort);
   z3::expr translate(Term term);
@@ -98,7 +101,8 @@ private:
   Term readFlooredDivision(Z3_decl_kind kind, Term dividend, Term divisor);
   Term foldTerms(TermOp op, llvm::ArrayRef<Term> operands);
 
-  std::atomic<bool> hasFailed = false;
+  std::atomic<bool> hasFailed = false, isInterrupted = false;
+  std::mutex interruptMutex;          ///< It keeps an interrupt from coming in the middle of resume().
   std::unique_ptr<z3::context> owned; ///< It outlives the expressions below.
   std::unordered_map<Term, z3::expr> translated;
   std::unordered_map<unsigned, Entry> readTerms;

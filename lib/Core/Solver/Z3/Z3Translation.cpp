@@ -26,7 +26,34 @@ Z3Bridge::Z3Bridge(TermContext &termContext, std::unique_ptr<z3::context> own)
   Z3_toggle_warning_messages(false);
 }
 
+/// After a failure, Z3 would turn to a frame that is gone.
+void Z3Bridge::interrupt() {
+  std::scoped_lock lock(interruptMutex);
+  isInterrupted = true;
+  if (!hasFailed)
+    context.interrupt();
+}
+
+/// Z3 has no call for this, but a solver clears the flag when it begins a check.
+void Z3Bridge::resume() {
+  if (!isInterrupted || hasFailed)
+    return;
+  std::scoped_lock lock(interruptMutex);
+  z3::solver empty = quickSolver();
+  setEffort(empty, DefaultSmtEffort);
+  hasFailed = empty.check() != z3::sat;
+  isInterrupted = hasFailed.load();
+}
+
+void Z3Bridge::add(z3::solver &solver, const z3::expr &condition) {
+  resume();
+  solver.add(condition);
+  if (isInterrupted)
+    throw z3::exception("canceled");
+}
+
 void Z3Bridge::contain(function_ref<void()> call) {
+  resume();
   try {
     if (!hasFailed && callWithoutEnding(call))
       return;

@@ -2,10 +2,7 @@
 
 #include "tenon/Support/Host/SystemLimits.h"
 
-#include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/MemoryBuffer.h"
-#include "llvm/Support/Path.h"
+#include "tenon/Support/Host/Cgroups.h"
 
 #include <cstdio>
 #include <ctime>
@@ -15,27 +12,12 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-using namespace llvm;
-
 namespace tenon {
-
-static std::string kernelFile(const Twine &path) {
-  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFileAsStream(path);
-  return buffer ? (*buffer)->getBuffer().trim().str() : "";
-}
 
 size_t containerMemory(const std::string &root) {
   size_t least = SystemLimits::None;
-  std::string groups = kernelFile(root + "/proc/self/cgroup");
-  for (StringRef line : split(groups, '\n')) {
-    auto [controllers, group] = line.split(':').second.split(':');
-    if (!controllers.empty() && !is_contained(split(controllers, ','), "memory"))
-      continue;
-    StringRef file = controllers.empty() ? "/memory.max" : "/memory.limit_in_bytes";
-    for (; !group.empty(); group = sys::path::parent_path(group))
-      if (size_t bytes = 0; to_integer(kernelFile(root + "/sys/fs/cgroup/" + controllers + group + file), bytes, 10))
-        least = std::min(least, bytes);
-  }
+  for (const CgroupMemory &limit : cgroupMemoryLimits(root))
+    least = std::min(least, limit.bytes);
   return least;
 }
 

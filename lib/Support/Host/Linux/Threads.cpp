@@ -2,8 +2,11 @@
 
 #include "tenon/Support/Host/Threads.h"
 
+#include "tenon/Support/Host/Cgroups.h"
 #include "tenon/Support/Host/Stack.h"
 #include "tenon/Support/Host/SystemLimits.h"
+
+#include "llvm/Support/Threading.h"
 
 #include <condition_variable>
 #include <thread>
@@ -12,8 +15,9 @@
 
 namespace tenon {
 
+/// LLVM counts only the processors of the affinity mask.
 unsigned processorCount() {
-  return std::thread::hardware_concurrency();
+  return std::min(llvm::hardware_concurrency().compute_thread_count(), cgroupProcessors().value_or(UINT_MAX));
 }
 
 std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)> &work) {

@@ -77,7 +77,7 @@ bool runGuarded(llvm::function_ref<void()> work) { work(); return true; }
 Watch::Watch(const std::function<void()> &, const Budget &) {}
 
 bool waitForInput(llvm::ArrayRef<int>, int) { return true; }
-void surviveClosedPipes() {}
+void reportFailuresOfSystem() {}
 // clang-format on
 
 } // namespace tenon

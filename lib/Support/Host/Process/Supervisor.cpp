@@ -10,6 +10,7 @@
 #include "tenon/Support/ExitCode.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/SystemFailure.h"
 
 #include "llvm/Support/ErrorHandling.h"
 #include "llvm/Support/Signals.h"
@@ -17,6 +18,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <exception>
 #include <mutex>
 #include <new>
@@ -62,8 +64,30 @@ static void maskEndingSignals(int how) {
   llvm_unreachable("it ends the process");
 }
 
-[[noreturn]] static void runShort(Shortage shortage) {
-  noteShortage(shortage);
+/// If this returns, LLVM aborts after an internal error, and would otherwise exit with 1.
+static void onFatalError(void *, const char *reason, bool isInternal) {
+  if (thread_local bool isReporting = false; !isInternal && supervised.fail && !std::exchange(isReporting, true)) {
+    llvm::sys::RunInterruptHandlers();
+    supervised.fail(reason);
+  }
+  std::fprintf(stderr, "tenon: %s\n", reason);
+  if (!isInternal)
+    _exit(static_cast<int>(ExitCode::BadInput));
+}
+
+void reportFailuresOfSystem() {
+  llvm::install_fatal_error_handler(onFatalError);
+  std::signal(SIGPIPE, SIG_IGN);
+  std::signal(SIGCHLD, SIG_DFL); // If the caller ignores it, the exit codes of children are lost.
+  // LLVM installs a handler for this signal, so ignoring it would not last.
+  sigset_t signals;
+  sigemptyset(&signals);
+  sigaddset(&signals, SIGXFSZ);
+  pthread_sigmask(SIG_BLOCK, &signals, nullptr);
+}
+
+[[noreturn]] static void runOutOfMemory() {
+  noteShortage(Shortage::Allocation);
   if (getpid() != supervised.process) // The parent of a worker may get its answer from another one.
     _exit(static_cast<int>(ExitCode::Undecided));
   if (thread_local bool isReporting = false; std::exchange(isReporting, true)) {
@@ -73,19 +97,23 @@ static void maskEndingSignals(int how) {
   static std::mutex first;
   first.lock();
   munmap(supervised.reserve, ReserveBytes);
-  giveUp(describeShortage(shortage));
+  giveUp(describeShortage(Shortage::Allocation));
 }
 
 /// The solvers and the standard library throw where they get no memory or no thread.
 static void onUncaughtException() {
   if (errno == ENOMEM)
-    runShort(Shortage::Allocation);
+    runOutOfMemory();
   try {
     if (std::current_exception())
       throw;
   } catch (const std::system_error &error) {
-    if (error.code() == std::errc::resource_unavailable_try_again)
-      runShort(Shortage::Threads);
+    // The error does not tell whether the memory for a stack was lacking.
+    if (error.code() == std::errc::resource_unavailable_try_again) {
+      if (systemLimits().reservable() != SystemLimits::None)
+        runOutOfMemory();
+      failBySystem("cannot start a thread", error.code());
+    }
   } catch (...) {
     supervised.terminate();
   }
@@ -96,15 +124,15 @@ static void onUncaughtException() {
 static void onInvalidAccess(int signal) {
   std::signal(signal, SIG_DFL);
   if (errno == ENOMEM)
-    runShort(Shortage::Allocation);
+    runOutOfMemory();
   std::raise(signal);
 }
 
 static void prepareForShortage() {
   noteShortage(Shortage::Unknown);
   supervised.reserve = mmap(nullptr, ReserveBytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-  llvm::install_bad_alloc_error_handler([](void *, const char *, bool) { runShort(Shortage::Allocation); });
-  std::set_new_handler([] { runShort(Shortage::Allocation); });
+  llvm::install_bad_alloc_error_handler([](void *, const char *, bool) { runOutOfMemory(); });
+  std::set_new_handler(runOutOfMemory);
   supervised.terminate = std::set_terminate(onUncaughtException);
   if (systemLimits().reservable() == SystemLimits::None)
     return;

@@ -2,10 +2,11 @@
 
 #include "tenon/Support/Host/Worker.h"
 
-#include "tenon/Support/Host/SystemLimits.h"
+#include "llvm/Support/ErrorHandling.h"
 
 #include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <cstring>
 #include <ctime>
 #include <vector>
@@ -20,9 +21,12 @@ namespace tenon {
 
 namespace {
 
+enum class PartKind : uint64_t { Report, Answer, SystemFailure };
+
 /// It stands before each text in the pipe.
 struct PartHeader {
-  uint64_t isAnswer, length;
+  PartKind kind;
+  uint64_t length;
 };
 
 } // namespace
@@ -30,8 +34,8 @@ struct PartHeader {
 /// In a worker, this is its end of the pipe.
 static int pipeToParent = -1;
 
-static void sendPart(llvm::StringRef text, bool isAnswer) {
-  PartHeader header{isAnswer, text.size()};
+static void sendPart(llvm::StringRef text, PartKind kind) {
+  PartHeader header{kind, text.size()};
   std::string part = std::string(reinterpret_cast<const char *>(&header), sizeof header).append(text);
   for (size_t sent = 0; sent < part.size();) {
     ssize_t count = write(pipeToParent, part.data() + sent, part.size() - sent);
@@ -42,7 +46,7 @@ static void sendPart(llvm::StringRef text, bool isAnswer) {
 }
 
 void Worker::report(llvm::StringRef text) {
-  sendPart(text, /*isAnswer=*/false);
+  sendPart(text, PartKind::Report);
 }
 
 /// SIGSTOP would not do, because a group with a stopped process is hung up when its shell ends. Real-time signals are
@@ -78,6 +82,15 @@ double Worker::processorSeconds() const {
   return double(used.tv_sec) + double(used.tv_nsec) / 1e9;
 }
 
+/// An internal error ends only the worker, but a failure of the system concerns its parent too.
+static void onFatalErrorOfWorker(void *, const char *reason, bool isInternal) {
+  if (isInternal)
+    std::fprintf(stderr, "tenon: %s\n", reason);
+  else
+    sendPart(reason, PartKind::SystemFailure);
+  _exit(1);
+}
+
 [[noreturn]] static void runWorker(pid_t parent, int end, llvm::function_ref<std::string()> work) {
   // An interruption is the parent's concern, which ends its workers. It often goes to all processes of the group.
   std::signal(SIGINT, SIG_IGN);
@@ -86,10 +99,12 @@ double Worker::processorSeconds() const {
   if (getppid() != parent)
     _exit(1);
   std::signal(signalToBe(true), awaitEndOfPause);
-  sigset_t blocked = setOfSignals({signalToBe(false)});
+  sigset_t blocked = setOfSignals({signalToBe(false), SIGXFSZ});
   sigprocmask(SIG_SETMASK, &blocked, nullptr);
   pipeToParent = end;
-  sendPart(work(), /*isAnswer=*/true);
+  llvm::remove_fatal_error_handler();
+  llvm::install_fatal_error_handler(onFatalErrorOfWorker);
+  sendPart(work(), PartKind::Answer);
   _exit(0);
 }
 
@@ -113,7 +128,6 @@ std::unique_ptr<Worker> Worker::start(llvm::function_ref<std::string()> work) {
   pthread_sigmask(SIG_SETMASK, &before, nullptr);
   close(ends[1]);
   if (child < 0) {
-    noteShortage(Shortage::Threads);
     close(ends[0]);
     return nullptr;
   }
@@ -138,7 +152,10 @@ bool Worker::receive() {
     std::memcpy(&header, received.data(), sizeof header);
     if (received.size() - sizeof header < header.length)
       break;
-    (header.isAnswer ? result.emplace() : reports.emplace_back()).assign(received, sizeof header, header.length);
+    std::string text = received.substr(sizeof header, header.length);
+    if (header.kind == PartKind::SystemFailure)
+      llvm::report_fatal_error(llvm::Twine(text), /*gen_crash_diag=*/false);
+    (header.kind == PartKind::Answer ? result.emplace() : reports.emplace_back()) = std::move(text);
     received.erase(0, sizeof header + header.length);
   }
   return count == 0;

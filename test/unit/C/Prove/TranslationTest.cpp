@@ -161,7 +161,8 @@ protected:
 
   void compareRuns(const seq::Program &program, const TranslatedSystem &translated,
                    const seq::TranslationOptions &options, const InputValues &inputs) {
-    seq::Runner runner(program);
+    Budget budget;
+    seq::Runner runner(program, budget);
     seq::Outcome outcome = runner.run(inputs, {4, options.checkBounds, 10'000, options.checkUndefined});
     if (outcome.kind >= seq::Outcome::Kind::BoundReached)
       return;

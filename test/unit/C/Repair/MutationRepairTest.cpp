@@ -228,13 +228,12 @@ private:
 class BruteForce {
 public:
   BruteForce(const Program &sequential, llvm::ArrayRef<Mutation> all, unsigned runBound)
-      : program(sequential), mutations(all), options{runBound}, runner(sequential) {
+      : program(sequential), mutations(all), options{runBound}, runner(sequential, budget) {
     UnwindOptions following;
     following.maxSteps = 20'000;
     following.followsConstants = true;
     following.bound = runBound - 1;
     TermContext terms;
-    Budget budget;
     if (UnwoundFormula formula(program, terms, following, budget); formula.limit() == Budget::Limit::None)
       for (auto [loop, rounds] : formula.rounds())
         options.rounds[loop] = rounds + 1;
@@ -282,6 +281,7 @@ private:
   llvm::ArrayRef<Mutation> mutations;
   RunOptions options;
   bool mustEnd = true;
+  Budget budget;
   Runner runner;
 };
 

@@ -53,7 +53,8 @@ TEST(MutationText, MeansWhatTheMutantDoes) {
     Parsed original(randomC(seed));
     ASSERT_TRUE(original.program) << "seed " << seed;
     std::vector<Mutation> mutations = collectMutations(*original.program, {3, {}});
-    Runner runner(*original.program);
+    Budget budget;
+    Runner runner(*original.program, budget);
     for (size_t i = seed % 11; i < mutations.size(); i += 23) {
       ProgramRepair repair;
       repair.patch = {i};
@@ -62,7 +63,7 @@ TEST(MutationText, MeansWhatTheMutantDoes) {
       ASSERT_TRUE(text != original.text || mutations[i].kind == Mutation::Kind::Unknown) << text;
       Parsed repaired(text);
       ASSERT_TRUE(repaired.program) << "seed " << seed << "\n" << text;
-      Runner other(*repaired.program);
+      Runner other(*repaired.program, budget);
       Substitution substitution = substitutionOf(mutations, repair.patch);
       for (int64_t x : {-3, 0, 1, 2, 7}) {
         InputValues inputs(original.program->inputs.size(), {Number(x), Number(1), Number(x + 1), Number(2)});

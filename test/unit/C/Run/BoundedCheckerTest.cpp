@@ -38,7 +38,7 @@ void compareVerdicts(const std::string &text, uint32_t seed, Verdicts &verdicts)
   options.checkUndefined = false;
   Budget budget;
   Answer result = checkBounded(*program, frontend.sourceManager(), options, budget);
-  Runner runner(*program);
+  Runner runner(*program, budget);
   std::mt19937 random(seed);
   bool isCut = false;
   for (unsigned run = 0; run < 60; ++run) {

@@ -129,7 +129,7 @@ void compare(const std::string &text, bool isMath, uint32_t seed) {
   Budget budget;
   UnwoundFormula formula(program, terms, options, budget);
   ASSERT_EQ(formula.limit(), Budget::Limit::None);
-  Runner runner(program);
+  Runner runner(program, budget);
   for (unsigned round = 0; round < 6; ++round) {
     Substitution mutants = round % 2 && seed % 5 ? randomMutants(program, random) : Substitution();
     Evaluation evaluation(formula, mutants, random, isMath);
@@ -186,7 +186,7 @@ TEST(UnwoundFormulaTest, FindsTheUndefinedOperationsOnAllSmallWords) {
     Budget budget;
     UnwoundFormula formula(sketch.program, terms, options, budget);
     ASSERT_EQ(formula.violations().size(), 1U);
-    Runner runner(sketch.program);
+    Runner runner(sketch.program, budget);
     for (int64_t pair = 0; pair < 32 * 32; ++pair) {
       InputValues values{{Number(pair / 32)}, {Number(pair % 32)}};
       DataValue fails = evaluate(formula.violations()[0].condition, [&](VariableId id) {
@@ -275,7 +275,8 @@ TEST(InterpreterTest, TakesInputsInOrderAndTellsWhatHappens) {
       "int main() { int s = 0, i; for (i = 0; i < 3; i++) s += nondet_int(); assert(s != 60); return s; }", "inputs.c");
   const seq::Program *program = frontend.analyze(/*isMath=*/false);
   ASSERT_TRUE(program);
-  Runner runner(*program);
+  Budget budget;
+  Runner runner(*program, budget);
   InputId input = program->exprs[siteOf(*program, Op::Input)].input;
   InputValues values(program->inputs.size());
   values[input] = {Number(10), Number(20), Number(30)};

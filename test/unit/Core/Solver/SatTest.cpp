@@ -3,6 +3,7 @@
 #include "tenon/Core/Solver/Sat.h"
 
 #include "RandomSystems.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include <gtest/gtest.h>
 
@@ -129,4 +130,19 @@ TEST(Sat, FinishesSearchesThatNeedTheWatch) {
   Budget budget;
   budget.setTimeout(600);
   EXPECT_EQ(solver.solve({}, budget), SatSolver::Answer::Unsatisfiable);
+}
+
+TEST(SatDeathTest, ALackOfMemoryForVariablesIsALimit) {
+#ifdef __SANITIZE_ADDRESS__
+  GTEST_SKIP() << "the address sanitizer cannot run under a limit on data";
+#endif
+  auto fill = [] {
+    SatSolver solver;
+    limitData(memoryUse().data + (size_t(32) << 20));
+    while (solver.limit() == Budget::Limit::None)
+      solver.addVariable();
+    solver.addClause(solver.addVariable());
+    std::_Exit(solver.solve({}, Budget()) == SatSolver::Answer::Unknown ? 0 : 1);
+  };
+  EXPECT_EXIT(fill(), testing::ExitedWithCode(0), "");
 }

@@ -4,6 +4,7 @@
 #include "tenon/Core/Solver/Horn.h"
 
 #include "../../../../lib/Core/Solver/Z3/WordsAsNumbers.h"
+#include "../../../../lib/Core/Solver/Z3/Z3Bridge.h"
 #include "RandomSystems.h"
 
 #include <gtest/gtest.h>
@@ -257,6 +258,26 @@ TEST(SmtTest, HardQuestionsEnd) {
   budget.setTimeout(0.3);
   EXPECT_EQ(solver.check(budget), SmtAnswer::Unknown);
   EXPECT_EQ(solver.limit(), Budget::Limit::Time);
+}
+
+TEST(SmtTest, AContextIsUsableAfterAnInterrupt) {
+  TermContext terms;
+  SmtContext context(terms);
+  SmtSolver solver(context);
+  Term x = terms.variable(0, Sort::integer()), y = terms.variable(1, Sort::integer());
+  Term isBetween = terms.andOf({terms.less(terms.integer(5), x), terms.less(x, y)});
+  for (Term condition : {isBetween, terms.less(y, terms.integer(0))}) {
+    context.z3().interrupt();
+    solver.push();
+    context.z3().interrupt();
+    solver.add(condition);
+  }
+  EXPECT_EQ(solver.check(Budget()), SmtAnswer::Unsatisfiable);
+
+  context.z3().interrupt();
+  Term withoutX = eliminate(context, x, isBetween, Budget());
+  ASSERT_TRUE(withoutX);
+  EXPECT_EQ(isValid(context, terms.equal(withoutX, terms.less(terms.integer(6), y)), Budget()), true);
 }
 
 TEST(EliminationTest, AgreesWithTryingAllValues) {

@@ -1,0 +1,80 @@
+//===- tenon/Support/Host/ChildProcess.h - Running other programs ---------===//
+//
+// Tenon starts every other program through this header. A copy of Tenon itself is a Worker (Worker.h).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_SUPPORT_HOST_CHILDPROCESS_H
+#define TENON_SUPPORT_HOST_CHILDPROCESS_H
+
+#include "tenon/Support/Budget.h"
+#include "tenon/Support/Host/Keeper.h"
+
+#include "llvm/ADT/ArrayRef.h"
+#include "llvm/Support/Error.h"
+
+#include <memory>
+#include <vector>
+
+namespace tenon {
+
+struct ChildOptions {
+  /// The descriptors from 1 to this number are pipes to Tenon. So with 1, the program shares Tenon's standard error.
+  unsigned outputs = 1;
+  size_t maxDataBytes = SIZE_MAX; ///< The limit on the memory of each of its processes, as with `ulimit -d`.
+  /// If Tenon ends first, the program gets this long to end by itself, and as long again after SIGTERM.
+  unsigned graceSeconds = 0;
+};
+
+/// A program in a process group of its own. The whole group is killed with this object, and also ends if Tenon does,
+/// even by SIGKILL. The standard input of the program is a pipe.
+class ChildProcess {
+public:
+  /// Starts a program without a shell. The first word is a path, or a name on the PATH. The error says that it is no
+  /// program. If the system has no process or descriptor left, the command fails (SystemFailure.h).
+  static llvm::Expected<std::unique_ptr<ChildProcess>> start(llvm::ArrayRef<std::string> words,
+                                                             const ChildOptions &options);
+  ~ChildProcess();
+  ChildProcess(const ChildProcess &) = delete;
+  ChildProcess &operator=(const ChildProcess &) = delete;
+
+  /// Tenon's end of the pipe that has this descriptor in the program.
+  int pipe(unsigned descriptor) const { return pipes[descriptor]; }
+  void closeInput();
+  /// Sends SIGTERM to the group.
+  void terminate() const;
+  /// Lets the group end as if Tenon had. The destructor then neither kills it nor waits.
+  void abandon() { keeper.release(); }
+
+  /// Waits at most this long for the end of the program, and returns whether it has ended.
+  bool endsWithin(double seconds);
+  /// After the end, this is the exit code, or nullopt if a signal has ended the program.
+  std::optional<int> exitCode() const;
+  /// After the end, this is a predicate such as "has exited with the code 3".
+  std::string describeEnd() const;
+
+private:
+  explicit ChildProcess(unsigned graceSeconds);
+  std::error_code spawn(llvm::ArrayRef<std::string> words, unsigned outputs);
+
+  Keeper keeper;
+  std::vector<int> pipes;
+  int process = 0; ///< It is 0 once the program has ended.
+  int status = 0;
+};
+
+/// What a program has done.
+struct ProgramOutput {
+  std::optional<int> exitCode;
+  std::string end;                ///< See ChildProcess::describeEnd().
+  std::vector<std::string> texts; ///< What it has written, by descriptor.
+};
+
+/// Runs a program with an empty input to its end. The error is that of ChildProcess::start(), or else
+/// `operation_canceled` if the budget has ended.
+llvm::Expected<ProgramOutput> runProgram(llvm::ArrayRef<std::string> words, const ChildOptions &options,
+                                         const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_SUPPORT_HOST_CHILDPROCESS_H

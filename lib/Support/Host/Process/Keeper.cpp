@@ -1,0 +1,65 @@
+//===- Keeper.cpp - Cleaning up after any end -----------------------------===//
+
+#include "tenon/Support/Host/Keeper.h"
+
+#include "tenon/Support/SystemFailure.h"
+
+#include "llvm/Support/Errno.h"
+#include "llvm/Support/Error.h"
+
+#include <csignal>
+#include <utility>
+
+#include <fcntl.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+namespace tenon {
+
+[[noreturn]] static void keep(int lifeline, llvm::function_ref<void()> cleanUp) {
+  setpgid(0, 0);
+  prctl(PR_SET_NAME, "keeper"); // `killall tenon` is not to end it.
+  // Whoever reads Tenon's output must not wait for the keeper.
+  for (int standard : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
+    if (standard != lifeline)
+      close(standard);
+  char byte = 0;
+  llvm::sys::RetryAfterSignal(-1, read, lifeline, &byte, 1);
+  cleanUp();
+  _exit(0);
+}
+
+Keeper::Keeper(llvm::function_ref<void()> cleanUp) {
+  int ends[2];
+  if (pipe2(ends, O_CLOEXEC) != 0)
+    failBySystem("cannot start a process", llvm::errnoAsErrorCode());
+  sigset_t all, before;
+  sigfillset(&all);
+  pthread_sigmask(SIG_SETMASK, &all, &before);
+  process = fork();
+  if (process == 0) {
+    close(ends[1]);
+    keep(ends[0], cleanUp);
+  }
+  pthread_sigmask(SIG_SETMASK, &before, nullptr);
+  if (process < 0)
+    failBySystem("cannot start a process", llvm::errnoAsErrorCode());
+  setpgid(process, process); // The group has to exist before the keeper has had a turn.
+  close(ends[0]);
+  lifeline = ends[1];
+}
+
+Keeper::~Keeper() {
+  if (isReleased())
+    return;
+  kill(process, SIGKILL);
+  llvm::sys::RetryAfterSignal(-1, waitpid, process, nullptr, 0);
+  close(lifeline);
+}
+
+void Keeper::release() {
+  close(std::exchange(lifeline, -1));
+}
+
+} // namespace tenon
