@@ -4,9 +4,11 @@
 
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Lts/Transform.h"
+#include "tenon/Support/PlacedDiagnostic.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
+#include "llvm/Support/SourceMgr.h"
 
 using namespace llvm;
 
@@ -24,7 +26,32 @@ ProcessLowering::ProcessLowering(Lowering &lowering, const ProcessModel &process
 LoweredLts ProcessLowering::run() {
   if (LtsRef lts = expand() ? build() : nullptr)
     return lts;
+  if (failure.progress.empty() && is_contained({Budget::Limit::Time, Budget::Limit::Memory}, failure.limit))
+    failure.progress = "not finished with " + describeLargestPart();
   return failure;
+}
+
+/// The local process with the most index values, or the whole process if it has no indices.
+std::string ProcessLowering::describeLargestPart() const {
+  const SourceMgr &sources = diagnostics.sourceManager();
+  auto withPlace = [&](const Name &written) {
+    PlacedDiagnostic place = placed(sources, {Severity::Error, written.range, {}, {}});
+    bool isIncluded = sources.FindBufferContainingLoc(written.range.Start) != sources.getMainFileID();
+    return "'" + written.text.str() + "' at " + (isIncluded ? place.file + ":" : "line ") +
+           std::to_string(place.begin.line);
+  };
+  auto largest = std::ranges::max_element(blocks, {}, &Block::count);
+  if (largest == blocks.end() || largest->count <= 1)
+    return withPlace(process.name);
+  return withPlace(largest->local->name) + ", which has " + std::to_string(largest->count) + " index values";
+}
+
+/// A lower bound on the memory that build() takes for the states of a block.
+uint64_t ProcessLowering::leastBytesOf(const Block &block) {
+  const BodyModel *body = block.local->body;
+  bool hasEdge = body && body->kind == BodyModel::Kind::Choice &&
+                 any_of(body->alternatives, [](const AlternativeModel *one) { return !one->guard; });
+  return uint64_t(block.count) * (sizeof(size_t) + sizeof(StateId) + (hasEdge ? 4 * sizeof(Edge) : 0));
 }
 
 bool ProcessLowering::expand() {
@@ -71,6 +98,15 @@ bool ProcessLowering::layOut() {
     states += block.count;
   }
   explicitStates = states;
+  // Unreachable index values add to the alphabet too, so all have to be expanded. It may be clear now that they cannot.
+  uint64_t bytes = 0;
+  for (const Block &block : blocks)
+    bytes += leastBytesOf(block);
+  if (constexpr uint64_t Trifle = 1 << 20; bytes > Trifle && !mayAllocate(std::min<uint64_t>(bytes, SIZE_MAX / 2))) {
+    failure.reason = describeLargestPart() + ", cannot be expanded: " + failure.reason;
+    failure.progress = "not begun";
+    return false;
+  }
   for (const Block &block : blocks)
     if (!block.ranges && !nameStates(block))
       return false;
@@ -106,7 +142,8 @@ bool ProcessLowering::layOutBlock(Block &block) {
     }
     count *= size;
     if (count + states > Limit) {
-      diagnostics.error(index.range, "'" + block.local->name.text + "' has too many index values to be expanded");
+      diagnostics.error(index.range, "'" + block.local->name.text + "' has too many index values to be expanded")
+          .note("a process can have " + Twine(Limit) + " states");
       return false;
     }
   }

@@ -48,6 +48,8 @@ private:
   /// Gives offers the labels that finish() gives to their transitions.
   void finishOffers();
   bool expand();
+  std::string describeLargestPart() const;
+  static uint64_t leastBytesOf(const Block &block);
   bool layOut();
   bool layOutBlock(Block &block);
   const Block &blockOf(StateId namedState) const;

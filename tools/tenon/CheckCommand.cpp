@@ -3,6 +3,7 @@
 #include "Session.h"
 
 #include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Services/Report/Report.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -30,7 +31,7 @@ static void nameRepairs(const Model &model, const std::string &file, MutableArra
 /// False if the file has errors.
 static bool checkFile(Session &session, const std::string &file, FileReport &report) {
   report.file = file;
-  std::unique_ptr<Workspace> workspace = session.open(file);
+  std::shared_ptr<Workspace> workspace = session.open(file);
   if (!workspace)
     return false;
   StringRef system = session.options().system;
@@ -42,15 +43,21 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
     nameRepairs(workspace->model(), file, answers);
     session.outcome().keep(file, question, answers);
   };
-  auto expect = [&](const Question &question, const Answer &unknown) {
-    session.outcome().expect(file, question, unknown);
+  auto expect = [&](const Question &question, ArrayRef<Answer> provisional) {
+    session.outcome().expect(file, question, provisional);
   };
   auto print = [&](ArrayRef<Answer> open) {
     session.clearProgressLine();
     session.outcome().printKnown(open);
   };
-  report.results = workspace->check(system, {keep, print, expect});
+  report.results = workspace->check(
+      system,
+      {.onAnswers = keep, .onDelay = print, .onQuestion = expect, .onViolation = expect, .detail = Run::Detail::Ends});
   nameRepairs(workspace->model(), file, report.results);
+  // The report describes omitted steps from the source text.
+  for (Answer &result : report.results)
+    if (any_of(result.runs(), [](const Run *run) { return hasOmissions(*run); }))
+      session.outcome().keepAlive(workspace);
   session.outcome().continueIn(report);
   if (session.options().coverage && !workspace->lowering().theDiagnostics().hasErrors())
     report.coverage = findCoverage(report.results, workspace->lowering());

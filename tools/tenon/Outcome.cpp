@@ -59,22 +59,27 @@ void Outcome::keep(StringRef file, const Question &asked, ArrayRef<Answer> answe
   if (!std::exchange(isLastOpen, true))
     reports.push_back({file.str(), {}});
   append_range(reports.back().results, answers);
-  expected[&asked].reset();
+  expected[&asked].clear();
 }
 
-void Outcome::expect(StringRef file, const Question &asked, const Answer &unknown) {
+void Outcome::expect(StringRef file, const Question &asked, ArrayRef<Answer> provisional) {
   std::scoped_lock lock(mutex);
   expectedFile = file;
-  expected[&asked] = unknown;
+  expected[&asked] = provisional;
 }
 
 bool Outcome::abandon(const std::string &reason) {
   std::scoped_lock lock(mutex);
-  for (auto &[asked, unknown] : expected)
-    if (unknown) {
-      unknown->reason = reason;
-      keep(expectedFile, *asked, Answer(*unknown));
-    }
+  for (auto &[asked, provisional] : expected) {
+    std::vector<Answer> answers = std::move(provisional);
+    for (Answer &answer : answers)
+      if (answer.reason.empty() && answer.verdict == Verdict::Unknown)
+        answer.reason = reason;
+      else if (answer.reason.empty() && answer.verdict == Verdict::Violated && !answer.counterexample)
+        answer.reason = remarkOnMissingRun(reason);
+    if (!answers.empty())
+      keep(expectedFile, *asked, answers);
+  }
   return any_of(reports, [](const FileReport &report) { return exitCodeOf(report.results) == ExitCode::Failure; });
 }
 
@@ -108,6 +113,12 @@ void Outcome::writeRest(ArrayRef<FileReport> all, ReportOptions how, double seco
   std::scoped_lock lock(mutex);
   how.namesFiles =
       options.command == Command::Check && !all_of(options.arguments, isCFile) && options.arguments.size() > 1;
+  if (printedBytes == 0) { // The text of a long run need not be held in memory.
+    uint64_t start = os.tell();
+    writeText(all, how, seconds, os);
+    printedBytes = os.tell() - start;
+    return;
+  }
   std::string text;
   raw_string_ostream whole(text);
   writeText(all, how, seconds, whole);

@@ -33,9 +33,12 @@ public:
   void keep(const FileReport &report);
   /// Some results of the report that comes next.
   void keep(llvm::StringRef file, const Question &asked, llvm::ArrayRef<Answer> answers);
-  /// A question of that report, with the result that it has until its answers are kept.
-  void expect(llvm::StringRef file, const Question &asked, const Answer &unknown);
-  /// The run ends now, so the questions without answers are unknown for this reason. Returns whether a goal has failed.
+  /// A question of that report, with the results that it has until its answers are kept. They are unknown, or have a
+  /// violation that is not explained yet.
+  void expect(llvm::StringRef file, const Question &asked, llvm::ArrayRef<Answer> provisional);
+  /// Holds something that the results refer to, until the process ends.
+  void keepAlive(std::shared_ptr<const void> owner) { owners.push_back(std::move(owner)); }
+  /// The run ends now for this reason, so the provisional results are kept. Returns whether a goal has failed.
   bool abandon(const std::string &reason);
   /// Writes the text of the results that are kept, if it goes to standard output. `open` has those that are to come.
   void printKnown(llvm::ArrayRef<Answer> open);
@@ -83,7 +86,8 @@ private:
   std::vector<FileReport> reports;
   bool isLastOpen = false; ///< The last report lacks some results.
   std::string expectedFile;
-  llvm::MapVector<const Question *, std::optional<Answer>> expected; ///< The keys are only compared.
+  llvm::MapVector<const Question *, std::vector<Answer>> expected; ///< The keys are only compared.
+  std::vector<std::shared_ptr<const void>> owners;
   size_t printedBytes = 0;
   std::optional<Answer> question;
   bool isWritten = false, isOutputRead = false;

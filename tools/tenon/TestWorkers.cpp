@@ -49,6 +49,14 @@ static TestCase undecidedTest(const TestCase &test, const std::string &reason) {
   return {test.path, TestCase::Status::Undecided, reason};
 }
 
+/// The check still runs, but may have found a violation.
+static TestCase abandonedTest(const TestCase &test, const Session &session, Budget::Limit limit) {
+  std::string reason = session.budget().describe(limit);
+  if (!session.outcome().abandon(reason))
+    return undecidedTest(test, reason);
+  return {test.path, TestCase::Status::Failed, "a goal is violated; " + remarkOnMissingRun(reason)};
+}
+
 /// A check that asks its budget ends by itself, with the goals that it has decided. This ends the others a little
 /// later.
 static TestCase workWithinLimits(const Options &options, const TestCase &test, TestWork work) {
@@ -63,7 +71,7 @@ static TestCase workWithinLimits(const Options &options, const TestCase &test, T
   while (end.wait_for(std::chrono::milliseconds(20)) != std::future_status::ready) {
     bool isLate = run->session.seconds() > options.secondsEach * 1.1 + 3;
     if (isLate || static_cast<double>(Budget::residentBytes()) > options.memoryEach * BytesInGiB * 1.1 + SpareBytes)
-      return undecidedTest(test, run->session.budget().describe(isLate ? Budget::Limit::Time : Budget::Limit::Memory));
+      return abandonedTest(test, run->session, isLate ? Budget::Limit::Time : Budget::Limit::Memory);
   }
   return run->test;
 }

@@ -52,8 +52,10 @@ ExitCode runView(Session &session) {
   if (Error unknown = options.system.empty() ? Error::success() : checkSystemName(model, options.system))
     return session.fail(std::move(unknown));
 
-  std::optional<Page> page =
-      modelPage(*workspace, options.arguments[0], workspace->check(options.system), optionsOf(options));
+  std::optional<Page> page = modelPage(
+      *workspace, options.arguments[0],
+      workspace->check(options.system, {.onAnswers = {}, .onDelay = {}, .onQuestion = {}, .detail = Run::Detail::Ends}),
+      optionsOf(options));
   if (session.printDiagnostics(*workspace) || !page)
     return ExitCode::BadInput;
   return write(session, std::move(*page));

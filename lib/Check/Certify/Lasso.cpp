@@ -147,21 +147,23 @@ std::vector<uint32_t> fluentsOf(const TemporalFormula &formula) {
   return {fluents.begin(), fluents.end()};
 }
 
-std::vector<std::vector<uint32_t>> fluentsAt(const Model &model, ArrayRef<uint32_t> fluents, ArrayRef<LabelId> steps) {
+InternedVector<std::vector<uint32_t>> fluentsAt(const Model &model, ArrayRef<uint32_t> fluents,
+                                                ArrayRef<LabelId> steps) {
   std::vector<bool> values;
   for (uint32_t fluent : fluents)
     values.push_back(model.fluents[fluent].initially);
-  std::vector<std::vector<uint32_t>> result;
+  InternedVector<std::vector<uint32_t>> result;
   for (LabelId step : steps) {
-    result.emplace_back();
+    std::vector<uint32_t> holding;
     for (size_t i = 0; i < fluents.size(); ++i) {
       if (contains(model.fluents[fluents[i]].starting, step))
         values[i] = true;
       else if (contains(model.fluents[fluents[i]].ending, step))
         values[i] = false;
       if (values[i])
-        result.back().push_back(fluents[i]);
+        holding.push_back(fluents[i]);
     }
+    result.append(holding);
   }
   return result;
 }

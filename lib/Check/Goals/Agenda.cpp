@@ -5,6 +5,8 @@
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Support/Host/Threads.h"
 
+#include "llvm/Support/SaveAndRestore.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -17,6 +19,7 @@ struct Agenda::Guest {
     budget.isConcurrent = true;
     budget.onWork = [this](Work work) { return (spent += work) <= allowance; };
     checker.compiles = host.compiles;
+    checker.detail = host.detail;
   }
 
   Budget budget;
@@ -46,6 +49,13 @@ void Agenda::add(const Question &question, std::optional<DefinitionRef> definiti
     append({Question(host.options, question.system, Goal::Kind::Satisfies, invariant->name), definition, true});
 }
 
+std::vector<Answer> Agenda::answer(const Entry &entry, Checker &checker) const {
+  SaveAndRestore restore(checker.onViolation);
+  if (listener.onViolation && !entry.isPart)
+    checker.onViolation = [&](ArrayRef<Answer> known) { listener.onViolation(entry.question, known); };
+  return checker.answerWhole(entry.question, entry.definition);
+}
+
 std::vector<Answer> Agenda::answerAll() {
   // Only a person waits for answers. The controllers that a guest builds would be missing from the report.
   std::optional<Budget::Interludes> interludes;
@@ -68,7 +78,7 @@ std::vector<Answer> Agenda::answerAll() {
     if (entry.isPart)
       continue;
     if (!entry.answers)
-      keepWithParts(host.answerWhole(entry.question, entry.definition));
+      keepWithParts(answer(entry, host));
     llvm::move(*entry.answers, std::back_inserter(all));
   }
   return all;
@@ -134,7 +144,7 @@ void Agenda::giveTurn(Entry &entry, Work allowance) {
 
   // The host may wait in one of its helper threads, whose stack is small.
   std::vector<Answer> answers;
-  auto ask = [&] { answers = guest->checker.answerWhole(entry.question, entry.definition); };
+  auto ask = [&] { answers = answer(entry, guest->checker); };
   if (!threadWithLargeStack(ask))
     ask();
   guestWork += guest->spent;

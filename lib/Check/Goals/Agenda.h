@@ -49,6 +49,7 @@ private:
 
   static constexpr Work FirstTurn = 10 * WorkPerMillisecond, NoTurn = UINT64_MAX;
 
+  std::vector<Answer> answer(const Entry &entry, Checker &checker) const;
   void interlude(Work work);
   Entry *nextGuest();
   void giveTurn(Entry &entry, Work allowance);

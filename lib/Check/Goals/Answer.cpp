@@ -6,6 +6,10 @@ using namespace llvm;
 
 namespace tenon {
 
+std::string remarkOnMissingRun(StringRef limit) {
+  return "the run could not be shown in full: " + limit.str();
+}
+
 StringRef verdictName(Verdict verdict) {
   switch (verdict) {
   case Verdict::Holds:

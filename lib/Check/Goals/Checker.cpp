@@ -197,6 +197,7 @@ Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const N
           .jobs = options.jobs,
           .certify = options.certify,
           .needsCertificate = options.certify && options.maxCertifiedMoves == UINT64_MAX && isSafety,
+          .detail = detailFor(question),
           .notesBound = options.review,
           .showsInvariant = options.review && options.showsInvariants};
 }
@@ -284,7 +285,8 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     result.searched = search->statistics.states != 0 || !named || !finding.isRough;
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
       result.verdict = Verdict::Violated;
-      result.counterexample = runOf(network, found->trace.steps);
+      announceFault(*task.question, isDeadlock);
+      result.counterexample = runOf(network, found->trace.steps, {}, task.detail);
       if (options.certify)
         result.certified = canReplayTo(network, found->trace, fault);
     } else if (!finding.reason.empty()) {
@@ -350,6 +352,8 @@ void Checker::add(const Question &question, Answer result) {
     result.fairness = fair == Choice::Weak ? "weak" : fair == Choice::Fair ? "on" : "off";
   result.expectation = question.expectation;
   result.seconds = std::exchange(watch, {}).seconds();
+  if (result.kind == CheckKind::Safety && result.verdict == Verdict::Holds && question.property.empty())
+    errorFreeSystems.insert(question.system);
   keepDeadlock(result, lowering);
   locate(result.runs(), lowering);
   results.push_back(std::move(result));
@@ -436,6 +440,7 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
     return {};
   Agenda questions(*this, listener);
   SaveAndRestore running(agenda, &questions);
+  SaveAndRestore detailed(detail, listener.detail);
   for (const Goal &goal : useGoals ? ArrayRef(model.goals) : ArrayRef<Goal>()) {
     Question question(options, goal);
     if (isAsked(goal, lowering))
@@ -518,6 +523,8 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
     review->warnAbout(question.system);
   watch = {};
   translate(question, definition);
+  if (onViolation && any_of(results, [](const Answer &result) { return result.verdict == Verdict::Violated; }))
+    onViolation(results);
   for (Answer &result : results)
     certifyInSource(result, question);
   if (options.review) {
@@ -744,6 +751,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   }
   task.network = network ? &*network : nullptr;
   task.programs = programs ? &*programs : nullptr;
+  listenForFault(task);
   Finding finding = programs ? decidePrograms(task, *programs, definition) : decide(task);
   if (std::holds_alternative<LoweringFailure>(finding.found))
     return;
@@ -818,6 +826,7 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
     Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
     noteAsWritten(task, options);
     task.programs = &*programs;
+    listenForFault(task);
     task.maxStates = isUnsafe && isProtocol(model, question.system) ? StatesBesideError : 0;
     add(question, programResult(task, decidePrograms(task, *programs, definition), definition));
     if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)

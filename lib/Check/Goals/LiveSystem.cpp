@@ -24,7 +24,7 @@ Alphabet LiveSystem::actions() const {
   return {network.table, std::move(labels)};
 }
 
-Run LiveSystem::runAlong(Lasso lasso, const BitVector &stuck) const {
+Run LiveSystem::runAlong(Lasso lasso, Run::Detail detail, const BitVector &stuck) const {
   for (Step &step : concat<Step>(lasso.prefix.steps, lasso.cycle))
     if (graph && step.visibleLabel == graph->rest)
       step = {};
@@ -34,7 +34,8 @@ Run LiveSystem::runAlong(Lasso lasso, const BitVector &stuck) const {
   for (unsigned thread : stuck.set_bits())
     names.push_back(threads.names[thread]);
   const Network &source = written ? *written : network;
-  return names.empty() ? runOf(source, lasso.prefix.steps, lasso.cycle) : stuckRunOf(source, lasso, names);
+  return names.empty() ? runOf(source, lasso.prefix.steps, lasso.cycle, detail)
+                       : stuckRunOf(source, lasso, names, detail);
 }
 
 void LiveSystem::tidy(Run &run) const {

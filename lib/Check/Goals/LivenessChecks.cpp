@@ -14,6 +14,7 @@
 #include "tenon/Check/Goals/LiveSystem.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/FormulaInvariant.h"
@@ -201,6 +202,8 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   for (size_t i = 0; i < requirements.size(); ++i) {
     if (onlyViolated && search.violations[i].count == 0)
       continue;
+    if (search.limit == Budget::Limit::None && search.violations[i].count != 0)
+      announceViolation(question, CheckKind::Progress, tests.empty() ? StringRef() : StringRef(tests[i]->name));
     Answer result = progressResult(seen, requirements[i], search, i);
     result.system = system.str();
     result.property = tests.empty() ? "" : tests[i]->name;
@@ -263,7 +266,7 @@ Answer Checker::progressResult(const LiveSystem &system, const ProgressRequireme
   for (uint32_t index : ArrayRef(violations.sets).take_front(sets.count)) {
     const TerminalSet &set = search.sets[index];
     TerminalSetReport &report = sets.listed.emplace_back();
-    report.run = runOf(shared, set.run.prefix.steps, set.run.cycle);
+    report.run = runOf(shared, set.run.prefix.steps, set.run.cycle, detail);
     system.tidy(report.run);
     report.states = system.isReduced() ? 0 : set.states;
     report.actions = lowering.memo<LastTexts>().textsOf(*network.table, set.actions);
@@ -288,31 +291,33 @@ static bool notesObstacle(Answer &result, const FormulaCertificate &certificate)
   return !certificate.obstacle.empty();
 }
 
-void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question,
-                      const Lasso &run) const {
+void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, Lasso run) const {
   const Model &model = question.model;
   result.verdict = Verdict::Violated;
-  Run &counterexample = result.counterexample.emplace(system.runAlong(run));
-  counterexample.starving = starvingIn(run, question.formula, model);
-  // The second pass through the cycle: from then on, fluents repeat.
-  std::vector<LabelId> labels;
-  for (const Step &step : run.prefix.steps)
-    labels.push_back(step.label);
-  for (int pass = 0; pass < 2; ++pass)
-    for (const Step &step : run.cycle)
-      labels.push_back(step.label);
-  std::vector<std::vector<uint32_t>> fluents = fluentsAt(model, fluentsOf(question.formula), labels);
-  auto describeFluents = [&](std::vector<Run::Step> &steps, size_t first) {
-    for (auto [number, step] : enumerate(steps))
-      for (uint32_t fluent : fluents[first + number])
-        step.fluents.push_back(model.fluents[fluent].name);
-  };
-  describeFluents(counterexample.trace, 0);
   if (options.certify)
     if (auto found = certificateOfViolation(system.network, question, run, lowering.theBudget());
         !notesObstacle(result, found))
       setCertified(result, found.result);
-  describeFluents(counterexample.cycle, run.prefix.size() + run.cycle.size());
+  // The second pass through the cycle: from then on, fluents repeat.
+  std::vector<LabelId> labels;
+  for (const Step &step : concat<const Step>(run.prefix.steps, run.cycle, run.cycle))
+    labels.push_back(step.label);
+  const size_t secondPass = run.prefix.size() + run.cycle.size();
+  auto fluents = std::make_shared<InternedVector<std::vector<std::string>>>();
+  for (const std::vector<uint32_t> &holding : fluentsAt(model, fluentsOf(question.formula), labels)) {
+    std::vector<std::string> names;
+    for (uint32_t fluent : holding)
+      names.push_back(model.fluents[fluent].name);
+    fluents->append(names);
+  }
+  std::vector<std::string> starving = starvingIn(run, question.formula, model);
+  Run &counterexample = result.counterexample.emplace(system.runAlong(std::move(run), detail));
+  counterexample.starving = std::move(starving);
+  auto describeFluents = [&](std::vector<Run::Step> &steps, size_t first) {
+    markSteps(steps, [fluents, first](Run::Step &step, size_t number) { step.fluents = (*fluents)[first + number]; });
+  };
+  describeFluents(counterexample.trace, 0);
+  describeFluents(counterexample.cycle, secondPass);
   system.tidy(counterexample);
 }
 
@@ -527,6 +532,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
   } else if (search.limit != Budget::Limit::None) {
     result.reason = lowering.theBudget().describe(search.limit);
   } else if (search.found) {
+    announceViolation(asked, CheckKind::Ltl, assertion.name.text);
     explain(result, *live, question, *search.found);
   } else if (search.reachesError) {
     result.searched = false;

@@ -146,11 +146,10 @@ static std::vector<std::optional<std::string>> mappedTexts(const Goal &goal, Arr
 }
 
 static std::string whyNotFollowed(const Question &question, ArrayRef<Term> terms, const ReplayedRun &run) {
-  auto textsAfter = [&](size_t steps) { return mappedTexts(*question.goal, terms, run.stateAfter(steps)); };
-  size_t length = run.steps.size();
+  auto textsIn = [&](const ConcreteState &state) { return mappedTexts(*question.goal, terms, state); };
+  size_t length = run.length;
   std::vector<std::string> parts;
-  for (auto [one, before, after] :
-       zip(question.goal->mapping, textsAfter(length == 0 ? 0 : length - 1), textsAfter(length))) {
+  for (auto [one, before, after] : zip(question.goal->mapping, textsIn(run.beforeLast), textsIn(run.last))) {
     if (!after)
       return "the value for " + one.name + " is undefined at the end of this run";
     if (length == 0)
@@ -197,9 +196,11 @@ void Checker::checkMapping(const Question &question) {
     result.verdict = Verdict::Holds;
   } else if (!run) {
     result.reason = budget.describe(budget.causeOfFailure());
+  } else if (run->replay.problem) {
+    result.reason = "internal error: the trace that was found is no run of the system: " + *run->replay.problem;
   } else {
     result.verdict = Verdict::Violated;
-    Run &shown = result.counterexample.emplace(runOf(own->programs, *run));
+    Run &shown = result.counterexample.emplace(runOf(own->programs, *run, detailFor(question)));
     result.reason = run->replay.isViolation ? question.system + " itself reaches ERROR"
                                             : whyNotFollowed(question, own->terms, run->replay);
     shown.leaves.clear();

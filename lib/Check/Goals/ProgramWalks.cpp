@@ -219,18 +219,19 @@ ProgramRun WalkedPrograms::runAlong(const Path &path) {
       value.elements.edit().assign(value.elements.size(),
                                    Rational(DynamicAPInt(std::clamp<int64_t>(0, domain.low, domain.high))));
   }
-  std::vector<SystemStep> steps;
+  ProgramRun run = runOf(system, {}, TraceFormula(system), values);
   for (Move move : drop_begin(path)) {
     FiniteStates::Offer offer = *offerOf(move.rule);
-    steps.push_back(std::move(stepsFrom(system, now.place)[offer.position]));
+    SystemStep step = std::move(stepsFrom(system, now.place)[offer.position]);
     take(move);
-    append_range(values, offer.withChosen(inputs));
+    run.append(system, step, offer.withChosen(inputs));
   }
-  return runOf(system, steps, TraceFormula(system), values);
+  run.replay = replayRun(system, run.initialValues, run.moves);
+  return run;
 }
 
 std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work most) {
-  if (states.initialCount() > RandomChoice || system.initialRows)
+  if (states.initialCount() > RandomChoice || system.initialRows || run.replay.problem)
     return std::nullopt;
   Path path{{Start, 0}};
   for (VariableId id = system.variables.size(); id-- > 0;)
@@ -251,8 +252,9 @@ std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work
   if (!take(path.front()))
     return std::nullopt;
   ConcreteState reached = run.replay.initial;
-  for (auto [move, step] : zip(run.moves, run.replay.steps)) {
-    step.applyTo(reached);
+  for (const ConcreteMove &move : run.moves) {
+    if (errorToBool(replayMove(system, reached, move).moveInto(reached)))
+      return std::nullopt;
     update();
     size_t length = path.size();
     for (uint32_t rule : std::vector(offered))

@@ -3,6 +3,7 @@
 #include "SourceCertificate.h"
 
 #include "tenon/Check/Goals/SourceRuns.h"
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
 
@@ -83,8 +84,9 @@ std::optional<reference::Replay> SourceCertifier::replay(const Run &run, referen
   BareRun bare;
   for (const Valuation &valuation : run.initialValues)
     bare.initialValues.push_back(valuation.value);
-  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle))
-    bare.moves.push_back(step.inPrograms);
+  bare.moves = movesOf(run.trace);
+  for (const ConcreteMove &move : movesOf(run.cycle))
+    bare.moves.append(move);
   return replayInSource(system, lowering, *run.programs, bare, std::move(options));
 }
 

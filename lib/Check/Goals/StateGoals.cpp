@@ -179,7 +179,8 @@ void Checker::checkReaches(const Question &question, std::optional<DefinitionRef
   result.property = StringRef(question.property).drop_front(TargetPrefix.size());
   if (result.verdict == Verdict::Violated) {
     result.verdict = Verdict::Holds;
-    result.reason.clear();
+    if (result.counterexample)
+      result.reason.clear();
   } else if (result.verdict == Verdict::Holds) {
     result.verdict = Verdict::Violated;
     result.reason = "no run gets there";

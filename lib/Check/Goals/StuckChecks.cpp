@@ -165,10 +165,12 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
     return add(question, std::move(result));
   }
   result.verdict = search.found ? Verdict::Violated : Verdict::Holds;
-  if (search.found)
-    system->tidy(result.counterexample.emplace(system->runAlong(*search.found, search.stuck)));
-  else if (search.reachesError)
+  if (search.found) {
+    announceViolation(question, CheckKind::Stuck);
+    system->tidy(result.counterexample.emplace(system->runAlong(*search.found, detail, search.stuck)));
+  } else if (search.reachesError) {
     result.reason = EndsInError;
+  }
   if (options.certify)
     setCertified(result, certifyStuck(system->network, system->threads, search, lowering.theBudget()));
   if (data && result.certified == true && (search.found || !excusesServers))

@@ -102,7 +102,7 @@ private:
     if (!replays(*found, isDeadlock))
       return wrongTrace();
     result.verdict = Verdict::Violated;
-    result.counterexample = runOf(system, *found);
+    result.counterexample = runOf(system, *found, task.detail);
     if (task.certify)
       result.certified = true;
     return Finding{std::move(result)};

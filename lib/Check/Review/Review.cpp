@@ -26,6 +26,7 @@
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/Specification.h"
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ColumnMessages.h"
@@ -488,13 +489,17 @@ void Review::annotate(Answer &result, Subject &subject) {
     for (const Run::Leaf &leaf : run->leaves)
       if (auto known = subject.shortNames.find(leaf.name); known != subject.shortNames.end() && result.engine.empty())
         run->shortNames.emplace(leaf.name, known->second);
-  for (Run *run : runs)
-    for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle)) {
-      step.isAlone = subject.lone.contains(subject.actions.nameOf(step.name));
+  auto markLone = [lone = subject.lone, labels = lowering.theModel().labels](Run::Step &step, size_t) {
+    step.isAlone = lone.contains(labels->plainText(step.name));
+  };
+  for (Run *run : runs) {
+    markSteps(run->trace, markLone);
+    markSteps(run->cycle, markLone);
+    for (const Run::Step &step : concat<Run::Step>(run->trace, run->cycle))
       for (const std::string &mover : step.movers)
         if (auto known = subject.shortNames.find(mover); known != subject.shortNames.end() && result.engine.empty())
           run->shortNames.emplace(mover, known->second);
-    }
+  }
 }
 
 void Review::run(std::vector<Answer> &results, const Question &question) {

@@ -107,6 +107,8 @@ static void unfoldHiddenCounters(Run &run, const ForLoops &loops) {
   };
   StringMap<std::vector<Counter>> untold;
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
+    if (step.omitted)
+      untold.clear();
     if (step.inPrograms.movers.empty())
       continue;
     auto own = find_if(step.statements, [&](const Run::Statement &one) { return one.component == threadOf(step); });

@@ -8,6 +8,7 @@
 #include "Recorder.h"
 #include "StepMarks.h"
 
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Check/Runs/QueueTexts.h"
 #include "tenon/Core/Program/ChosenMoves.h"
 
@@ -152,6 +153,8 @@ void markFaultsOfChannels(Run &run) {
     return;
   ConcreteState now = firstStateOf(run, system);
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
+    if (step.omitted)
+      now = step.omitted->after;
     if (step.inPrograms.movers.empty())
       continue;
     std::optional<ConcreteMove> move =

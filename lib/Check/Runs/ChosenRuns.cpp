@@ -21,11 +21,11 @@ static std::optional<ProgramSystem> withFewCopies(ProgramSystem system) {
   return system;
 }
 
-Run runOfCopies(const ProgramSystem &system, const ProgramRun &run) {
+Run runOfCopies(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail) {
   if (std::optional<ProgramSystem> copies = run.replay.isViolation ? std::nullopt : withFewCopies(system))
-    return runOf(*copies, sameRunIn(*copies, system, run));
-  ProgramSystem excerpt = withCopiesFor(system, system, run.moves);
-  Run told = runOf(excerpt, sameRunIn(excerpt, system, run));
+    return runOf(*copies, sameRunIn(*copies, system, run), detail);
+  ProgramSystem excerpt = withCopiesFor(system, system, run.moves.distinct());
+  Run told = runOf(excerpt, sameRunIn(excerpt, system, run), detail);
   told.excerpted = std::make_shared<const ProgramSystem>(system);
   return told;
 }
@@ -47,14 +47,14 @@ public:
     for (const FiniteStates::Offer &offer : offers) {
       if (offer.chosen.empty() || offer.source == settled || !mayLeadTo(offer, to))
         continue;
-      moves.push_back({SmallVector<std::pair<uint32_t, uint32_t>, 2>(offer.movers), offer.withChosen({})});
+      moves.append({SmallVector<std::pair<uint32_t, uint32_t>, 2>(offer.movers), offer.withChosen({})});
       // Other values with the same target matter only if they can give another label.
       if (!offer.action->communicates() && !states.hasOverflowed())
         settled = offer.source;
     }
   }
 
-  std::vector<ConcreteMove> moves; ///< They lack what the environment sends.
+  InternedVector<ConcreteMove> moves; ///< They lack what the environment sends.
 
 private:
   FiniteStates::Loose looseOf(const StateMeaning &meaning) const {
@@ -96,10 +96,10 @@ static ProgramSystem excerptAlong(const ComponentOrigin &graph, ArrayRef<Step> t
         taken.add(from, to);
         from = std::move(to);
       }
-  return withCopiesFor(*graph.system, *graph.system, taken.moves);
+  return withCopiesFor(*graph.system, *graph.system, taken.moves.distinct());
 }
 
-Run runOfCopies(const Network &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
+Run runOfCopies(const Network &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle, Run::Detail detail) {
   const ComponentOrigin &whole = *graph.components.front().origin;
   std::optional<ProgramSystem> copies = withFewCopies(*whole.system);
   auto origin = std::make_shared<ComponentOrigin>(whole);
@@ -107,16 +107,9 @@ Run runOfCopies(const Network &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle
       std::make_shared<const ProgramSystem>(copies ? std::move(*copies) : excerptAlong(whole, trace, cycle));
   Network network = graph;
   network.components.front().origin = std::move(origin);
-  Run told = runOf(network, trace, cycle);
+  Run told = runOf(network, trace, cycle, detail);
   if (told.programs && !copies)
     told.excerpted = whole.system;
-  return told;
-}
-
-Run unwatchedRunOfCopies(const Run &run, std::shared_ptr<const ProgramSystem> system) {
-  auto moves = to_vector<0>(map_range(run.trace, std::mem_fn(&Run::Step::inPrograms)));
-  Run told = unwatchedRun(run, std::make_shared<const ProgramSystem>(withCopiesFor(*system, *run.programs, moves)));
-  told.excerpted = std::move(system);
   return told;
 }
 
@@ -127,7 +120,8 @@ std::optional<Run> withAllCopies(Run run, const Budget &budget) {
   if (expandBinders(*copies, budget, {.binders = false}))
     return std::nullopt;
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
-    step.inPrograms = *sameMoveIn(*copies, *run.programs, step.inPrograms);
+    if (!step.omitted)
+      step.inPrograms = *sameMoveIn(*copies, *run.programs, step.inPrograms);
   run.programs = std::move(copies);
   return run;
 }

@@ -4,6 +4,7 @@
 
 #include "Recorder.h"
 
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Core/Program/MessageText.h"
 #include "tenon/Core/Program/SharedMemory.h"
@@ -122,6 +123,8 @@ void forEachStepOf(
   ConcreteState now = firstStateOf(run, system);
   std::map<Place, std::vector<SystemStep>> stepsAt;
   for (size_t position = 0; position < run.trace.size() + run.cycle.size(); ++position) {
+    if (const auto &omitted = stepAt(run, position).omitted)
+      now = omitted->after;
     const ConcreteMove &move = moveAt(run, position);
     if (move.movers.empty())
       continue;
@@ -146,8 +149,7 @@ std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
         exchangeOf(*run.programs, step, before, messageOf(before, step, moveAt(run, position).inputs));
     // Only the run knows whether a shared channel has lost the message.
     if (exchanges[position]->kind == Exchange::Kind::Read || exchanges[position]->kind == Exchange::Kind::Write)
-      exchanges[position]->namedText =
-          (position < run.trace.size() ? run.trace[position] : run.cycle[position - run.trace.size()]).written();
+      exchanges[position]->namedText = stepAt(run, position).written();
   });
   return exchanges;
 }

@@ -141,6 +141,8 @@ std::vector<Run::Wait::Holder> HeldStates::holdersOf(uint32_t resource, Port wan
   bool wasFree = false;
   for (auto [step, next] : own.moves) {
     wasFree |= state == *free;
+    if (run.trace[step].omitted)
+      ledger.forgetParties();
     std::optional<uint32_t> actor;
     for (uint32_t partner : parties.partnersIn(step, resource))
       if (!actor || (!givers.contains(*actor) && givers.contains(partner)))

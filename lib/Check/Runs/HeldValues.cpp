@@ -96,6 +96,11 @@ Holdings HeldValue::ledger() const {
   Rational value = run.initialValues[id].value.elements[position];
   Location location = own.first;
   for (auto [step, next] : own.moves) {
+    if (run.trace[step].omitted) {
+      served = {};
+      if (valueAfter(run.trace[step]))
+        ledger.forgetParties();
+    }
     Holdings::Entry entry = served;
     if (auto partners = parties.partnersIn(step, variable.component); !partners.empty())
       entry = {partners.front(), step, {}};
@@ -196,7 +201,7 @@ std::optional<Run::Wait::Holder> HeldValue::admittedBefore(uint32_t thread, cons
     return any_of(run.trace[step].arrivals, [&](auto arrival) { return arrival.first == party; }) &&
            !parties.all[party].movesOn;
   };
-  for (size_t step = run.trace.size(); step-- > 0 && !valueAfter(run.trace[step]);)
+  for (size_t step = run.trace.size(); step-- > 0 && !run.trace[step].omitted && !valueAfter(run.trace[step]);)
     for (uint32_t party : parties.partnersIn(step, variable.component))
       if (party != thread && hasLeft(party, step) && testAmong(run.trace[step].inPrograms.movers) == test &&
           canChange(party) && canChange(thread))
@@ -206,7 +211,7 @@ std::optional<Run::Wait::Holder> HeldValue::admittedBefore(uint32_t thread, cons
 
 std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, const SystemStep &blocked, Term part,
                                                      bool wanted) {
-  auto changes = [&](const Run::Step &step) { return valueAfter(step) && *valueAfter(step) != now; };
+  auto changes = [&](const Run::Step &step) { return valueAfter(step) && (step.omitted || *valueAfter(step) != now); };
   if (variable.component == thread || owner.isBuffer || belongsToQueue(id, system.variables) ||
       any_of(run.cycle, changes))
     return {};

@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Runs/RaceRuns.h"
 
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/IR/Passes/AccessSites.h"
 #include "tenon/IR/Types/Primitives.h"
@@ -25,8 +26,8 @@ public:
   }
 
   /// Returns the move in the system without claims and probes, unless it is one of these.
-  std::optional<ConcreteMove> take(const Run::Step &step, const ProgramSystem &from) {
-    ConcreteMove move = *sameMoveIn(system, from, step.inPrograms);
+  std::optional<ConcreteMove> take(const ConcreteMove &found, const ProgramSystem &from) {
+    ConcreteMove move = *sameMoveIn(system, from, found);
     const auto *special = find_if(move.movers, [&](Mover mover) { return originOf(mover).kind != Origin::Kind::Step; });
     if (special != move.movers.end() && originOf(*special).kind == Origin::Kind::Probe) {
       int64_t scalar = commonScalar(move, *special);
@@ -175,13 +176,12 @@ private:
 
 Run runToRace(const Run &found, RaceSystem probed, std::shared_ptr<const ProgramSystem> system, Lowering &lowering) {
   RaceFollower follower(std::move(probed), found.initialValues, lowering);
-  Run moves;
-  moves.programs = system;
-  moves.initialValues = ArrayRef(found.initialValues).take_front(system->variables.size());
-  for (const Run::Step &step : found.trace)
-    if (std::optional<ConcreteMove> move = follower.take(step, *found.programs))
-      moves.trace.emplace_back().inPrograms = std::move(*move);
-  Run run = unwatchedRun(moves, std::move(system));
+  InternedVector<ConcreteMove> moves;
+  for (const ConcreteMove &probedMove : movesOf(found.trace))
+    if (std::optional<ConcreteMove> move = follower.take(probedMove, *found.programs))
+      moves.append(*move);
+  ArrayRef<Valuation> initial = ArrayRef(found.initialValues).take_front(system->variables.size());
+  Run run = unwatchedRun(*system, initial, moves, system, detailOf(found));
   run.race = std::move(follower.race);
   assert(!run.race.empty() && "only a probe goes to ERROR");
   return run;

@@ -85,7 +85,8 @@ bool providesShared(const Component &component) {
   return origin && origin->leaf && origin->system->components[*origin->leaf].isShared;
 }
 
-Recorder::Recorder(std::shared_ptr<const Network> network) : states(network->components.size(), Lts::initial()) {
+Recorder::Recorder(std::shared_ptr<const Network> network, Run::Detail detail)
+    : detail(detail), states(network->components.size(), Lts::initial()) {
   std::shared_ptr<const ProgramSystem> programs;
   for (auto [number, component] : enumerate(network->components))
     if (const ComponentOrigin *origin = component.origin.get()) {
@@ -99,7 +100,9 @@ Recorder::Recorder(std::shared_ptr<const Network> network) : states(network->com
   begin(leastInitialState(*programs).values);
 }
 
-Recorder::Recorder(std::shared_ptr<const ProgramSystem> programs, std::vector<DataValue> initialValues) {
+Recorder::Recorder(std::shared_ptr<const ProgramSystem> programs, std::vector<DataValue> initialValues,
+                   Run::Detail detail)
+    : detail(detail) {
   recorded.programs = std::move(programs);
   begin(std::move(initialValues));
 }
@@ -235,11 +238,21 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
   return fewReadsOf(reads.getArrayRef());
 }
 
+Run::Statement Recorder::statementOf(std::pair<uint32_t, uint32_t> mover) const {
+  const ProgramSystem &system = *recorded.programs;
+  const Program &program = programAt(system, mover.first);
+  return {nameOf(mover.first),
+          {transitionAt(system, mover).range},
+          program.isLibrary || program.isBuffer || mover.first == system.components.size()};
+}
+
 /// The values of a step are those of the variables that it assigns or reads into. Of an `atomic` block, they are only
 /// those that change or that it assigns on every path.
 void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteState after, Run::Step &described) {
   const ProgramSystem &system = *recorded.programs;
   described.inPrograms = moveOf(system, step, inputs);
+  if (middle)
+    return pass(step, std::move(after));
   std::vector<DataValue> message = messageOf(now, step, inputs);
   described.text = describeMessage(system, step, message);
   described.namedAsides = namedAsidesOf(system, step);
@@ -263,10 +276,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
     const ProgramTransition &transition = transitionAt(system, mover);
     const Program &program = programAt(system, mover.first);
     if (transition.range.isValid())
-      described.statements.push_back(
-          {nameOf(mover.first),
-           {transition.range},
-           program.isLibrary || program.isBuffer || mover.first == system.components.size()});
+      described.statements.push_back(statementOf(mover));
     for (const ProgramAction::Store &store : transition.action.stores)
       if (!step.updates.empty() && !system.variables[store.variable].isScratch &&
           (!transition.action.isCompound || program.isBuffer ||
@@ -287,6 +297,11 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
 }
 
 void Recorder::add(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteState after) {
+  if (logsNextStep()) {
+    middle->log.steps.append(step);
+    middle->log.moves.append({step.movers, inputs});
+    return pass(step, std::move(after));
+  }
   Run::Step &described = recorded.trace.emplace_back();
   described.action = describeStep(*recorded.programs, step);
   described.hiddenAction = hiddenNameOf(*recorded.programs, step);
@@ -297,7 +312,8 @@ void Recorder::add(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteS
 
 void Recorder::add(const Step &step) {
   const Network &network = *recorded.network;
-  Run::Step &described = recorded.trace.emplace_back();
+  Run::Step logged;
+  Run::Step &described = logsNextStep() ? logged : recorded.trace.emplace_back();
   described.action = network.table->plainText(step.label).str();
   described.name = network.table->plain(step.label == LabelTable::Tau ? step.visibleLabel : step.label);
   described.hiddenAction = network.hiddenName(step.visibleLabel);
@@ -315,6 +331,11 @@ void Recorder::add(const Step &step) {
     recorded.programs = nullptr;
   for (auto [mover, target] : zip(own.movers, own.targets))
     states[mover] = target;
+  if (middle) {
+    middle->log.append(own);
+    middle->log.moves.append(logged.inPrograms);
+    middle->components.insert(own.movers.begin(), own.movers.end());
+  }
 }
 
 bool Recorder::standsFor(const ComponentOrigin &origin, const StateMeaning &meaning, const ConcreteState &state) const {
@@ -408,6 +429,8 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       });
       if (!isTaken)
         continue;
+      if (middle)
+        return true;
       // What is written to the environment is in no variable, so only the label has the value.
       bool isReceived = any_of(drop_begin(candidate.movers),
                                [&](auto mover) { return transitionAt(system, mover).action.kind == ActionKind::Read; });
@@ -481,6 +504,7 @@ Run Recorder::endedBy(Run::Ending ending) && {
 }
 
 Run Recorder::endedBy(Run::Ending ending) const & {
+  assert(!middle && "the last steps have been described");
   Run run = recorded;
   run.ending = ending;
   if (ending == Run::Ending::Deadlock) {
@@ -504,27 +528,33 @@ Run Recorder::endedBy(Run::Ending ending) const & {
   return run;
 }
 
-Run runOf(std::shared_ptr<const Network> network, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
+Run runOf(std::shared_ptr<const Network> network, ArrayRef<Step> trace, ArrayRef<Step> cycle, Run::Detail detail) {
   if (const ComponentOrigin *origin = network->components.empty() ? nullptr : network->components.front().origin.get();
       origin && !origin->leaf && hasChoices(*origin->system))
-    return runOfCopies(*network, trace, cycle);
-  Recorder recorder(std::move(network));
-  for (const Step &step : concat<const Step>(trace, cycle))
-    recorder.add(step);
+    return runOfCopies(*network, trace, cycle, detail);
+  Recorder recorder(std::move(network), detail);
+  auto record = [&](ArrayRef<Step> part) {
+    for (const Step &step : part)
+      recorder.add(step);
+    return recorder.finishPart();
+  };
+  const size_t traceSize = record(trace);
+  record(cycle);
   bool goesOn = any_of(cycle, [](const Step &step) { return !step.movers.empty(); });
   ReplayOutcome outcome =
       goesOn ? ReplayOutcome::Running : Interpreter(*recorder.run().network).outcome(recorder.configuration());
-  Run run = recorder.endedBy(endingOf(outcome));
-  std::move(run.trace.begin() + std::ssize(trace), run.trace.end(), std::back_inserter(run.cycle));
-  run.trace.resize(trace.size());
+  Run run = std::move(recorder).endedBy(endingOf(outcome));
+  llvm::move(drop_begin(run.trace, traceSize), std::back_inserter(run.cycle));
+  run.trace.resize(traceSize);
   return run;
 }
 
-Run stuckRunOf(const Network &network, const Lasso &lasso, ArrayRef<std::string> stuck) {
-  Run run = runOf(network, lasso.prefix.steps, lasso.cycle);
-  Recorder recorder(run.network);
+Run stuckRunOf(const Network &network, const Lasso &lasso, ArrayRef<std::string> stuck, Run::Detail detail) {
+  Run run = runOf(network, lasso.prefix.steps, lasso.cycle, detail);
+  Recorder recorder(run.network, Run::Detail::Ends);
   for (const Step &step : lasso.prefix.steps)
     recorder.add(step);
+  recorder.finishPart();
   run.leaves.clear();
   run.stateOfLeaves = recorder.state();
   for (Run::Leaf &leaf : recorder.endedBy(Run::Ending::Deadlock).leaves) {
@@ -544,20 +574,17 @@ Run stuckRunOf(const Network &network, const Lasso &lasso, ArrayRef<std::string>
   return run;
 }
 
-Run runOf(const Network &network, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
-  return runOf(std::make_shared<const Network>(network), trace, cycle);
+Run runOf(const Network &network, ArrayRef<Step> trace, ArrayRef<Step> cycle, Run::Detail detail) {
+  return runOf(std::make_shared<const Network>(network), trace, cycle, detail);
 }
 
-Run runOf(const ProgramSystem &system, const ProgramRun &run) {
+Run runOf(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail) {
   if (hasChoices(system))
-    return runOfCopies(system, run);
-  Recorder recorder(std::make_shared<const ProgramSystem>(system), run.replay.initial.values);
-  recorder.reserve(run.steps.size());
-  ConcreteState state = run.replay.initial;
-  for (auto [step, move, replayed] : zip(run.steps, run.moves, run.replay.steps)) {
-    replayed.applyTo(state);
-    recorder.add(step, move.inputs, state);
-  }
+    return runOfCopies(system, run, detail);
+  Recorder recorder(std::make_shared<const ProgramSystem>(system), run.replay.initial.values, detail);
+  for (size_t i = 0; i < run.replay.length; ++i)
+    recorder.add(run.steps[i], run.moves[i].inputs, cantFail(replayMove(system, recorder.state(), run.moves[i])));
+  recorder.finishPart();
   return std::move(recorder).endedBy(run.replay.problem       ? Run::Ending::Open
                                      : run.replay.isViolation ? Run::Ending::Error
                                                               : Run::Ending::Deadlock);

@@ -3,9 +3,13 @@
 #ifndef TENON_LIB_CHECK_RUNS_RECORDER_H
 #define TENON_LIB_CHECK_RUNS_RECORDER_H
 
+#include "StepLog.h"
+
 #include "tenon/Check/Runs/StepUses.h"
 #include "tenon/Core/Search/Interpreter.h"
 #include "tenon/Lower/FiniteProgram.h"
+
+#include <set>
 
 namespace tenon {
 
@@ -49,13 +53,19 @@ std::vector<std::pair<Term, bool>> unmetPartsOf(Term guard, const ConcreteState 
 /// Takes steps and writes down what they do. Searches and people make their runs with it, so both read alike.
 class Recorder {
 public:
-  explicit Recorder(std::shared_ptr<const Network> network);
-  Recorder(std::shared_ptr<const ProgramSystem> programs, std::vector<DataValue> initialValues);
+  explicit Recorder(std::shared_ptr<const Network> network, Run::Detail detail = Run::Detail::Whole);
+  Recorder(std::shared_ptr<const ProgramSystem> programs, std::vector<DataValue> initialValues,
+           Run::Detail detail = Run::Detail::Whole);
 
   /// Adds a possible step of the network.
   void add(const Step &step);
   /// Adds a possible step of the programs, if there is no network.
   void add(const SystemStep &step, llvm::ArrayRef<DataValue> inputs, ConcreteState after);
+  /// Ends the trace or the cycle, and returns the number of entries of run().trace. With Run::Detail::Ends, the last
+  /// steps are described only now, so it must be called before the run is read.
+  size_t finishPart();
+  /// Describes the steps of a log from `at` to the position `end`, as Run::Omission::marks get them, and advances `at`.
+  static Run pieceOf(const StepLog &log, StepLog::Checkpoint &at, size_t end);
   /// Forgets all but the first steps, in time linear in their number.
   void goBack(size_t steps);
 
@@ -66,8 +76,6 @@ public:
   /// The run so far, with what there is to say if it ends in this way.
   Run endedBy(Run::Ending ending) const &;
   Run endedBy(Run::Ending ending) &&;
-  /// Makes room for so many steps, which would otherwise be copied as the run grows.
-  void reserve(size_t steps) { recorded.trace.reserve(steps); }
 
 private:
   /// A step of the programs with its values.
@@ -77,6 +85,23 @@ private:
     ConcreteState before;
   };
 
+  /// The steps that are not described yet, and what takes part in any of them.
+  struct Middle {
+    StepLog log;
+    StepLog::Checkpoint older, newer;
+    std::set<uint32_t> components = {};
+    std::set<std::pair<uint32_t, uint32_t>> transitions = {};
+    std::set<VariableId> changed = {};
+  };
+
+  /// Says whether the next step goes to `middle`, which it then has prepared.
+  bool logsNextStep();
+  /// Takes a step of the programs that is only logged.
+  void pass(const SystemStep &step, ConcreteState after);
+  Run::Step summaryOf(Middle omitted) const;
+  void addFromLog(const StepLog &log, StepLog::Checkpoint &at, size_t end);
+
+  Run::Statement statementOf(std::pair<uint32_t, uint32_t> mover) const;
   void begin(std::vector<DataValue> initialValues);
   Valuation valuationOf(VariableId id, const ConcreteState &state) const;
   void describe(const SystemStep &step, llvm::ArrayRef<DataValue> inputs, ConcreteState after, Run::Step &described);
@@ -87,6 +112,9 @@ private:
   std::vector<std::string> failingParts() const;
 
   Run recorded;
+  Run::Detail detail;
+  size_t startOfPart = 0; ///< Where the trace or the cycle that is being recorded begins.
+  std::optional<Middle> middle;
   Configuration states;
   ConcreteState now;
   std::optional<Taken> last;
@@ -98,14 +126,23 @@ private:
 /// state.
 Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder);
 
-/// These are runOf() and unwatchedRun() for a system with choices. A Recorder takes only copies.
-Run runOfCopies(const ProgramSystem &system, const ProgramRun &run);
-Run runOfCopies(const Network &graph, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle);
-Run unwatchedRunOfCopies(const Run &run, std::shared_ptr<const ProgramSystem> system);
+/// These are runOf() for a system with choices. A Recorder takes only copies.
+Run runOfCopies(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail);
+Run runOfCopies(const Network &graph, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle, Run::Detail detail);
 
-/// What the programs do at a position that counts on through the cycle.
+/// unwatchedRun() for moves of `watched`, which begin with these values.
+Run unwatchedRun(const ProgramSystem &watched, llvm::ArrayRef<Valuation> initialValues,
+                 const InternedVector<ConcreteMove> &moves, std::shared_ptr<const ProgramSystem> system,
+                 Run::Detail detail);
+/// The detail with which a run that is made of this one is to be recorded.
+Run::Detail detailOf(const Run &run);
+
+/// The step at a position that counts on through the cycle.
+inline const Run::Step &stepAt(const Run &run, size_t position) {
+  return position < run.trace.size() ? run.trace[position] : run.cycle[position - run.trace.size()];
+}
 inline const ConcreteMove &moveAt(const Run &run, size_t position) {
-  return (position < run.trace.size() ? run.trace[position] : run.cycle[position - run.trace.size()]).inPrograms;
+  return stepAt(run, position).inPrograms;
 }
 
 Run::Ending endingOf(ReplayOutcome outcome);

@@ -7,6 +7,7 @@
 #include "Waits.h"
 
 #include "tenon/Check/Runs/AccessText.h"
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Check/Runs/ValueNamer.h"
 #include "tenon/Front/Sema/ComponentSource.h"
 #include "tenon/Lower/StateNames.h"
@@ -137,8 +138,8 @@ static std::string describeHolders(const Run &run, const Run::Leaf &leaf) {
     text += text.empty() && isNamed ? ", held" : "; " + resource + " is held";
     ListSeparator separator(" and");
     for (const Run::Wait::Holder &holder : wait.holders) {
-      auto number = count_if(ArrayRef(run.trace).take_front(holder.step + 1),
-                             [](const Run::Step &step) { return !step.isInitialChoice; });
+      ArrayRef<Run::Step> done = ArrayRef(run.trace).take_front(holder.step + 1);
+      size_t number = lengthOf(done) - count_if(done, std::mem_fn(&Run::Step::isInitialChoice));
       text += StringRef(separator).str() + " by " + run.shown(holder.name) +
               (holder.name == leaf.name ? " itself" : "") + " since step " + std::to_string(number);
     }
@@ -248,8 +249,7 @@ std::vector<std::string> Run::describeEnding(bool complete) const {
   return lines;
 }
 
-void locate(SourcePlace &place, Lowering &lowering) {
-  const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
+static void locateIn(const SourceMgr &sources, SourcePlace &place) {
   if (!place.range.isValid() || place.line != 0)
     return;
   PlacedDiagnostic found = placed(sources, {Severity::Error, {place.range.Start, place.range.Start}, {}, {}});
@@ -258,17 +258,21 @@ void locate(SourcePlace &place, Lowering &lowering) {
   place.isIncluded = sources.FindBufferContainingLoc(place.range.Start) != sources.getMainFileID();
 }
 
+void locate(SourcePlace &place, Lowering &lowering) {
+  locateIn(lowering.theDiagnostics().sourceManager(), place);
+}
+
 void locate(Run::Step &step, Lowering &lowering) {
   for (Run::Statement &statement : step.statements)
     locate(statement.source, lowering);
 }
 
 /// A function of the library has its variables in the component that calls it, so only their place tells them apart.
-static void markInnerVariables(Run &run, Lowering &lowering) {
+static void markInnerVariables(Run &run, const SourceMgr &sources) {
   StringSet<> inner;
   for (const ProgramVariable &variable : run.programs->variables) {
     SourcePlace place{variable.range};
-    locate(place, lowering);
+    locateIn(sources, place);
     if (place.isIncluded && place.file.starts_with('<'))
       inner.insert(variable.name);
   }
@@ -279,6 +283,19 @@ static void markInnerVariables(Run &run, Lowering &lowering) {
   mark(run.initialValues);
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
     mark(step.values);
+}
+
+/// Gives the steps their lines and the words of the source.
+static void locateSteps(Run &run, const SourceMgr &sources) {
+  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
+    for (Run::Statement &statement : step.statements)
+      locateIn(sources, statement.source);
+  if (!run.programs)
+    return;
+  markInnerVariables(run, sources);
+  nameValues(run);
+  writeAsInSource(run);
+  markFaultsOfChannels(run);
 }
 
 /// An argument that fails says little without its call. The action of the step stays, because saved runs name it.
@@ -299,17 +316,16 @@ static void quoteWholeCall(Run &run, const Model &model) {
 
 void locate(ArrayRef<Run *> runs, Lowering &lowering) {
   constexpr size_t MaxNamedStates = 100'000;
+  const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
   StringMap<std::vector<WrittenState>> processes;
   for (Run *run : runs) {
-    for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle))
-      locate(step, lowering);
-    if (run->programs) {
-      markInnerVariables(*run, lowering);
-      nameValues(*run);
-      writeAsInSource(*run);
-      markFaultsOfChannels(*run);
+    locateSteps(*run, sources);
+    markPieces(*run, [&sources, excerpted = run->excerpted](Run &piece) {
+      piece.excerpted = excerpted;
+      locateSteps(piece, sources);
+    });
+    if (run->programs)
       markBookkeeping(*run, lowering.theModel());
-    }
     if (run->failure) {
       locate(run->failure->source, lowering);
       quoteWholeCall(*run, lowering.theModel());

@@ -5,6 +5,7 @@
 #include "Recorder.h"
 
 #include "tenon/Check/Runs/DeclaredVariables.h"
+#include "tenon/Check/Runs/OmittedSteps.h"
 
 #include <set>
 
@@ -161,8 +162,10 @@ std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run) {
   const DeclaredVariables declared(system);
   for (const Run::Step &step : run.trace) {
     UseFinder finder(system, now);
-    std::optional<ConcreteState> after =
-        step.inPrograms.movers.empty() ? now : expectedToOptional(replayMove(system, now, step.inPrograms));
+    std::optional<ConcreteState> after = step.omitted ? step.omitted->after
+                                         : step.inPrograms.movers.empty()
+                                             ? now
+                                             : expectedToOptional(replayMove(system, now, step.inPrograms));
     if (!after)
       return {};
     for (auto mover : step.inPrograms.movers)

@@ -2,6 +2,7 @@
 
 #include "Recorder.h"
 
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/StepConditions.h"
@@ -91,19 +92,44 @@ static Recorder recorderAfterCut(const Recorder &before, const ConcreteMove &mov
   return Recorder(before.run().programs, std::move(values));
 }
 
-Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
-  if (hasChoices(*system))
-    return unwatchedRunOfCopies(run, std::move(system));
+Run::Detail detailOf(const Run &run) {
+  return hasOmissions(run) ? Run::Detail::Ends : Run::Detail::Whole;
+}
+
+/// Adds the step of the recorder's system that makes this move, and returns whether the bound cuts it.
+static bool addMove(Recorder &recorder, const ConcreteMove &move, std::map<Place, std::vector<SystemStep>> &stepsAt) {
+  constexpr size_t KeptPlaces = 1000;
+  if (stepsAt.size() > KeptPlaces)
+    stepsAt.clear();
+  auto [known, isNew] = stepsAt.try_emplace(recorder.state().place);
+  if (isNew)
+    known->second = stepsFrom(*recorder.run().programs, known->first);
+  for (const SystemStep &candidate : known->second)
+    if (auto after =
+            candidate.movers == move.movers ? successorOf(recorder.state(), candidate, move.inputs) : std::nullopt) {
+      recorder.add(candidate, move.inputs, std::move(*after));
+      return candidate.isCut;
+    }
+  report_fatal_error("a monitor has added a step");
+}
+
+Run unwatchedRun(const ProgramSystem &watched, ArrayRef<Valuation> initialValues,
+                 const InternedVector<ConcreteMove> &moves, std::shared_ptr<const ProgramSystem> system,
+                 Run::Detail detail) {
+  if (hasChoices(*system)) {
+    auto copies = std::make_shared<const ProgramSystem>(withCopiesFor(*system, watched, moves.distinct()));
+    Run told = unwatchedRun(watched, initialValues, moves, std::move(copies), detail);
+    told.excerpted = std::move(system);
+    return told;
+  }
   std::vector<DataValue> initial;
-  initial.reserve(run.initialValues.size());
-  for (const Valuation &valuation : run.initialValues)
-    initial.push_back(valuation.value);
+  append_range(initial, map_range(initialValues, std::mem_fn(&Valuation::value)));
   const ProgramSystem &own = *system;
-  Recorder recorder(std::move(system), std::move(initial));
-  recorder.reserve(run.trace.size());
+  Recorder recorder(std::move(system), std::move(initial), detail);
+  std::map<Place, std::vector<SystemStep>> stepsAt;
   std::optional<Run::Condition> condition;
-  const Monitor *monitor = run.programs->monitor ? &*run.programs->monitor : nullptr;
-  for (const Run::Step &step : run.trace) {
+  const Monitor *monitor = watched.monitor ? &*watched.monitor : nullptr;
+  for (const ConcreteMove &watchedMove : moves) {
     // The search may have gone on to ERROR from a state in which the invariant was false already.
     for (const ProgramTransition &test : monitor && monitor->role == Monitor::Role::Invariant
                                              ? ArrayRef(monitor->program.transitions)
@@ -113,51 +139,49 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
         condition = conditionOf(*monitor, test, recorder);
     if (condition)
       break;
-    ConcreteMove move = *sameMoveIn(own, *run.programs, step.inPrograms);
+    ConcreteMove move = *sameMoveIn(own, watched, watchedMove);
     if (move.movers.front().first == own.components.size()) {
-      const ProgramTransition &taken = transitionAt(*run.programs, move.movers.front());
+      const ProgramTransition &taken = transitionAt(watched, move.movers.front());
       if (taken.range.isValid())
         condition = conditionOf(*monitor, taken, recorder);
       break;
     }
-    const ProgramTransition &last = transitionAt(*run.programs, step.inPrograms.movers.back());
+    const ProgramTransition &last = transitionAt(watched, watchedMove.movers.back());
     std::vector<Valuation> before = last.breach ? recorder.values() : std::vector<Valuation>();
     erase_if(move.movers, [&](auto mover) { return mover.first == own.components.size(); });
-    bool isCut = false;
-    for (const SystemStep &candidate : stepsFrom(own, recorder.state().place))
-      if (auto after =
-              candidate.movers == move.movers ? successorOf(recorder.state(), candidate, move.inputs) : std::nullopt) {
-        isCut = candidate.isCut;
-        recorder.add(candidate, move.inputs, std::move(*after));
-        break;
-      }
-    assert(std::ssize(recorder.run().trace) == &step - run.trace.data() + 1 && "a monitor adds no step");
-    if (Term test = isCut ? testAfterCut(last, *run.programs->terms) : nullptr) {
+    bool isCut = addMove(recorder, move, stepsAt);
+    if (Term test = isCut ? testAfterCut(last, *watched.terms) : nullptr) {
       Recorder beyond = recorderAfterCut(recorder, move, test);
       condition = last.breach ? breachOf(*monitor, last, before, beyond) : conditionOf(*monitor, last, beyond);
     } else if (last.breach) {
       condition = breachOf(*monitor, last, before, recorder);
     }
   }
+  recorder.finishPart();
   bool fails = is_contained(recorder.state().place, ErrorLocation);
   Run result = std::move(recorder).endedBy(fails ? Run::Ending::Error : Run::Ending::Open);
   result.condition = std::move(condition);
   return result;
 }
 
+Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
+  return unwatchedRun(*run.programs, run.initialValues, movesOf(run.trace), std::move(system), detailOf(run));
+}
+
 Run unwatchedRun(const Run &run, Network system) {
-  Recorder recorder(std::make_shared<const Network>(std::move(system)));
-  for (const Run::Step &watched : run.trace) {
-    Step step{watched.inNetwork.label, watched.inNetwork.visibleLabel, {}};
-    for (auto [mover, target] : zip(watched.inNetwork.movers, watched.inNetwork.targets))
+  Recorder recorder(std::make_shared<const Network>(std::move(system)), detailOf(run));
+  forEachNetworkStep(run.trace, [&](const Step &watched) {
+    Step step{watched.label, watched.visibleLabel, {}};
+    for (auto [mover, target] : zip(watched.movers, watched.targets))
       if (mover != 0) {
         step.movers.push_back(mover - 1);
         step.targets.push_back(target);
       }
-    if (step.movers.empty())
-      break;
-    recorder.add(step);
-  }
+    if (!step.movers.empty())
+      recorder.add(step);
+    return !step.movers.empty();
+  });
+  recorder.finishPart();
   return recorder.endedBy(isInError(recorder.configuration()) ? Run::Ending::Error : Run::Ending::Open);
 }
 

@@ -20,6 +20,9 @@ static SmallVector<std::pair<uint32_t, uint32_t>, 2> arrivalsIn(const Run &run, 
       arrivals.emplace_back(mover, target);
     return arrivals;
   }
+  if (step.omitted)
+    copy_if(step.arrivals, std::back_inserter(arrivals),
+            [&](auto arrival) { return arrival.first < run.programs->components.size(); });
   for (auto mover : step.inPrograms.movers)
     if (const ProgramTransition &taken = transitionAt(*run.programs, mover);
         mover.first < run.programs->components.size() && !taken.isBystander)
@@ -60,9 +63,14 @@ Parties::Parties(const Run &run, const Model &model) : run(run) {
 SmallVector<uint32_t, 2> Parties::partnersIn(size_t step, uint32_t party) const {
   SmallVector<uint32_t, 2> partners;
   for (auto arrival : arrivalsIn(run, run.trace[step]))
-    if (arrival.first != party && all[arrival.first].isActor)
+    if (!run.trace[step].omitted && arrival.first != party && all[arrival.first].isActor)
       partners.push_back(arrival.first);
   return partners;
+}
+
+void Holdings::forgetParties() {
+  for (Entry &taken : open)
+    taken.party.reset();
 }
 
 void Holdings::book(Entry entry) {

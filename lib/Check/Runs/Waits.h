@@ -53,6 +53,8 @@ public:
 
   /// A negative amount is given back. It settles the party's own latest entries, and then the oldest of the others.
   void book(Entry entry);
+  /// Omitted steps have changed the thing, so it is no longer known who holds what has been taken so far.
+  void forgetParties();
   /// Those who have something left and are accepted, each with its first such step.
   std::vector<Run::Wait::Holder> holders(const Parties &parties,
                                          llvm::function_ref<bool(uint32_t party, size_t step)> accepts) const;

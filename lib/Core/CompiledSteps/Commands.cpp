@@ -372,8 +372,9 @@ std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, Array
     const Origin &origin = origins[command.origin];
     for (Origin::Hop hop : origin.hops)
       place[hop.component] = hop.to;
-    run.steps.emplace_back(origin.step).target = place;
-    run.moves.push_back(moveOf(system, origin.step, command.inputs));
+    SystemStep step = origin.step;
+    step.target = place;
+    run.append(system, step, command.inputs);
   };
   for (auto [variable, first] : zip(system.variables, firstCells)) {
     DataValue &value =

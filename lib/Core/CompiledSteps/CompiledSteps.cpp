@@ -458,53 +458,68 @@ static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true
 
 namespace {
 
-/// The rows of inputs of one step of a run, and how many of them have been tried.
-struct InputCursor {
-  const int64_t *lastTried(StepRunner &runner) const {
-    return runner.inputsOf(*step, (tried - 1) % step->inputCount, chosen.row(*step, (tried - 1) / step->inputCount));
+/// The rows of inputs of one step of a run, in the state before it.
+class InputRows {
+public:
+  explicit InputRows(StepRunner &runner) : runner(runner) {}
+
+  void moveTo(const PackedStep &next, const uint64_t *state) {
+    step = &next;
+    runner.listChoices(next, state, chosen);
+  }
+  uint64_t size() const { return chosen.count * step->inputCount; }
+  const int64_t *operator[](uint64_t row) const {
+    return runner.inputsOf(*step, row % step->inputCount, chosen.row(*step, row / step->inputCount));
   }
 
-  const PackedStep *step;
-  StepRunner::Chosen chosen = {};
-  uint64_t tried = 0;
+private:
+  StepRunner &runner;
+  const PackedStep *step = nullptr;
+  StepRunner::Chosen chosen;
+};
+
+/// For each step of a run, the packed state before it and the number of its row of inputs.
+struct TakenInputs {
+  std::vector<uint64_t> states, rows;
 };
 
 } // namespace
 
 /// The first inputs for each step with which the last one ends as wanted. It searches depth first. The first states
 /// have to be those of `through`.
-static std::optional<std::vector<InputCursor>>
-leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
-            function_ref<bool(StepRunner::Result, const uint64_t *)> isFault, ArrayRef<std::vector<uint64_t>> through,
-            const Budget &budget) {
-  std::vector<uint64_t> states((steps.size() + 1) * words);
-  std::vector<InputCursor> cursors;
-  auto descend = [&] {
-    size_t depth = cursors.size();
-    cursors.push_back({steps[depth]});
-    runner.listChoices(*steps[depth], &states[depth * words], cursors.back().chosen);
-  };
-  std::set<std::pair<size_t, std::vector<uint64_t>>> seen;
-  descend();
-  for (uint64_t tries = 1; !cursors.empty(); ++tries) {
+static std::optional<TakenInputs> leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
+                                              function_ref<bool(StepRunner::Result, const uint64_t *)> isFault,
+                                              ArrayRef<std::vector<uint64_t>> through, const Budget &budget) {
+  TakenInputs taken{std::vector<uint64_t>((steps.size() + 1) * words), std::vector<uint64_t>(steps.size())};
+  auto stateAt = [&](size_t depth) { return MutableArrayRef(taken.states).slice(depth * words, words); };
+  std::set<std::pair<size_t, std::vector<uint64_t>>> deadEnds;
+  InputRows rows(runner);
+  rows.moveTo(*steps.front(), stateAt(0).data());
+  size_t depth = 0;
+  for (uint64_t tries = 1;; ++tries) {
     if (tries % 4096 == 0 && !is_contained({Budget::Limit::None, Budget::Limit::States}, budget.exceeded()))
-      break;
-    InputCursor &last = cursors.back();
-    if (last.tried++ == last.chosen.count * last.step->inputCount) {
-      cursors.pop_back();
+      return std::nullopt;
+    if (taken.rows[depth] == rows.size()) {
+      if (depth == 0)
+        return std::nullopt;
+      deadEnds.emplace(depth, stateAt(depth).vec());
+      ++taken.rows[--depth];
+      rows.moveTo(*steps[depth], stateAt(depth).data());
       continue;
     }
-    uint64_t *after = &states[cursors.size() * words];
-    StepRunner::Result result = runner.takeWith(*last.step, last.lastTried(runner), after - words, after);
-    if (cursors.size() < through.size() && !equal(through[cursors.size()], ArrayRef(after, words)))
-      continue;
-    if (cursors.size() == steps.size() && isFault(result, after))
-      return cursors;
-    if (cursors.size() < steps.size() && result == StepRunner::Result::Taken &&
-        seen.emplace(cursors.size(), std::vector(after, after + words)).second)
-      descend();
+    MutableArrayRef<uint64_t> after = stateAt(depth + 1);
+    StepRunner::Result result =
+        runner.takeWith(*steps[depth], rows[taken.rows[depth]], stateAt(depth).data(), after.data());
+    bool isOnPath = depth + 1 >= through.size() || equal(through[depth + 1], after), isLast = depth + 1 == steps.size();
+    if (isOnPath && isLast && isFault(result, after.data()))
+      return taken;
+    if (isOnPath && !isLast && result == StepRunner::Result::Taken && !deadEnds.contains({depth + 1, after.vec()})) {
+      taken.rows[++depth] = 0;
+      rows.moveTo(*steps[depth], after.data());
+    } else {
+      ++taken.rows[depth];
+    }
   }
-  return std::nullopt;
 }
 
 std::optional<ProgramRun> CompiledSteps::runAlong(const StatePath &path, const Budget &budget) const {
@@ -532,11 +547,15 @@ std::optional<ProgramRun> CompiledSteps::runOn(const StatePath &path, bool keeps
     return buffer.size() == 0 && !table->isIncomplete;
   };
   StepRunner runner(*table, false);
-  std::optional<std::vector<InputCursor>> inputs =
+  std::optional<TakenInputs> inputs =
       leastInputs(trail, runner, words, isFault, ArrayRef(path.states).take_front(keepsStates ? SIZE_MAX : 0), budget);
   if (!inputs)
     return std::nullopt;
-  auto inputsOf = [&](size_t depth) { return trail[depth]->code.inputValues((*inputs)[depth].lastTried(runner)); };
+  InputRows rows(runner);
+  auto inputsOf = [&](size_t depth) {
+    rows.moveTo(*trail[depth], &inputs->states[depth * words]);
+    return trail[depth]->code.inputValues(rows[inputs->rows[depth]]);
+  };
 
   Place place = initialPlace(system);
   std::vector<DataValue> values, initial = inputsOf(0);
@@ -544,15 +563,16 @@ std::optional<ProgramRun> CompiledSteps::runOn(const StatePath &path, bool keeps
   for (auto [id, variable] : enumerate(system.variables))
     if (!variable.initial)
       values.push_back(table->isLive(place, id) ? *chosen++ : leastValue(variable));
-  std::vector<SystemStep> steps;
-  steps.reserve(trail.size());
+  ProgramRun run = runOf(system, {}, TraceFormula(system), values);
   for (size_t depth = 1; depth < trail.size(); ++depth) {
     for (auto [component, location] : trail[depth]->targets)
       place[component] = location;
-    steps.emplace_back(trail[depth]->source).target = place;
-    append_range(values, inputsOf(depth));
+    SystemStep step = trail[depth]->source;
+    step.target = place;
+    run.append(system, step, inputsOf(depth));
   }
-  return sameRunIn(written, system, runOf(system, steps, TraceFormula(system), values));
+  run.replay = replayRun(system, run.initialValues, run.moves);
+  return sameRunIn(written, system, std::move(run));
 }
 
 } // namespace tenon

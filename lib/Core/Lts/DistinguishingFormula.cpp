@@ -2,6 +2,8 @@
 
 #include "DistinguishingFormula.h"
 
+#include "SilentClosure.h"
+
 #include "llvm/ADT/DenseSet.h"
 
 #include <algorithm>
@@ -45,8 +47,8 @@ public:
   }
 
 private:
-  /// The moves of a node as its signature has them, for the partition after a round.
-  using Moves = std::set<std::pair<Action, Vertex>>;
+  /// The moves of a node as its signature has them, for the partition after a round. They are sorted.
+  using Moves = std::vector<std::pair<Action, Vertex>>;
 
   Vertex vertexAfter(uint32_t round, uint32_t node) const { return tree.after(round, refinement.leaf(node)); }
 
@@ -67,24 +69,22 @@ private:
   }
 
   Moves moves(uint32_t node, uint32_t round) const {
-    Moves result;
+    const bool isWeak = equivalence == Equivalence::Weak;
+    std::map<Action, std::vector<uint32_t>> targets;
+    if (isWeak)
+      targets[TauAction] = {node};
     Vertex home = vertexAfter(round, node);
-    for (uint32_t from : silentReach(node, round)) {
-      if (equivalence == Equivalence::Weak)
-        result.insert({TauAction, vertexAfter(round, from)});
-      for (const Transition &t : graph.edges(from)) {
-        Vertex to = vertexAfter(round, t.target);
-        if (equivalence == Equivalence::Strong) {
-          result.insert({t.action, to});
-        } else if (equivalence == Equivalence::Branching) {
-          if (t.action != TauAction || to != home)
-            result.insert({t.action, to});
-        } else if (t.action != TauAction) {
-          for (uint32_t target : silentReach(t.target, round))
-            result.insert({t.action, vertexAfter(round, target)});
-        }
-      }
-    }
+    for (uint32_t from : silentReach(node, round))
+      for (const Transition &t : graph.edges(from))
+        if (t.action != TauAction || equivalence == Equivalence::Strong ||
+            (!isWeak && vertexAfter(round, t.target) != home))
+          targets[t.action].push_back(t.target);
+    Moves result;
+    for (const auto &[action, direct] : targets)
+      for (uint32_t target : isWeak ? closure.forwardFrom(direct) : llvm::ArrayRef(direct))
+        result.emplace_back(action, vertexAfter(round, target));
+    llvm::sort(result);
+    result.erase(llvm::unique(result), result.end());
     return result;
   }
 
@@ -99,7 +99,7 @@ private:
     std::pair<size_t, uint32_t> bestCost;
     for (bool onFirst : {true, false})
       for (auto [action, to] : onFirst ? first : second) {
-        if ((onFirst ? second : first).count({action, to}))
+        if (llvm::binary_search(onFirst ? second : first, std::pair(action, to)))
           continue;
         Distinction step = conditions(action, to, onFirst ? second : first, home, onFirst);
         uint32_t depth = 0;
@@ -124,12 +124,14 @@ private:
     std::set<Siblings> target, along;
     bool dual = !onFirst && equivalence != Equivalence::Branching;
     auto oriented = [&](Siblings s) { return dual ? Siblings(s.second, s.first) : s; };
-    for (auto [a, vertex] : other) {
-      if (a == action)
-        target.insert(oriented(tree.separated(to, vertex)));
-      if (equivalence == Equivalence::Branching && a == TauAction)
-        along.insert(tree.separated(home, vertex));
-    }
+    auto movesWith = [&](Action wanted) {
+      return std::ranges::equal_range(other, wanted, {}, &Moves::value_type::first);
+    };
+    for (const auto &move : movesWith(action))
+      target.insert(oriented(tree.separated(to, move.second)));
+    if (equivalence == Equivalence::Branching)
+      for (const auto &move : movesWith(TauAction))
+        along.insert(tree.separated(home, move.second));
     if (equivalence == Equivalence::Branching && action == TauAction)
       target.insert(oriented(tree.separated(to, home)));
     step.target.assign(target.begin(), target.end());
@@ -262,6 +264,7 @@ private:
   const RefinementTree &tree;
   const Equivalence equivalence;
   const Alphabet &alphabet;
+  mutable SilentClosure closure{graph};
   std::map<Siblings, Distinction> steps;
 };
 

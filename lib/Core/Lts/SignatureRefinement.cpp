@@ -50,13 +50,11 @@ std::pair<RefinementTree::Vertex, RefinementTree::Vertex> RefinementTree::separa
 SignatureRefinement::SignatureRefinement(const TauGraph &input, Equivalence relation, const Budget &budget, bool record)
     : graph(input), equivalence(relation), meter(budget, LtsSteps), keepTree(record),
       partition(input.nodeCount()), vertexOf{0}, refinementTree(0) {
-  uint32_t nodes = graph.nodeCount();
-  moves.assign(nodes, None);
-  isChanged.assign(nodes, false);
-  dirty.resize(nodes, true);
   if (equivalence == Equivalence::Weak) {
-    reach.assign(nodes, None);
-    reachDirty.resize(nodes, true);
+    weak.emplace(graph, partition, meter);
+  } else {
+    moves.assign(graph.nodeCount(), None);
+    dirty.resize(graph.nodeCount(), true);
   }
 }
 
@@ -65,48 +63,27 @@ llvm::Error SignatureRefinement::run(uint32_t first, uint32_t second) {
   meter.spend(graph.cost());
   while (!wantsPair || blockOf(first) == blockOf(second)) {
     ++roundNumber;
-    recomputeDirty();
-    if (!meter.spend(graph.nodeCount() / 256 + 6 * changed.size()))
+    if (weak)
+      weak->reportDifferences();
+    else
+      recomputeDirty();
+    if (!meter.spend(dirty.size() / 256))
       return budgetError(meter, "refinement");
     splitBlocks();
-    if (partition.movedNodes().empty() && dirty.none() && (equivalence != Equivalence::Weak || reachDirty.none()))
+    if (partition.movedNodes().empty())
       break;
     collectGarbage();
   }
   return llvm::Error::success();
 }
 
-/// Weak: the union of its own block and what silent successors reach.
-bool SignatureRefinement::recomputeReach(uint32_t node) {
-  reachBuffer.assign(1, blockOf(node));
-  for (const Transition &t : graph.silentEdges(node)) {
-    llvm::ArrayRef<uint32_t> more = reachSets[reach[t.target]];
-    reachBuffer.insert(reachBuffer.end(), more.begin(), more.end());
-  }
-  meter.spend(reachBuffer.size() + 2);
-  uint32_t set = reachSets.internUnsorted(reachBuffer);
-  return std::exchange(reach[node], set) != set;
-}
-
 void SignatureRefinement::collectSignature(uint32_t node) {
   moveBuffer.clear();
-  for (const Transition &t : graph.edges(node)) {
-    bool silent = t.action == TauAction;
-    if (equivalence == Equivalence::Weak) {
-      if (silent) {
-        llvm::ArrayRef<uint64_t> more = moveSets[moves[t.target]];
-        moveBuffer.insert(moveBuffer.end(), more.begin(), more.end());
-      } else {
-        for (uint32_t to : reachSets[reach[t.target]])
-          moveBuffer.push_back(pack(t.action, to));
-      }
-    } else if (equivalence == Equivalence::Branching && silent && blockOf(t.target) == blockOf(node)) {
-      llvm::ArrayRef<uint64_t> more = moveSets[moves[t.target]];
-      moveBuffer.insert(moveBuffer.end(), more.begin(), more.end());
-    } else {
+  for (const Transition &t : graph.edges(node))
+    if (equivalence == Equivalence::Branching && t.action == TauAction && blockOf(t.target) == blockOf(node))
+      llvm::append_range(moveBuffer, moveSets[moves[t.target]]);
+    else
       moveBuffer.push_back(pack(t.action, blockOf(t.target)));
-    }
-  }
 }
 
 bool SignatureRefinement::recompute(uint32_t node) {
@@ -118,44 +95,26 @@ bool SignatureRefinement::recompute(uint32_t node) {
 
 /// Silent edges lead to smaller nodes, so that one pass in ascending order sees every node after those it depends on.
 void SignatureRefinement::recomputeDirty() {
-  changed.clear();
-  auto noteChange = [&](uint32_t node) {
-    if (!isChanged[node])
-      changed.push_back(node);
-    isChanged[node] = true;
-  };
-  if (equivalence == Equivalence::Weak)
-    for (int node = reachDirty.find_first(); node >= 0; node = reachDirty.find_next(node)) {
-      if (!meter.spend(1))
-        return;
-      reachDirty.reset(node);
-      if (!recomputeReach(node))
-        continue;
-      noteChange(node);
-      for (const Transition &t : graph.incoming(node))
-        (t.action == TauAction ? reachDirty : dirty).set(t.target);
-    }
   for (int node = dirty.find_first(); node >= 0; node = dirty.find_next(node)) {
     if (!meter.spend(1))
       return;
     dirty.reset(node);
     if (!recompute(node))
       continue;
-    noteChange(node);
+    meter.count(6);
+    partition.reportChange(node, moves[node]);
     if (equivalence == Equivalence::Strong)
       continue;
     for (const Transition &t : graph.incoming(node))
-      if (t.action == TauAction && (equivalence == Equivalence::Weak || blockOf(t.target) == blockOf(node)))
+      if (t.action == TauAction && blockOf(t.target) == blockOf(node))
         dirty.set(t.target);
   }
 }
 
 void SignatureRefinement::splitBlocks() {
-  for (uint32_t node : changed) {
-    partition.reportChange(node, uint64_t(moves[node]) << 32 | (reach.empty() ? 0 : reach[node]));
-    isChanged[node] = false;
-  }
   partition.split([&](llvm::ArrayRef<uint32_t> parts) {
+    if (weak)
+      weak->noteSplit(parts);
     if (!keepTree)
       return;
     vertexOf.resize(partition.blockCount());
@@ -163,17 +122,14 @@ void SignatureRefinement::splitBlocks() {
     for (uint32_t part : parts)
       vertexOf[part] = refinementTree.addChild(parent, roundNumber, partition.members(part).front());
   });
-  for (uint32_t node : partition.movedNodes())
-    invalidateAround(node);
+  if (!weak)
+    for (uint32_t node : partition.movedNodes())
+      invalidateAround(node);
 }
 
 /// A node with a new block number changes the signatures of its predecessors, and its own where that mentions its
 /// block.
 void SignatureRefinement::invalidateAround(uint32_t node) {
-  if (equivalence == Equivalence::Weak) {
-    reachDirty.set(node);
-    return;
-  }
   if (equivalence == Equivalence::Branching && graph.hasSilentEdges(node))
     dirty.set(node);
   for (const Transition &t : graph.incoming(node))
@@ -181,11 +137,10 @@ void SignatureRefinement::invalidateAround(uint32_t node) {
 }
 
 void SignatureRefinement::collectGarbage() {
-  if (moveSets.bytes() + reachSets.bytes() < garbageLimit)
+  if (moveSets.bytes() < garbageLimit)
     return;
   moveSets.keepOnly(moves);
-  reachSets.keepOnly(reach);
-  garbageLimit = std::max(size_t(64) << 20, 2 * (moveSets.bytes() + reachSets.bytes()));
+  garbageLimit = std::max(size_t(64) << 20, 2 * moveSets.bytes());
 }
 
 } // namespace tenon

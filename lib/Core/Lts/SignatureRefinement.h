@@ -4,7 +4,8 @@
 // blocks. Starting with one block, each round splits every block by the signatures of its members with respect to the
 // partition before (Blom and Orzan, "Distributed branching bisimulation reduction of state spaces", 2003). A round
 // looks only at nodes whose signature may have changed, and the largest part of a block that is split keeps its number,
-// so that a node's successors change number at most log n times.
+// so that a node's successors change number at most log n times. Weak signatures are too large to be stored, so
+// WeakSplitter.h finds the same partitions without them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,6 +13,7 @@
 #define TENON_LIB_CORE_LTS_SIGNATUREREFINEMENT_H
 
 #include "RoundPartition.h"
+#include "WeakSplitter.h"
 #include "tenon/Core/Lts/SetStore.h"
 #include "tenon/Core/Lts/TauGraph.h"
 
@@ -61,7 +63,6 @@ public:
 private:
   void collectSignature(uint32_t node);
   bool recompute(uint32_t node);
-  bool recomputeReach(uint32_t node);
   void recomputeDirty();
   void splitBlocks();
   void invalidateAround(uint32_t node);
@@ -77,15 +78,11 @@ private:
   std::vector<RefinementTree::Vertex> vertexOf; ///< Of each block.
   RefinementTree refinementTree;
 
-  SetStore<uint64_t> moveSets;  ///< Of (action, block).
-  SetStore<uint32_t> reachSets; ///< Of blocks.
-  std::vector<uint32_t> moves;  ///< Of each node.
-  std::vector<uint32_t> reach;  ///< Weak: the blocks that a node reaches silently, its own included.
-  llvm::BitVector dirty, reachDirty;
-  std::vector<uint32_t> changed; ///< Nodes with a new signature in this round.
-  std::vector<uint8_t> isChanged;
+  SetStore<uint64_t> moveSets; ///< Of (action, block).
+  std::vector<uint32_t> moves; ///< Of each node.
+  llvm::BitVector dirty;
   std::vector<uint64_t> moveBuffer;
-  std::vector<uint32_t> reachBuffer;
+  std::optional<WeakSplitter> weak; ///< For weak bisimilarity, it takes the place of the signatures.
   uint32_t roundNumber = 0;
   size_t garbageLimit = size_t(64) << 20;
 };

@@ -63,30 +63,32 @@ ProgramRun sameRunIn(const ProgramSystem &to, const ProgramSystem &from, Program
     return run;
   std::map<Place, std::vector<SystemStep>> stepsAt;
   ConcreteState before = run.replay.initial;
-  for (size_t i = 0; i < run.moves.size(); ++i) {
+  const InternedVector<SystemStep> steps = std::exchange(run.steps, {});
+  const InternedVector<ConcreteMove> moves = std::exchange(run.moves, {});
+  for (size_t i = 0; i < moves.size(); ++i) {
     if (i > 0)
-      run.replay.steps[i - 1].applyTo(before);
+      before = cantFail(replayMove(from, before, moves[i - 1]));
     if (stepsAt.size() > KeptPlaces)
       stepsAt.clear();
     auto [known, isNew] = stepsAt.try_emplace(before.place);
     if (isNew)
       known->second = stepsFrom(to, before.place);
-    std::optional<ConcreteMove> move = sameMoveIn(to, from, run.moves[i]);
+    std::optional<ConcreteMove> move = sameMoveIn(to, from, moves[i]);
     auto same = find_if(known->second, [&](const SystemStep &step) {
       auto valueOf = [&](VariableId id) {
         return id < FirstInput ? before.values[id]
                                : ArrayRef(move->inputs).take_back(step.inputs.size())[id - FirstInput];
       };
-      return move && step.movers == move->movers && step.target == run.steps[i].target &&
-             step.delivery == run.steps[i].delivery && isTrue(evaluate(step.guard, valueOf).scalar());
+      return move && step.movers == move->movers && step.target == steps[i].target &&
+             step.delivery == steps[i].delivery && isTrue(evaluate(step.guard, valueOf).scalar());
     });
     if (same == known->second.end()) {
       run.replay.problem = "step " + std::to_string(i + 1) + ": the choice and its copy differ";
-      run.replay.steps.resize(i);
+      run.replay.length = i;
       break;
     }
-    run.steps[i] = *same;
-    run.moves[i] = std::move(*move);
+    run.steps.append(*same);
+    run.moves.append(*move);
   }
   return run;
 }

@@ -555,29 +555,16 @@ static bool endsBadly(const ProgramSystem &system, const Place &place) {
          (place.back() == ErrorLocation || !system.monitor->program.locations[place.back()].accepting);
 }
 
-ReplayedStep ReplayedStep::between(const ConcreteState &before, const ConcreteState &after) {
-  ReplayedStep step{after.place, {}};
-  for (VariableId id = 0; id < after.values.size(); ++id)
-    if (after.values[id] != before.values[id])
-      step.changes.emplace_back(id, after.values[id]);
-  return step;
-}
-
-void ReplayedStep::applyTo(ConcreteState &state) const {
-  state.place = place;
-  for (const auto &[id, value] : changes)
-    state.values[id] = value;
-}
-
-ConcreteState ReplayedRun::stateAfter(size_t count) const {
-  ConcreteState state = initial;
-  for (const ReplayedStep &step : llvm::ArrayRef(steps).take_front(count))
-    step.applyTo(state);
-  return state;
+llvm::hash_code tenon::hash_value(const ConcreteMove &move) {
+  llvm::hash_code hash = llvm::hash_combine_range(move.movers.begin(), move.movers.end());
+  for (const DataValue &input : move.inputs)
+    for (const Rational &number : input.elements)
+      hash = llvm::hash_combine(hash, number.numerator);
+  return hash;
 }
 
 ReplayedRun tenon::replayRun(const ProgramSystem &system, std::vector<DataValue> initialValues,
-                             llvm::ArrayRef<ConcreteMove> moves) {
+                             const InternedVector<ConcreteMove> &moves) {
   ReplayedRun run;
   if (!isInitialValuation(system, initialValues)) {
     run.problem = "the variables cannot start with these values";
@@ -588,15 +575,17 @@ ReplayedRun tenon::replayRun(const ProgramSystem &system, std::vector<DataValue>
     run.initial.place.push_back(component.initial);
   if (system.monitor)
     run.initial.place.push_back(system.monitor->program.initial);
-  run.steps.reserve(moves.size()); // Growing would copy all changes, because moving a place may throw.
   ConcreteState state = run.initial, next = state;
   for (const ConcreteMove &move : moves) {
+    state = next;
     if (llvm::Error problem = Interpreter(system, state, next).run(move)) {
-      run.problem = "step " + std::to_string(run.steps.size() + 1) + ": " + llvm::toString(std::move(problem));
+      run.problem = "step " + std::to_string(run.length + 1) + ": " + llvm::toString(std::move(problem));
       return run;
     }
-    run.steps.emplace_back(ReplayedStep::between(state, next)).applyTo(state);
+    ++run.length;
   }
-  run.isViolation = endsBadly(system, state.place);
+  run.isViolation = endsBadly(system, next.place);
+  run.beforeLast = std::move(state);
+  run.last = std::move(next);
   return run;
 }

@@ -102,10 +102,28 @@ ConcreteMove moveOf(const ProgramSystem &system, const SystemStep &step, ArrayRe
   return move;
 }
 
+bool operator==(const SystemStep &a, const SystemStep &b) {
+  auto members = [](const SystemStep &step) {
+    return std::tie(step.guard, step.movers, step.target, step.inputs, step.message, step.delivery, step.duties,
+                    step.overwrites, step.isCut);
+  };
+  auto storeOf = [](const SystemStep::Update &update) { return std::pair(update.variable, update.value); };
+  return members(a) == members(b) && std::ranges::equal(a.updates, b.updates, {}, storeOf, storeOf);
+}
+
+hash_code hash_value(const SystemStep &step) {
+  return hash_combine(step.guard, hash_combine_range(step.movers.begin(), step.movers.end()),
+                      hash_combine_range(step.target.begin(), step.target.end()));
+}
+
+void ProgramRun::append(const ProgramSystem &system, const SystemStep &step, ArrayRef<DataValue> inputs) {
+  steps.append(step);
+  moves.append(moveOf(system, step, inputs));
+}
+
 ProgramRun runOf(const ProgramSystem &system, ArrayRef<SystemStep> steps, const TraceFormula &formula,
                  ArrayRef<DataValue> values) {
   ProgramRun run;
-  run.steps.assign(steps.begin(), steps.end());
   DenseMap<VariableId, size_t> choiceOf;
   for (auto [number, choice] : enumerate(formula.choices()))
     choiceOf[choice.name->variable()] = number;
@@ -123,9 +141,8 @@ ProgramRun runOf(const ProgramSystem &system, ArrayRef<SystemStep> steps, const 
   size_t next = 0;
   while (next < formula.choices().size() && formula.choices()[next].step == 0)
     ++next;
-  run.moves.reserve(steps.size());
   for (const SystemStep &step : steps) {
-    run.moves.push_back(moveOf(system, step, values.slice(next, step.inputs.size())));
+    run.append(system, step, values.slice(next, step.inputs.size()));
     next += step.inputs.size();
   }
   run.replay = replayRun(system, run.initialValues, run.moves);

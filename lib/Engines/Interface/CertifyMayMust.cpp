@@ -340,7 +340,9 @@ std::optional<bool> MayMustCertifier::edgeExists(SmtContext &smt, const MustEvid
 std::vector<Communication> MayMustCertifier::communicationsOf(const ProgramSystem &both, const ProgramRun &run) const {
   auto environment = static_cast<uint32_t>(both.components.size() - 1);
   std::vector<Communication> result;
-  for (auto [number, move] : enumerate(run.moves))
+  ConcreteState after = run.replay.initial;
+  for (auto [number, move] : enumerate(run.moves)) {
+    const ConcreteState before = std::exchange(after, cantFail(replayMove(both, after, move)));
     for (auto [component, position] : move.movers) {
       if (component != environment)
         continue;
@@ -348,7 +350,6 @@ std::vector<Communication> MayMustCertifier::communicationsOf(const ProgramSyste
       if (none_of(uses, [label = system.visible(action.label)](const LabelUse &use) { return use.label == label; }))
         continue;
       Communication next{system.visible(action.label), std::nullopt};
-      ConcreteState before = run.replay.stateAfter(number), after = run.replay.stateAfter(number + 1);
       auto valueOf = [&](VariableId id) { return id < FirstInput ? before.values[id] : move.inputs[id - FirstInput]; };
       if (transitionAt(both, move.movers.front()).action.message)
         for (Term value : run.steps[number].message)
@@ -359,6 +360,7 @@ std::vector<Communication> MayMustCertifier::communicationsOf(const ProgramSyste
         next.value = move.inputs.front();
       result.push_back(std::move(next));
     }
+  }
   return result;
 }
 

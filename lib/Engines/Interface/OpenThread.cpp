@@ -258,14 +258,15 @@ LoweredInPlace ThreadExplorer::explore() {
 }
 
 Run ThreadExplorer::runTo(uint32_t state, const Arrivals &arrivals) const {
+  std::vector<uint32_t> reached;
+  for (; arrivals.at(state).step; state = arrivals.at(state).from)
+    reached.push_back(state);
   ProgramRun run;
-  for (; arrivals.at(state).step; state = arrivals.at(state).from) {
-    const Arrival &arrival = arrivals.at(state);
-    run.steps.emplace_back(*arrival.step).target = states.place(state);
-    run.moves.push_back(moveOf(system, run.steps.back(), arrival.inputs));
+  for (uint32_t target : reverse(reached)) {
+    SystemStep step = *arrivals.at(target).step;
+    step.target = states.place(target);
+    run.append(system, step, arrivals.at(target).inputs);
   }
-  std::ranges::reverse(run.steps);
-  std::ranges::reverse(run.moves);
   // A row lacks the initial value of a variable that is written before it is read.
   std::vector<int64_t> row = states.row(state);
   auto inRow = [&](VariableId id) { return survey.cells.layout.valueOf(id, row); };

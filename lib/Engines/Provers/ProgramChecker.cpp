@@ -52,7 +52,7 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
 
 static void forEachTerm(ProgramAnswer &answer, function_ref<void(Term &)> visit) {
   if (answer.run)
-    for (SystemStep &step : answer.run->steps) {
+    for (SystemStep &step : answer.run->steps.distinct()) {
       visit(step.guard);
       for_each(step.message, visit);
       for (StepInput &input : step.inputs)

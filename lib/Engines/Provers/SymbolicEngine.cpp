@@ -66,7 +66,7 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   if (answer.engine)
     result.prover = programEngineName(*answer.engine);
   if (answer.run)
-    result.counterexample = runOf(system, *answer.run);
+    result.counterexample = runOf(system, *answer.run, task.detail);
   if (task.certify)
     certify(result, system, goalOf(task), answer,
             answer.engine == ProgramEngine::States ? budget : budgetOfCertificate(task, budget));
@@ -123,8 +123,16 @@ public:
         evidence.verboseNotes.push_back(asymmetry.describe(*task.programs, sourcesOf(task)));
       return finding;
     };
-    if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof)
+    bool mayLackRun = task.wantsOnlyProof;
+    if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof) {
+      bool isHeard = task.onViolation && task.onViolation(*task.programs);
       answer.run = search.run(task);
+      // The end of a turn is no reason to do without the run.
+      Budget::Limit limit = answer.run ? Budget::Limit::None : budget.exceeded();
+      mayLackRun = isHeard && limit != Budget::Limit::None && limit != Budget::Limit::States;
+      if (mayLackRun)
+        answer.reason = remarkOnMissingRun(budget.describe(limit));
+    }
     if (hasWrongTrace(answer, task))
       return wrongTrace();
     if (status == FiniteSearch::Status::Exhausted) {
@@ -134,7 +142,7 @@ public:
       answer.hasFewStates = search.isDescribable();
       if (answer.hasFewStates && task.showsInvariant)
         answer.invariant = invariantOfStates(*task.programs, budget);
-    } else if (status == FiniteSearch::Status::Violated && (answer.run || task.wantsOnlyProof)) {
+    } else if (status == FiniteSearch::Status::Violated && (answer.run || mayLackRun)) {
       answer.verdict = Verdict::Violated;
     } else {
       Budget::Limit limit = status == FiniteSearch::Status::Running ? Budget::Limit::States : budget.causeOfFailure();

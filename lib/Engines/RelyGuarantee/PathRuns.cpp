@@ -78,17 +78,13 @@ std::optional<Run> runOf(const Path &path, const Premise &premise, std::optional
   }
   for (const PathStep &step : path) {
     if (step.edge.move) {
-      found.steps.push_back(step.edge.move->step);
+      found.append(programs, step.edge.move->step, inputsOf(step));
     } else if (step.edge.kind == Edge::Kind::Environment) {
-      found.steps.push_back(addChange(programs, programs.components.size() - 1, step, scene));
+      found.append(programs, addChange(programs, programs.components.size() - 1, step, scene), {});
     } else if (step.edge.kind == Edge::Kind::Copy) {
       uint32_t copy = &step == &path.back() && lastMover ? *lastMover : moverOf(step, premise);
-      found.steps.push_back(addChange(programs, premise.cast.copies[copy].leaves.front(), step, scene));
-    } else {
-      continue;
+      found.append(programs, addChange(programs, premise.cast.copies[copy].leaves.front(), step, scene), {});
     }
-    found.moves.push_back(
-        moveOf(programs, found.steps.back(), step.edge.move ? inputsOf(step) : std::vector<DataValue>()));
   }
   if (premise.context.hasStopped())
     return std::nullopt;
@@ -96,8 +92,8 @@ std::optional<Run> runOf(const Path &path, const Premise &premise, std::optional
   const ReplayedRun &replay = found.replay;
   if (replay.problem)
     return std::nullopt;
-  ConcreteState last = replay.lastState();
-  if (!replay.isViolation && !replay.steps.empty())
+  const ConcreteState &last = replay.last;
+  if (!replay.isViolation && replay.length != 0)
     for (auto [role, replayed, meant] : zip(premise.cast.roles, last.values, scene.valuesIn(path.back().values, After)))
       if (role == VariableRole::Shared && replayed != meant)
         return std::nullopt;

@@ -116,7 +116,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
     if (!replays(*search.run, isDeadlock))
       return engine.wrongTrace();
     result.verdict = Verdict::Violated;
-    result.counterexample = runOf(system, *search.run);
+    result.counterexample = runOf(system, *search.run, task.detail);
     if (task.certify)
       result.certified = true;
   } else if (search.limit != Budget::Limit::None) {

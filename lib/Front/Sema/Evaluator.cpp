@@ -194,9 +194,47 @@ std::optional<Value> Evaluator::evaluateBinary(const Expression &e, const Enviro
 // Labels and sets
 //===----------------------------------------------------------------------===//
 
+static void reportTooManyLabels(DiagnosticEngine &diagnostics, llvm::SMRange range) {
+  diagnostics.error(range, "this set has more than " + llvm::Twine(Evaluator::MaxSetSize) + " labels")
+      .note("each value of a range becomes a label; a component can send a large number as one message");
+}
+
+/// How many labels the parts of a pattern denote, or some number above MaxSetSize. There is none after an error.
+static std::optional<uint64_t> countLabels(Evaluator &evaluator, llvm::ArrayRef<LabelPattern::Part> parts,
+                                           Environment &env) {
+  if (parts.empty())
+    return 1;
+  const LabelPattern::Part &first = parts.front();
+  if (first.kind == LabelPattern::Part::Kind::Text)
+    return countLabels(evaluator, parts.drop_front(), env);
+  IndexPattern index = first.index;
+  if (first.kind == LabelPattern::Part::Kind::Set) {
+    index.kind = IndexPattern::Kind::Set;
+    index.set = first.set;
+  }
+  uint64_t count = 0;
+  bool isComplete = evaluator.forEachIndex(index, env, [&](llvm::ArrayRef<Value>) {
+    std::optional<uint64_t> rest = countLabels(evaluator, parts.drop_front(), env);
+    count += rest.value_or(0);
+    return rest && count <= Evaluator::MaxSetSize;
+  });
+  return isComplete || count > Evaluator::MaxSetSize ? std::optional(count) : std::nullopt;
+}
+
 bool Evaluator::expand(const LabelPattern &pattern, Environment &env, llvm::function_ref<bool(LabelId)> each) {
+  // Making all labels up to the limit would take gigabytes, so a pattern that turns out to be large is counted first.
+  constexpr size_t LargePattern = MaxSetSize / 64;
   PathBuffer path;
-  return expandFrom(pattern, 0, path, env, each);
+  size_t made = 0;
+  return expandFrom(pattern, 0, path, env, [&](LabelId label) {
+    if (++made != LargePattern)
+      return each(label);
+    Environment counting = env;
+    std::optional<uint64_t> count = countLabels(*this, pattern.parts, counting);
+    if (count > MaxSetSize)
+      reportTooManyLabels(diagnostics, pattern.range);
+    return count && *count <= MaxSetSize && each(label);
+  });
 }
 
 bool Evaluator::expandFrom(const LabelPattern &pattern, size_t part, PathBuffer &path, Environment &env,
@@ -240,43 +278,11 @@ bool Evaluator::expandFrom(const LabelPattern &pattern, size_t part, PathBuffer 
   return more;
 }
 
-/// How many labels the parts of a pattern denote, or some number above MaxSetSize. There is none after an error.
-static std::optional<uint64_t> countLabels(Evaluator &evaluator, llvm::ArrayRef<LabelPattern::Part> parts,
-                                           Environment &env) {
-  if (parts.empty())
-    return 1;
-  const LabelPattern::Part &first = parts.front();
-  if (first.kind == LabelPattern::Part::Kind::Text)
-    return countLabels(evaluator, parts.drop_front(), env);
-  IndexPattern index = first.index;
-  if (first.kind == LabelPattern::Part::Kind::Set) {
-    index.kind = IndexPattern::Kind::Set;
-    index.set = first.set;
-  }
-  uint64_t count = 0;
-  bool isComplete = evaluator.forEachIndex(index, env, [&](llvm::ArrayRef<Value>) {
-    std::optional<uint64_t> rest = countLabels(evaluator, parts.drop_front(), env);
-    count += rest.value_or(0);
-    return rest && count <= Evaluator::MaxSetSize;
-  });
-  return isComplete || count > Evaluator::MaxSetSize ? std::optional(count) : std::nullopt;
-}
-
 bool Evaluator::expandAll(const LabelPattern &pattern, const Environment &env, std::vector<LabelId> &labels) {
-  // Making all labels up to the limit would take gigabytes, so a pattern that turns out to be large is counted first.
-  constexpr size_t LargePattern = MaxSetSize / 64;
-  size_t before = labels.size();
   Environment scratch = env;
   return expand(pattern, scratch, [&](LabelId label) {
-    std::optional<uint64_t> leastCount = labels.size() - before + 1;
-    if (leastCount == LargePattern) {
-      Environment counting = env;
-      leastCount = countLabels(*this, pattern.parts, counting);
-    }
-    if (!leastCount)
-      return false;
-    if (before + *leastCount > MaxSetSize) {
-      diagnostics.error(pattern.range, "this set has more than " + llvm::Twine(MaxSetSize) + " labels");
+    if (labels.size() == MaxSetSize) {
+      reportTooManyLabels(diagnostics, pattern.range);
       return false;
     }
     labels.push_back(label);
@@ -411,18 +417,27 @@ bool Evaluator::forEachIndex(llvm::ArrayRef<IndexPattern> indices, Environment &
 
 bool Evaluator::expandRelabels(llvm::ArrayRef<const RelabelPattern *> clauses, Environment &env,
                                std::vector<std::pair<LabelId, LabelId>> &oldToNew) {
+  auto fits = [&](size_t pairs, llvm::SMRange range) {
+    if (pairs > MaxSetSize)
+      diagnostics.error(range, "this relabelling has more than " + llvm::Twine(MaxSetSize) + " pairs of labels");
+    return pairs <= MaxSetSize;
+  };
   for (const RelabelPattern *clause : clauses) {
     bool good;
-    if (!clause->newLabel)
+    if (!clause->newLabel) {
+      size_t least = oldToNew.size();
       good = forEachIndex(clause->indices, env,
+                          [&](llvm::ArrayRef<Value>) { return fits(++least, clause->indices.front().range); }) &&
+             forEachIndex(clause->indices, env,
                           [&](llvm::ArrayRef<Value>) { return expandRelabels(clause->clauses, env, oldToNew); });
-    else
+    } else {
       good = expand(*clause->newLabel, env, [&](LabelId newLabel) {
         return expand(*clause->oldLabel, env, [&](LabelId oldLabel) {
           oldToNew.push_back({oldLabel, newLabel});
-          return true;
+          return fits(oldToNew.size(), clause->oldLabel->range);
         });
       });
+    }
     if (!good)
       return false;
   }

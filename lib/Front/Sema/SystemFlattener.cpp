@@ -407,7 +407,7 @@ bool SystemFlattener::body(const CompositeBodyModel &content, Environment &env) 
     }
     return !content.otherwise || body(*content.otherwise, env);
   case CompositeBodyModel::Kind::Forall:
-    return evaluator.forEachIndex(content.indices, env, [&](ArrayRef<Value>) {
+    return countInstances(content, env) && evaluator.forEachIndex(content.indices, env, [&](ArrayRef<Value>) {
       SaveAndRestore repeated(isRepeated, true);
       return body(*content.body, env);
     });
@@ -416,6 +416,17 @@ bool SystemFlattener::body(const CompositeBodyModel &content, Environment &env) 
     return decorated(content, env);
   }
   llvm_unreachable("all kinds of composite body are covered");
+}
+
+/// Adds the instances of a `forall` to those of the system before any is made, and reports if they are too many.
+bool SystemFlattener::countInstances(const CompositeBodyModel &forall, Environment &env) {
+  return evaluator.forEachIndex(forall.indices, env, [&](ArrayRef<Value>) {
+    if (++forallInstances <= Evaluator::MaxSetSize)
+      return true;
+    evaluator.diagnosticEngine().error(forall.indices.front().range, "with this range, `forall` has more than " +
+                                                                         Twine(Evaluator::MaxSetSize) + " instances");
+    return false;
+  });
 }
 
 /// Inside out: one copy for each prefix, then sharing, then relabelling.

@@ -27,6 +27,7 @@ private:
 
   bool composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
   bool body(const CompositeBodyModel &body, Environment &env);
+  bool countInstances(const CompositeBodyModel &forall, Environment &env);
   bool decorated(const CompositeBodyModel &body, Environment &env);
   bool operands(const CompositeBodyModel &body, Environment &env);
   bool reference(const CompositeBodyModel &body, const Environment &env);
@@ -57,6 +58,7 @@ private:
   std::function<bool(LabelId)> takesNoPrefix;
   const CompositeModel *current = nullptr;
   bool isRepeated = false;
+  size_t forallInstances = 0;
   uint32_t operandCount = 0;
 };
 

@@ -166,8 +166,7 @@ public:
     ProgramRun run{{}, initial, {}, {}};
     for (StateId state = 0; uint32_t move : path) {
       Choice choice = choicesAt(state)[move];
-      run.steps.push_back(*choice.step);
-      run.moves.push_back(moveOf(system, *choice.step, choice.inputs));
+      run.append(system, *choice.step, choice.inputs);
       state = edges(state)[move].target;
     }
     run.replay = replayRun(system, initial, run.moves);

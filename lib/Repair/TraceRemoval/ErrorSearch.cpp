@@ -91,7 +91,7 @@ SearchAnswer ErrorSearch::check(const Program &program) {
   result.verdict = answer.verdict;
   result.reason = std::move(answer.reason);
   if (answer.run)
-    result.run = std::move(answer.run->steps);
+    result.run = answer.run->steps.expanded();
   if (!result.run.empty())
     listPartInFailure(result.run.back(), trial, component);
   return result;

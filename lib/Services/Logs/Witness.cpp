@@ -43,7 +43,7 @@ BareRun bareRunTo(const Node &end, const Subject &subject) {
   BareRun run{startOf(path, subject).values, {}};
   for (const Node *node : path)
     if (node->step)
-      run.moves.push_back(moveTo(*node, subject.programs));
+      run.moves.append(moveTo(*node, subject.programs));
   return run;
 }
 
@@ -74,15 +74,17 @@ LoggedRun shownRunTo(const Node &end, Subject &subject, size_t most) {
     if (errorToBool(replayMove(subject.programs, now, move).moveInto(next)))
       break;
     shown.events.emplace_back(node->source, node->line);
-    found.moves.push_back(std::move(move));
-    found.steps.emplace_back(node->step->original).target = next.place;
-    found.replay.steps.push_back(ReplayedStep::between(now, next));
+    SystemStep step = node->step->original;
+    step.target = next.place;
+    found.steps.append(step);
+    found.moves.append(move);
     now = std::move(next);
   }
+  found.replay.length = found.moves.size();
   found.replay.problem = "the log does not say how the run ends";
   Run &run = shown.run;
   if (subject.network && start == initialPlace(subject.programs)) {
-    run = runInNetwork(found.steps, subject);
+    run = runInNetwork(found.steps.expanded(), subject);
   } else {
     std::vector<Term> values;
     for (const DataValue &value : found.replay.initial.values)

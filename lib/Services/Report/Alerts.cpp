@@ -79,18 +79,25 @@ static Alert::Step alertStepOf(const Run::Step &step, const Run &run, bool isRep
 }
 
 static std::vector<Alert::Step> alertStepsOf(const Run &run) {
-  std::vector<Alert::Step> steps;
+  std::vector<std::pair<const Run::Step *, bool>> all; // Each step, and whether it is repeated.
   for (const Run::Step &step : run.trace)
     if (!step.isInitialChoice)
-      steps.push_back(alertStepOf(step, run, /*isRepeated=*/false));
+      all.emplace_back(&step, false);
   for (const Run::Step &step : ArrayRef(run.cycle).drop_front(run.rests()))
-    steps.push_back(alertStepOf(step, run, /*isRepeated=*/true));
+    all.emplace_back(&step, true);
   // GitHub shows a thousand steps, and refuses a log with far more. Both ends of a run say more than its middle.
   constexpr size_t KeptAtEachEnd = 499;
-  if (steps.size() > 2 * KeptAtEachEnd + 1) {
-    steps[KeptAtEachEnd].place.message = "(" + countOf(steps.size() - 2 * KeptAtEachEnd, "step") + " are left out)";
-    steps.erase(steps.begin() + KeptAtEachEnd + 1, steps.end() - KeptAtEachEnd);
+  size_t leftOut = 0;
+  if (all.size() > 2 * KeptAtEachEnd + 1) {
+    for (const auto &entry : ArrayRef(all).drop_front(KeptAtEachEnd).drop_back(KeptAtEachEnd))
+      leftOut += entry.first->length();
+    all.erase(all.begin() + KeptAtEachEnd + 1, all.end() - KeptAtEachEnd);
   }
+  std::vector<Alert::Step> steps;
+  for (auto [step, isRepeated] : all)
+    steps.push_back(alertStepOf(*step, run, isRepeated));
+  if (leftOut != 0)
+    steps[KeptAtEachEnd].place.message = "(" + countOf(leftOut, "step") + " are left out)";
   return steps;
 }
 

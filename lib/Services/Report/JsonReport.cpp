@@ -3,6 +3,7 @@
 #include "tenon/Services/Report/Report.h"
 
 #include "RunJson.h"
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Services/Report/ReportParts.h"
 
 #include "tenon/Config/Version.h"
@@ -37,18 +38,49 @@ void writeTexts(json::OStream &json, StringRef key, ArrayRef<std::string> texts)
   json.attribute(key, json::Array(map_range(texts, utf8)));
 }
 
+/// Writes an array with an element for each step of these parts of a run, as the steps are described.
+static void writeColumn(json::OStream &json, StringRef key, ArrayRef<ArrayRef<Run::Step>> parts,
+                        function_ref<void(const Run::Step &)> writeElement) {
+  json.attributeArray(key, [&] {
+    for (ArrayRef<Run::Step> steps : parts)
+      forEachStep(steps, writeElement);
+  });
+}
+
 static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps) {
-  json.attribute(key, json::Array(map_range(steps, [](const Run::Step &step) { return utf8(step.action); })));
+  writeColumn(json, key, {steps}, [&](const Run::Step &step) { json.value(utf8(step.action)); });
 }
 
 using StepNames = std::vector<std::string> Run::Step::*;
 
 static void writeNames(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps, StepNames names) {
-  json.attributeArray(key, [&] {
-    for (const Run::Step &step : steps)
-      json.value(json::Array(map_range(step.*names, utf8)));
-  });
+  writeColumn(json, key, {steps},
+              [&](const Run::Step &step) { json.value(json::Array(map_range(step.*names, utf8))); });
 }
+
+namespace {
+
+/// Which of the optional arrays of a run have something to say.
+struct OptionalColumns {
+  explicit OptionalColumns(const Run &run) {
+    size_t position = 0;
+    for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle)})
+      forEachStep(steps, [&](const Run::Step &step) {
+        if (step.isAlone)
+          alone.push_back(position);
+        ++position;
+        hasTexts |= !step.text.empty();
+        hasSources |= !step.statements.empty();
+        hasNamedChanges = hasNamedChanges || describeValues(step.values, /*withInner=*/false) !=
+                                                 describeColumns(step.values, /*withInner=*/false);
+      });
+  }
+
+  std::vector<size_t> alone;
+  bool hasTexts = false, hasSources = false, hasNamedChanges = false;
+};
+
+} // namespace
 
 /// A number that JSON has, or text.
 static json::Value scalarOf(const Sort &sort, const Rational &value, DataType item) {
@@ -101,7 +133,7 @@ static void writeWaits(json::OStream &json, const Run &run) {
       json.attribute("resource", utf8(wait.resource));
       writeObjects(json, "held_by", wait.holders, [&](const Run::Wait::Holder &holder) {
         json.attribute("component", utf8(holder.name));
-        json.attribute("step", holder.step);
+        json.attribute("step", lengthOf(ArrayRef(run.trace).take_front(holder.step)));
       });
     });
   if (!run.waitCycle.empty())
@@ -120,7 +152,7 @@ static json::Value accessJson(const Run::Access &access) {
 }
 
 /// The names and values in the words of the source.
-static void writeWrittenForms(json::OStream &json, const Run &run) {
+static void writeWrittenForms(json::OStream &json, const Run &run, const OptionalColumns &optional) {
   json::Object names;
   for (const auto &[name, shown] : run.shortNames)
     if (name != shown)
@@ -128,19 +160,13 @@ static void writeWrittenForms(json::OStream &json, const Run &run) {
   if (!names.empty())
     json.attribute("shown_names", std::move(names));
   if (run.programs && !run.initialValues.empty())
-    json.attributeArray("changes", [&] {
-      for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle))
-        json.value(json::Array(describeColumns(step.values, /*withInner=*/false)));
+    writeColumn(json, "changes", {run.trace, run.cycle}, [&](const Run::Step &step) {
+      json.value(json::Array(describeColumns(step.values, /*withInner=*/false)));
     });
-  json::Array changes;
-  bool saysMore = false;
-  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
-    std::vector<std::string> named = describeValues(step.values, /*withInner=*/false);
-    saysMore = saysMore || named != describeColumns(step.values, /*withInner=*/false);
-    changes.push_back(json::Array(named));
-  }
-  if (saysMore)
-    json.attribute("named_changes", std::move(changes));
+  if (optional.hasNamedChanges)
+    writeColumn(json, "named_changes", {run.trace, run.cycle}, [&](const Run::Step &step) {
+      json.value(json::Array(describeValues(step.values, /*withInner=*/false)));
+    });
 }
 
 void writeEnding(json::OStream &json, const Run &run) {
@@ -198,7 +224,8 @@ void writeEnding(json::OStream &json, const Run &run) {
     writeTexts(json, "starving", run.starving);
 }
 
-void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
+static void writeRunMembers(json::OStream &json, const Run &counterexample, bool withFluents,
+                            const OptionalColumns &optional) {
   bool hasCycle = !counterexample.cycle.empty();
   writeSteps(json, "trace", counterexample.trace);
   if (hasCycle)
@@ -206,23 +233,18 @@ void writeCounterexample(json::OStream &json, const Run &counterexample, bool wi
   writeNames(json, "movers", counterexample.trace, &Run::Step::movers);
   if (hasCycle)
     writeNames(json, "cycle_movers", counterexample.cycle, &Run::Step::movers);
-  json::Array texts, sources, alone;
-  bool saysMore = false, hasSources = false;
-  for (const Run::Step &step : concat<const Run::Step>(counterexample.trace, counterexample.cycle)) {
-    if (step.isAlone)
-      alone.push_back(texts.size());
-    texts.push_back(utf8(step.shown()));
-    saysMore |= !step.text.empty();
-    hasSources |= !step.statements.empty();
-    sources.push_back(sourcesOf(step));
-  }
-  if (hasSources)
-    json.attribute("sources", std::move(sources));
+  if (optional.hasSources)
+    writeColumn(json, "sources", {counterexample.trace, counterexample.cycle},
+                [&](const Run::Step &step) { json.value(sourcesOf(step)); });
   writeEnding(json, counterexample);
-  if (saysMore)
-    json.attribute("shown", std::move(texts));
-  if (!alone.empty())
-    json.attribute("alone", std::move(alone));
+  if (optional.hasTexts)
+    writeColumn(json, "shown", {counterexample.trace, counterexample.cycle},
+                [&](const Run::Step &step) { json.value(utf8(step.shown())); });
+  if (!optional.alone.empty())
+    json.attributeArray("alone", [&] {
+      for (size_t position : optional.alone)
+        json.value(position);
+    });
   if (withFluents)
     writeNames(json, "fluents", counterexample.trace, &Run::Step::fluents);
   if (withFluents && hasCycle)
@@ -232,21 +254,21 @@ void writeCounterexample(json::OStream &json, const Run &counterexample, bool wi
   json.attributeBegin("initial_values");
   writeJson(counterexample.initialValues, json);
   json.attributeEnd();
-  json.attributeArray("values", [&] {
-    for (const Run::Step &step : counterexample.trace)
-      writeJson(step.values, json);
-  });
+  auto writeValues = [&](const Run::Step &step) { writeJson(step.values, json); };
+  writeColumn(json, "values", {counterexample.trace}, writeValues);
   if (hasCycle)
-    json.attributeArray("cycle_values", [&] {
-      for (const Run::Step &step : counterexample.cycle)
-        writeJson(step.values, json);
-    });
+    writeColumn(json, "cycle_values", {counterexample.cycle}, writeValues);
+}
+
+void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
+  writeRunMembers(json, counterexample, withFluents, OptionalColumns(counterexample));
 }
 
 static void writeEvidence(json::OStream &json, const Run &run, bool withFluents) {
   auto writeRun = [&] {
-    writeCounterexample(json, run, withFluents);
-    writeWrittenForms(json, run);
+    const OptionalColumns optional(run);
+    writeRunMembers(json, run, withFluents, optional);
+    writeWrittenForms(json, run, optional);
   };
   if (!run.word)
     return writeRun();

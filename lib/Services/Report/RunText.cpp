@@ -5,6 +5,7 @@
 #include "FaultParts.h"
 #include "TraceTable.h"
 
+#include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Check/Runs/Regrouping.h"
 #include "tenon/Services/Report/ReportParts.h"
 #include "tenon/Support/Advice.h"
@@ -75,35 +76,62 @@ void RunWriter::writeFault(const Run &run, bool isAboutEnd) {
                    run.trace.back().written() + "`");
 }
 
+/// The rows of a short trace. They have the numbers that their steps have among all, including the omitted ones.
+static std::vector<TraceRow> numberedRows(const Run &run, ArrayRef<Run::Step> steps) {
+  std::vector<TraceRow> rows = foldedRows(run, steps);
+  size_t hidden = 0;
+  for (TraceRow &row : rows) {
+    row.step += hidden;
+    if (row.omittedSteps != 0)
+      hidden += row.omittedSteps - 1;
+  }
+  return rows;
+}
+
+/// Writes every step, and holds only the rows of one piece at a time.
+static void writeAllSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os) {
+  forEachPiece(steps, [&](ArrayRef<Run::Step> piece, size_t first) {
+    std::vector<TraceRow> rows = rowsOfSteps(run, piece, /*verbose=*/true);
+    for (TraceRow &row : rows)
+      row.step += first;
+    writeRows(run, std::move(rows), options, os);
+  });
+}
+
 void RunWriter::writeTrace(const Run &run, StringRef title) {
   std::vector<Run::Step> trace = run.trace;
   erase_if(trace, [](const Run::Step &step) { return step.isInitialChoice; });
   auto rowsOf = [&](ArrayRef<Run::Step> steps) {
-    return options.verbose ? rowsOfSteps(run, steps, /*verbose=*/true) : foldedRows(run, steps);
+    return options.verbose ? std::vector<TraceRow>() : numberedRows(run, steps);
+  };
+  auto writeBody = [&](ArrayRef<Run::Step> steps, const std::vector<TraceRow> &shown) {
+    options.verbose ? writeAllSteps(run, steps, options, os) : writeRows(run, shown, options, os);
   };
   const std::vector<TraceRow> rows = rowsOf(trace), cycle = rowsOf(run.cycle);
-  auto writeTitle = [&](StringRef words, ArrayRef<TraceRow> shown, size_t all) {
-    bool isWhole = shown.size() == all && none_of(shown, std::mem_fn(&TraceRow::continuesLine));
+  auto writeTitle = [&](StringRef words, ArrayRef<TraceRow> shown, ArrayRef<Run::Step> steps) {
+    const size_t all = lengthOf(steps);
+    bool isWhole =
+        options.verbose || (shown.size() == steps.size() && none_of(shown, std::mem_fn(&TraceRow::continuesLine)));
     // A very long run of a C program has a step without code in place of its middle.
     bool isCounted = !run.areInputs || all_of(run.trace, [](const Run::Step &step) { return step.code != nullptr; });
     std::string length =
         isWhole || !isCounted ? "" : " " + countOf(all, "step") + optionAdvice(" (--verbose shows all)");
     writeSentences(words.str() + ":" + (all == 0 ? " the initial state" : length));
   };
-  writeTitle(title, rows, trace.size());
+  writeTitle(title, rows, trace);
   std::vector<std::string> initial =
       options.verbose ? describeValues(run.initialValues, /*withInner=*/true) : neededInitialValues(run);
   if (!initial.empty()) {
     StringRef start = run.areInputs ? "    inputs     " : "    initially  ";
     writeWrapped(join(initial, ", "), start.size(), start.size(), widthOfTrace(options), os << start);
   }
-  writeRows(run, rows, options, os);
+  writeBody(trace, rows);
   if (run.rests()) {
     ArrayRef<std::string> fluents = run.cycle.front().fluents;
     writeSentences("then nothing happens for ever" + (fluents.empty() ? "" : ", with " + join(fluents, " && ")));
   } else if (!run.cycle.empty()) {
-    writeTitle("then for ever", cycle, run.cycle.size());
-    writeRows(run, cycle, options, os);
+    writeTitle("then for ever", cycle, run.cycle);
+    writeBody(run.cycle, cycle);
   }
   writeSentences(run.describeOtherRaces(options.verbose));
 }

@@ -118,18 +118,25 @@ static TraceRow rowOfAction(const Run &run, const Run::Step &step, bool verbose)
           .effects = join_items(fluents.empty() || values.empty() ? "" : "  ", fluents, values)};
 }
 
+static TraceRow rowOfSummary(const Run::Step &step) {
+  TraceRow row;
+  row.omittedSteps = step.length();
+  return row;
+}
+
 std::vector<TraceRow> rowsOfSteps(const Run &run, ArrayRef<Run::Step> steps, bool verbose) {
   auto rowOf = hasStatements(run) ? rowOfStatement : rowOfAction;
   std::vector<TraceRow> rows;
   for (auto [position, step] : enumerate(steps))
-    rows.emplace_back(rowOf(run, step, verbose)).step = position;
+    rows.emplace_back(step.omitted ? rowOfSummary(step) : rowOf(run, step, verbose)).step = position;
   return rows;
 }
 
 /// Whether a step only reads or computes for the next one, which goes on with the same statement.
 static bool leadsInto(const Run::Step &step, const Run::Step &next) {
-  if (step.name != LabelTable::Tau || step.fluents != next.fluents || !step.namedAsides.empty() ||
-      step.movers != std::vector{threadOf(next)} || !describeValues(step.values, /*withInner=*/false).empty())
+  if (step.omitted || next.omitted || step.name != LabelTable::Tau || step.fluents != next.fluents ||
+      !step.namedAsides.empty() || step.movers != std::vector{threadOf(next)} ||
+      !describeValues(step.values, /*withInner=*/false).empty())
     return false;
   if (step.code) // The same text once more could be a second statement.
     return next.code && step.code->line == next.code->line &&
@@ -179,6 +186,8 @@ void FoldedCounters::pass(const Run::Step &step) {
 }
 
 std::string FoldedCounters::takeFor(const Run::Step &step) {
+  if (step.omitted)
+    counters.clear();
   std::map<std::string, std::string> own = std::exchange(counters[threadOf(step)], {});
   for (const Valuation &value : step.values)
     own.erase(nameOf(value));
@@ -199,7 +208,7 @@ static bool takesAwaited(const Run &run, size_t position) {
 }
 
 static TraceRow foldedRowOf(const Run &run, Run::Step step, size_t position, const std::string &counters) {
-  TraceRow row = rowOfStatement(run, step, /*verbose=*/false);
+  TraceRow row = step.omitted ? rowOfSummary(step) : rowOfStatement(run, step, /*verbose=*/false);
   row.step = position;
   row.deed += counters;
   if (row.effects.empty() || step.code)

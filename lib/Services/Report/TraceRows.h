@@ -21,6 +21,7 @@ struct TraceRow {
   std::string effects; ///< The fluents that hold afterwards, the new values, and the partners of a statement.
   std::optional<Brief> brief = {}; ///< A folded row with new values has it, for the case that it is too long.
   bool continuesLine = false;      ///< It is folded, and may be joined to the row before.
+  size_t omittedSteps = 0;         ///< The row of a summary step has only this number.
 };
 
 /// Whether a run is told by statements of threads, and not only by the actions of processes.

@@ -166,9 +166,15 @@ void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &
   for (const TraceRow &row : rows)
     marginWidth = std::max(marginWidth, columnsOf(marginOf(row)));
   const TraceTable table(std::move(rows), marginWidth, widthOfTrace(options), os);
+  auto writeGap = [&](size_t steps) {
+    writeWrapped("     ...  " + countOf(steps, "step") + " left out" + optionAdvice(" (--verbose shows all)"),
+                 options.width, os);
+  };
   auto write = [&](ArrayRef<TraceRow> part) {
     for (auto [i, row] : enumerate(part))
-      if (areStatements)
+      if (row.omittedSteps != 0)
+        writeGap(row.omittedSteps);
+      else if (areStatements)
         table.writeStatement(marginOf(row), row, options.verbose || i == 0 || row.thread != part[i - 1].thread);
       else
         table.writeAction(marginOf(row), row);
@@ -181,9 +187,7 @@ void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &
     return write(all);
   ArrayRef<TraceRow> front = all.take_front(LongTrace / 2), back = all.take_back(LongTrace / 2);
   write(front);
-  writeWrapped("     ...  " + countOf(back.front().step - front.back().step - 1, "step") + " left out" +
-                   optionAdvice(" (--verbose shows all)"),
-               options.width, os);
+  writeGap(back.front().step - front.back().step - std::max<size_t>(front.back().omittedSteps, 1));
   write(back);
 }
 

@@ -10,6 +10,7 @@
 #define TENON_CHECK_CERTIFY_LASSO_H
 
 #include "tenon/Front/Sema/Model.h"
+#include "tenon/Support/InternedVector.h"
 
 #include "llvm/ADT/ArrayRef.h"
 
@@ -29,8 +30,8 @@ std::vector<uint32_t> fluentsOf(const TemporalFormula &formula);
 
 /// Returns which of the given fluents are true after each step of a finite run from the start. On a lasso the first
 /// pass through the cycle may differ from the later ones, which are all alike.
-std::vector<std::vector<uint32_t>> fluentsAt(const Model &model, llvm::ArrayRef<uint32_t> fluents,
-                                             llvm::ArrayRef<LabelId> steps);
+InternedVector<std::vector<uint32_t>> fluentsAt(const Model &model, llvm::ArrayRef<uint32_t> fluents,
+                                                llvm::ArrayRef<LabelId> steps);
 
 } // namespace tenon
 

@@ -336,6 +336,9 @@ struct Answer {
 /// The remark on a system that is free of deadlock and can reach ERROR.
 constexpr const char *EndsInError = "but some runs end in ERROR";
 
+/// The remark on a verdict whose run is missing. `limit` is the sentence about what has run out.
+std::string remarkOnMissingRun(llvm::StringRef limit);
+
 llvm::StringRef verdictName(Verdict verdict);
 llvm::StringRef outcomeName(RepairOutcome outcome);
 llvm::StringRef checkKindName(CheckKind kind);

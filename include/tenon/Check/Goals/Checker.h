@@ -7,6 +7,8 @@
 #include "tenon/Lower/Lower.h"
 #include "tenon/Support/Stopwatch.h"
 
+#include "llvm/ADT/StringSet.h"
+
 namespace tenon {
 
 class Agenda;
@@ -32,6 +34,12 @@ public:
     llvm::function_ref<void(const Question &, const Answer &)> onQuestion;
     /// Says whether a question is to be answered. Without it, all are.
     llvm::function_ref<bool(const Question &)> wants = {};
+    /// Hears of a violation before it is explained, which can take longer than the process has left. It gets the
+    /// results of the question so far, of which the last may lack its run. Each call replaces the one before, and
+    /// onAnswers replaces all. With this function, a result may lack its run if the budget ends.
+    llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)> onViolation = {};
+    /// With Run::Detail::Ends, the results must not outlive the source text if their omitted steps are to be read.
+    Run::Detail detail = Run::Detail::Whole;
   };
 
   /// Answers one question. The default checks and a family of progress tests have several results.
@@ -105,6 +113,15 @@ private:
   void addLimit(const Question &question, const LoweringFailure &failure);
   void addLimit(const Question &question, CheckKind kind, llvm::StringRef property, const LoweringFailure &failure);
 
+  // EarlyVerdicts.cpp
+  Run::Detail detailFor(const Question &question) const;
+  /// Tells the listener that the question has a violation of this kind, whose run is not built yet.
+  void announceViolation(const Question &question, CheckKind kind, llvm::StringRef property = "") const;
+  /// The same for a fault that a search has found, if that settles the question.
+  void announceFault(const Question &question, bool isDeadlock) const;
+  /// Sets Task::onViolation, for a task whose programs are those of its question.
+  void listenForFault(Task &task) const;
+
   // RefinementGoals.cpp
   void checkRefines(const Question &question);
   /// Decides `refines` without composing the one side that is large. There is no result if both have to be composed.
@@ -176,7 +193,7 @@ private:
   /// `parts` gives the network of the components. It is not asked where a graph is needed or better.
   void checkFormula(const Question &question, const AssertionModel &assertion,
                     llvm::function_ref<Lowered<Network>()> parts);
-  void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, const Lasso &run) const;
+  void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, Lasso run) const;
   Finding decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;
   Finding decideProgress(const LiveSystem &system, const Task &task, const Engine *method) const;
   Answer progressResult(const LiveSystem &system, const ProgressRequirement &requirement, const ProgressSearch &search,
@@ -198,6 +215,10 @@ private:
   std::vector<Answer> results;  ///< Of the question at hand.
   Agenda *agenda = nullptr;     ///< It is set during run().
   Stopwatch watch;
+  /// run() sets these from its listener. The function is bound to the question at hand, and may be empty.
+  Run::Detail detail = Run::Detail::Whole;
+  std::function<void(llvm::ArrayRef<Answer>)> onViolation;
+  llvm::StringSet<> errorFreeSystems; ///< These are known not to reach ERROR.
   /// A search for faults that has filled the memory during the present run() or ask().
   struct FullSearch {
     uint64_t states = 0;

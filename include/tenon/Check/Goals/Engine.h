@@ -69,6 +69,11 @@ struct Task {
   bool wantsOnlyProof = false;
   /// Without this, the run of a violation only has to tell what is violated.
   bool needsShortRun = true;
+  /// How much of a long counterexample an engine has to describe.
+  Run::Detail detail = Run::Detail::Whole;
+  /// If it is set, an engine calls it when it knows that these programs are violated, before it builds the run. If it
+  /// returns true, the violation may come without its run where the budget ends.
+  std::function<bool(const ProgramSystem &)> onViolation = {};
   /// An earlier search has shown that the programs have too many states for the opening of their search.
   bool hasHadGlance = false;
   /// If it is set, the engine that begins says with it how many states it hopes to merge into one by symmetry.

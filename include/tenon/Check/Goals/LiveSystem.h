@@ -24,7 +24,7 @@ struct LiveSystem {
   Alphabet actions() const;
   /// The run along a lasso of `network`, in the terms of the source. It has as many steps, until tidy() is called.
   /// If `stuck` has threads, it says where these are.
-  Run runAlong(Lasso lasso, const llvm::BitVector &stuck = {}) const;
+  Run runAlong(Lasso lasso, Run::Detail detail, const llvm::BitVector &stuck = {}) const;
   /// Takes from such a run what only the graph has.
   void tidy(Run &run) const;
   /// Names the reduced method in an answer if the graph or the search is reduced, or adds the `refusal` as a note.

@@ -11,7 +11,7 @@ namespace tenon {
 /// A run of a translated system, without what people are told about it.
 struct BareRun {
   std::vector<DataValue> initialValues;
-  std::vector<ConcreteMove> moves;
+  InternedVector<ConcreteMove> moves;
 };
 
 /// Follows a run of `programs`, which are the translation of `system`, as reference::replay() does. There is no result

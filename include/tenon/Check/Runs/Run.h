@@ -74,6 +74,10 @@ struct SourcePlace {
 };
 
 struct Run {
+  /// Which steps of a long run are described. With `Ends`, a summary step stands for its middle (OmittedSteps.h).
+  enum class Detail { Whole, Ends };
+  struct Omission;
+
   /// The statement by which a component takes part in a step.
   struct Statement {
     std::string component;
@@ -132,7 +136,11 @@ struct Run {
     std::vector<std::pair<VariableId, size_t>> readElements = {}; ///< What `reads` is about.
     Bookkeeping bookkeeping = Bookkeeping::None;
     std::vector<Use> uses = {}; ///< Only a C program with threads has them here; see usesOfSteps().
+    /// Only a summary step has this. Its movers, statements and values are those of all the steps that it stands for.
+    std::shared_ptr<const Omission> omitted = {};
 
+    /// The number of steps that it stands for.
+    size_t length() const;
     std::string shownReads() const { return "(reads " + reads + ")"; }
     std::string shown() const { return text.empty() ? action : reads.empty() ? text : text + " " + shownReads(); }
     /// What people are shown for the step, without what it reads.
@@ -270,23 +278,25 @@ struct Run {
 /// The run of a network along steps that a search has found. Movers that the network lacks are left out. Where the
 /// components have origins, each step is the first step of the programs that has its label and leads to the states
 /// that its targets stand for. That takes as long as listing the steps of each state on the way.
-Run runOf(std::shared_ptr<const Network> network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
-Run runOf(const Network &network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
+Run runOf(std::shared_ptr<const Network> network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {},
+          Run::Detail detail = Run::Detail::Whole);
+Run runOf(const Network &network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {},
+          Run::Detail detail = Run::Detail::Whole);
 
 /// A mere word of labels.
 Run runOfWord(llvm::ArrayRef<std::string> word);
 
 /// The same for a run after which the leaves with these names are stuck. Those that move on its cycle spin.
-Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::string> stuck);
+Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::string> stuck, Run::Detail detail);
 
 /// The run that an engine for data has found, which ends in a violation or else in a deadlock.
-Run runOf(const ProgramSystem &system, const ProgramRun &run);
+Run runOf(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail = Run::Detail::Whole);
 
 /// The run with programs that are no excerpt. There is none if their choices cannot be written out within the budget.
 std::optional<Run> withAllCopies(Run run, const Budget &budget);
 
 /// A run that was found with the monitor of an invariant or a target, as one of `system`, which lacks the monitor. It
-/// ends where the monitor has taken a constraint, which becomes Run::condition.
+/// ends where the monitor has taken a constraint, which becomes Run::condition. It has omissions if `run` has.
 Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system);
 /// The same for a run of a network whose first component is a property. `system` has the other components.
 Run unwatchedRun(const Run &run, Network system);

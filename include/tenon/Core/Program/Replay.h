@@ -10,6 +10,7 @@
 #define TENON_CORE_PROGRAM_REPLAY_H
 
 #include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Support/InternedVector.h"
 
 #include "llvm/Support/Error.h"
 
@@ -33,32 +34,21 @@ struct ConcreteMove {
   friend bool operator==(const ConcreteMove &, const ConcreteMove &) = default;
 };
 
-/// What one step of a replayed run did.
-struct ReplayedStep {
-  Place place;
-  std::vector<std::pair<VariableId, DataValue>> changes; ///< Most steps leave the long lists as they are.
-
-  static ReplayedStep between(const ConcreteState &before, const ConcreteState &after);
-  /// Turns the state before the step into the one behind it.
-  void applyTo(ConcreteState &state) const;
-};
+llvm::hash_code hash_value(const ConcreteMove &move);
 
 struct ReplayedRun {
   ConcreteState initial;
-  std::vector<ReplayedStep> steps;
-  bool isViolation = false; ///< Whether the last state is a violation.
-  /// If the run is impossible, this says why: `step 3: the constraint does not hold`. `steps` ends before that step.
+  ConcreteState beforeLast, last; ///< The states around the last step. Without steps, both are the initial one.
+  size_t length = 0;              ///< The number of steps that were possible.
+  bool isViolation = false;       ///< Whether the last state is a violation.
+  /// If the run is impossible, this says why: `step 3: the constraint does not hold`. The last states are then not set.
   std::optional<std::string> problem;
-
-  /// The state behind so many steps. The time is linear in their changes.
-  ConcreteState stateAfter(size_t count) const;
-  ConcreteState lastState() const { return stateAfter(steps.size()); }
 };
 
 /// Runs `moves` from these initial values of all variables.
-/// Time O(moves × (size of a state + size of the actions)), space O(moves × (components + changed variables)).
+/// Time O(moves × (size of a state + size of the actions)), space O(size of a state).
 ReplayedRun replayRun(const ProgramSystem &system, std::vector<DataValue> initialValues,
-                      llvm::ArrayRef<ConcreteMove> moves);
+                      const InternedVector<ConcreteMove> &moves);
 
 /// The state that a move leads to. Fails with a sentence that says why the move is impossible.
 llvm::Expected<ConcreteState> replayMove(const ProgramSystem &system, const ConcreteState &state,

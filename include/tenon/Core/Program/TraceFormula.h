@@ -71,12 +71,18 @@ private:
 /// The move that takes a step with these values for its inputs.
 ConcreteMove moveOf(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> inputs);
 
-/// A run with values, and what it does.
+bool operator==(const SystemStep &a, const SystemStep &b);
+llvm::hash_code hash_value(const SystemStep &step);
+
+/// A run with values, and what it does. A step that recurs takes eight bytes.
 struct ProgramRun {
-  std::vector<SystemStep> steps;
+  InternedVector<SystemStep> steps;
   std::vector<DataValue> initialValues;
-  std::vector<ConcreteMove> moves;
+  InternedVector<ConcreteMove> moves;
   ReplayedRun replay;
+
+  /// Appends a step and its move. It leaves `replay` as it is.
+  void append(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> inputs);
 };
 
 /// The run of the trace in which choices()[i] is values[i], replayed. Only the initial state of the formula is read, so

@@ -47,7 +47,7 @@ Outcome search(const ProgramSystem &system, bool wantsDeadlock, StepPasses passe
 void expectFault(const ProgramSystem &system, bool wantsDeadlock, const std::optional<ProgramRun> &run) {
   ASSERT_TRUE(run);
   ASSERT_FALSE(run->replay.problem) << *run->replay.problem;
-  ConcreteState last = run->replay.lastState();
+  ConcreteState last = run->replay.last;
   EXPECT_TRUE(last.place == (run->steps.empty() ? initialPlace(system) : run->steps.back().target));
   if (!wantsDeadlock) {
     EXPECT_TRUE(run->replay.isViolation);

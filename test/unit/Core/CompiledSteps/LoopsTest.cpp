@@ -141,7 +141,7 @@ TEST(Loops, HaveTheFaultsOfTheirCopies) {
       if (!run)
         continue;
       ++faults;
-      for (const ProgramSystem &form : {system, copies, withCopiesFor(system, system, run->moves)}) {
+      for (const ProgramSystem &form : {system, copies, withCopiesFor(system, system, run->moves.distinct())}) {
         ProgramRun same = sameRunIn(form, system, *run);
         ReplayedRun replay = replayRun(form, same.initialValues, same.moves);
         ASSERT_EQ(same.replay.problem.value_or("") + replay.problem.value_or(""), "") << seed;

@@ -214,5 +214,5 @@ TEST(Buchi, FluentsAreThoseAfterTheStep) {
   std::vector<LabelId> steps;
   for (const char *label : {"d", "a", "c", "b"})
     steps.push_back(model.labels->intern(label));
-  EXPECT_EQ(fluentsAt(model, fluents, steps), std::vector<std::vector<uint32_t>>({{1}, {0}, {0, 1}, {1}}));
+  EXPECT_EQ(fluentsAt(model, fluents, steps).expanded(), std::vector<std::vector<uint32_t>>({{1}, {0}, {0, 1}, {1}}));
 }

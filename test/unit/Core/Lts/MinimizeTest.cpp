@@ -9,6 +9,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include <random>
+
 using namespace tenon;
 using namespace tenon::test;
 
@@ -178,6 +180,40 @@ TEST(Minimize, SilentSystems) {
       ASSERT_NO_FATAL_FAILURE(expectExactPartition(lts, equivalence)) << "seed " << seed;
       ASSERT_NO_FATAL_FAILURE(expectMinimal(lts, equivalence)) << "seed " << seed;
     }
+  }
+}
+
+/// These systems need many rounds, in which the largest part of a block is not searched.
+TEST(Minimize, WeakPartitionsOfDeepSystemsAgreeWithTheDefinition) {
+  for (unsigned seed = 0; seed < systemsToTry(1000); ++seed) {
+    std::mt19937 random(seed);
+    const unsigned states = 10 + seed % 15;
+    std::vector<std::tuple<unsigned, std::string, int>> edges;
+    for (unsigned s = 0; s + 1 < states; ++s)
+      for (const char *label : {"tau", "a", "b"})
+        if (random() % 2 == 0)
+          edges.emplace_back(
+              s, label, random() % 8 == 0 ? random() % states : std::min<size_t>(s + 1 + random() % 2, states - 1));
+    ASSERT_NO_FATAL_FAILURE(expectExactPartition(ltsWithEdges(states, edges), Equivalence::Weak)) << "seed " << seed;
+  }
+}
+
+/// Each action of the ladder can be skipped, so its saturation has quadratic size, and cubic size if all actions
+/// differ.
+TEST(Minimize, WeakLaddersTakeQuadraticWork) {
+  constexpr unsigned Length = 1000;
+  for (unsigned actions : {1U, 3U, Length}) {
+    std::vector<std::tuple<unsigned, std::string, int>> edges;
+    for (unsigned s = 0; s < Length; ++s) {
+      edges.emplace_back(s, "tau", s + 1);
+      edges.emplace_back(s, "a" + std::to_string(s % actions), s + 1);
+    }
+    Budget budget;
+    budget.limitWork(50 * LtsSteps.unit * Length * Length);
+    llvm::Expected<Lts> small = minimized(ltsWithEdges(Length + 1, edges), Equivalence::Weak, budget);
+    ASSERT_TRUE(static_cast<bool>(small)) << actions << " actions: " << llvm::toString(small.takeError());
+    EXPECT_EQ(small->stateCount(), Length + 1);
+    EXPECT_EQ(small->transitionCount(), 2 * Length);
   }
 }
 

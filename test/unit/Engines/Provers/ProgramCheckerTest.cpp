@@ -155,7 +155,7 @@ TEST(ProgramCheckerTest, DeadlockAgreesWithTryingAllValues) {
     if (answer.run) {
       ASSERT_FALSE(answer.run->replay.problem) << "seed " << seed << *answer.run->replay.problem;
       auto inputs = [](const ProgramVariable &type) { return valuesOf(type); };
-      ASSERT_TRUE(possibleMoves(system.system, answer.run->replay.lastState(), inputs).empty()) << "seed " << seed;
+      ASSERT_TRUE(possibleMoves(system.system, answer.run->replay.last, inputs).empty()) << "seed " << seed;
     }
   }
   EXPECT_GT(stops, casesToSee(15));

@@ -25,7 +25,7 @@ struct Tally {
 
 void expectFault(const ProgramSystem &system, bool wantsDeadlock, const ProgramRun &run) {
   ASSERT_FALSE(run.replay.problem) << *run.replay.problem;
-  ConcreteState last = run.replay.lastState();
+  ConcreteState last = run.replay.last;
   EXPECT_TRUE(last.place == (run.steps.empty() ? initialPlace(system) : run.steps.back().target));
   if (!wantsDeadlock) {
     EXPECT_TRUE(run.replay.isViolation);

@@ -20,7 +20,7 @@ TEST(Abduction, FindsTheConstraintOfTheRunningExample) {
   ProgramAnswer answer = checkProgram(example.system, {}, Budget());
   ASSERT_EQ(answer.verdict, Verdict::Violated);
   SmtContext context(example.terms());
-  Abduction abduction = abduce(example.system, answer.run->steps, 0, context, Budget());
+  Abduction abduction = abduce(example.system, answer.run->steps.expanded(), 0, context, Budget());
   ASSERT_TRUE(abduction.atEnd);
   EXPECT_EQ(example.print(abduction.atEnd->condition), "Client.pw < 9223372036854775808");
   // Behind the last step of the client: getEnc.
@@ -56,7 +56,7 @@ TEST(Abduction, IsNotTheConstraintFalse) {
   ProgramAnswer answer = checkProgram(builder.system, {}, Budget());
   ASSERT_EQ(answer.verdict, Verdict::Violated);
   SmtContext context(builder.terms());
-  Abduction abduction = abduce(builder.system, answer.run->steps, 1, context, Budget());
+  Abduction abduction = abduce(builder.system, answer.run->steps.expanded(), 1, context, Budget());
   ASSERT_TRUE(abduction.atEnd);
   EXPECT_EQ(builder.print(abduction.atEnd->condition), "M2.y >= 10");
   // At S1 it would block the values that are overwritten there, unless it is about the way to S2 only.
@@ -79,7 +79,7 @@ TEST(Abduction, BlocksTracesOfRandomSystems) {
     for (const SystemStep &step : answer.run->steps)
       formula.push(step);
     for (uint32_t component = 0; component < example.system.components.size(); ++component) {
-      Abduction abduction = abduce(example.system, answer.run->steps, component, context, Budget());
+      Abduction abduction = abduce(example.system, answer.run->steps.expanded(), component, context, Budget());
       EXPECT_EQ(abduction.atEnd.has_value(), !abduction.places.empty());
       for (const AbducedConstraint &place : abduction.places) {
         Term both = example.system.terms->andOf({formula.formula(), formula.at(place.condition, place.step)});

@@ -1,0 +1,57 @@
+//===- EarlyVerdicts.cpp - A verdict is told before it is explained -------===//
+//
+// Replaying, shortening and reviewing a long run can use up the time or the memory. The process then reports what its
+// listener has heard, so the listener hears of a violation as soon as a search has found it.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Check/Goals/Checker.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A repair replays every step of the counterexample.
+Run::Detail Checker::detailFor(const Question &question) const {
+  return question.aim == Goal::Kind::Repair ? Run::Detail::Whole : detail;
+}
+
+void Checker::announceViolation(const Question &question, CheckKind kind, StringRef property) const {
+  if (!onViolation)
+    return;
+  std::vector<Answer> known = results;
+  Answer &violation = known.emplace_back(outlineOf(question));
+  violation.kind = kind;
+  if (!property.empty())
+    violation.property = property;
+  violation.verdict = Verdict::Violated;
+  violation.expectation = question.expectation;
+  onViolation(known);
+}
+
+void Checker::announceFault(const Question &question, bool isDeadlock) const {
+  if (!onViolation)
+    return;
+  CheckKind kind = question.aim ? outlineOf(question).kind : isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
+  // For other kinds, only the run tells whether the goal has failed or the system has reached ERROR.
+  bool isOwnFault = !question.leavesErrorToSafety() || errorFreeSystems.contains(question.system);
+  if (is_contained({CheckKind::Deadlock, CheckKind::Safety, CheckKind::Race}, kind) ||
+      (kind == CheckKind::Invariant && isOwnFault))
+    announceViolation(question, kind);
+}
+
+void Checker::listenForFault(Task &task) const {
+  if (!onViolation || task.question->aim == Goal::Kind::Repair)
+    return;
+  // Engines pass copies of the task on, with abstractions and products of the programs.
+  task.onViolation = [this, &question = *task.question, programs = task.programs,
+                      isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock](const ProgramSystem &violated) {
+    if (&violated != programs)
+      return false;
+    announceFault(question, isDeadlock);
+    return outlineOf(question).kind != CheckKind::Invariant || !question.leavesErrorToSafety() ||
+           errorFreeSystems.contains(question.system);
+  };
+}
+
+} // namespace tenon

@@ -1,0 +1,67 @@
+//===- WeakSplitter.h - A round of refinement by weak steps -----*- C++ -*-===//
+//
+// A weak signature can have an entry for each block and action, so it is never built. Instead, each block that the last
+// round has split off is a splitter: a backward search finds the nodes that have a weak step into it (Kanellakis and
+// Smolka, "CCS expressions, finite state processes, and three problems of equivalence", 1990, with the weak steps
+// computed on demand). The largest part of a split block is no splitter. Only the nodes that reach one of the other
+// parts are asked whether they reach it too, which is the three-way split of Paige and Tarjan ("Three partition
+// refinement algorithms", 1987).
+//
+// The memory is linear in the graph. There are fewer splitters than nodes, and each takes one search for each action
+// that leads into it.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_LTS_WEAKSPLITTER_H
+#define TENON_LIB_CORE_LTS_WEAKSPLITTER_H
+
+#include "RoundPartition.h"
+#include "SilentClosure.h"
+
+namespace tenon {
+
+class WeakSplitter {
+public:
+  /// The graph must be contracted, and the partition must have one block.
+  WeakSplitter(const TauGraph &graph, RoundPartition &partition, WorkMeter &meter);
+
+  /// Notes the parts into which a block has fallen, with the largest last.
+  void noteSplit(llvm::ArrayRef<uint32_t> parts) { splits.emplace_back(parts); }
+  /// Reports changes to the partition, so that its next split() separates the nodes that differ in a weak step into a
+  /// block. The reports are incomplete if the meter stops.
+  void reportDifferences();
+
+private:
+  /// The answers to one question about nodes, which are all forgotten at once.
+  struct Answers {
+    std::vector<uint64_t> stamps; ///< Twice the epoch of a node's answer, plus the answer.
+    uint64_t epoch = 1;
+  };
+  using Visitor = llvm::function_ref<void(Action, llvm::ArrayRef<uint32_t> seeds)>;
+
+  void forEachActionInto(llvm::ArrayRef<uint32_t> targets, Visitor visit);
+  llvm::ArrayRef<uint32_t> sourcesOf(llvm::ArrayRef<uint32_t> seeds);
+  void splitBy(llvm::ArrayRef<uint32_t> targets);
+  void splitByLargest(llvm::ArrayRef<uint32_t> parts);
+  template <typename Test> bool reachesSilently(uint32_t start, Answers &known, Test isWanted);
+  void separate(llvm::ArrayRef<uint32_t> nodes);
+
+  const TauGraph &graph;
+  RoundPartition &partition;
+  WorkMeter &meter;
+  SilentClosure closure;
+  std::vector<llvm::SmallVector<uint32_t, 2>> splits;
+  std::vector<std::vector<uint32_t>> seedsOf, lastSeedsOf; ///< By action.
+  Answers reachesBlock, hasStepToBlock;
+
+  /// The nodes that this round has not told apart have the same class. Those that it has not touched have class 0.
+  struct Class {
+    uint32_t size = 0, hits = 0, successor = 0;
+  };
+  std::vector<Class> classes;
+  std::vector<uint32_t> classOf, touched;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_LTS_WEAKSPLITTER_H
