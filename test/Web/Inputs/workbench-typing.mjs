@@ -29,10 +29,10 @@ try {
     await tab.press("Enter");
   })}`);
 
-  // The memory of the workbench holds far fewer states than this process has.
-  await user.paste("P = C[0],\nC[i:0..1000000000] = (up -> C[(i + 1) % 1000000001]).\ncheck deadlockfree P;\n");
+  // The memory of the workbench holds the transitions of only a small part of these states.
+  await user.paste("P = C[0],\nC[i:0..9999999] = (go[1..200] -> C[(i + 1) % 10000000]).\ncheck deadlockfree P;\n");
   const [, states] = /([\d,]+) states/.exec(await user.see("#progress", /[\d,]+ states/));
-  console.log(`counts only states that were made: ${Number(states.replaceAll(",", "")) < 1e9}`);
+  console.log(`counts only states that were made: ${Number(states.replaceAll(",", "")) < 1e7}`);
   console.log(user.complaints());
 } finally {
   await browser.stop();
