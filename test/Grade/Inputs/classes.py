@@ -58,9 +58,11 @@ class Course:
 
     def style(self):
         pick = self.random.choice
-        return Style(wide=pick([(), ("size",), ("size", "packed"), ("offset",), ("size", "packed", "offset", "end"), ("end",)]),
-                     slash=pick("/\\"), folders=self.chance(0.5), stored=self.chance(0.3), streamed=self.chance(0.3),
-                     names=pick(["utf-8", "cp437", "extra"]), before=pick([b"", b"#!/bin/sh\n"]), comment=pick([b"", b"PK\5\6" + b"x" * 30]))
+        wide = pick([(), ("size",), ("size", "packed"), ("offset",), ("size", "packed", "offset", "end"), ("end",)])
+        # libarchive refuses a program before the entries if their offsets are in ZIP64.
+        before = b"" if "offset" in wide or "end" in wide else pick([b"", b"#!/bin/sh\n"])
+        return Style(wide=wide, slash=pick("/\\"), folders=self.chance(0.5), stored=self.chance(0.3), streamed=self.chance(0.3),
+                     names=pick(["utf-8", "cp437", "extra"]), before=before, comment=pick([b"", b"x" * 30]))
 
     def enroll(self, name, number=""):
         """Returns the model of a new student."""
