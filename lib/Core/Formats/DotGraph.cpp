@@ -156,12 +156,13 @@ void DotParse::reportError(DiagnosticEngine &diagnostics) const {
   }
   // The line in the library's message is left out, because it miscounts behind strings of several lines.
   std::unique_ptr<char, decltype(&std::free)> message(aglasterr(), &std::free);
-  llvm::StringRef line = llvm::StringRef(message.get()).split('\n').first;
-  llvm::StringRef detail = line.rsplit(" in line ").second.ltrim("0123456789");
+  auto [cause, detail] = llvm::StringRef(message ? message.get() : "syntax error").split('\n').first.split(" in line ");
+  detail = detail.ltrim("0123456789");
   llvm::StringRef token = detail;
   bool hasToken = token.consume_front(" near '") && token.consume_back("'");
+  constexpr size_t LongestDetail = 100;
   diagnostics.error(hasToken ? placeOf(token) : TextCursor::rangeOf(lastPiece),
-                    "Graphviz finds a syntax error" + (detail.empty() ? " at the end of the text" : detail));
+                    "Graphviz cannot read the graph: " + cause + detail.take_front(LongestDetail));
 }
 
 //===----------------------------------------------------------------------===//

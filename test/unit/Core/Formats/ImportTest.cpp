@@ -213,19 +213,19 @@ TEST_F(ImportTest, DotForgetsBadFiles) {
 TEST_F(ImportTest, DotErrorsTellThePlace) {
   EXPECT_EQ(dotError("graph { a -- b }"),
             "1:1: a graph without directions is no transition system; it has to be a 'digraph'");
-  EXPECT_EQ(dotError("digraph {\n  a -- b }"), "2:5: Graphviz finds a syntax error near '--'");
+  EXPECT_EQ(dotError("digraph {\n  a -- b }"), "2:5: Graphviz cannot read the graph: syntax error near '--'");
   EXPECT_EQ(dotError("digraph { a -> b\n c -> d [label=x] }"),
             "1:13: an edge needs a label, which names the action; a silent step is 'tau'");
   EXPECT_EQ(dotError("digraph { a -> b [label=<x<i>y</i>>] }"), "1:13: an HTML label cannot be the name of an action");
   EXPECT_EQ(dotError("digraph { a [label=\"x\ny\"]\n a -> b [label=] }"),
-            "3:16: Graphviz finds a syntax error near ']'");
-  EXPECT_EQ(dotError("digraph { a"), "1:1: Graphviz finds a syntax error at the end of the text");
+            "3:16: Graphviz cannot read the graph: syntax error near ']'");
+  EXPECT_EQ(dotError("digraph { a"), "1:1: Graphviz cannot read the graph: syntax error");
   EXPECT_EQ(dotError("digraph { }"), "1:1: the graph has no nodes");
   EXPECT_EQ(dotError("digraph { a } digraph { b }"), "1:15: unexpected text after the graph; a file has one");
   EXPECT_EQ(dotError("digraph { i [shape=point] i -> a; j [shape=none]; j -> b }"),
             "1:53: a second arrow to a first state; a transition system has one");
   EXPECT_EQ(dotError("// nothing"), "1:1: expected 'digraph'");
-  EXPECT_EQ(dotError("tree { }"), "1:1: Graphviz finds a syntax error near 'tree'");
+  EXPECT_EQ(dotError("tree { }"), "1:1: Graphviz cannot read the graph: syntax error near 'tree'");
   EXPECT_EQ(dotError("digraph { a -> b [label=\"x.1\\nx(1)\"] }"),
             "1:13: the actions 'x.1' and 'x(1)' would have the same label 'x.1'");
   EXPECT_EQ(dotError(llvm::StringLiteral::withInnerNUL("digraph { \"a\0b\" }")),
