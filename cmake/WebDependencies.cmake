@@ -126,8 +126,10 @@ function(tenon_add_cgraph)
   bison_target(dot ${root}/cgraph/grammar.y ${root}/cgraph/grammar.c DEFINES_FILE ${root}/cgraph/grammar.h OPTIONS -Wnone)
   flex_target(dotTokens ${root}/cgraph/scan.l ${root}/cgraph/scan.c OPTIONS -i)
   add_flex_bison_dependency(dotTokens dot)
-  file(CONFIGURE OUTPUT ${root}/config.h CONTENT "#define HAVE_UNISTD_H 1\n#define PACKAGE_VERSION \"2.42.2\"\n")
-  set(files agerror agxbuf apply attr edge flatten grammar graph id imap io mem node obj pend rec refstr scan subg utils)
+  file(CONFIGURE OUTPUT ${root}/config.h
+       CONTENT "#define HAVE_STRCASECMP 1\n#define HAVE_UNISTD_H 1\n#define PACKAGE_VERSION \"2.42.2\"\n")
+  set(files agerror agxbuf apply attr edge flatten grammar graph id imap io mem node obj pend rec refstr scan subg utils
+            write)
   list(TRANSFORM files REPLACE .+ ${root}/cgraph/\\0.c)
   file(GLOB containers ${root}/cdt/*.c)
   tenon_add_dependency(cgraph SOURCES ${files} ${containers} HEADERS ${root}/cgraph ${root}/cdt)
