@@ -87,8 +87,11 @@ static std::string plainTextOf(const json::Value &markup) {
     text = word;
     markdown = rest;
   }
-  auto isText = [](StringRef line) { return !line.starts_with("```"); };
-  return text + join(make_filter_range(split(markdown, '\n'), isText), "\n");
+  ListSeparator newline("\n");
+  for (StringRef line : split(markdown, '\n'))
+    if (!line.starts_with("```"))
+      text += (StringRef(newline) + line).str();
+  return text;
 }
 
 /// Every client knows the first 18 kinds of symbols and of completions.
