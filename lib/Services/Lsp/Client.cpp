@@ -109,16 +109,16 @@ json::Value Client::fitHover(json::Value hover) const {
   return hover;
 }
 
-json::Value Client::fitCompletions(json::Value items) const {
+json::Value Client::fitCompletions(json::Value list) const {
   constexpr int64_t Value = 12;
-  for (json::Value &entry : *items.getAsArray()) {
+  for (json::Value &entry : *list.getAsObject()->getArray("items")) {
     json::Object &item = *entry.getAsObject();
     if (!takesAllCompletionKinds)
       fitKind(item, Value);
     if (json::Value *documentation = item.get("documentation"); documentation && !takesMarkdownInCompletions)
       *documentation = plainTextOf(*documentation);
   }
-  return items;
+  return list;
 }
 
 json::Value Client::fitOutline(json::Value symbols, StringRef uri) const {

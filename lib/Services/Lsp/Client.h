@@ -18,7 +18,7 @@ public:
   /// The capabilities with which the server answers `initialize`.
   llvm::json::Object serverCapabilities() const;
   llvm::json::Value fitHover(llvm::json::Value hover) const;
-  llvm::json::Value fitCompletions(llvm::json::Value items) const;
+  llvm::json::Value fitCompletions(llvm::json::Value list) const;
   llvm::json::Value fitOutline(llvm::json::Value symbols, llvm::StringRef uri) const;
 
   PositionEncoding encoding = PositionEncoding::Utf16;

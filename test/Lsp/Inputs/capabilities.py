@@ -25,9 +25,9 @@ expect(hover["kind"] == "plaintext" and hover["value"].startswith("process `P`\n
 expect("```" not in hover["value"], hover)
 expect(full.at("hover", URI, position(TEXT, "P ="))["contents"]["kind"] == "markdown")
 
-items = plain.at("completion", URI, position(TEXT, "min"))
+items = plain.at("completion", URI, position(TEXT, "min"))["items"]
 expect({type(item["documentation"]) for item in items if "documentation" in item} == {str}, items)
-expect(all(item["kind"] <= 18 for item in items + plain.at("completion", URI, position(TEXT, "tock"))))
+expect(all(item["kind"] <= 18 for item in items + plain.at("completion", URI, position(TEXT, "tock"))["items"]))
 
 symbols = plain.call("textDocument/documentSymbol", DOCUMENT)
 expect([(s["name"], s.get("containerName")) for s in symbols[:3]] == [("P", None), ("Q", "P"), ("Main", None)], symbols)

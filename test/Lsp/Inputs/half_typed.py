@@ -1,6 +1,4 @@
-"""Asks about each position of the first COUNT texts. No answer may be an internal error, or have an empty name."""
-
-import sys
+"""Asks about each position of some texts. No answer may be an internal error, or have an empty name."""
 
 from client import Client, expect
 
@@ -17,7 +15,7 @@ TEXTS = [
 CLEAN_REFUSALS = (-32602, -32803)
 
 client = Client()
-for number, (language, text) in enumerate(TEXTS[:int(sys.argv[1])]):
+for number, (language, text) in enumerate(TEXTS):
     uri = f"untitled:{number}.{language}"
     client.open(uri, text, language)
     symbols = client.call("textDocument/documentSymbol", {"textDocument": {"uri": uri}})
@@ -27,7 +25,7 @@ for number, (language, text) in enumerate(TEXTS[:int(sys.argv[1])]):
             where = {"line": line, "character": character}
             for method in "hover", "definition", "references", "documentHighlight":
                 client.at(method, uri, where)
-            expect(all(item["label"] for item in client.at("completion", uri, where)), text, where)
+            expect(all(item["label"] for item in client.at("completion", uri, where)["items"]), text, where)
             name = client.at("prepareRename", uri, where)
             expect(name is None or name["placeholder"], text, where)
             reply = client.reply(client.request("textDocument/rename",
