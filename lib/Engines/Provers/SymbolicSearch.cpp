@@ -28,7 +28,7 @@ SymbolicSearch::SymbolicSearch(StepGraph &stepGraph, SmtContext &smt, const Budg
 //===----------------------------------------------------------------------===//
 
 static size_t hashOf(ArrayRef<Term> store) {
-  hash_code code = hash_value(store.size());
+  hash_code code = llvm::hash_value(store.size());
   for (Term value : store)
     code = hash_combine(code, value ? value->id() : ~0U);
   return code;
