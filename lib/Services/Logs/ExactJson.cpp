@@ -3,7 +3,6 @@
 #include "ExactJson.h"
 
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/ConvertUTF.h"
 
 #include <cfloat>
 #include <charconv>
@@ -45,6 +44,7 @@ static bool beginsWithSurrogate(StringRef text, unsigned first) {
 
 std::string withExactValues(StringRef json) {
   constexpr size_t EscapeLength = 6;
+  constexpr unsigned FirstHighSurrogate = 0xd800, FirstLowSurrogate = 0xdc00;
   std::string exact;
   for (bool isInString = false; !json.empty();) {
     StringRef token = json.take_front(json.starts_with("\\") ? 2 : 1);
@@ -52,10 +52,10 @@ std::string withExactValues(StringRef json) {
       if (StringRef word = json.take_while([](char c) { return isAlpha(c) || isInNumber(c); }); !word.empty())
         token = word;
       bool needsQuotes = is_contained({"NaN", "Infinity", "-Infinity"}, token) || losesDigits(token);
-      exact += needsQuotes ? ('"' + token + "\"").str() : token.str();
-    } else if (bool isHigh = beginsWithSurrogate(json, UNI_SUR_HIGH_START);
-               isHigh || beginsWithSurrogate(json, UNI_SUR_LOW_START)) {
-      bool isPair = isHigh && beginsWithSurrogate(json.substr(EscapeLength), UNI_SUR_LOW_START);
+      exact += needsQuotes ? ("\"" + token + "\"").str() : token.str();
+    } else if (bool isHigh = beginsWithSurrogate(json, FirstHighSurrogate);
+               isHigh || beginsWithSurrogate(json, FirstLowSurrogate)) {
+      bool isPair = isHigh && beginsWithSurrogate(json.substr(EscapeLength), FirstLowSurrogate);
       token = json.take_front(isPair ? 2 * EscapeLength : EscapeLength);
       exact += isPair ? token.str() : "\\ufffd" + token.drop_front(2).lower();
     } else {
