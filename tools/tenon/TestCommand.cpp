@@ -123,8 +123,10 @@ static void prepareParsers(ArrayRef<TestCase> tests) {
 static bool mayInclude(const TestCase &test) {
   if (test.status != TestCase::Status::Unchecked || !sys::fs::is_regular_file(test.path))
     return false;
-  ErrorOr<std::unique_ptr<MemoryBuffer>> text = readInput(test.path);
-  return text && (*text)->getBuffer().contains("include");
+  // readInput() would note the file, and each worker would then report it among the files that it has included.
+  ErrorOr<std::unique_ptr<MemoryBuffer>> saved = MemoryBuffer::getFile(test.path);
+  ErrorOr<DecodedText> decoded = saved ? decodedText((*saved)->getBuffer()) : saved.getError();
+  return decoded && decoded->text.contains("include");
 }
 
 /// Only a file that nothing includes counts as an includer, since it is sure to be checked. So files that include each
