@@ -227,7 +227,6 @@ void PromelaWriter::addTau() {
       alwaysFails |= failing.back().empty();
     }
   }
-  nextHeading = comment("tau");
   if (alwaysStays || !staying.empty())
     addOption({alwaysStays ? "" : join(staying, " || ")}, {});
   if (alwaysFails || !failing.empty())
