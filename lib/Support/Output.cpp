@@ -132,10 +132,6 @@ Error checkReplaceable(StringRef path, FileKind kind) {
 }
 
 Error checkReplaceableByVersion(StringRef path, StringRef source) {
-  if (path == "-")
-    return Error::success();
-  if (hasChangedSinceNoted(path))
-    return problem("'" + path + "' has changed since it was read, so it is not replaced");
   if (fileIdentity(path) && fileIdentity(path) == fileIdentity(source))
     return Error::success();
   return checkReplaceable(path, isCFile(source) ? FileKind::Program : FileKind::Model);
@@ -209,6 +205,8 @@ static Error appendToStream(StringRef path, function_ref<Error(raw_ostream &)> w
 
 static Error replaceFile(const WholeFile &file, StringRef path, function_ref<Error(raw_ostream &)> write,
                          function_ref<Error()> checkPolicy) {
+  if (Error error = checkPolicy())
+    return error;
   Draft draft(file.path);
   if (Error error = cannotWrite(path, draft.open()))
     return error;
@@ -216,8 +214,10 @@ static Error replaceFile(const WholeFile &file, StringRef path, function_ref<Err
     return error;
   if (Error error = cannotWrite(path, draft.finish()))
     return error;
-  // The policy is checked last, because `write` may read further files, and the user may save one meanwhile.
-  Error error = checkPolicy();
+  // `write` may have read further files, and the user may have saved one meanwhile.
+  Error error = hasChangedSinceNoted(path)
+                    ? problem("'" + path + "' has changed since it was read, so it is not replaced")
+                    : checkPolicy();
   if (!error)
     error = cannotWrite(path, draft.putInPlace());
   if (!error)
@@ -237,10 +237,7 @@ static Error writeChecked(StringRef path, function_ref<Error(raw_ostream &)> wri
 }
 
 Error writeOutput(StringRef path, function_ref<Error(raw_ostream &)> write, FileKind kind) {
-  auto checkPolicy = [&] { return checkReplaceable(path, kind); };
-  if (Error error = checkPolicy()) // A draft is kept only if the refusal could not be foreseen.
-    return error;
-  return writeChecked(path, write, checkPolicy);
+  return writeChecked(path, write, [&] { return checkReplaceable(path, kind); });
 }
 
 Error writeNewVersion(StringRef path, StringRef source, StringRef text) {

@@ -63,8 +63,9 @@ def test_saved_meanwhile():
     for save in (save_in_place, save_by_renaming):
         model.write_text('include "rest.fsp"\n' + UNTIDY)
         run = subprocess.Popen([TENON, "fmt", "-i", model], stderr=subprocess.PIPE, text=True)
-        with open("rest.fsp", "w"):
+        with open("rest.fsp", "w") as rest:
             save("Newer = STOP.\n")
+            rest.write("Rest = STOP.\n")
         message = run.communicate()[1]
         assert run.returncode == 2 and "has changed since it was read" in message, message
         assert model.read_text() == "Newer = STOP.\n"
