@@ -3,6 +3,7 @@
 #include "Session.h"
 
 #include "tenon/Front/Syntax/Printer.h"
+#include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Support/Input.h"
 
 #include "llvm/Support/MemoryBuffer.h"
@@ -31,7 +32,11 @@ static std::optional<std::string> formatted(Session &session, const std::string 
   std::string text;
   raw_string_ostream os(text);
   printSource(source, frontend.sourceManager(), os);
-  changed = text != withSavedLineEnds(file, frontend.sourceManager().getMemoryBuffer(source.bufferId)->getBuffer());
+  StringRef before = frontend.sourceManager().getMemoryBuffer(source.bufferId)->getBuffer();
+  // CR LF is a part of how a file is saved, like its encoding. Standard output gets neither.
+  if (const Options &options = session.options(); options.inPlace || options.checkFormat || options.output != "-")
+    text = withLineEndsOf(before, std::move(text));
+  changed = text != withSavedLineEnds(file, before);
   return text;
 }
 

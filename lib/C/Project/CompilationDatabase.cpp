@@ -99,6 +99,13 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   return unit;
 }
 
+/// Unlike readInput(), this does not count the file among those that the result depends on. It is empty on an error.
+static std::string skimmedText(StringRef path) {
+  ErrorOr<std::unique_ptr<MemoryBuffer>> saved = MemoryBuffer::getFile(path);
+  ErrorOr<DecodedText> decoded = saved ? decodedText((*saved)->getBuffer()) : saved.getError();
+  return decoded ? std::move(decoded->text) : "";
+}
+
 /// The paths of the files of C or C++ that a file includes, as a unity build does. Conditions are not evaluated.
 static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::string> flags) {
   SmallVector<StringRef> folders{sys::path::parent_path(path)};
@@ -111,8 +118,8 @@ static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::
     return joinedPath(home == folders.end() ? folders.front() : *home, name);
   };
   std::vector<std::string> sources;
-  ErrorOr<std::unique_ptr<MemoryBuffer>> text = readInput(path);
-  for (StringRef line : split(text ? (*text)->getBuffer() : "", '\n'))
+  std::string text = skimmedText(path);
+  for (StringRef line : split(text, '\n'))
     if ((line = line.ltrim()).consume_front("#") && (line = line.ltrim()).consume_front("include"))
       if (StringRef name = line.ltrim().substr(1); isCFile(name = name.take_front(name.find_first_of("\">"))))
         sources.push_back(locate(name));
@@ -236,10 +243,9 @@ std::vector<TranslationUnit> CompilationDatabase::definersOf(StringRef name) {
     definers.emplace();
     for (auto [position, own] : enumerate(sources))
       for (const std::string &source : own)
-        if (auto text = readInput(source))
-          for (StringRef defined : namesDefinedIn((*text)->getBuffer()))
-            if (std::vector<size_t> &known = (*definers)[defined]; !is_contained(known, position))
-              known.push_back(position);
+        for (std::string text = skimmedText(source); StringRef defined : namesDefinedIn(text))
+          if (std::vector<size_t> &known = (*definers)[defined]; !is_contained(known, position))
+            known.push_back(position);
   }
   std::vector<TranslationUnit> found;
   for (size_t position : definers->lookup(name))

@@ -23,17 +23,20 @@ static std::string significantDigits(StringRef number) {
 
 /// A double stands for the shortest decimal that rounds to it, which is the one that most programs write.
 static bool losesDigits(StringRef number) {
-  double value = 0;
   auto isWhole = [&](std::from_chars_result read) { return read.ptr == number.end() && read.ec == std::errc(); };
-  if (int64_t integer = 0; isWhole(std::from_chars(number.begin(), number.end(), integer)))
-    return false;
-  if (uint64_t integer = 0; all_of(number.ltrim('-'), isDigit))
-    return any_of(number, isDigit) && !isWhole(std::from_chars(number.begin(), number.end(), integer));
+  if (StringRef digits = number.drop_front(number.starts_with('-') ? 1 : 0);
+      !digits.empty() && !digits.contains('.') && all_of(digits, isDigit)) {
+    int64_t negative = 0;
+    uint64_t positive = 0;
+    return !isWhole(digits == number ? std::from_chars(number.begin(), number.end(), positive)
+                                     : std::from_chars(number.begin(), number.end(), negative));
+  }
+  double value = 0;
   if (!isWhole(std::from_chars(number.begin(), number.end(), value)))
     return false;
-  char shortest[32];
-  char *end = std::to_chars(shortest, std::end(shortest), value, std::chars_format::scientific).ptr;
-  return significantDigits(number) != significantDigits(StringRef(shortest, end - shortest));
+  char buffer[32];
+  StringRef shortest(buffer, std::to_chars(buffer, std::end(buffer), value).ptr - buffer);
+  return number != shortest && significantDigits(number) != significantDigits(shortest);
 }
 
 /// Says whether a text begins with the escape of one of the 1,024 surrogates from `first` on.

@@ -24,13 +24,17 @@ LogTime LogTime::operator+(const LogTime &duration) const {
 }
 
 static bool takeDigits(StringRef &text, int64_t &number, size_t most = SIZE_MAX) {
-  StringRef digits = text.take_front(most).take_while(isDigit);
-  text = text.substr(digits.size());
-  return to_integer(digits, number, 10);
+  if (text.empty() || !isDigit(text.front()))
+    return false;
+  auto [end, error] = std::from_chars(text.begin(), text.take_front(most).end(), number);
+  text = text.drop_front(end - text.begin());
+  return error == std::errc();
 }
 
 static bool takeOneOf(StringRef &text, StringRef characters) {
-  return !text.empty() && characters.contains(text.front()) && text.consume_front(text.take_front());
+  bool isThere = !text.empty() && characters.contains(text.front());
+  text = text.drop_front(isThere ? 1 : 0);
+  return isThere;
 }
 
 /// Takes the point and the digits of a fraction, if there is one, and returns it in billionths.
@@ -132,7 +136,7 @@ static std::optional<LogTime> readNumericTime(StringRef text) {
 std::optional<WrittenTime> readTime(const json::Value &value) {
   std::string text = plainText(value);
   double number = value.getAsNumber().value_or(0);
-  if (value.getAsString() ? StringRef(text).find_first_of("eE") != StringRef::npos && to_float(text, number)
+  if (value.getAsString() ? (text.contains('e') || text.contains('E')) && to_float(text, number)
                           : value.getAsNumber() && !value.getAsInteger()) {
     char digits[64]; // The shortest digits are those that the log had.
     auto [end, error] = std::to_chars(digits, std::end(digits), number, std::chars_format::fixed);

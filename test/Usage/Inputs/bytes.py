@@ -30,8 +30,8 @@ for call in ("tenon fmt -i m.fsp", "tenon repair m.fsp --emit-source m.fsp", "te
         written = after(call, mark + STUCK.replace(b"\n", end))
         assert written == mark + plain.replace(b"\n", end), (call, written)
 
-# The mark is no fault of the layout, and no column.
-after("tenon fmt --check m.fsp", MARK + b"P = (a -> P).\n")
+# Neither the mark nor CR LF is a fault of the layout, and the mark is no column.
+after("tenon fmt --check m.fsp", MARK + b"/* two\r\n   lines */\r\nP = (a -> P).\r\n")
 model.write_bytes(MARK + b"P = (a -> Q).\n")
 assert b"m.fsp:1:11: error" in run("tenon check m.fsp", 2)
 
