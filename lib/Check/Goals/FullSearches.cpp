@@ -29,18 +29,44 @@ static std::string statesSearchedBy(const Task &task, bool withProperty) {
   return locations == 1 ? text : text + question.property + "\n" + std::to_string(locations);
 }
 
+/// tenon::decide(), but a violation that an engine has told of stays one if the budget ends before its run is built.
+static Finding decideKeepingViolation(Task task, const EngineTable &engines, const Budget &budget,
+                                      const Engine *method) {
+  std::atomic<bool> isViolated = false;
+  if (task.onViolation)
+    task.onViolation = [&, tell = task.onViolation](const ProgramSystem &violated) {
+      bool isHeard = tell(violated);
+      if (isHeard)
+        isViolated = true;
+      return isHeard;
+    };
+  Finding finding = decide(task, engines, budget, method);
+  auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
+  if (!isViolated || !evidence || evidence->verdict != Verdict::Unknown)
+    return finding;
+  // A turn or a short look that has ended is repeated with more work.
+  Budget::Limit limit = budget.exceeded();
+  if (limit == Budget::Limit::States || (limit == Budget::Limit::None && task.maxStates != 0))
+    return finding;
+  *evidence = {};
+  evidence->verdict = Verdict::Violated;
+  evidence->reason = remarkOnMissingRun(budget.describe(budget.causeOfFailure()));
+  finding.limit = Budget::Limit::None;
+  return finding;
+}
+
 Finding Checker::decide(const Task &task, const Engine *method) const {
   constexpr uint64_t PartOfShortSearch = 8;
   const Budget &budget = lowering.theBudget();
   if (!task.question || !needsAllStates(task))
-    return tenon::decide(task, *options.engines, budget, method);
+    return decideKeepingViolation(task, *options.engines, budget, method);
   FullSearch full;
   for (bool withProperty : {true, false})
     if (!fullSearches.empty() && full.states == 0)
       full = fullSearches[{statesSearchedBy(task, withProperty), method}];
   Task limited = task;
   limited.maxStatesOfHost = full.states / PartOfShortSearch;
-  Finding finding = tenon::decide(limited, *options.engines, budget, method);
+  Finding finding = decideKeepingViolation(limited, *options.engines, budget, method);
   if (finding.statesInMemory == 0)
     return finding;
   if (limited.maxStatesOfHost == 0) {

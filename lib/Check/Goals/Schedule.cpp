@@ -247,6 +247,9 @@ void Tournament::enter(const Turn &turn, Task own) {
     programs = std::make_shared<ProgramSystem>(*own.programs);
     if (ignoresMonitor)
       programs->monitor.reset();
+    if (own.onViolation && !ignoresMonitor)
+      own.onViolation = [tell = own.onViolation, original = own.programs, copy = programs.get()](
+                            const ProgramSystem &violated) { return tell(&violated == copy ? *original : violated); };
     own.programs = programs.get();
   }
   Contestant &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, venue);

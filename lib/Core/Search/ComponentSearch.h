@@ -479,7 +479,11 @@ Budget::Limit PathSearch<Words>::run(StateId start, Function enter) {
 }
 
 template <unsigned Words> std::vector<Step> PathSearch<Words>::pathTo(size_t position) {
+  size_t length = 0; // A long path must not be copied as it grows.
+  for (size_t at = position; at != 0; at = order[at].parent & ~FirstOfGroup)
+    ++length;
   std::vector<Step> steps;
+  steps.reserve(length);
   for (; position != 0; position = order[position].parent & ~FirstOfGroup) {
     StateId from = order[order[position].parent & ~FirstOfGroup].state, to = order[position].state;
     states.expand(from);

@@ -308,6 +308,7 @@ std::optional<SafetySearch::Finding> Product::findingOf(const std::optional<Stat
   if (!path)
     return std::nullopt;
   SafetySearch::Finding finding;
+  finding.trace.steps.reserve(path->actions.size());
   for (auto [i, action] : llvm::enumerate(path->actions)) {
     const uint64_t *from = path->states[i].data(),
                    *to = i + 1 < path->states.size() ? path->states[i + 1].data() : nullptr;

@@ -120,8 +120,11 @@ static ProgramAnswer searchSingleStates(const Task &task, const ProgramCheckOpti
   answer.reachesError = search.reachesError();
   if (status == Status::Exhausted)
     proveByStates(answer, search, system, options, budget);
-  if (status == Status::Violated)
+  if (status == Status::Violated) {
+    if (task.onViolation)
+      task.onViolation(system);
     answer.run = search.run(task);
+  }
   if (answer.run)
     answer.verdict = Verdict::Violated;
   if (answer.verdict != Verdict::Unknown) {
