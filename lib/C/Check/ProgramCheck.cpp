@@ -22,8 +22,9 @@ static bool holds(const Answer &answer) {
   return answer.verdict == Verdict::Holds;
 }
 
-/// Whether the proof of `safety` shows that all runs end. One by invariants does so only if counters bound all loops.
-static bool showsTermination(const Answer &safety, const Program &program, const ThreadOptions &options) {
+/// Whether the proof of `safety` shows that no run hangs. One by invariants does so only if counters bound all loops
+/// that have an exit.
+static bool excludesHangs(const Answer &safety, const Program &program, const ThreadOptions &options) {
   return holds(safety) && (safety.method == "bounded" || !findUnboundedLoop(program, options).isValid());
 }
 
@@ -34,13 +35,13 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
   Answer safety =
       program.translated ? Answer() : checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
   bool needsSearch = program.translated || lacksFormula(safety);
-  bool ends = !needsSearch && searching.wantsStuck && showsTermination(safety, program, searching);
-  searching.wantsStuck &= !ends && (needsSearch || holds(safety) || searching.listsStuck);
+  bool cannotHang = !needsSearch && searching.wantsStuck && excludesHangs(safety, program, searching);
+  searching.wantsStuck &= !cannotHang && (needsSearch || holds(safety) || searching.listsStuck);
   if (!needsSearch)
     searching.isSafetyDecided = [] { return true; };
   ProgramAnswers result;
   if (needsSearch || searching.wantsCoverage || searching.wantsStuck) {
-    // The built-in reading has faster ways to decide a very long run.
+    // The built-in reading has ways to decide a very long run in less time and memory.
     bool hasFasterReading =
         program.translated && program.secondReading && program.trustsSecondReading(Program::Evidence::Proof);
     Budget share;
@@ -48,8 +49,9 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     if ((needsSearch || searching.wantsStuck) && (!options.hasTimeLimit || hasFasterReading))
       share.limitWork(needsSearch && !hasFasterReading ? WorkOfSearch : WorkOfShortSearch);
     result = searchThreads(program.readingToSearch(), sources, searching, share);
-    if (result.answers.front().verdict == Verdict::Unknown && share.exceeded() != Budget::Limit::None &&
-        budget.exceeded() == Budget::Limit::None && hasFasterReading)
+    bool isCut = result.limit != Budget::Limit::None || share.exceeded() != Budget::Limit::None;
+    if (result.answers.front().verdict == Verdict::Unknown && isCut && budget.exceeded() == Budget::Limit::None &&
+        hasFasterReading)
       return checkWithoutThreads(*program.secondReading, sources, options, std::move(searching), budget);
     erase_if(result.answers,
              [](const Answer &one) { return one.kind == CheckKind::Race || one.kind == CheckKind::Deadlock; });
@@ -63,7 +65,7 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     }
   }
   result.answers.resize(std::max<size_t>(result.answers.size(), 1));
-  if (ends && searching.listsStuck) {
+  if (cannotHang && searching.listsStuck) {
     Answer &stuck = result.answers.emplace_back();
     stuck.kind = CheckKind::Stuck;
     stuck.system = safety.system;

@@ -1,5 +1,6 @@
 //===- ThreadCheck.cpp - Searching C programs -----------------------------===//
 
+#include "LoopExits.h"
 #include "SearchTurns.h"
 #include "StatementCoverage.h"
 
@@ -58,8 +59,10 @@ static std::string reservationOf(CheckKind kind, const threads::InterleavingSear
 SMRange findUnboundedLoop(const Program &program, const ThreadOptions &options) {
   threads::StepMachine machine(program, options);
   threads::UnboundedLoops loops = threads::findUnboundedLoops(machine.code, program, options.checkUndefined);
+  threads::LoopExits exits(machine.code, program);
   for (bytecode::Address jump : loops.jumps.set_bits())
-    if (program.functions[machine.code.instructions[jump].function].isOwn())
+    if (program.functions[machine.code.instructions[jump].function].isOwn() &&
+        (program.hasThreads || exits.exitOf(jump) != threads::LoopExits::Exit::None))
       if (SMRange loop = threads::sourceOfRound(machine, jump); !program.allows(Warning::StuckThread, loop))
         return loop;
   return {};
@@ -82,6 +85,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
     result.hasFailedAttempt |= proof.hasFailedAttempt;
   }
   result.hasNoRun = search.hasNoRun;
+  result.limit = search.limit;
   auto answer = [&](CheckKind kind, const std::optional<threads::Finding> &finding) {
     Answer &made = result.answers.emplace_back();
     made.kind = kind;

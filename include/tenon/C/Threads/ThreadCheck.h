@@ -41,6 +41,7 @@ struct ProgramAnswers {
   bool hasNoRun = false;         ///< Every run meets a false assumption.
   llvm::SMRange weakOrder = {};  ///< The first access of a run whose memory order is not sequentially consistent.
   bool hasFailedAttempt = false; ///< A `trylock` or the like fails in some run.
+  Budget::Limit limit = Budget::Limit::None; ///< The limit that has ended the search.
 };
 
 /// Answers `safety`, `race` and `deadlock` in this order, and then `stuck` if that is wanted and no deadlock has
@@ -50,7 +51,8 @@ ProgramAnswers searchThreads(const Program &program, const llvm::SourceMgr &sour
                              const Budget &budget);
 
 /// The first loop of the program that no counter bounds, and in which the user does not allow a thread to get stuck.
-/// The range is invalid if there is none. The time is about linear in the program.
+/// Without threads, a loop that has no exit is left out, since it is meant to run for ever. The range is invalid if
+/// there is none. The time is about linear in the program.
 llvm::SMRange findUnboundedLoop(const Program &program, const ThreadOptions &options);
 
 } // namespace tenon::seq
