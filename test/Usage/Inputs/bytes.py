@@ -22,7 +22,7 @@ def after(call, saved):
     return model.read_bytes()
 
 
-for call in ("tenon fmt -i m.fsp", "tenon repair m.fsp --emit-source m.fsp", "tenon repair m.fsp --emit-source - -o report > new && mv new m.fsp",
+for call in ("tenon fmt -i m.fsp", "tenon repair m.fsp --emit-source m.fsp", "tenon repair m.fsp > new && mv new m.fsp",
              "tenon repair m.fsp --diff > diff && patch --binary -p0 < diff"):
     plain = after(call, STUCK)
     assert plain != STUCK and b"// Zo\xeb \x80 \x81\x9d" in plain, (call, plain)
