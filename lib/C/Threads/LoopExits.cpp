@@ -28,10 +28,12 @@ LoopExits::LoopExits(const Bytecode &code, const Program &program)
       }
 }
 
-/// Whether this is a call of `exit` or the like with a constant other than 0, which is how programs handle errors.
+/// Whether this is a call of `exit` or the like with a constant other than 0, which is how programs handle errors. If
+/// the exit status is checked, the check also shows where `main` returns such a constant.
 bool LoopExits::endsWithFailure(const Instruction &now) const {
-  if (now.code != Code::Call || !program.functions[now.constant].isLibrary ||
-      !takesExitStatus(program.functions[now.constant].name))
+  if (now.code != Code::Call || !program.functions[now.constant].isLibrary)
+    return false;
+  if (StringRef callee = program.functions[now.constant].name; !takesExitStatus(callee) && callee != CheckOfStatus)
     return false;
   const Instruction *status = &sourceOf(code, now, 0);
   // The library may check the status first, and `-1` is the negation of a constant.
