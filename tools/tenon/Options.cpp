@@ -675,8 +675,6 @@ static void readCommonOptions(Options &options) {
   options.strict = strict;
   options.verbose = verbose;
   options.output = output;
-  for (unsigned i = 1; i < arguments.size(); ++i)
-    options.isOutputBeforeLaterArgument |= arguments.getPosition(i) == output.getPosition() + 1;
   options.timeout = std::min<double>(timeout, LongestTimeout);
   options.maxMemory = std::min<double>(maxMemory, LargestMemory);
   options.maxStates = maxStates;
@@ -914,6 +912,7 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
     usageError("-h cannot be combined with other letters");
     return std::nullopt;
   }
+  options.words.assign(words.begin(), words.end());
   readCommonOptions(options);
   readProgramArguments(ArrayRef(argv, argc), options);
   readCheckOptions(options);

@@ -58,13 +58,13 @@ struct Options {
   ExitCode (*run)(Session &) = nullptr; ///< What carries the command out.
   std::vector<std::string> arguments;   ///< Files, then names, as the command takes them.
   std::set<std::string> givenNames;     ///< Those of the options on the command line, without dashes.
+  std::vector<std::string> words;       ///< The whole command line.
 
   bool json = false, sarif = false, quiet = false, verbose = false, strict = false;
   std::string output = "-";
-  bool isOutputBeforeLaterArgument = false; ///< An argument other than the first follows the file of -o directly.
-  double timeout = 0;                       ///< Seconds; 0: none.
-  double maxMemory = 0;                     ///< GiB; 0: most of the machine's.
-  uint64_t maxStates = 0;                   ///< Of a component with data, as a transition system.
+  double timeout = 0;                   ///< Seconds; 0: none.
+  double maxMemory = 0;                 ///< GiB; 0: most of the machine's.
+  uint64_t maxStates = 0;               ///< Of a component with data, as a transition system.
   std::optional<uint64_t> searchStates; ///< The same, if it was given. It also limits searches, or the graphs of view.
   unsigned jobs = 1;
   const Engine *method = nullptr; ///< Null: auto. It is a row of the table that the help lists.

@@ -96,47 +96,81 @@ Error checkOutputsDiffer(const Options &options) {
   return Error::success();
 }
 
-/// Logs and submissions may have any name. So the name of a report shows a slip only by its likeness to the inputs, or
-/// by standing right in front of them, where the shell puts the first file of a pattern.
-static bool isNamedLikeInput(const Options &options, StringRef path) {
-  bool takesAnyName = options.command == Command::Follow || options.command == Command::Grade;
-  if (takesAnyName && options.isOutputBeforeLaterArgument && path == options.output)
-    return true;
-  return any_of(options.arguments, [&](StringRef argument) {
-    return argument != "-" && fileIdentity(argument) && sys::path::extension(argument) == sys::path::extension(path);
-  });
+/// Logs and submissions may have any name.
+static bool readsAnyName(const Options &options) {
+  return options.command == Command::Follow || options.command == Command::Grade;
 }
 
-/// An earlier report names a file that it is about, which a log or a submission does not.
-static bool namesAnArgument(const Options &options, StringRef text) {
-  return any_of(options.arguments, [&](StringRef argument) {
-    return argument != "-" && sys::fs::exists(argument) && text.contains(argument);
-  });
+/// Returns the file argument that follows an output on the command line, if a pattern could have listed the two so.
+static std::optional<StringRef> siblingBehind(const Options &options, StringRef path) {
+  for (auto [word, next] : zip(options.words, drop_begin(options.words)))
+    if (word == path && is_contained(options.arguments, next) && fileIdentity(next) &&
+        sys::path::parent_path(next) == sys::path::parent_path(path) &&
+        (path < next || path.compare_insensitive(next) < 0))
+      return next;
+  return std::nullopt;
+}
+
+/// Says whether the output and the arguments are all the files in the output's folder whose names end so.
+static bool namesAllFiles(const Options &options, StringRef path, StringRef ending) {
+  std::error_code error;
+  StringRef folder = sys::path::has_parent_path(path) ? sys::path::parent_path(path) : ".";
+  for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
+    StringRef name = sys::path::filename(entry->path());
+    auto isEntry = [&](StringRef file) { return sys::path::filename(file) == name; };
+    if (!name.starts_with('.') && name.ends_with(ending) && !isEntry(path) && none_of(options.arguments, isEntry))
+      return false;
+  }
+  return true;
+}
+
+/// Says whether the output seems to be the first file of a pattern, as in `-o *.log` or `-o logs/*`. A model is often
+/// written beside another one, so it takes more evidence than a report.
+static bool beginsPattern(const Options &options, const OutputFile &file) {
+  std::optional<StringRef> sibling = siblingBehind(options, file.path);
+  if (!sibling)
+    return false;
+  StringRef extension = sys::path::extension(file.path);
+  bool isReport = file.kind == FileKind::Report && !file.isNewVersion;
+  if (extension == sys::path::extension(*sibling))
+    return isReport || namesAllFiles(options, file.path, extension);
+  return readsAnyName(options) && (sibling->starts_with(file.path) || namesAllFiles(options, file.path, ""));
+}
+
+/// Says whether a file that is named like the logs or submissions of the call seems to be another one of them. An
+/// earlier report names one of them, begins with the name of another log, or names the model in JSON.
+static bool seemsToBeInput(const Options &options, StringRef path, StringRef text) {
+  auto inputs = make_filter_range(drop_begin(options.arguments),
+                                  [](StringRef input) { return input != "-" && fileIdentity(input); });
+  return any_of(inputs, [&](StringRef input) { return sys::path::extension(input) == sys::path::extension(path); }) &&
+         none_of(inputs, [&](StringRef input) { return text.contains(input); }) &&
+         !sys::fs::is_regular_file(text.split("  ").first) &&
+         !(options.json && text.contains(options.arguments.front()));
 }
 
 static Error checkIsEarlierReport(const Options &options, const OutputFile &file) {
-  if (file.kind != FileKind::Report || !discardsContent(file.path))
-    return Error::success();
-  bool needsMarkup = !file.markup.empty() && !file.path.ends_with_insensitive("." + file.markup.str());
-  bool isSuspect = isNamedLikeInput(options, file.path);
-  if (!needsMarkup && !isSuspect)
-    return Error::success();
   ErrorOr<std::unique_ptr<MemoryBuffer>> old = MemoryBuffer::getFile(file.path);
   StringRef text = old ? (*old)->getBuffer() : "";
-  if (needsMarkup && !text.starts_with('<'))
+  if (!file.markup.empty() && !file.path.ends_with_insensitive("." + file.markup.str()) && !text.starts_with('<'))
     return problem(file.option + " would replace '" + file.path + "', which is not " + file.markup);
-  if (isSuspect && !namesAnArgument(options, text))
+  if (readsAnyName(options) && !options.arguments.empty() && seemsToBeInput(options, file.path, text))
     return problem(file.option + " would replace '" + file.path +
                    "', which seems to be an input and no earlier report; name another file, or remove this one first");
   return Error::success();
 }
 
 static Error checkOutputFile(const Options &options, const OutputFile &file) {
-  if (file.isNewVersion)
-    return checkReplaceableByVersion(file.path, options.arguments.empty() ? "" : options.arguments.front());
-  if (Error error = checkReplaceable(file.path, file.kind))
+  StringRef source = options.arguments.empty() ? StringRef() : options.arguments.front();
+  if (Error error =
+          file.isNewVersion ? checkReplaceableByVersion(file.path, source) : checkReplaceable(file.path, file.kind))
     return error;
-  return checkIsEarlierReport(options, file);
+  if (!discardsContent(file.path) || isInput(file.path))
+    return Error::success();
+  if (beginsPattern(options, file))
+    return problem(file.option + " would replace '" + file.path +
+                   "', which seems to be an input, as in a pattern; if it is the output, write " + file.option + "=" +
+                   file.path);
+  return file.kind == FileKind::Report && !file.isNewVersion ? checkIsEarlierReport(options, file) : Error::success();
 }
 
 Error checkMainOutput(const Options &options) {

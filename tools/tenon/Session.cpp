@@ -203,13 +203,14 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
   std::function<std::string()> progress;
   if (is_contained({Command::Check, Command::Verify, Command::Compare}, options.command))
     progress = session.rememberProgress();
+  std::atomic<bool> hasFailed = false;
   auto giveUp = [&](const std::string &limit) {
     std::string reason = limit;
     if (std::string activity = Activity::latest(); !activity.empty())
       reason += "; it was " + activity;
     if (auto *report = session.onGiveUp.load())
       session.exit(report(session, reason));
-    bool hasFailed = options.command == Command::Check && session.outcome().abandon(limit);
+    hasFailed = options.command == Command::Check && session.outcome().abandon(limit);
     ExitCode undecided = session.undecided(progress ? reason + progress() : reason);
     session.exit(hasFailed ? ExitCode::Failure : undecided);
   };
@@ -221,7 +222,8 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
   // A server has nothing to tell before its end, and its limits are those of each check.
   runSupervised({run, cancel, giveUp, fail, &session.budget(), options.timeout,
                  /*isWatched=*/options.command != Command::Lsp,
-                 /*readsTerminal=*/options.command == Command::Animate, session.showActivity});
+                 /*readsTerminal=*/options.command == Command::Animate, session.showActivity,
+                 [&] { return hasFailed.load(); }});
 }
 
 void Session::tell(PlacedDiagnostic::Level severity, Warning kind, const std::string &message) const {

@@ -29,12 +29,17 @@ void Checker::announceViolation(const Question &question, CheckKind kind, String
   onViolation(known);
 }
 
+/// Whether a run to ERROR violates an invariant too. That is so only if a goal asks for just this invariant.
+static bool countsErrorAgainstInvariant(const Question &question) {
+  return question.goal && question.goal->kind == Goal::Kind::Satisfies && !question.leavesErrorToSafety();
+}
+
 void Checker::announceFault(const Question &question, bool isDeadlock) const {
   if (!onViolation)
     return;
   CheckKind kind = question.aim ? outlineOf(question).kind : isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   // For other kinds, only the run tells whether the goal has failed or the system has reached ERROR.
-  bool isOwnFault = !question.leavesErrorToSafety() || errorFreeSystems.contains(question.system);
+  bool isOwnFault = countsErrorAgainstInvariant(question) || errorFreeSystems.contains(question.system);
   if (is_contained({CheckKind::Deadlock, CheckKind::Safety, CheckKind::Race}, kind) ||
       (kind == CheckKind::Invariant && isOwnFault))
     announceViolation(question, kind);
@@ -49,7 +54,7 @@ void Checker::listenForFault(Task &task) const {
     if (&violated != programs)
       return false;
     announceFault(question, isDeadlock);
-    return outlineOf(question).kind != CheckKind::Invariant || !question.leavesErrorToSafety() ||
+    return outlineOf(question).kind != CheckKind::Invariant || countsErrorAgainstInvariant(question) ||
            errorFreeSystems.contains(question.system);
   };
 }

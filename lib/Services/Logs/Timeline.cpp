@@ -2,7 +2,7 @@
 //
 // Times of day have two readings: all belong to one day, or the logs begin after their longest pause and pass midnight.
 // The lines of each file decide between these, because times do not go back by much. If the lines fit both readings,
-// only logs that would be short are taken to pass midnight.
+// and the second is the shorter one, the logs are refused.
 //
 //===----------------------------------------------------------------------===//
 
@@ -65,7 +65,7 @@ Error Timeline::finish() {
   if (shortestSpan < *written.rbegin() - *written.begin()) {
     firstSecond = afterPause;
     int64_t overnightStepBack = longestStepBack();
-    isClear = overnightStepBack != stepBack || shortestSpan <= NearSeconds;
+    isClear = overnightStepBack != stepBack;
     if (overnightStepBack > stepBack)
       firstSecond.reset();
     else

@@ -33,19 +33,20 @@ check_ascending("2026-03-01", "2026-03-01T00:01Z")
 
 # A leap second lies between its neighbors, and lasts a second.
 check_ascending("2016-12-31T23:59:59.9Z", "2016-12-31T23:59:60.2Z", "2016-12-31T23:59:60.7Z", "2017-01-01T00:00:00.1Z")
-check_ascending("23:59:60.5", "00:00:00.2")
+check_ascending("23:59:59", "23:59:60.5", "00:00:00.2")
 assert follow(["2017-01-01T00:00:00.1Z"], ["2016-12-31T23:59:60.9Z"], "--skew=199ms")[0] == 1
 assert follow(["2017-01-01T00:00:00.1Z"], ["2016-12-31T23:59:60.9Z"], "--skew=200ms")[0] == 0
 
 # These pass midnight.
-check_ascending("23:59:59.9", "00:00:00.1")
-check_ascending("23:59:59.9", "00:00:00.1", options=["--by=id"])
+check_ascending("23:59:59.8", "23:59:59.9", "00:00:00.1")
+check_ascending("23:59:59.8", "23:59:59.9", "00:00:00.1", options=["--by=id"])
 check_ascending("22:00", "23:30", "03:00", "07:00")
-check_ascending("23:30+00:00", "01:45+02:00")
+check_ascending("23:30+00:00", "23:40+00:00", "01:45+02:00")
 # These do not.
 check_ascending("00:00:01", "00:00:02", "23:59:58", "23:59:59")
 check_ascending("08:00", "17:00")
 # Nothing decides these.
-for opens, closes in (["08:00"], ["21:00"]), (["01:00", "09:00", "17:00", "02:00"], ["05:00", "13:00", "21:00"]):
+for opens, closes in ((["08:00"], ["21:00"]), (["21:00"], ["02:00"]), (["23:59:59.9"], ["00:00:00.1"]),
+                      (["01:00", "09:00", "17:00", "02:00"], ["05:00", "13:00", "21:00"])):
     code, said = follow(opens, closes)
     assert code == 2 and "may pass midnight" in said, (opens, closes, said)

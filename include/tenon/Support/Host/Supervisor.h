@@ -21,6 +21,8 @@ struct Supervision {
   bool isWatched = true;                                 ///< If false, signals end the process at once.
   bool readsTerminal = false;      ///< If true, the command waits for input and would not notice `cancel`.
   std::function<void()> tick = {}; ///< If it is set, it is called many times a second, beside the command.
+  /// Says whether giveUp knows of a failed goal. It is asked if memory runs out there too, so it must not allocate.
+  std::function<bool()> knowsFailure = {};
 };
 
 /// Runs a command, and gives up if it does not notice an interrupt or a limit, or if the system refuses memory.

@@ -91,8 +91,11 @@ void reportFailuresOfSystem() {
   if (getpid() != supervised.process) // The parent of a worker may get its answer from another one.
     _exit(static_cast<int>(ExitCode::Undecided));
   if (thread_local bool isReporting = false; std::exchange(isReporting, true)) {
-    llvm::errs() << "tenon: undecided: the system gives this process no more memory\n";
-    _exit(static_cast<int>(ExitCode::Undecided));
+    bool hasFailed = supervised.knowsFailure && supervised.knowsFailure();
+    llvm::errs() << (hasFailed ? "tenon: a goal has failed, but the report could not be shown in full: "
+                               : "tenon: undecided: ")
+                 << "the system gives this process no more memory\n";
+    _exit(static_cast<int>(hasFailed ? ExitCode::Failure : ExitCode::Undecided));
   }
   static std::mutex first;
   first.lock();
