@@ -64,6 +64,32 @@ bool LoopExits::mayLeave(const Instruction &now) const {
   }
 }
 
+/// Clang leaves a block through code that all ways out share, and notes in a variable of its own where to go on. This
+/// returns the write that has given such a variable a constant, after the instruction at `at`.
+Address LoopExits::noteAfter(Address at, Address note) const {
+  const Instruction &now = code.instructions[at];
+  if (now.code == Code::Write && program.variables[now.constant].name.empty() &&
+      sourceOf(code, now, 0).code == Code::Constant)
+    return at;
+  return note != None && now.to == code.instructions[note].to ? None : note;
+}
+
+/// A branch that compares the noted variable with a constant has only one successor.
+SmallVector<Address, 2> LoopExits::successorsUnder(Address at, Address note) const {
+  const Instruction &now = code.instructions[at];
+  if (now.code == Code::Catch)
+    return {at + 1};
+  if (now.code != Code::Branch || note == None)
+    return successorsOf(code, at);
+  const Instruction &write = code.instructions[note], &test = sourceOf(code, now, 0);
+  if (test.code != Code::Compute || test.op != Op::Equal)
+    return successorsOf(code, at);
+  const Instruction &read = sourceOf(code, test, 0), &compared = sourceOf(code, test, 1);
+  if (read.code != Code::Read || read.from.front() != write.to || &read < &write || compared.code != Code::Constant)
+    return successorsOf(code, at);
+  return {sourceOf(code, write, 0).constant == compared.constant ? at + 1 : now.target};
+}
+
 /// The paths from the head of the loop are followed as long as no exception is thrown. One that fails within the loop
 /// ends at an Unsupported instruction, since Clang knows that the call before does not return. Clang also has jumps out
 /// of the loop that it knows to be impossible.
@@ -74,19 +100,20 @@ LoopExits::Exit LoopExits::exitOf(Address round) const {
     if (code.instructions[at].code == Code::Round && code.instructions[at].target == head)
       round = at;
   Exit found = Exit::None;
-  DenseSet<Address> seen;
-  for (SmallVector<Address> open{head}; !open.empty();) {
-    Address at = open.pop_back_val();
+  DenseSet<std::pair<Address, Address>> seen;
+  for (SmallVector<std::pair<Address, Address>> open{{head, None}}; !open.empty();) {
+    auto [at, note] = open.pop_back_val();
     const Instruction &now = code.instructions[at];
     bool isImpossible = now.code == Code::Call && program.functions[now.constant].name == "__llvm_unreachable";
-    if (!seen.insert(at).second || isImpossible || (at <= round && endsWithFailure(now)))
+    if (!seen.insert({at, note}).second || isImpossible || (at <= round && endsWithFailure(now)))
       continue;
     bool isLeft = mayLeave(now), isByLibrary = now.code == Code::Call && program.functions[now.constant].isLibrary;
     if (now.code == Code::Return || at < head || at > round || (isLeft && isByLibrary && !throwsToHandler(now)))
       return Exit::Own;
     if (isLeft)
       found = Exit::InCallee;
-    append_range(open, now.code == Code::Catch ? SmallVector<Address, 2>{at + 1} : successorsOf(code, at));
+    for (Address next : successorsUnder(at, note))
+      open.emplace_back(next, noteAfter(at, note));
   }
   return found;
 }

@@ -28,6 +28,8 @@ private:
   bool endsWithFailure(const bytecode::Instruction &now) const;
   bool throwsToHandler(const bytecode::Instruction &now) const;
   bool mayLeave(const bytecode::Instruction &now) const;
+  bytecode::Address noteAfter(bytecode::Address at, bytecode::Address note) const;
+  llvm::SmallVector<bytecode::Address, 2> successorsUnder(bytecode::Address at, bytecode::Address note) const;
 
   const bytecode::Bytecode &code;
   const Program &program;
