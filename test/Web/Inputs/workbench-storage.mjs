@@ -56,7 +56,8 @@ async function fullStorage() {
 }
 
 async function otherTab(hasEdited) {
-  await tab.evaluate(`localStorage.clear()`);
+  // While the page runs, it would store its open model again on hearing of an earlier change by another tab.
+  await tab.evaluate(`addEventListener("pagehide", () => localStorage.clear())`);
   await tab.reload();
   await user.verdicts();
   await create("b.fsp", "// both");
