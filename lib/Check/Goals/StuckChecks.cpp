@@ -10,6 +10,9 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SymmetricThreads.h"
 #include "tenon/Lower/UnboundedData.h"
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -72,6 +75,27 @@ static void excuseServers(LiveSystem &system, const SystemModel &data) {
   };
 }
 
+/// Whether a program has an end, and no cycle in its control graph.
+static bool runsStraightToEnd(const Program &program) {
+  auto count = static_cast<uint32_t>(program.locations.size());
+  Components components = findComponents(count + 1, [&](uint32_t from, size_t i) -> std::optional<uint32_t> {
+    ArrayRef<ProgramTransition> transitions = from == count ? ArrayRef<ProgramTransition>() : program.from(from);
+    if (i == transitions.size())
+      return std::nullopt;
+    return transitions[i].to == ErrorLocation ? count : transitions[i].to;
+  });
+  return !is_contained(components.trivial, false) && any_of(program.locations, std::mem_fn(&ProgramLocation::end));
+}
+
+/// If all runs are finite, a thread can get stuck only on the way to a state without steps. That state is a deadlock,
+/// since a thread with an end is not excused there. A step that a bound cuts would hide the deadlock.
+static bool getsStuckOnlyInDeadlock(const SystemModel &system, Lowering &lowering) {
+  Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
+  return programs && !programs->bound && all_of(programs->components, [](const Program &program) {
+           return program.isShared || runsStraightToEnd(program);
+         });
+}
+
 void Checker::checkDefaultStuck(const Question &question, std::optional<DefinitionRef> definition) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   if (!data || results.size() < 2 || !(options.review || options.seeksStuckThreads))
@@ -98,9 +122,24 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   // A small system keeps its own search, which finds the nearest stuck thread.
   std::optional<Answer> byDeadlock =
       data && !named && !options.certify ? stuckInKnownDeadlock(*data, lowering) : std::nullopt;
-  if (std::string obstacle = data ? whyUnbounded(*data, lowering) : ""; !obstacle.empty())
-    return byDeadlock ? add(question, std::move(*byDeadlock))
-                      : addUnknown(question, CheckKind::Stuck, "", std::move(obstacle));
+  if (std::string obstacle = data ? whyUnbounded(*data, lowering) : ""; !obstacle.empty()) {
+    if (byDeadlock)
+      return add(question, std::move(*byDeadlock));
+    // The proofs for deadlock need no graph, so they take data of any size.
+    if (size_t count = results.size(); !named && getsStuckOnlyInDeadlock(*data, lowering)) {
+      Question aboutDeadlock = question;
+      aboutDeadlock.aim = Goal::Kind::DeadlockFree;
+      SaveAndRestore unannounced(onViolation, {});
+      checkSafetyGoal(aboutDeadlock, definition);
+      if (results.size() > count && results.back().verdict == Verdict::Holds && results.back().certified != false) {
+        results.back().kind = CheckKind::Stuck;
+        results.back().certified.reset(); // The certificate does not cover the step from deadlocks to stuck threads.
+        return;
+      }
+      results.resize(count);
+    }
+    return addUnknown(question, CheckKind::Stuck, "", std::move(obstacle));
+  }
   bool asksForSaturation = data && named && named->name == SaturationMethod && !options.certify;
   if (asksForSaturation)
     if (std::optional<SearchStatistics> counts =
