@@ -153,7 +153,7 @@ void ClangProcess::addReplacements(const std::map<std::string, std::string> &tex
                                    std::vector<std::string> &arguments) {
   for (const auto &[path, text] : texts) {
     std::string copy = folder.write(".text" + Twine(arguments.size()), text);
-    std::string pair = (StringRef(path).starts_with("@") ? "./" : "") + path + ";" + copy;
+    std::string pair = (Twine(StringRef(path).starts_with("@") ? "./" : "") + path + ";" + copy).str();
     append_range(arguments, std::array<std::string, 4>{"-Xclang", "-remap-file", "-Xclang", pair});
   }
 }

@@ -6,6 +6,7 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/Problem.h"
 
 using namespace llvm;
 

@@ -174,7 +174,8 @@ private:
 
 } // namespace
 
-Run runToRace(const Run &found, RaceSystem probed, std::shared_ptr<const ProgramSystem> system, Lowering &lowering) {
+Run runToRace(const Run &found, RaceSystem probed, const std::shared_ptr<const ProgramSystem> &system,
+              Lowering &lowering) {
   RaceFollower follower(std::move(probed), found.initialValues, lowering);
   InternedVector<ConcreteMove> moves;
   for (const ConcreteMove &probedMove : movesOf(found.trace))

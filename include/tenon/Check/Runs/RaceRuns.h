@@ -9,7 +9,8 @@
 namespace tenon {
 
 /// Turns a run of `probed` to ERROR into one of `system`, of which that was made. It ends in the race.
-Run runToRace(const Run &found, RaceSystem probed, std::shared_ptr<const ProgramSystem> system, Lowering &lowering);
+Run runToRace(const Run &found, RaceSystem probed, const std::shared_ptr<const ProgramSystem> &system,
+              Lowering &lowering);
 
 } // namespace tenon
 
