@@ -119,7 +119,7 @@ file(GENERATE OUTPUT compile_flags.txt CONTENT "-xc++
 -I${PROJECT_SOURCE_DIR}/include
 -I${PROJECT_BINARY_DIR}/include
 -I${PROJECT_SOURCE_DIR}/test/unit
--isystem$<JOIN:${LLVM_INCLUDE_DIRS};${MPI_C_INCLUDE_DIRS};${PROJECT_BINARY_DIR}/dtl-headers;$<TARGET_PROPERTY:tenonGrammar,INTERFACE_INCLUDE_DIRECTORIES>;${PROJECT_BINARY_DIR}/lib/C/Read/generated,\n-isystem>
+-isystem$<JOIN:${LLVM_INCLUDE_DIRS};${CGRAPH_INCLUDE_DIR};${MPI_C_INCLUDE_DIRS};${PROJECT_BINARY_DIR}/dtl-headers;$<TARGET_PROPERTY:tenonGrammar,INTERFACE_INCLUDE_DIRECTORIES>;${PROJECT_BINARY_DIR}/lib/C/Read/generated,\n-isystem>
 ")
 
 include(cmake/Packages.cmake)

@@ -2,6 +2,8 @@
 
 #include "tenon/Check/Runs/RaceRuns.h"
 
+#include "Recorder.h"
+
 #include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/IR/Passes/AccessSites.h"
