@@ -14,6 +14,7 @@
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Regex.h"
 #include "llvm/Support/ScopedPrinter.h"
+#include "llvm/Support/xxhash.h"
 
 using namespace llvm;
 
@@ -332,17 +333,35 @@ static bool isGradePage(const std::string &path) {
   return start && (*start)->getBuffer() == PageMark;
 }
 
-static Error checkIsNoOtherFile(const std::string &path) {
-  if (sys::fs::exists(path) && !isGradePage(path))
+static constexpr StringLiteral ChecksumMark = "<!-- checksum ";
+
+static std::string withChecksum(StringRef page) {
+  return (page + ChecksumMark + utohexstr(xxh3_64bits(page)) + " -->\n").str();
+}
+
+/// Fails if the file has someone's own content, which would be lost if it were replaced or removed.
+static Error checkIsDisposable(const std::string &path) {
+  if (!sys::fs::exists(path))
+    return Error::success();
+  if (!isGradePage(path))
     return problem("'" + path + "' would be replaced, which 'tenon grade' has not written");
+  ErrorOr<std::unique_ptr<MemoryBuffer>> page = MemoryBuffer::getFile(path);
+  if (!page)
+    return problem("cannot read '" + path + "': " + page.getError().message());
+  StringRef text = (*page)->getBuffer();
+  if (text.contains(ChecksumMark) && text != withChecksum(text.rsplit(ChecksumMark).first))
+    return problem("'" + path + "' was edited after 'tenon grade' wrote it; move it away, or name another folder");
   return Error::success();
 }
 
 static Error writeGradePage(const std::string &path, const std::string &title, function_ref<void(raw_ostream &)> body) {
-  if (Error error = checkIsNoOtherFile(path))
+  if (Error error = checkIsDisposable(path))
     return error;
+  std::string page;
+  raw_string_ostream content(page);
+  body(content << PageMark << PageHead << formatv("<title>{0}</title><h1>{0}</h1>\n", html(title)));
   return writeOutput(path, [&](raw_ostream &os) {
-    body(os << PageMark << PageHead << formatv("<title>{0}</title><h1>{0}</h1>\n", html(title)));
+    os << withChecksum(page);
     return Error::success();
   });
 }
@@ -372,13 +391,15 @@ static std::vector<std::string> earlierPagesIn(StringRef folder) {
 Error prepareGradePages(StringRef folder) {
   if (std::error_code error = sys::fs::create_directories(folder))
     return problem("cannot write '" + folder + "': " + error.message());
-  for (const std::string &page : earlierPagesIn(folder))
+  std::vector<std::string> pages = earlierPagesIn(folder);
+  pages.push_back((folder + "/index.html").str());
+  for (const std::string &page : pages) {
+    if (Error error = checkIsDisposable(page))
+      return error;
     if (Error error = checkWritable(page))
       return error;
-  std::string index = (folder + "/index.html").str();
-  if (Error error = checkIsNoOtherFile(index))
-    return error;
-  return checkWritable(index);
+  }
+  return Error::success();
 }
 
 Error writeGradePages(const Gradebook &book, StringRef folder) {

@@ -4,11 +4,13 @@
 
 #include "tenon/Support/Problem.h"
 
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/ConvertUTF.h"
 #include "llvm/Support/JSON.h"
 
 #include <archive.h>
 #include <archive_entry.h>
+#include <iconv.h>
 
 #include <array>
 #include <clocale>
@@ -20,20 +22,19 @@ namespace tenon {
 /// An archive does not name its code page, so a name that is not UTF-8 is read in the format's default, code page 437.
 /// That keeps different names apart. In code pages of East Asia, the second byte of a character may be that of a
 /// backslash. It must not separate folders, or two students could become one.
-static std::string decodedZipName(StringRef name) {
-  constexpr std::u32string_view UpperHalfOfCodePage437 =
-      U"ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐"
-      U"└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0";
+static Expected<std::string> decodedZipName(std::string name) {
   if (json::isUTF8(name))
-    return name.str();
-  std::vector<UTF32> codes;
-  bool isAfterHigh = false;
-  for (uint8_t byte : name.bytes()) {
-    codes.push_back(byte >= 128 ? UpperHalfOfCodePage437[byte - 128] : byte == '\\' && isAfterHigh ? U'＼' : byte);
-    isAfterHigh = byte >= 128;
-  }
-  std::string text;
-  convertUTF32ToUTF8String(codes, text);
+    return name;
+  static auto *const converter = iconv_open("UTF-8", "CP437");
+  std::string text(name.size() * UNI_MAX_UTF8_BYTES_PER_CODE_POINT, '\0');
+  char *from = name.data(), *to = text.data();
+  size_t unread = name.size(), unused = text.size();
+  if (iconv(converter, &from, &unread, &to, &unused) != 0)
+    return problem("its names are in code page 437, which this system's iconv lacks");
+  text.resize(text.size() - unused);
+  for (size_t at = 1; (at = text.find('\\', at)) != std::string::npos; ++at)
+    if (!isASCII(text[at - 1]) && !StringRef(text).take_front(at).ends_with("＼"))
+      text.replace(at, 1, "＼");
   return text;
 }
 
@@ -68,7 +69,10 @@ Expected<std::optional<ZipEntry>> ZipReader::next() {
                       bytes.take_front(archive_filter_bytes(reader.get(), 0)).count(EntrySignature) > 1;
   if (!name || lacksEntries)
     return problem("it is damaged");
-  ZipEntry entry{.name = decodedZipName(name),
+  Expected<std::string> decoded = decodedZipName(name);
+  if (!decoded)
+    return decoded.takeError();
+  ZipEntry entry{.name = std::move(*decoded),
                  .isLink = archive_entry_filetype(header) == AE_IFLNK,
                  .hasPassword = archive_entry_is_encrypted(header) != 0,
                  .time = archive_entry_mtime(header)};

@@ -133,7 +133,7 @@ void writeGradeJson(const Gradebook &book, llvm::raw_ostream &os);
 /// Creates the folder for pages. Fails if they could not be written there.
 llvm::Error prepareGradePages(llvm::StringRef folder);
 /// Writes `index.html` and `group-N.html`, or a page for each student, in place of those of an earlier run. Fails
-/// rather than replace other files.
+/// rather than replace other files, or pages that someone has edited.
 llvm::Error writeGradePages(const Gradebook &book, llvm::StringRef folder);
 
 } // namespace tenon
