@@ -4,12 +4,12 @@
 #include "Session.h"
 
 #include "tenon/Check/Runs/ValueNamer.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/ShownNames.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Services/Report/AnimationReport.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/Workspace/EverySize.h"
+#include "tenon/Services/Workspace/SavedRuns.h"
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/LabelSets.h"
@@ -36,21 +36,9 @@ static Expected<size_t> parseCount(StringRef text, size_t otherwise) {
   return count;
 }
 
-/// A step or a move, with what it was before it was hidden.
-template <typename Event> std::string describe(const Event &event) {
-  return !event.text.empty()          ? event.text
-         : event.hiddenAction.empty() ? event.action
-                                      : event.action + " (" + event.hiddenAction + ")";
-}
-
 /// A move in the list from which the user chooses.
 static std::string describeOffer(const Animation::Move &move) {
-  return move.statement.empty() ? describe(move) : move.statement;
-}
-
-/// What tells a move from others, in a file of steps.
-static std::string describeWithMovers(const Animation::Move &move) {
-  return describe(move) + " by " + llvm::join(move.movers, ", ");
+  return move.statement.empty() ? describeMove(move) : move.statement;
 }
 
 std::string shownNames(const Animation &animation, llvm::ArrayRef<std::string> movers) {
@@ -95,10 +83,6 @@ private:
   std::string commandOf(size_t step) const;
   bool isOnPlan(size_t steps) const;
   void forgetPlan();
-  std::unique_ptr<Animation> animatePrograms();
-  std::unique_ptr<Animation> animateProduct();
-  bool goOnWith(std::unique_ptr<Animation> other, size_t number, llvm::StringRef wanted);
-  bool changeToSavedForm(size_t number, llvm::StringRef wanted);
   void showMoves();
   void nameValuesOf(Run::Step &step, size_t number);
   void showStep(size_t number);
@@ -110,6 +94,7 @@ private:
   Workspace &workspace;
   Lowering &lowering = workspace.lowering();
   std::string system;
+  SavedRunLoader loader{workspace, system};
   std::unique_ptr<Animation> animation;
   llvm::raw_fd_ostream &out;
   AnimationReply reply{system}; ///< What JSON is to tell of the current command.
@@ -254,7 +239,7 @@ void Console::showStep(size_t number) {
   nameValuesOf(step, number);
   if (number < isWatched.size() && isWatched[number] && isOnPlan(number + 1))
     step.movers.push_back(watcher);
-  os << number + 1 << ": " << describe(step) << "  " << shownNames(*animation, step.movers);
+  os << number + 1 << ": " << step.written() << "  " << shownNames(*animation, step.movers);
   for (const std::string &part : {join(describeValues(step.values, session.options().verbose), ", "), step.lines()})
     os << (part.empty() ? "" : "  ") << part;
   os << '\n';
@@ -339,11 +324,16 @@ Error Console::take(size_t number, StringRef value) {
 Error Console::takeNumbered(size_t number, StringRef rest) {
   auto [value, wanted] = rest.starts_with("is ") ? std::pair(StringRef(), rest.drop_front(3)) : rest.split(" is ");
   std::vector<Animation::Move> moves = animation->moves();
-  std::string found = number > 0 && number <= moves.size() ? describeWithMovers(moves[number - 1]) : "";
-  if (!wanted.empty() && found != wanted.trim() && !changeToSavedForm(number, wanted.trim()))
-    return problem("action " + Twine(static_cast<uint64_t>(number)) + " is " +
-                   (found.empty() ? "not there" : "'" + found + "' here") + ", it should be '" + wanted.trim() +
-                   "': the steps are those of another model, or begin elsewhere");
+  std::string found = number > 0 && number <= moves.size() ? savedTextOf(moves[number - 1]) : "";
+  if (!wanted.empty() && found != wanted.trim()) {
+    std::unique_ptr<Animation> fitting = loader.findForm(*animation, number - 1, wanted.trim());
+    if (!fitting)
+      return problem("action " + Twine(static_cast<uint64_t>(number)) + " is " +
+                     (found.empty() ? "not there" : "'" + found + "' here") + ", it should be '" + wanted.trim() +
+                     "': the steps are those of another model, or begin elsewhere");
+    animation = std::move(fitting);
+    namedSteps = 0;
+  }
   return take(number, value.trim());
 }
 
@@ -391,7 +381,7 @@ Error Console::setVariable(StringRef arguments) {
     return problem("set needs a variable and a value: 'set x 5'");
   // Transition systems have no variables, so a system that has some goes on as programs.
   std::unique_ptr<Animation> programs =
-      animation->trace().empty() && animation->run().network ? animatePrograms() : nullptr;
+      animation->trace().empty() && animation->run().network ? loader.animatePrograms() : nullptr;
   if (Error error = (programs ? programs : animation)->setInitial(name, value.trim()))
     return error;
   if (programs)
@@ -783,68 +773,8 @@ void Console::forgetPlan() {
   violated.clear();
 }
 
-/// What does the step again, in this model only.
 std::string Console::commandOf(size_t step) const {
-  const Animation::Choice &choice = animation->choices()[step];
-  return std::to_string(choice.move + 1) + (choice.value.empty() ? "" : " ") + choice.value + " is " +
-         describeWithMovers(choice.offered);
-}
-
-/// The animation that would follow a run of the system's programs. It is null for a system without data.
-std::unique_ptr<Animation> Console::animatePrograms() {
-  const SystemModel *data = lowering.theModel().findSystem(system);
-  std::optional<ProgramSystem> programs = data ? lowerSystem(*data, lowering) : std::nullopt;
-  if (!programs)
-    return nullptr;
-  Run empty;
-  empty.programs = std::make_shared<const ProgramSystem>(std::move(*programs));
-  std::unique_ptr<Animation> result = workspace.animate(system, &empty);
-  return result;
-}
-
-/// The same for a run of its product, in which a system with priority may have been checked. It is null for others.
-std::unique_ptr<Animation> Console::animateProduct() {
-  if (lowering.theModel().findSystem(system))
-    return nullptr;
-  std::optional<Network> network = lowering.networkNamed(system);
-  if (!network || !network->priority)
-    return nullptr;
-  LtsRef product = lowering.ltsNamed(system);
-  if (!product)
-    return nullptr;
-  Run empty;
-  empty.network = std::make_shared<const Network>(networkOfOne(product));
-  std::unique_ptr<Animation> result = workspace.animate(system, &empty);
-  return result;
-}
-
-/// A run is saved in the form that the system had then, which `violation` and `set` may have changed. Runs that the
-/// first two releases saved have a nested composition of processes as one component.
-bool Console::changeToSavedForm(size_t number, StringRef wanted) {
-  return goOnWith(workspace.animate(system), number, wanted) || goOnWith(animatePrograms(), number, wanted) ||
-         (wanted.ends_with(" by " + system) && goOnWith(animateProduct(), number, wanted)) ||
-         goOnWith(workspace.animateComposedFirst(system), number, wanted);
-}
-
-/// Changes to another form of the system, if the steps so far and the wanted one fit it.
-bool Console::goOnWith(std::unique_ptr<Animation> other, size_t number, StringRef wanted) {
-  auto offers = [&](size_t move, StringRef text) {
-    std::vector<Animation::Move> moves = other->moves();
-    return move < moves.size() && describeWithMovers(moves[move]) == text;
-  };
-  bool fits = other != nullptr;
-  // Transition systems choose their initial values by a step.
-  if (fits && !other->run().network)
-    for (const Valuation &value : animation->initialChoices())
-      fits = fits && !errorToBool(other->setInitial(value.variable, value.text()));
-  for (const Animation::Choice &choice : animation->choices())
-    fits = fits && offers(choice.move, describeWithMovers(choice.offered)) &&
-           !errorToBool(other->take(choice.move, choice.value));
-  if (!fits || !offers(number - 1, wanted))
-    return false;
-  animation = std::move(other);
-  namedSteps = 0;
-  return true;
+  return savedLineOf(animation->choices()[step]);
 }
 
 Error Console::save(StringRef file) {

@@ -105,24 +105,9 @@ std::optional<Answer> Workspace::synthesize(const CompositeModel &controller) {
 // Steps
 //===----------------------------------------------------------------------===//
 
-static std::unique_ptr<Animation> animateWithSolver(ProgramSystem programs) {
+std::unique_ptr<Animation> animateWithSolver(ProgramSystem programs) {
   auto enabling = std::make_shared<Enabling>(*programs.terms);
   return animate(std::move(programs), [enabling](const SystemStep &step) { return enabling->of(step); });
-}
-
-std::unique_ptr<Animation> Workspace::animateComposedFirst(StringRef system) {
-  if (!composedFirst)
-    composedFirst.emplace(model(), diagnostics(), budget, settings.sema.language).composeLikeLtsa();
-  if (!model().findSystem(system)) {
-    std::optional<Network> network = composedFirst->networkNamed(system);
-    return network ? tenon::animate(std::move(*network), &*composedFirst) : nullptr;
-  }
-  const CompositeModel *composite = model().findComposite(system);
-  auto isPlain = [&](const CompositeModel &inner) { return !model().findSystem(inner.name.text); };
-  std::optional<SystemModel> leaves =
-      composite ? flatten(composite, {}, model(), composedFirst->theEvaluator(), {isPlain}) : std::nullopt;
-  std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *composedFirst) : std::nullopt;
-  return programs ? animateWithSolver(std::move(*programs)) : nullptr;
 }
 
 OrFailure<std::unique_ptr<Animation>> Workspace::animate(StringRef system, const Run *run) {

@@ -79,8 +79,6 @@ public:
   /// Begins to step through a system, with the watchersOf() it. With `run`, which is one of that system, the animation
   /// can follow() it.
   OrFailure<std::unique_ptr<Animation>> animate(llvm::StringRef system, const Run *run = nullptr);
-  /// The same with each nested composition of processes as one component, as in runs that early releases saved.
-  std::unique_ptr<Animation> animateComposedFirst(llvm::StringRef system);
 
   /// Gives the settings of a repair those of this workspace.
   RepairSettings repairSettings(RepairSettings how = {}) const;
@@ -101,9 +99,12 @@ private:
   const Budget &budget;
   std::unique_ptr<Frontend> ownFront;
   Frontend &front;
-  std::optional<Lowering> lowered, composedFirst;
+  std::optional<Lowering> lowered;
   std::optional<Checker> checker;
 };
+
+/// Returns an animation of the programs, which asks the solver whether some input enables a step.
+std::unique_ptr<Animation> animateWithSolver(ProgramSystem programs);
 
 } // namespace tenon
 

@@ -1,0 +1,103 @@
+//===- SavedRuns.cpp - The runs that animate saves ------------------------===//
+
+#include "tenon/Services/Workspace/SavedRuns.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string describeMove(const Animation::Move &move) {
+  if (!move.text.empty())
+    return move.text;
+  return move.hiddenAction.empty() ? move.action : move.action + " (" + move.hiddenAction + ")";
+}
+
+std::string savedTextOf(const Animation::Move &move) {
+  return describeMove(move) + " by " + join(move.movers, ", ");
+}
+
+std::string savedLineOf(const Animation::Choice &step) {
+  return std::to_string(step.move + 1) + (step.value.empty() ? "" : " ") + step.value + " is " +
+         savedTextOf(step.offered);
+}
+
+std::unique_ptr<Animation> SavedRunLoader::animatePrograms() {
+  const SystemModel *data = workspace.model().findSystem(system);
+  std::optional<ProgramSystem> programs = data ? lowerSystem(*data, workspace.lowering()) : std::nullopt;
+  if (!programs)
+    return nullptr;
+  Run empty;
+  empty.programs = std::make_shared<const ProgramSystem>(std::move(*programs));
+  std::unique_ptr<Animation> result = workspace.animate(system, &empty);
+  return result;
+}
+
+/// A system with priority may have been checked as one composed LTS. For any other system, this returns null.
+std::unique_ptr<Animation> SavedRunLoader::animateProduct() {
+  if (workspace.model().findSystem(system))
+    return nullptr;
+  std::optional<Network> network = workspace.lowering().networkNamed(system);
+  if (!network || !network->priority)
+    return nullptr;
+  LtsRef product = workspace.lowering().ltsNamed(system);
+  if (!product)
+    return nullptr;
+  Run empty;
+  empty.network = std::make_shared<const Network>(networkOfOne(product));
+  std::unique_ptr<Animation> result = workspace.animate(system, &empty);
+  return result;
+}
+
+/// In the format versions 96de849 and ec144fd, a nested composition of processes is one component.
+std::unique_ptr<Animation> SavedRunLoader::animateComposedFirst() {
+  const Model &model = workspace.model();
+  if (!composedFirst)
+    composedFirst
+        .emplace(model, workspace.diagnostics(), workspace.lowering().theBudget(), workspace.options().sema.language)
+        .composeLikeLtsa();
+  if (!model.findSystem(system)) {
+    std::optional<Network> network = composedFirst->networkNamed(system);
+    return network ? animate(std::move(*network), &*composedFirst) : nullptr;
+  }
+  const CompositeModel *composite = model.findComposite(system);
+  auto isPlain = [&](const CompositeModel &inner) { return !model.findSystem(inner.name.text); };
+  std::optional<SystemModel> leaves =
+      composite ? flatten(composite, {}, model, composedFirst->theEvaluator(), {isPlain}) : std::nullopt;
+  std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *composedFirst) : std::nullopt;
+  return programs ? animateWithSolver(std::move(*programs)) : nullptr;
+}
+
+static bool offersMove(const Animation &animation, size_t move, StringRef text) {
+  std::vector<Animation::Move> moves = animation.moves();
+  return move < moves.size() && savedTextOf(moves[move]) == text;
+}
+
+/// Repeats the steps of `original` in `other`, and returns false if one of them does not fit.
+static bool repeatSteps(const Animation &original, Animation &other) {
+  // Transition systems choose their initial values by a step.
+  if (!other.run().network)
+    for (const Valuation &value : original.initialChoices())
+      if (errorToBool(other.setInitial(value.variable, value.text())))
+        return false;
+  return all_of(original.choices(), [&](const Animation::Choice &step) {
+    return offersMove(other, step.move, savedTextOf(step.offered)) && !errorToBool(other.take(step.move, step.value));
+  });
+}
+
+std::unique_ptr<Animation> SavedRunLoader::findForm(const Animation &current, size_t move, StringRef wanted) {
+  std::unique_ptr<Animation> found;
+  auto fits = [&](std::unique_ptr<Animation> form) {
+    if (form && repeatSteps(current, *form) && offersMove(*form, move, wanted))
+      found = std::move(form);
+    return found != nullptr;
+  };
+  bool isFound = fits(workspace.animate(system)) || fits(animatePrograms()) ||
+                 (wanted.ends_with(" by " + system) && fits(animateProduct())) || fits(animateComposedFirst());
+  return isFound ? std::move(found) : nullptr;
+}
+
+} // namespace tenon
