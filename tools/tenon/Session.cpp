@@ -8,7 +8,6 @@
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/ShownNames.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
@@ -167,7 +166,6 @@ std::function<std::string()> Session::rememberProgress() {
 
 Session::Session(const Options &options, raw_ostream &messages)
     : settings(options), messages(messages), known(options) {
-  proofsAreForPeople = !options.json && options.command != Command::Lsp;
   if (options.timeout > 0 && options.command != Command::Lsp) // There it is that of each check.
     limits.setTimeout(options.timeout);
   limits.setMaxMemory(options.maxMemory > 0 ? options.maxMemory : defaultMaxMemory());

@@ -142,8 +142,8 @@ ExitCode Verification::answer(Item &item) {
   bool takesSplit = question.isAboutClosedSystem() && (item.hasOwnProof() || !wantsProofByParts(options));
   if (question.method.engine || !takesSplit || resolveSplit(question, workspace.lowering(), options.engines.rules))
     item.answers = workspace.ask(question);
-  // Nothing is learned where the assumptions are given. JSON keeps the members that it has always had.
-  if (isGiven && !options.json)
+  // Nothing is learned where the assumptions are given.
+  if (isGiven)
     for_each(item.answers, dropEmptyEffort);
   if (takesSplit && !question.method.engine && question.sides.empty() && &item == &items.back() &&
       !workspace.diagnostics().hasErrors())

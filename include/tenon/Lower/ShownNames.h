@@ -1,7 +1,7 @@
 //===- tenon/Lower/ShownNames.h - Programs in the words of the source -----===//
 //
-// Lowering invents names for locations, for the columns of variables and for its own variables. JSON and saved runs
-// keep these, and people are shown what the source has instead.
+// Lowering invents names for locations, for the columns of variables and for its own variables. Saved runs keep these
+// names, and reports show what the source has instead.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,10 +11,6 @@
 #include "tenon/Core/Program/ProgramSystem.h"
 
 namespace tenon {
-
-/// An answer has one text of each proof, for people and for JSON alike. A command that writes for people sets this
-/// before it starts any work, and those texts then have no invented names.
-inline bool proofsAreForPeople = false;
 
 /// Whether a variable is no data of the model, but part of how threads, buffers, locks or statements work.
 bool isBookkeeping(const ProgramVariable &variable, const ProgramSystem &system);

@@ -49,10 +49,7 @@ Run::Step stepAt(const SourceMgr &sources, SMRange range, std::string text, cons
     return step;
   Run::Code code{sys::path::filename(place.file).str(), static_cast<unsigned>(place.line), std::move(text), place.file,
                  place.showsPath};
-  // JSON has the action as it was released, so only the text for people gets the folders.
-  if (place.showsPath && code.path != code.file)
-    step.text = place.text() + step.action;
-  step.action.insert(0, code.file + ":" + std::to_string(code.line));
+  step.action.insert(0, (place.showsPath ? code.path : code.file) + ":" + std::to_string(code.line));
   step.code = std::make_shared<const Run::Code>(std::move(code));
   return step;
 }

@@ -706,10 +706,6 @@ void Checker::checkContract(Question question, std::optional<DefinitionRef> defi
       result.searched = result.verdict != Verdict::Unknown || result.statistics.depth > 0;
       result.method = report->premises.front().engine;
       result.evidence = {};
-    } else if (result.verdict == Verdict::Holds) {
-      // JSON has counts for every contract that holds. People see them beside the premises.
-      result.statistics = report->premises.back().statistics;
-      result.searched = result.hasForeignCounts = true;
     }
   }
 }

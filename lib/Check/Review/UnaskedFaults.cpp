@@ -32,7 +32,7 @@ std::string traceNote(const Run &run) {
   constexpr ptrdiff_t AtEachEnd = 25;
   std::vector<std::string> steps;
   for (const Run::Step &step : run.trace) {
-    std::string text = step.hiddenAction.empty() || !step.text.empty() ? step.named() : step.hiddenAction;
+    std::string text = step.hiddenAction.empty() || !step.text.empty() ? step.shown() : step.hiddenAction;
     std::vector<std::string> values = describeValues(step.values, /*withInner=*/false);
     steps.push_back(values.empty() ? text : text + " (" + join(values, ", ") + ")");
   }

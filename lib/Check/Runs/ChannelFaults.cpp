@@ -165,8 +165,8 @@ void markFaultsOfChannels(Run &run) {
     SendingStep sending(system, channels, now, *after);
     sending.findLosses(*move);
     if (std::string asides = sending.asides(); !asides.empty()) {
-      step.namedText = step.written();
-      step.namedAsides = std::move(asides);
+      step.text = step.written();
+      step.asides = std::move(asides);
     }
     now = std::move(*after);
   }

@@ -37,7 +37,7 @@ bool isCrash(const Program &program, const ProgramTransition &transition) {
 }
 
 static void describeCommunication(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
-                                  ArrayRef<DataValue> message, ValueWriter write, Exchange &exchange) {
+                                  ArrayRef<DataValue> message, Exchange &exchange) {
   const ProgramTransition &first = transitionAt(system, step.movers.front());
   for (auto mover : step.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
@@ -49,8 +49,8 @@ static void describeCommunication(const ProgramSystem &system, const SystemStep 
     exchange.fate = transition.remark.str();
   }
   // Values that cannot be computed are shown as they are written.
-  MessageText passed =
-      step.delivery == Delivery::Undefined ? MessageText{first.text, {}} : messageTextOf(first.action, message, write);
+  MessageText passed = step.delivery == Delivery::Undefined ? MessageText{first.text, {}}
+                                                            : messageTextOf(first.action, message, namedTextOf);
   std::string name = system.labels->plainText(first.action.label).str();
   exchange.kind = first.action.isOperation() ? Exchange::Kind::Call : Exchange::Kind::Message;
   exchange.result = passed.result;
@@ -83,14 +83,10 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
   const ProgramAction &action = first.action;
   exchange.isHidden = binary_search(system.hidden, action.label);
   if (action.communicates()) {
-    describeCommunication(system, step, before, message, namedTextOf, exchange);
-    exchange.namedText = exchange.text;
-    exchange.namedResult = exchange.result;
-    describeCommunication(system, step, before, message, textOf, exchange);
+    describeCommunication(system, step, before, message, exchange);
   } else if (action.signature && !exchange.isHidden) {
     exchange.kind = Exchange::Kind::Action;
-    exchange.text = system.labels->plainText(action.label).str();
-    exchange.namedText = withWrittenIndices(describeMessage(system, step, message, namedTextOf), system, step.movers);
+    exchange.text = withWrittenIndices(describeMessage(system, step, message, namedTextOf), system, step.movers);
     return exchange;
   } else if (first.isAccess()) {
     exchange.kind = storesShared(action, system.variables) ? Exchange::Kind::Write : Exchange::Kind::Read;
@@ -108,9 +104,8 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
         exchange.kind = Exchange::Kind::Crash;
   }
   if (std::string asides = namedAsidesOf(system, step); !asides.empty())
-    exchange.namedText = first.text + asides;
-  exchange.namedText =
-      withWrittenIndices(exchange.namedText.empty() ? exchange.text : exchange.namedText, system, step.movers);
+    exchange.text = first.text + asides;
+  exchange.text = withWrittenIndices(std::move(exchange.text), system, step.movers);
   return exchange;
 }
 
@@ -149,7 +144,7 @@ std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
         exchangeOf(*run.programs, step, before, messageOf(before, step, moveAt(run, position).inputs));
     // Only the run knows whether a shared channel has lost the message.
     if (exchanges[position]->kind == Exchange::Kind::Read || exchanges[position]->kind == Exchange::Kind::Write)
-      exchanges[position]->namedText = stepAt(run, position).written();
+      exchanges[position]->text = stepAt(run, position).written();
   });
   return exchanges;
 }
@@ -163,10 +158,6 @@ json::Value toJSON(const Exchange &exchange) {
     object["transitions"] = json::Array(exchange.transitions);
   if (!exchange.result.empty())
     object["result"] = utf8(exchange.result);
-  if (!exchange.namedText.empty() && exchange.namedText != exchange.text)
-    object["named_text"] = utf8(exchange.namedText);
-  if (!exchange.namedResult.empty() && exchange.namedResult != exchange.result)
-    object["named_result"] = utf8(exchange.namedResult);
   if (exchange.from)
     object["from"] = *exchange.from;
   if (exchange.to)

@@ -254,12 +254,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   if (middle)
     return pass(step, std::move(after));
   std::vector<DataValue> message = messageOf(now, step, inputs);
-  described.text = describeMessage(system, step, message);
-  described.namedAsides = namedAsidesOf(system, step);
-  if (!described.namedAsides.empty())
-    described.namedText = transitionAt(system, step.movers.front()).text;
-  else if (std::string named = describeMessage(system, step, message, namedTextOf); named != described.text)
-    described.namedText = std::move(named);
+  described.text = describeMessage(system, step, message, namedTextOf);
   if (!memoriesOf(system, step.movers).empty()) {
     if (std::string hidden = hiddenNameOf(system, step); described.text.empty())
       described.text = hidden.empty() ? writtenStep(system, step) : "tau (" + hidden + ")";
@@ -267,6 +262,9 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
     described.text = std::move(text);
   }
+  described.asides = namedAsidesOf(system, step);
+  if (!described.asides.empty())
+    described.text = transitionAt(system, step.movers.front()).text;
   if (transitionAt(system, step.movers.front()).isAccess()) { // A network has a hidden rule for it.
     described.hiddenAction.clear();
     described.name = LabelTable::Tau;

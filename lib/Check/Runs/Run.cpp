@@ -40,14 +40,12 @@ std::string SourcePlace::text() const {
 }
 
 std::string Run::Step::written() const {
-  if (!namedText.empty())
-    return namedText + namedAsides;
   if (!text.empty())
-    return text;
+    return text + asides;
   return hiddenAction.empty() ? action : action + " (" + hiddenAction + ")";
 }
 
-std::string Run::Step::named() const {
+std::string Run::Step::shown() const {
   return reads.empty() ? written() : written() + " " + shownReads();
 }
 
@@ -121,8 +119,7 @@ std::string Run::Condition::describe() const {
   if (isPartOpposite)
     sentence += ", because `" + part + (outcome == Outcome::Holds ? "` is false" : "` is true");
   return sentence + (indices.empty() ? "" : " for " + indices) + (failure.empty() ? "" : ", because " + failure) +
-         (reads.empty() ? ""
-                        : (readsMutex ? ", where " : ", with ") + join(namedReads.empty() ? reads : namedReads, ", "));
+         (reads.empty() ? "" : (readsMutex ? ", where " : ", with ") + join(reads, ", "));
 }
 
 /// What follows describeLeaf(), as in `, held by b since step 2`.
@@ -309,8 +306,7 @@ static void quoteWholeCall(Run &run, const Model &model) {
   const ProgramTransition &last = transitionAt(*run.programs, run.trace.back().inPrograms.movers.front());
   if (last.action.label == LabelTable::Tau && last.range.Start == argument.Start && last.range.End == argument.End) {
     Run::Step &step = run.trace.back();
-    step.text = last.withAsides(run.failure->statement);
-    step.namedText = step.namedAsides.empty() ? "" : run.failure->statement;
+    step.text = step.asides.empty() ? last.withAsides(run.failure->statement) : run.failure->statement;
   }
 }
 

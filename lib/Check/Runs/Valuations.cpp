@@ -186,11 +186,11 @@ std::vector<std::string> Valuation::describeElements(ArrayRef<size_t> elements) 
   return orWhole(*this, std::move(texts));
 }
 
-static std::vector<std::string> textsOfValues(ArrayRef<Valuation> values, bool withInner, bool withNames) {
+std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInner) {
   std::vector<std::string> parts;
   StringSet<> names;
   for (Valuation value : values) {
-    if (value.named && (withNames || (value.written && value.written->type.isPadded()))) {
+    if (value.named) {
       (value.queues ? value.queues : value.changed) = value.named;
       value.filled.reset();
     }
@@ -207,14 +207,6 @@ static std::vector<std::string> textsOfValues(ArrayRef<Valuation> values, bool w
         parts.push_back(isNamesake ? "another " + text : text);
   }
   return parts;
-}
-
-std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInner) {
-  return textsOfValues(values, withInner, /*withNames=*/true);
-}
-
-std::vector<std::string> describeColumns(ArrayRef<Valuation> values, bool withInner) {
-  return textsOfValues(values, withInner, /*withNames=*/false);
 }
 
 } // namespace tenon

@@ -218,7 +218,7 @@ void ValueNamer::nameStep(Run::Step &step) {
 
 void ValueNamer::nameCondition(Run::Condition &condition) const {
   if (someNeedNames(condition.readElements, declared))
-    condition.namedReads = describeCells(condition.readElements);
+    condition.reads = describeCells(condition.readElements);
 }
 
 void nameValues(Run &run) {

@@ -45,8 +45,8 @@ void writeAsInSource(Run &run) {
     std::string text =
         receive.isValid() ? quoteOf(receive) : withWrittenIndices(step.written(), system, step.inPrograms.movers);
     if (text != step.written()) {
-      step.namedText = std::move(text);
-      step.namedAsides.clear();
+      step.text = std::move(text);
+      step.asides.clear();
     }
   }
 }

@@ -45,7 +45,6 @@ private:
   void exchange(OpenProgram::Step &step, const OpenProgram::Label &label, const SystemStep &origin);
   const ProgramAction &actionOf(const SystemStep &step) const;
   uint32_t labelFor(const ProgramAction &action, bool isUndefined) const;
-  std::string nameOf(const Place &place) const;
   void addFacts();
 
   VariableId nextValue;
@@ -229,18 +228,6 @@ void EnvironmentView::Builder::addSteps(uint32_t number) {
     program.places[number].steps.push_back(openStep(step, origins[step.position]));
 }
 
-std::string EnvironmentView::Builder::nameOf(const Place &place) const {
-  if (proofsAreForPeople)
-    return shownPlace(system, place);
-  std::vector<std::string> names;
-  for (auto [i, location] : enumerate(place)) {
-    const Program &part = i == system.components.size() ? system.monitor->program : system.components[i];
-    if (part.locations.size() > 1)
-      names.push_back(location == ErrorLocation ? "ERROR" : part.locations[location].name);
-  }
-  return names.size() == 1 ? names.front() : "(" + join(names, ", ") + ")";
-}
-
 //===----------------------------------------------------------------------===//
 // The whole
 //===----------------------------------------------------------------------===//
@@ -277,7 +264,7 @@ void EnvironmentView::Builder::run() {
   for (uint32_t number = 0; number < graph.size(); ++number) {
     const GraphNode &node = graph.node(number);
     OpenProgram::Place &place = program.places.emplace_back();
-    place.name = nameOf(node.place);
+    place.name = shownPlace(system, node.place);
     place.isError = node.violation != nullptr;
     place.isRelevant = node.isRelevant;
   }
@@ -287,17 +274,12 @@ void EnvironmentView::Builder::run() {
 }
 
 std::string EnvironmentView::Builder::text(Term term) const {
-  std::string prefix = system.components.size() == 1 ? system.components.front().name + "." : "";
   return printTerm(graph.view().original(term), [&](VariableId id) {
     if (auto value = valueNames.find(id); value != valueNames.end())
       return value->second;
     if (id >= system.variables.size())
       return "?" + std::to_string(id);
-    if (proofsAreForPeople)
-      return prefix.empty() ? shownColumn(system, id) : shownColumn(system.variables[id]);
-    StringRef name = system.variables[id].name;
-    name.consume_front(prefix);
-    return name.str();
+    return system.components.size() == 1 ? shownColumn(system.variables[id]) : shownColumn(system, id);
   });
 }
 

@@ -8,7 +8,6 @@
 
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
-#include "tenon/Lower/ShownNames.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;
@@ -61,8 +60,7 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   if (answer.verdict == Verdict::Holds && answer.engine == ProgramEngine::States)
     result.reachesError = answer.reachesError;
   if (answer.invariant)
-    result.invariant = InvariantReport{proofsAreForPeople ? showInvariant(system, *answer.invariant)
-                                                          : describeInvariant(system, *answer.invariant)};
+    result.invariant = InvariantReport{showInvariant(system, *answer.invariant)};
   if (answer.engine)
     result.prover = programEngineName(*answer.engine);
   if (answer.run)

@@ -72,9 +72,9 @@ static std::optional<std::string> describeRace(const Run &run) {
       for (const Run::Step &other : trace.slice(first, second - first))
         if (isCall(other) && !isSameMover(other, trace[first]) &&
             any_of(read, [&](VariableId id) { return sets(other, id); }))
-          return formatv("between `{0}` and `{1}` of {2}, {3} comes with `{4}`", trace[first].named(),
-                         trace[second].named(), run.shown(trace[first].movers.front()), run.shown(other.movers.front()),
-                         other.named());
+          return formatv("between `{0}` and `{1}` of {2}, {3} comes with `{4}`", trace[first].shown(),
+                         trace[second].shown(), run.shown(trace[first].movers.front()), run.shown(other.movers.front()),
+                         other.shown());
     }
   }
   return std::nullopt;
@@ -180,7 +180,7 @@ private:
   //===--------------------------------------------------------------------===//
 
   static std::string wordsOf(const Run::Step &step) {
-    return !step.text.empty() || step.hiddenAction.empty() ? step.named() : step.hiddenAction;
+    return !step.text.empty() || step.hiddenAction.empty() ? step.shown() : step.hiddenAction;
   }
 
   /// The processes of FSP that take the last step of a run, each at the state that it leaves.
@@ -243,7 +243,7 @@ private:
           liveVariables(*programs, variable.component)[owner.initial][id])
         open.push_back(value);
     }
-    std::string values = join(describeColumns(open, /*withInner=*/false), ", ");
+    std::string values = join(describeValues(open, /*withInner=*/false), ", ");
     return values.empty() ? "" : ", with " + values;
   }
 

@@ -55,7 +55,7 @@ static void addPlace(Alert &alert, Alert::Place place) {
 
 static Alert::Step alertStepOf(const Run::Step &step, const Run &run, bool isRepeated) {
   std::string text = step.code                                         ? step.code->text
-                     : step.hiddenAction.empty() || !step.text.empty() ? step.named()
+                     : step.hiddenAction.empty() || !step.text.empty() ? step.shown()
                                                                        : step.action + " (" + step.hiddenAction + ")";
   if (std::vector<std::string> values = describeValues(step.values, /*withInner=*/false); !values.empty())
     text += "; " + join(values, ", ");

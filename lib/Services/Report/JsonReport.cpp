@@ -71,13 +71,11 @@ struct OptionalColumns {
         ++position;
         hasTexts |= !step.text.empty();
         hasSources |= !step.statements.empty();
-        hasNamedChanges = hasNamedChanges || describeValues(step.values, /*withInner=*/false) !=
-                                                 describeColumns(step.values, /*withInner=*/false);
       });
   }
 
   std::vector<size_t> alone;
-  bool hasTexts = false, hasSources = false, hasNamedChanges = false;
+  bool hasTexts = false, hasSources = false;
 };
 
 } // namespace
@@ -152,7 +150,7 @@ static json::Value accessJson(const Run::Access &access) {
 }
 
 /// The names and values in the words of the source.
-static void writeWrittenForms(json::OStream &json, const Run &run, const OptionalColumns &optional) {
+static void writeWrittenForms(json::OStream &json, const Run &run) {
   json::Object names;
   for (const auto &[name, shown] : run.shortNames)
     if (name != shown)
@@ -161,10 +159,6 @@ static void writeWrittenForms(json::OStream &json, const Run &run, const Optiona
     json.attribute("shown_names", std::move(names));
   if (run.programs && !run.initialValues.empty())
     writeColumn(json, "changes", {run.trace, run.cycle}, [&](const Run::Step &step) {
-      json.value(json::Array(describeColumns(step.values, /*withInner=*/false)));
-    });
-  if (optional.hasNamedChanges)
-    writeColumn(json, "named_changes", {run.trace, run.cycle}, [&](const Run::Step &step) {
       json.value(json::Array(describeValues(step.values, /*withInner=*/false)));
     });
 }
@@ -224,8 +218,8 @@ void writeEnding(json::OStream &json, const Run &run) {
     writeTexts(json, "starving", run.starving);
 }
 
-static void writeRunMembers(json::OStream &json, const Run &counterexample, bool withFluents,
-                            const OptionalColumns &optional) {
+void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
+  const OptionalColumns optional(counterexample);
   bool hasCycle = !counterexample.cycle.empty();
   writeSteps(json, "trace", counterexample.trace);
   if (hasCycle)
@@ -260,15 +254,10 @@ static void writeRunMembers(json::OStream &json, const Run &counterexample, bool
     writeColumn(json, "cycle_values", {counterexample.cycle}, writeValues);
 }
 
-void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
-  writeRunMembers(json, counterexample, withFluents, OptionalColumns(counterexample));
-}
-
 static void writeEvidence(json::OStream &json, const Run &run, bool withFluents) {
   auto writeRun = [&] {
-    const OptionalColumns optional(run);
-    writeRunMembers(json, run, withFluents, optional);
-    writeWrittenForms(json, run, optional);
+    writeCounterexample(json, run, withFluents);
+    writeWrittenForms(json, run);
   };
   if (!run.word)
     return writeRun();

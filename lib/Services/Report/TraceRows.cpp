@@ -114,7 +114,7 @@ static TraceRow rowOfAction(const Run &run, const Run::Step &step, bool verbose)
   std::string fluents = join(step.fluents, " && "), values = join(describeValues(step.values, verbose), ", ");
   return {.thread = step.isAlone ? movers + " (alone)" : movers,
           .place = step.lines(),
-          .deed = step.named(),
+          .deed = step.shown(),
           .effects = join_items(fluents.empty() || values.empty() ? "" : "  ", fluents, values)};
 }
 
@@ -135,7 +135,7 @@ std::vector<TraceRow> rowsOfSteps(const Run &run, ArrayRef<Run::Step> steps, boo
 /// Whether a step only reads or computes for the next one, which goes on with the same statement.
 static bool leadsInto(const Run::Step &step, const Run::Step &next) {
   if (step.omitted || next.omitted || step.name != LabelTable::Tau || step.fluents != next.fluents ||
-      !step.namedAsides.empty() || step.movers != std::vector{threadOf(next)} ||
+      !step.asides.empty() || step.movers != std::vector{threadOf(next)} ||
       !describeValues(step.values, /*withInner=*/false).empty())
     return false;
   if (step.code) // The same text once more could be a second statement.

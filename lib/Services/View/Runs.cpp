@@ -29,10 +29,10 @@ static void writeNames(json::OStream &json, StringRef key, ArrayRef<std::string>
 static void writeChanged(const Run::Step &step, json::OStream &json) {
   json::Object changed, named;
   for (const Valuation &value : step.values) {
-    if (!value.isScratch && (value.changed || value.queues))
-      changed[utf8(value.variable)] = json::Array(map_range(describeColumns(value, /*withInner=*/true), utf8));
     if (value.named)
       named[utf8(value.variable)] = json::Array(map_range(*value.named, utf8));
+    else if (!value.isScratch && (value.changed || value.queues))
+      changed[utf8(value.variable)] = json::Array(map_range(describeValues(value, /*withInner=*/true), utf8));
   }
   if (!named.empty())
     json.attribute("named_changes", std::move(named));
@@ -69,7 +69,7 @@ static void writeKeptSteps(const Run &run, json::OStream &json) {
 
 static void writeSteps(const Run &run, json::OStream &json) {
   writeObjects(json, "steps", concat<const Run::Step>(run.trace, run.cycle), [&](const Run::Step &step) {
-    json.attribute("action", utf8(step.shown()));
+    json.attribute("action", utf8(step.text.empty() ? step.action : step.shown()));
     if (!step.hiddenAction.empty() && step.text.empty())
       json.attribute("hidden", utf8(step.hiddenAction));
     if (const auto &code = step.code)
@@ -83,7 +83,7 @@ static void writeSteps(const Run &run, json::OStream &json) {
       json.attribute("lines", utf8(lines));
     if (step.values.empty())
       return;
-    json.attribute("changes", utf8(join(describeColumns(step.values, /*withInner=*/false), ", ")));
+    json.attribute("changes", utf8(join(describeValues(step.values, /*withInner=*/false), ", ")));
     writeChanged(step, json);
     json.attributeBegin("values");
     writeJson(step.values, json);

@@ -326,10 +326,6 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
     if (parts && !parts->components.empty()) {
       Place whole = composition(name, *parts);
       writePlace(whole, json);
-      // Earlier releases had no graph of a system with an `int`, so its readers count on this member.
-      if (const SystemModel *system = model().findSystem(name);
-          whole.automaton && system && !whyInfinite(*system).empty())
-        json.attribute("reason", "");
     } else if (const SystemModel *system = model().findSystem(name)) {
       std::string unbounded = whyUnbounded(*system, lowering);
       json.attribute("reason", unbounded.empty() ? "its components have too many states" : utf8(unbounded));

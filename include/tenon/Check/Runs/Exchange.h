@@ -20,21 +20,20 @@ struct Exchange {
     Action,  ///< A plain action, which has no direction. A buffer that takes part is emptied.
     Message, ///< A value on a channel, or into or out of a buffer.
     Call,
-    Read,  ///< Of shared variables only.
-    Write, ///< Of shared variables, which the step may also read.
+    Read,  ///< A step that only reads shared variables.
+    Write, ///< A step that writes shared variables, and may also read them.
     Crash
   };
   Kind kind = Kind::Local;
   std::string text;                 ///< `up!{publish, 0}`, `swap(0, 3)`, or the action or statement.
   std::string result;               ///< What a call returns, or what is read of shared variables: `turn = 1`.
   std::optional<uint32_t> from, to; ///< A missing end of a message or a call is the environment.
-  std::vector<uint32_t> lanes;      ///< All who take part.
-  /// The transition that each of them takes. A monitor that falls into ERROR, which is the last, has none.
+  std::vector<uint32_t> lanes;      ///< The components that take part.
+  /// The transition that each lane takes. A monitor that goes to ERROR is the last lane, and has no transition.
   std::vector<uint32_t> transitions;
-  std::string fate;      ///< `lost` or `duplicated`, of a message into a buffer.
-  uint32_t position = 0; ///< Of a message out of a buffer, how many older ones stay behind.
+  std::string fate;      ///< For a message into a buffer, `lost` or `duplicated` if that happens to it.
+  uint32_t position = 0; ///< For a message out of a buffer, the number of older messages that stay behind.
   bool isHidden = false;
-  std::string namedText, namedResult; ///< With the names of the members of records. Each may be empty if it has none.
 
   friend bool operator==(const Exchange &, const Exchange &) = default;
 };
@@ -56,7 +55,7 @@ void forEachStepOf(const Run &run, llvm::function_ref<void(size_t, const SystemS
 /// program moves. It takes as long as listing the steps of each place on the way.
 std::vector<std::optional<Exchange>> exchangesOf(const Run &run);
 
-/// View/page/data.d.ts describes the members.
+/// Returns the JSON object whose members View/page/data.d.ts describes.
 llvm::json::Value toJSON(const Exchange &exchange);
 
 } // namespace tenon

@@ -1,8 +1,11 @@
 //===- tenon/Check/Runs/Run.h - What a system did, step by step -----------===//
 //
-// A Run is the evidence against a property, from the engine to the report. It has the exact transitions that the engine
-// took, and what people are told about them: labels, values, statements and how the run ends. Whoever shows or repeats
-// a run reads it here, and never searches for it by its labels.
+// A Run is the evidence against a property, on its way from the engine to the report. It holds the exact transitions
+// that the engine took, and their description: labels, values, statements and how the run ends. Reports and replays
+// read a run from here, and never reconstruct it from its labels.
+//
+// A leaf is a process or component of the system, and the movers of a step are the leaves that take part in it. A
+// variable of the source is lowered to one or more columns, such as one for each member of a record.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,54 +25,54 @@ class Lowering;
 struct Valuation {
   std::string variable; ///< `Client.pw`
   DataValue value;
-  DataType item = {};                ///< The type of the scalars or the sets that it holds.
-  bool isInner = false;              ///< It belongs to a component of the library.
-  std::optional<size_t> filled = {}; ///< In a buffer, only so many of its elements are in use.
-  bool isScratch = false;            ///< The source has no such variable, so only a replay needs it.
-  /// For the variables of a shared channel, people are shown these texts instead, one for each queue that matters.
+  DataType item = {};                ///< The type of its elements, which are scalars or sets.
+  bool isInner = false;              ///< True if it belongs to a component of the library.
+  std::optional<size_t> filled = {}; ///< For a buffer, the number of elements that are in use.
+  bool isScratch = false;            ///< True if lowering has added the variable, so that only a replay needs it.
+  /// For a variable of a shared channel, the texts that are shown in its place, one for each relevant queue.
   std::optional<std::vector<std::string>> queues = {};
-  std::shared_ptr<const WrittenVariable> written = {}; ///< Without it, people see `variable` and text().
-  std::string owner = {};                              ///< What people see in front of the written name: `Client(1).`.
-  /// After a step, this names the elements of an array or the members of a set that have changed.
+  /// The declaration in the source. If it is null, reports show `variable` and text().
+  std::shared_ptr<const WrittenVariable> written = {};
+  std::string owner = {}; ///< The prefix of the name in reports, such as `Client(1).`.
+  /// The texts of the array elements or set members that a step has changed.
   std::optional<std::vector<std::string>> changed = {};
-  /// locate() sets these texts, in which records have the names of their members. One column has those of the whole
-  /// variable, and its other columns have an empty list.
+  /// The texts with the member names of records, which locate() sets. One column of a variable holds the texts of the
+  /// whole variable, and its other columns hold an empty list.
   std::optional<std::vector<std::string>> named = {};
 
   bool isMutex() const { return written && written->isMutex; }
   std::string text() const { return printValue(value, item); }
-  /// The name in the words of the source. A member of all records of an array is `p[..].id`.
+  /// Returns the name as the source writes it. A member of all records of an array is `p[..].id`.
   std::string shownName() const;
-  /// The name of the value or set that has this element of `value`: `m[1][2]`, `p[1].id`.
+  /// Returns the name of the scalar or set that contains this element of `value`: `m[1][2]`, `p[1].id`.
   std::string shownName(size_t element) const;
-  /// The whole value, with nested arrays. Of a large array, only what differs from the rest is listed.
+  /// Returns the whole value as text. For a large array, it lists only the elements that differ from the rest.
   std::string shownValue() const;
-  /// What has `changed`, as in `m[1][2] = true` and `s += 3`, or else the whole variable.
+  /// Returns the texts in `changed`, such as `m[1][2] = true` and `s += 3`, or else the text of the whole variable.
   std::vector<std::string> changes() const;
   /// Fills `changed`, in time linear in the value.
   void compareWith(const DataValue &before);
-  /// Says what these elements are, whose positions are sorted. For many of them, it shows the whole variable.
+  /// Returns the texts of the elements at these sorted positions. If there are many, it describes the whole variable.
   std::vector<std::string> describeElements(llvm::ArrayRef<size_t> elements) const;
 };
 
 Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue value);
 
-/// Returns `x = 1` for each value that people want to see. Unused places of a buffer are left out, an empty buffer
-/// altogether, and so are the variables of the library unless `withInner` is set.
+/// Returns a text such as `x = 1` for each value that reports show. It omits empty buffers, the unused slots of
+/// buffers, and the variables of the library unless `withInner` is set.
 std::vector<std::string> describeValues(llvm::ArrayRef<Valuation> values, bool withInner);
-/// The same without Valuation::named, which is the form that JSON has as `changes`.
-std::vector<std::string> describeColumns(llvm::ArrayRef<Valuation> values, bool withInner);
 
-/// A place in the source. It has only its range until locate() fills in the rest, which outlives the source.
+/// A location in the source. It has only its range until locate() fills in the other members, which stay valid after
+/// the source is gone.
 struct SourcePlace {
   llvm::SMRange range = {};
   std::string file = {};
-  size_t line = 0; ///< It counts from 1, and is 0 if the place is not known.
+  size_t line = 0; ///< The line number from 1, or 0 if the location is unknown.
   bool isIncluded = false;
-  bool showsPath = false; ///< It is in a C program of several files, where only the whole path tells which is meant.
+  bool showsPath = false; ///< True if a C program has several files, so that only the whole path identifies this one.
 
-  /// `line 4`, or `<mutex>:4` in an included file, or `lib/part.c:4` if it shows its path. It is empty if the place is
-  /// not known.
+  /// Returns `line 4`, or `<mutex>:4` in an included file, or `lib/part.c:4` if `showsPath` is set. The text is empty
+  /// if the location is unknown.
   std::string text() const;
 };
 
@@ -82,10 +85,10 @@ struct Run {
   struct Statement {
     std::string component;
     SourcePlace source;
-    bool isInner = false; ///< The component is a buffer, a monitor or one of the library.
+    bool isInner = false; ///< True if the component is a buffer, a monitor or part of the library.
   };
 
-  /// Something that a step reads or changes. Two steps can change places unless one changes what the other uses.
+  /// An access of a step to a variable. Two steps commute unless one changes what the other accesses.
   struct Use {
     static constexpr uint32_t All = ~uint32_t(0);
     uint32_t object = All;  ///< A variable of a model, or a place in the memory of a C program.
@@ -94,17 +97,17 @@ struct Run {
     friend auto operator<=>(const Use &, const Use &) = default;
   };
 
-  /// A short trace leaves out the steps that have one of these roles.
+  /// The roles of steps that a short trace omits.
   enum class Bookkeeping : uint8_t {
     None,
-    Thread,  ///< It only starts or ends a thread, or only says where one waits at the end of the run.
-    Counter, ///< It belongs to the head of a `for` loop, and uses nothing that is shared.
-    LoopExit ///< The same for the test that ends the loop.
+    Thread,  ///< The step only starts or ends a thread, or only shows where one waits at the end of the run.
+    Counter, ///< The step belongs to the head of a `for` loop, and accesses no shared variable.
+    LoopExit ///< The step is the test that ends such a loop.
   };
 
   /// What a step of a C program does, and where.
   struct Code {
-    std::string file; ///< Without its folders.
+    std::string file; ///< The name of the file, without its folders.
     unsigned line = 0;
     std::string text;
     std::string path = {};  ///< The file as the user or an `#include` has named it.
@@ -112,42 +115,43 @@ struct Run {
   };
 
   struct Step {
-    std::string action;               ///< `tau` if hidden.
-    std::string hiddenAction;         ///< What a `tau` was before the system hid it; else empty.
-    std::vector<std::string> movers;  ///< The components that took part; none where the system rests for ever.
-    std::vector<std::string> fluents; ///< Temporal formulas: those of its fluents that are true after the step.
-    std::vector<Valuation> values;    ///< Systems with data: the variables that the step sets.
-    bool isAlone = false;             ///< A warning says that this action lacks its partner.
-    std::string text = {}; ///< What people are shown for `action`, where that says more: `swap(0, 3) = true`.
-    std::vector<Statement> statements = {}; ///< Processes of FSP have none.
+    std::string action;               ///< The label of the step, which is `tau` if it is hidden.
+    std::string hiddenAction;         ///< The original label of a hidden step. It is empty for any other step.
+    std::vector<std::string> movers;  ///< The components that take part. It is empty if the system rests for ever.
+    std::vector<std::string> fluents; ///< The fluents of the temporal formula that are true after the step.
+    std::vector<Valuation> values;    ///< The variables that the step assigns, with their new values.
+    bool isAlone = false;             ///< True if a warning says that this action lacks its partner.
+    std::string text = {}; ///< The text that reports show if it says more than `action`: `swap(0, 3) = true`.
+    std::vector<Statement> statements = {}; ///< The statements that the movers execute. Processes of FSP have none.
 
     /// The action or channel in the model's table, hidden or not. A step of a network has its values in it.
     LabelId name = LabelTable::Tau;
     tenon::Step inNetwork = {};   ///< The step in Run::network, with the states that its movers go to.
     ConcreteMove inPrograms = {}; ///< The transitions in Run::programs, and what the environment sends.
-    llvm::SmallVector<std::pair<uint32_t, Location>, 2> arrivals = {}; ///< The programs that go elsewhere, and where.
-    /// In this silent step, the transition system of a component chooses its initial values.
+    /// Each program whose location changes, with its new location.
+    llvm::SmallVector<std::pair<uint32_t, Location>, 2> arrivals = {};
+    /// True for the silent step in which the transition system of a component chooses its initial values.
     bool isInitialChoice = false;
-    std::string reads = {}; ///< The shared variables that it reads, as in `x = 1, y = 0`. It then has a `text`.
-    std::shared_ptr<const Code> code = {}; ///< Only a step of a C program has it.
-    /// Where people are shown another text than JSON and saved runs have, these two parts make it up. It names the
-    /// members of records, and has receives and indices as the source writes them.
-    std::string namedText = {}, namedAsides = {};
-    std::vector<std::pair<VariableId, size_t>> readElements = {}; ///< What `reads` is about.
+    /// The shared variables that the step reads, as in `x = 1, y = 0`. Such a step always has a `text`.
+    std::string reads = {};
+    std::shared_ptr<const Code> code = {}; ///< The source line of a step of a C program. It is null for other steps.
+    std::string asides = {};               ///< The remarks that follow `text`, such as ` (lost)`.
+    std::vector<std::pair<VariableId, size_t>> readElements =
+        {}; ///< The variables and elements that `reads` describes.
     Bookkeeping bookkeeping = Bookkeeping::None;
-    std::vector<Use> uses = {}; ///< Only a C program with threads has them here; see usesOfSteps().
-    /// Only a summary step has this. Its movers, statements and values are those of all the steps that it stands for.
+    std::vector<Use> uses = {}; ///< The accesses of a step of a C program with threads. For models, see usesOfSteps().
+    /// The omitted steps, if this is a summary step. Its movers, statements and values are those of all the steps that
+    /// it stands for.
     std::shared_ptr<const Omission> omitted = {};
 
-    /// The number of steps that it stands for.
+    /// Returns the number of steps that this one stands for, which is 1 unless it is a summary.
     size_t length() const;
     std::string shownReads() const { return "(reads " + reads + ")"; }
-    std::string shown() const { return text.empty() ? action : reads.empty() ? text : text + " " + shownReads(); }
-    /// What people are shown for the step, without what it reads.
+    /// Returns the text of the step, without the values that it reads. A hidden action reads `tau (a)`.
     std::string written() const;
-    /// The same with what it reads.
-    std::string named() const;
-    /// `line 4` or `lines 4, 9`. The lines of inner components count only if nobody else moves.
+    /// Returns written() with the values that the step reads. All reports show this text, including JSON.
+    std::string shown() const;
+    /// Returns `line 4` or `lines 4, 9`. The lines of inner components count only if no other component moves.
     std::string lines() const;
   };
 
@@ -155,108 +159,112 @@ struct Run {
     Open,     ///< The system could go on.
     Error,    ///< The culprit is in ERROR.
     Deadlock, ///< Nothing can happen, and `leaves` says why.
-    Ended     ///< Nothing can happen, and that is no deadlock.
+    Ended     ///< Nothing can happen, because all leaves have ended or are idle.
   };
 
-  /// How a leaf stands in a deadlock, or where it is stuck. One that waits at several statements, as in a `select`, has
-  /// an entry for each.
+  /// The status of a leaf in a deadlock, or where it is stuck. A leaf that waits at several statements, as in a
+  /// `select`, has an entry for each.
   struct Leaf {
     enum class Standing { Waits, Stopped, Ended, Idle, Spins };
     std::string name;
     Standing standing = Standing::Stopped;
     std::string state = {};                 ///< Its location, or the local process that it is in.
-    std::string statement = {};             ///< A component waits at this statement,
-    std::string obstacle = {};              ///< and for this: `y`, `room in c, which is full`.
-    bool waitsForCondition = false;         ///< The obstacle is the condition of its own statement.
-    std::vector<std::string> partners = {}; ///< Or it is these other leaves, as people know them.
-    std::vector<std::string> offers = {};   ///< A process waits for one of these actions, which are in label order.
+    std::string statement = {};             ///< The statement at which a component waits.
+    std::string obstacle = {};              ///< What the component waits for: `y`, `room in c, which is full`.
+    bool waitsForCondition = false;         ///< True if the obstacle is the condition of its own statement.
+    std::vector<std::string> partners = {}; ///< The displayed names of the leaves that it waits for.
+    std::vector<std::string> offers = {};   ///< The actions that a process waits for, in label order.
     SourcePlace source = {};
-    /// For a process, these are the name and size of its LTS and the number of its state, by which locate() names it.
+    /// The name and size of the LTS of a process, and the number of its state. locate() uses them to name the state.
     std::string process = {};
     size_t stateCount = 0, number = 0;
   };
 
-  /// A thread waits for something that has been taken and not given back.
+  /// A thread that waits for a resource, such as a lock, which has been acquired and not released.
   struct Wait {
     struct Holder {
       std::string name;
       size_t step = 0; ///< The position in the trace of the step that took it.
     };
     std::string thread;
-    std::string resource;        ///< The name of a leaf, or of a shared variable: `m[1]`.
-    std::vector<Holder> holders; ///< There is at least one, which may be the thread itself.
-    llvm::SMLoc statement;       ///< Where the statement begins at which a component waits.
+    std::string resource; ///< The name of a leaf, or of a shared variable: `m[1]`.
+    /// The threads that hold the resource. There is at least one, which may be the waiting thread.
+    std::vector<Holder> holders;
+    llvm::SMLoc statement; ///< The beginning of the statement at which a component waits.
   };
 
   /// The statement at which a component went to ERROR.
   struct Failure {
-    std::optional<FailureCauses::Kind> kind; ///< There is none if the source names ERROR as the next state.
+    /// The kind of failure. It is empty if the source names ERROR as the next state.
+    std::optional<FailureCauses::Kind> kind;
     std::string statement;
-    std::string detail; ///< `4 is not in 0..3`
+    std::string detail; ///< The cause, such as `4 is not in 0..3`.
     SourcePlace source;
   };
 
-  /// The condition on variables that a run was looked for by, in its last state.
+  /// The invariant or reachability target that the search was about, evaluated in the last state of the run.
   struct Condition {
     enum class Outcome { Holds, Fails, Undefined };
-    Outcome outcome = Outcome::Holds; ///< A target holds, and an invariant does not.
+    Outcome outcome = Outcome::Holds; ///< It is Holds for a reached target, and Fails for a violated invariant.
     std::string text;
-    std::vector<Valuation> values; ///< Those of the variables that it reads.
+    std::vector<Valuation> values; ///< The values of the variables that the condition reads.
     SourcePlace source;
-    std::string part = {}; ///< The part that decides, which may be the whole.
+    std::string part = {}; ///< The subexpression that decides the outcome, which may be the whole condition.
     SourcePlace partSource = {};
-    bool isPartOpposite = false;         ///< The part stands under a negation.
+    bool isPartOpposite = false;         ///< True if `part` is negated in the condition.
     std::string indices = {};            ///< The values of the quantifiers around the part: `i = 2, j = 0`.
     std::vector<std::string> reads = {}; ///< The elements that decide: `x[2] = 1`.
     std::string failure = {};            ///< Why it is undefined, unless a divisor or an index is to blame.
-    bool readsMutex = false;             ///< One of `reads` is a clause, as in `m is free`.
-    std::vector<std::pair<VariableId, size_t>> readElements = {}; ///< What `reads` is about.
-    std::vector<std::string> namedReads = {}; ///< If locate() sets them, people see these instead of `reads`.
+    bool readsMutex = false;             ///< True if one of `reads` is a clause, as in `m is free`.
+    std::vector<std::pair<VariableId, size_t>> readElements =
+        {}; ///< The variables and elements that `reads` describes.
 
-    /// As in: `x[i] < 2` at line 4 is false for i = 1, with x[1] = 2.
+    /// Returns a sentence such as "`x[i] < 2` at line 4 is false for i = 1, with x[1] = 2".
     std::string describe() const;
   };
 
-  /// What one of the two threads in a data race can do next.
+  /// The next access of one of the two threads in a data race.
   struct Access {
     std::string thread, place;
     bool isWrite = false, isAtomic = false;
     std::string statement;
     SourcePlace source;
-    /// The innermost call comes first, as in `add, called at line 12`. The locks are those that the thread holds.
+    /// The call stack, innermost first, as in `add, called at line 12`, and the locks that the thread holds.
     std::vector<std::string> calls, locks;
   };
 
   std::vector<Step> trace;
-  std::vector<Step> cycle;              ///< Liveness: repeated for ever after the trace.
+  std::vector<Step> cycle; ///< The steps that repeat for ever after the trace, if the run violates liveness.
   std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
   bool areInputs = false;               ///< Set for C programs, where `initialValues` are the program's inputs.
   bool areMoversFunctions = false;      ///< Set for a run of a C program that names functions, since it has no threads.
   Ending ending = Ending::Open;
-  std::string culprit;                         ///< Safety: the first component in ERROR.
-  std::vector<std::string> otherCulprits = {}; ///< They go to ERROR in the same step.
+  std::string culprit;                         ///< The first component in ERROR, if the run violates safety.
+  std::vector<std::string> otherCulprits = {}; ///< The other components that go to ERROR in the same step.
   std::optional<Failure> failure;
   SourcePlace fault = {}; ///< In a C program, this is the assertion that fails or the undefined behavior.
   std::optional<Condition> condition = {};
-  std::vector<Access> race = {}; ///< There are two if the run ends in a data race, and otherwise none.
+  std::vector<Access> race = {}; ///< The two accesses, if the run ends in a data race.
   /// The two accesses of each further race that a C program has, in other runs.
   std::vector<std::vector<Access>> otherRaces = {};
   std::vector<Leaf> leaves;
-  ConcreteState stateOfLeaves = {}; ///< With leaves and programs, this is the state after the trace.
-  std::vector<Wait> waits = {};     ///< locate() finds them for the leaves.
-  /// Positions in `waits`. The thread of each holds the resource of the one before, and the first that of the last.
+  ConcreteState stateOfLeaves = {}; ///< The state after the trace. It is set if the run has `leaves` and `programs`.
+  std::vector<Wait> waits = {};     ///< The resources that the leaves wait for, which locate() finds.
+  /// A cycle in the wait-for graph, as positions in `waits`. The thread of each entry holds the resource of the entry
+  /// before, and the first holds that of the last.
   std::vector<size_t> waitCycle = {};
   /// If the evidence is a word of visible labels, this is the word, and the run is one way to do it.
   std::optional<std::vector<std::string>> word = {};
-  std::vector<std::string> starving; ///< Temporal formulas: the actions and fluents that are waited for in vain.
-  std::map<std::string, std::string> shortNames; ///< What people are shown for the names of movers.
+  /// The actions and fluents that a temporal formula waits for, and that never occur in the cycle.
+  std::vector<std::string> starving;
+  std::map<std::string, std::string> shortNames; ///< The displayed name of each mover.
 
-  /// What the run is a run of, with the property that watched. A run that was found on the transition systems of
-  /// components with data has both. A mere word of labels, or a run of a C program, has neither.
+  /// The system of the run, including the property that observed it. A run that was found on the transition systems of
+  /// components with data has both forms. A mere word of labels, or a run of a C program, has neither.
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
-  /// `programs` have no choices. If this is set, they are an excerpt of its copies (Program/ChosenMoves.h), and whoever
-  /// wants to take other steps than those of the run asks withAllCopies().
+  /// The original system, if its transitions have choices. `programs` then hold only an excerpt of the expanded copies
+  /// of these transitions (Program/ChosenMoves.h). Use withAllCopies() to take other steps than those of the run.
   std::shared_ptr<const ProgramSystem> excerpted = {};
 
   const std::string &shown(const std::string &name) const {
@@ -265,44 +273,48 @@ struct Run {
   }
   /// Whether the cycle only stands for a system that does nothing for ever.
   bool rests() const { return cycle.size() == 1 && cycle.front().movers.empty(); }
-  /// The components of `network` that make up `system`, without what watches it. If the system was composed before it
-  /// was searched, this is that one component.
+  /// Returns the components of `network` that make up `system`, without its observers. If the system was composed
+  /// before the search, that is one component.
   llvm::ArrayRef<Component> partOf(const Network &system) const;
   /// Says in whole lines how the run ends: what has failed, who waits for what, or that all is over. Unless it is
   /// `complete`, it lists only the first few of many leaves. It is empty if there is nothing to add to the steps.
   std::vector<std::string> describeEnding(bool complete) const;
-  /// The same for `otherRaces`. Unless it is `complete`, only the first few have more than one line.
+  /// Describes `otherRaces` in whole lines. Unless `complete` is set, only the first few races get more than one line.
   std::vector<std::string> describeOtherRaces(bool complete) const;
 };
 
-/// The run of a network along steps that a search has found. Movers that the network lacks are left out. Where the
-/// components have origins, each step is the first step of the programs that has its label and leads to the states
-/// that its targets stand for. That takes as long as listing the steps of each state on the way.
+/// Returns the run of a network along the steps that a search has found, without the movers that the network lacks. If
+/// the components come from programs, each step is matched with the first step of the programs that has its label and
+/// its target states. That costs as much as listing the steps of each state of the run.
 Run runOf(std::shared_ptr<const Network> network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {},
           Run::Detail detail = Run::Detail::Whole);
 Run runOf(const Network &network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {},
           Run::Detail detail = Run::Detail::Whole);
 
-/// A mere word of labels.
+/// Returns a run that has only these labels, and no system.
 Run runOfWord(llvm::ArrayRef<std::string> word);
 
-/// The same for a run after which the leaves with these names are stuck. Those that move on its cycle spin.
+/// Like runOf(), for a lasso after which the named leaves are stuck. Those that move on its cycle are marked as
+/// spinning.
 Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::string> stuck, Run::Detail detail);
 
-/// The run that an engine for data has found, which ends in a violation or else in a deadlock.
+/// Returns the run that an engine for data has found, which ends in a violation or else in a deadlock.
 Run runOf(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail = Run::Detail::Whole);
 
-/// The run with programs that are no excerpt. There is none if their choices cannot be written out within the budget.
+/// Returns the run with all choices of its programs expanded, or nothing if that exceeds the budget.
 std::optional<Run> withAllCopies(Run run, const Budget &budget);
 
-/// A run that was found with the monitor of an invariant or a target, as one of `system`, which lacks the monitor. It
-/// ends where the monitor has taken a constraint, which becomes Run::condition. It has omissions if `run` has.
+/// Converts a run that was found with the monitor of an invariant or a target into a run of `system`, which lacks the
+/// monitor. The result ends where the monitor has tested its condition, which becomes Run::condition. It has omissions
+/// if `run` has.
 Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system);
-/// The same for a run of a network whose first component is a property. `system` has the other components.
+/// Converts a run of a network whose first component is a property into a run of `system`, which has the other
+/// components.
 Run unwatchedRun(const Run &run, Network system);
 
-/// Gives runs of a model their lines, and the names of the local processes in which they are stuck, and says who holds
-/// what they wait for. For these names, each process is expanded once more, unless it is very large.
+/// Adds what needs the source to these runs: line numbers, the names of the local processes in which leaves are stuck,
+/// and the holders of the resources that they wait for. To find the names, it expands each process once more, unless
+/// the process is very large.
 void locate(llvm::ArrayRef<Run *> runs, Lowering &lowering);
 void locate(Run::Step &step, Lowering &lowering);
 void locate(SourcePlace &place, Lowering &lowering);

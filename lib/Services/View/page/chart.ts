@@ -151,7 +151,7 @@ class SequenceChart {
     // The head of a lock says in the end who holds it.
     const wanted = shown.map((lane) => (story.holderTitles(lane, story.last).length ? textWidth(story.standing(lane, story.last), chartSize.headFont) + 12 : 0));
     for (let position = 1; position <= story.last; ++position) {
-      const { text, lanes } = withNames(story.moments[position].exchange!), own = positions.get(story.moverAt(position)?.index ?? -1);
+      const { text, lanes } = story.moments[position].exchange!, own = positions.get(story.moverAt(position)?.index ?? -1);
       if (own === undefined) continue;
       const hasNeighbor = lanes.some((lane) => Math.abs((positions.get(lane) ?? own) - own) === 1);
       wanted[own] = Math.max(wanted[own], Math.min(chartSize.widestLabel, (textWidth(text) + margins) / (hasNeighbor ? 2 : 1)));

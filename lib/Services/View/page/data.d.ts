@@ -30,8 +30,6 @@ interface Exchange {
   lanes: number[];
   transitions?: number[];
   result?: string;
-  named_text?: string;
-  named_result?: string;
   from?: number;
   to?: number;
   fate?: "lost" | "duplicated";

@@ -156,7 +156,7 @@ function lastSteps(story: Story): HTMLElement | null {
     rows.push(make("tr", {}, make("td"), make("th", { scope: "row" }, "initially"), make("td", {}, shorten(run.initially.join(", "), 120))));
   for (const [i, [position, counters]] of shown.entries()) {
     const [before] = run.kept[earlier + i - 1] ?? [0];
-    const { exchange } = story.moments[position], { kind, text, result, fate } = withNames(exchange!);
+    const { exchange } = story.moments[position], { kind, text, result, fate } = exchange!;
     const mover = story.moverAt(position), answer = result && (kind === "call" ? `returns ${result}` : `reads ${result}`);
     // As in the terminal, new values stand behind `//`, which sets them apart from those that the step reads.
     const changes = kind === "message" ? [] : story.changesAt(position).filter((change) => change !== text);

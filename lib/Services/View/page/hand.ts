@@ -138,7 +138,7 @@ class HandView implements Steering {
   }
 
   private button(move: Move, i: number, all: Move[], position: number): HTMLElement {
-    const { story } = this, { text, result, fate, hidden, lanes, transitions } = withNames(move.exchange), names: string[] = this.machine.namesOf(move.target);
+    const { story } = this, { text, result, fate, hidden, lanes, transitions } = move.exchange, names: string[] = this.machine.namesOf(move.target);
     const movers = lanes.map((lane) => story.lanes[lane]).filter(({ role }) => role === "process" || role === "property");
     const targets = movers.filter((lane) => !story.onlyProvides(lane)).map((lane) => `${lane.title} → ${story.stateName(lane, names[lane.index])}`).join(", ");
     const hasTwin = all.some((other) => other !== move && other.exchange.text === move.exchange.text);

@@ -6,7 +6,7 @@ type ChartShape = Pick<ChartRow, "height" | "lanes" | "marks"> & { y?: number };
 /** An exchange among the lanes that are shown. Without the lane of its shared variables, an access is an own step. */
 function exchangeAmong(shown: { has(lane: number): boolean }, exchange: Exchange): Exchange {
   const ifShown = (lane?: number) => (shown.has(lane ?? -1) ? lane : undefined), { kind, from, to } = exchange;
-  const rest = { ...withNames(exchange), lanes: exchange.lanes.filter((lane) => shown.has(lane)), from: ifShown(from), to: ifShown(to) };
+  const rest = { ...exchange, lanes: exchange.lanes.filter((lane) => shown.has(lane)), from: ifShown(from), to: ifShown(to) };
   return (kind === "read" || kind === "write") && rest.to === undefined ? { ...rest, kind: "local", from: undefined, result: kind === "read" ? rest.result : undefined } : rest;
 }
 

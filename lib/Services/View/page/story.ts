@@ -50,11 +50,6 @@ function fullNameOf({ name, title, role }: Lane): string {
   return role === "shared" ? title : name;
 }
 
-/** An exchange as people see it. */
-function withNames(exchange: Exchange): Exchange {
-  return { ...exchange, text: exchange.named_text ?? exchange.text, result: exchange.named_result ?? exchange.result };
-}
-
 class Story {
   readonly post: Post;
   readonly lanes: Lane[];
@@ -98,7 +93,7 @@ class Story {
     // A step that fails leaves the buffers as they are, but a property only watches.
     const hasFailed = exchange.lanes.some((lane) => states[lane] === "ERROR" && this.lanes[lane].role !== "property");
     for (const lane of exchange.lanes)
-      if (this.lanes[lane].role === "buffer" && !hasFailed) parcels = new Map(parcels).set(lane, this.passOn(parcels.get(lane) ?? [], withNames(exchange), lane));
+      if (this.lanes[lane].role === "buffer" && !hasFailed) parcels = new Map(parcels).set(lane, this.passOn(parcels.get(lane) ?? [], exchange, lane));
     this.moments.push({ step, exchange, states, values, parcels, breaks });
   }
 
@@ -245,7 +240,7 @@ class Story {
   describe(position: number): string {
     const { step, exchange } = this.moments[position];
     if (!step || !exchange) return `Beginning, ${count(this.last, "step")} follow`;
-    const { kind, text, result, fate, lanes, from, to, hidden } = withNames(exchange);
+    const { kind, text, result, fate, lanes, from, to, hidden } = exchange;
     const receipts = this.post.receivedAt(position).map((one) => `${textOfReceipt(one)} of ${this.lanes[one.from].title}`);
     const name = (lane?: number) => (lane === undefined ? "outside" : this.lanes[lane].title);
     const who = kind === "message" || kind === "call" ? `from ${name(from)} to ${name(to)}` : lanes.length ? `by ${lanes.filter((lane) => !this.lanes[lane].component.lane?.links_threads).map(name).join(", ")}` : "";
