@@ -9,11 +9,11 @@
 
 namespace tenon {
 
-/// A new file beside a target, which becomes the target's content once it is complete. An incomplete draft is removed,
-/// also if a signal ends the process. A complete one stays until it has taken the target's place.
+/// A temporary file beside a target, which replaces the target's content once it is complete. An incomplete draft is
+/// removed, even if a signal ends the process. A complete one stays until it has replaced the target.
 class Draft {
 public:
-  /// `target` is no symbolic link, and need not exist.
+  /// `target` must not be a symbolic link, and need not exist.
   explicit Draft(llvm::StringRef target) : target(target) {}
   Draft(const Draft &) = delete;
   Draft &operator=(const Draft &) = delete;

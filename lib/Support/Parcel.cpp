@@ -1,4 +1,4 @@
-//===- Parcel.cpp - What a worker sends back ------------------------------===//
+//===- Parcel.cpp - Serializing a worker's result -------------------------===//
 
 #include "tenon/Support/Parcel.h"
 

@@ -1,4 +1,4 @@
-//===- WorkMeter.cpp - Work in small pieces -------------------------------===//
+//===- WorkMeter.cpp - Batching the work of tight loops -------------------===//
 
 #include "tenon/Support/WorkMeter.h"
 

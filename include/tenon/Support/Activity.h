@@ -1,7 +1,8 @@
 //===- tenon/Support/Activity.h - What the program is doing ---------------===//
 //
-// Not every part of a run has states to count, or asks a budget. So each names itself here, and the thread that watches
-// the limits tells the user. With TENON_LOG=work, each also compares the work that it has counted with its time.
+// Some phases have no states to count and never poll a budget. So each phase registers its name here, and the thread
+// that watches the limits reports it to the user. With TENON_LOG=work, each phase also compares its counted work with
+// its time.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,24 +19,24 @@ class SourceMgr;
 
 namespace tenon {
 
-/// While it lives, it is what its thread does, unless another one is made within it.
+/// A scope guard that names what its thread is doing. A nested Activity takes over until it is destroyed.
 class Activity {
 public:
-  /// The name is a literal such as "translating". Without sources, it has those of the activity around it.
+  /// `doing` is a literal such as "translating". If no sources are given, those of the enclosing activity are used.
   explicit Activity(const char *doing, const llvm::SourceMgr *given = nullptr);
   ~Activity();
   Activity(const Activity &) = delete;
   Activity &operator=(const Activity &) = delete;
 
-  /// Says that the activity of this thread is busy with a place in its sources, or with no single one. It takes a
-  /// search for the line.
+  /// Records the source location that this thread's activity is working on, or none if it is invalid. Costs a line
+  /// lookup.
   static void reach(llvm::SMLoc place);
-  /// The activity that any thread has last begun or come back to, as in "translating line 12". It may be empty.
+  /// Describes the activity that any thread has last begun or resumed, as in "translating line 12". May be empty.
   static std::string latest();
-  /// The line that it has reached, or 0.
+  /// Returns the line that the latest activity has reached, or 0.
   static unsigned latestLine();
 
-  /// Budget::spend() calls this for the log.
+  /// Adds work to the current activity, for the log. Budget::spend() calls this.
   static void count(Work work);
   /// Logs for each name the processor time, the counted work, and the longest time between two counts. The times are
   /// those of the process, so they are right only with one job.

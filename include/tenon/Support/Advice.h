@@ -1,7 +1,7 @@
 //===- tenon/Support/Advice.h - The parts of messages that name options ---===//
 //
-// Nobody can give an option beside an editor, so messages there leave such advice out. A process has one kind of
-// reader.
+// Users of an editor cannot pass command-line options, so messages there omit such advice. The setting applies to the
+// whole process.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,15 +12,15 @@
 
 namespace tenon {
 
-/// The program of a language server clears this before it starts any work.
+/// True if the user can pass options. The language server clears this before it starts any work.
 inline bool readerHasCommandLine = true;
 
-/// A part of a message that advises an option, or nothing if the reader cannot give one.
+/// Returns the part of a message that suggests an option, or an empty string if the user cannot pass options.
 inline std::string optionAdvice(const llvm::Twine &advice) {
   return readerHasCommandLine ? advice.str() : std::string();
 }
 
-/// How the reader chooses a method: with an option, or else in a goal.
+/// Returns how the user selects a method: `--method=NAME`, or `using NAME` in a goal.
 inline std::string methodAdvice(const llvm::Twine &method) {
   return readerHasCommandLine ? ("--method=" + method).str() : ("`using " + method + "`").str();
 }

@@ -13,7 +13,7 @@ public:
   explicit AllowComments(const llvm::SourceMgr &sources);
 
   bool silences(const Diagnostic &diagnostic) const;
-  /// The warnings about comments that are not understood.
+  /// Returns the warnings about malformed comments.
   const std::deque<Diagnostic> &mistakes() const { return diagnostics.all(); }
 
 private:

@@ -1,6 +1,6 @@
 //===- tenon/Support/Characters.h - Characters beyond ASCII ---------------===//
 //
-// A text is read as it looks, so that two names between which nobody sees a difference are one name.
+// Text is normalized by appearance, so that two names that look the same are the same name.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,23 +15,23 @@ namespace tenon {
 
 struct TextCharacter {
   enum Kind {
-    Other,     ///< All of ASCII is of this kind, and so is a byte that is not UTF-8.
-    Blank,     ///< It looks like a space, as the no-break space does.
-    Invisible, ///< It takes no room, as the zero-width space and the soft hyphen do.
+    Other, ///< Any other character, including all of ASCII and bytes that are not UTF-8.
+    Blank, ///< Looks like a space, such as the no-break space.
+    Invisible, ///< Has no width, such as the zero-width space and the soft hyphen.
   };
   Kind kind;
   llvm::StringRef bytes;
 };
 
-/// The character that a text in UTF-8 begins with. It has no bytes if the text is empty.
+/// Returns the first character of a UTF-8 text. Its `bytes` are empty if the text is.
 TextCharacter firstCharacter(llvm::StringRef text);
 
-/// The name in Unicode's normalization form C, without invisible characters, with spaces for its blanks and none at
-/// its ends. Latin ligatures become their letters, and the micro sign becomes mu. A name that is ASCII, or is not
-/// UTF-8, stays as it is.
+/// Returns the name in Unicode's normalization form C, with invisible characters removed, blanks turned into spaces,
+/// and the ends trimmed. Latin ligatures become their letters, and the micro sign becomes mu. A name that is ASCII, or
+/// is not UTF-8, is unchanged.
 std::string canonicalName(llvm::StringRef name);
 
-/// The ASCII that a typeset character stands for, such as `->` for an arrow. It is empty if there is none.
+/// Returns the ASCII spelling of a typographic character, such as `->` for an arrow, or an empty string.
 std::string asciiSpelling(llvm::StringRef character);
 
 } // namespace tenon

@@ -35,8 +35,8 @@ class TextDecoder {
 public:
   explicit TextDecoder(Decoding how = Decoding::Exact) : decoding(how) {}
 
-  /// Appends the text of the next bytes to `text`, and holds back only an incomplete character or mark. It fails if
-  /// the bytes begin like UTF-16 and do not go on so, as in UTF-32.
+  /// Appends the decoded bytes to `text`, and buffers only an incomplete character or mark. Fails if the input starts
+  /// like UTF-16 but is not, as with UTF-32.
   std::error_code decode(llvm::StringRef bytes, bool areLast, std::string &text);
   FileEncoding encoding() const { return found.value_or(FileEncoding::Bytes); }
 
@@ -65,8 +65,8 @@ std::string encodedText(llvm::StringRef text, FileEncoding encoding);
 /// Returns the encoding to use where UTF-16 is impossible, as in a diff. It differs from the given one only for UTF-16.
 FileEncoding withoutUtf16(FileEncoding encoding);
 
-/// Reads the bytes that are not UTF-8 as Latin-1. That may show wrong letters, but keeps different names apart, which
-/// replacement characters would not.
+/// Converts to valid UTF-8 by reading invalid bytes as Latin-1. That may show wrong letters, but keeps different names
+/// distinct, which replacement characters would not.
 std::string inUtf8(llvm::StringRef text);
 
 } // namespace tenon

@@ -27,8 +27,8 @@ bool isInput(llvm::StringRef path);
 /// Returns one name for each file that was noted, in alphabetical order.
 std::vector<std::string> inputPaths();
 
-/// Returns what all names and links of a regular file have in common, and nothing for any other path. `-` is the file
-/// that standard input comes from.
+/// Returns the ID that all names and links of a regular file share, or nullopt for any other path. `-` is the file that
+/// standard input comes from.
 std::optional<llvm::sys::fs::UniqueID> fileIdentity(llvm::StringRef path);
 /// Returns the absolute path without links and dots, which is empty if there is no such file.
 std::string realPathOf(llvm::StringRef path);
@@ -37,9 +37,9 @@ bool isWithin(llvm::StringRef path, llvm::StringRef folder);
 
 /// Replaces each CR that ends a line by itself with LF. CR LF stays, so all offsets stay. The time is linear.
 std::string withLineFeeds(llvm::StringRef text);
-/// Gives a version of a file's text the line ends back that readInput() has replaced. The time is linear.
+/// Restores, in an edited version of a file's text, the line ends that readInput() replaced. The time is linear.
 std::string withSavedLineEnds(llvm::StringRef path, llvm::StringRef text);
-/// The same for a version of withLineFeeds(saved).
+/// Restores the line ends of `saved` in `text`, which is an edited version of withLineFeeds(saved).
 std::string withLineEndsOf(llvm::StringRef saved, llvm::StringRef text);
 
 } // namespace tenon

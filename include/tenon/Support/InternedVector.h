@@ -48,7 +48,7 @@ public:
   Iterator end() const { return {this, std::ssize(numbers)}; }
   std::vector<T> expanded() const { return {begin(), end()}; }
 
-  /// The stored elements. A change to one of them shows at all its positions.
+  /// Returns the stored elements. A change to one of them shows at all its positions.
   llvm::MutableArrayRef<T> distinct() { return values; }
   llvm::ArrayRef<T> distinct() const { return values; }
 

@@ -20,7 +20,7 @@ public:
   Relabelling() = default;
   Relabelling(std::shared_ptr<LabelTable> table, const std::vector<std::pair<LabelId, LabelId>> &oldToNew);
   bool empty() const { return map.empty(); }
-  /// The images of a label: {label} if nothing matches.
+  /// Computes the new labels for `label`, which are just {label} if nothing matches.
   void apply(LabelId label, llvm::SmallVectorImpl<LabelId> &images) const;
 
 private:

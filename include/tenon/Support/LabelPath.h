@@ -24,7 +24,7 @@ public:
 
   llvm::StringRef text() const { return {characters, length}; }
   bool isNumber() const { return hasOnlyDigits; }
-  /// The value of a number. There is none for a name, or if it needs more than 64 bits.
+  /// Returns the value of a number, or nullopt for a name or a number that needs more than 64 bits.
   std::optional<int64_t> number() const;
 
   friend bool operator==(const PathPart &a, const PathPart &b) { return a.text() == b.text(); }
@@ -38,7 +38,7 @@ private:
 using LabelPath = llvm::ArrayRef<PathPart>;
 using PathBuffer = llvm::SmallVector<PathPart, 6>;
 
-/// Reads a label that comes from outside with dots between its parts, `phil.0.eat`. The parts point into `text`.
+/// Parses a dotted label such as `phil.0.eat`. The parts point into `text`.
 PathBuffer readPath(llvm::StringRef text);
 
 /// Prints a path as traces and JSON have it: `phil.0.eat`.
@@ -47,15 +47,15 @@ std::string dottedText(LabelPath path);
 std::string sourceName(LabelPath path);
 
 PathBuffer joinedPath(LabelPath front, LabelPath back);
-/// The parts that are no numbers: `phil` and `eat`.
+/// Returns the parts that are not numbers: `phil` and `eat` for `phil.0.eat`.
 PathBuffer wordsOfPath(LabelPath path);
 
-/// The path up to its last word, without the numbers behind that: `car.1.enter` for `car.1.enter.3`.
+/// Drops the trailing numbers of a path: `car.1.enter` for `car.1.enter.3`.
 LabelPath upToLastWord(LabelPath path);
-/// That word, which says what is done. It is empty if there are only numbers.
+/// Returns the last part that is not a number, such as `enter`. Empty if there are only numbers.
 llvm::StringRef lastWordOf(LabelPath path);
 
-/// `a.b.c` starts with `a.b` and with itself, but `a.bc` does not.
+/// Tests for a prefix of whole parts: `a.b.c` starts with `a.b` and with itself, but `a.bc` does not.
 inline bool startsWith(LabelPath path, LabelPath front) {
   return path.take_front(front.size()) == front;
 }

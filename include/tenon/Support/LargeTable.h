@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Memory in large pages where it is large enough, because nearly every access to a table goes to another page. A
-/// refusal of the system is reported as one of `new` is.
+/// Allocates large blocks in huge pages, because nearly every access to a big table touches a different page. A failure
+/// is reported like one of `new`.
 struct TableMemory {
   static void *allocate(size_t bytes);
   static void release(void *start, size_t bytes);

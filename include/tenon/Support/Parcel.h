@@ -1,7 +1,7 @@
-//===- tenon/Support/Parcel.h - What a worker sends back ------------------===//
+//===- tenon/Support/Parcel.h - Serializing a worker's result -------------===//
 //
-// A worker (Host/Worker.h) answers with bytes. Only a copy of the same program reads them, so a number travels as it
-// lies in memory. A text or a list follows its length, so any bytes in a text stay as they are.
+// A worker (Host/Worker.h) returns its result as bytes. Only a copy of the same program reads them, so numbers keep
+// their in-memory representation. Strings and lists have a length prefix, so a string may contain any bytes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,9 +18,9 @@
 
 namespace tenon {
 
-/// Writes fields or reads them, so that one list of a type's members serves for both. A field is a number, an
-/// enumeration, a string, a vector or map of fields, or a type with a function `void carryMembers(Parcel &, Type &)` in
-/// its namespace, which calls carry().
+/// Serializes or deserializes fields, so that one list of a type's members serves both directions. A field is a number,
+/// an enumeration, a string, a vector or map of fields, or a type with a function `void carryMembers(Parcel &, Type &)`
+/// in its namespace, which calls carry().
 class Parcel {
 public:
   /// Makes a parcel that writes.
@@ -31,7 +31,7 @@ public:
   template <typename... Fields> void carry(Fields &...fields) { (carryField(fields), ...); }
 
   std::string takeBytes() { return std::move(written); }
-  /// Whether the fields that were read have taken exactly the bytes that there were.
+  /// Whether reading has consumed exactly the given bytes.
   bool isReadWhole() const { return !isTooShort && unread.empty(); }
 
 private:

@@ -1,4 +1,4 @@
-//===- tenon/Support/PlacedDiagnostic.h - Diagnostics for programs --------===//
+//===- tenon/Support/PlacedDiagnostic.h - Diagnostics with lines and columns -===//
 
 #ifndef TENON_SUPPORT_PLACEDDIAGNOSTIC_H
 #define TENON_SUPPORT_PLACEDDIAGNOSTIC_H
@@ -9,7 +9,7 @@ namespace tenon {
 
 /// A diagnostic with lines and columns instead of pointers, so that it can outlive its source.
 struct PlacedDiagnostic {
-  /// Both count from 1. Columns count bytes, as the printed ones do.
+  /// A line and column, both 1-based. `column` counts bytes, as in printed diagnostics.
   struct Position {
     size_t line = 0, column = 0;
     size_t utf16Column = 0; ///< The column as editors count it.
@@ -21,23 +21,23 @@ struct PlacedDiagnostic {
 
   Level severity = Error;
   std::string message;
-  std::string input = {}; ///< The file of the call that led to it, if there is one.
+  std::string input = {}; ///< The command's input file that led to the diagnostic, if any.
   std::string file = {};  ///< Empty if it has no position.
   Position begin = {}, end = {};
   std::vector<PlacedDiagnostic> notes = {};
-  std::string name = {}; ///< Only a warning or a remark has one.
+  std::string name = {}; ///< The name of a warning or remark. Empty otherwise.
   ErrorCause cause = ErrorCause::Other;
-  std::string meant = {}; ///< The name that an error suggests for a wrong one.
+  std::string meant = {}; ///< The "did you mean" suggestion for a wrong name.
 
   bool operator==(const PlacedDiagnostic &) const = default;
 };
 
-/// The name that docs/schema.json has for it.
+/// Returns the name of the severity in docs/schema.json.
 llvm::StringRef severityName(PlacedDiagnostic::Level severity);
 
 PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic);
 
-/// All diagnostics, in the order in which they are printed.
+/// Converts all diagnostics, in the order in which they are printed.
 std::vector<PlacedDiagnostic> placed(const DiagnosticEngine &diagnostics);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Support/Printable.h - Texts of others in reports -------------===//
+//===- tenon/Support/Printable.h - Escaping untrusted text ----------------===//
 
 #ifndef TENON_SUPPORT_PRINTABLE_H
 #define TENON_SUPPORT_PRINTABLE_H
@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// Writes `\x1B` for each byte that a terminal would obey or that XML forbids, unless it is among `kept`.
+/// Escapes, as in `\x1B`, each byte that a terminal would interpret or that XML forbids, unless it is in `kept`.
 inline std::string printable(llvm::StringRef text, llvm::StringRef kept = "") {
   std::string result;
   while (!text.empty()) {

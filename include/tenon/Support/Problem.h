@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// An input error that has no place in a source, such as a name on the command line that the model does not have.
-/// Mistakes in a source are diagnostics (Diagnostics.h).
+/// Creates an input error without a source location, such as an unknown name on the command line. Errors in a source
+/// are diagnostics instead (Diagnostics.h).
 inline llvm::Error problem(const llvm::Twine &message) {
   return llvm::createStringError(std::make_error_code(std::errc::invalid_argument), message);
 }

@@ -1,4 +1,4 @@
-//===- tenon/Support/RepairKind.h - What can be said for a repair ---------===//
+//===- tenon/Support/RepairKind.h - The kinds of repairs ------------------===//
 
 #ifndef TENON_SUPPORT_REPAIRKIND_H
 #define TENON_SUPPORT_REPAIRKIND_H

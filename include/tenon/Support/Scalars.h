@@ -85,14 +85,14 @@ enum class TermOp : uint8_t {
   BitsToInt,  ///<
   IntToBits,  ///< modulo 2^width
   Power,      ///< base (Int, Real or Bits), exponent (Int); 0 for a negative exponent
-  Index,      ///< a binder, a loop or the choice of a step gives it its values; only that of a loop need not be an Int
+  Index, ///< a bound variable of a binder, a loop or a step's choice; only that of a loop need not be an Int
   Exists,     ///< index, low, high, filter, body; it is the first binder (see TermContext::bind())
   Sum,        ///< likewise
   Minimum,    ///< likewise; 0 without a value
   Maximum,    ///< likewise
   First,      ///< index, low, high, filter, body, otherwise
   Tabulate,   ///< index, element; it is the last binder
-  Loop,       ///< rounds, test, and then index, first, next for each value that it carries; only a Result has it
+  Loop, ///< iterations, test, then index, first, next for each loop-carried value; occurs only in a Result
   Result,     ///< loop, the number of one of its values
 };
 
@@ -102,8 +102,8 @@ constexpr unsigned MaxComputedDigits = 4096;
 /// Whether the result of an operator keeps to MaxComputedDigits.
 bool isComputable(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands);
 
-/// The value of an operator on numbers: all of TermOp but leaves, binders, IfThenElse and those of arrays. Dividing by
-/// zero gives 0, and the dividend as the remainder. Unless isComputable(), it ends the run as a lack of memory does.
+/// Evaluates an operator on numbers: any TermOp except leaves, binders, IfThenElse and array operators. Division by
+/// zero gives 0, with the dividend as the remainder. Unless isComputable(), this ends the run as if out of memory.
 Rational applyScalar(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands);
 
 } // namespace tenon

@@ -19,12 +19,12 @@ public:
   size_t size() const { return nodes.size(); }
   /// Returns a copy, because add() moves the nodes.
   State operator[](size_t node) const { return nodes[node].state; }
-  /// Does nothing if the state is known.
+  /// Adds a state that `step` reaches from the node `parent`, unless the state is already known.
   void add(State state, size_t parent, Step step) {
     if (seen.insert(state).second)
       nodes.push_back({std::move(state), static_cast<uint32_t>(parent), step});
   }
-  /// The steps from the root to the node, followed by `rest`.
+  /// Returns the steps from the root to the node, followed by `rest`.
   std::vector<Step> pathTo(size_t node, std::initializer_list<Step> rest = {}) const {
     std::vector<Step> path;
     for (; node != 0; node = nodes[node].parent)
@@ -44,7 +44,7 @@ private:
   Set seen;
 };
 
-/// For the product of two automata, whose states and letters are numbers.
+/// A search tree for the product of two automata, whose states and letters are numbers.
 using PairSearchTree = SearchTree<std::pair<uint32_t, uint32_t>, uint32_t>;
 
 } // namespace tenon

@@ -18,8 +18,8 @@ struct Components {
   uint32_t count() const { return static_cast<uint32_t>(trivial.size()); }
 };
 
-/// `edge(node, i)` is the i-th successor of a node, or nullopt if it has no more. Tarjan's algorithm, without
-/// recursion.
+/// Finds the strongly connected components with an iterative version of Tarjan's algorithm. `edge(node, i)` returns the
+/// i-th successor of a node, or nullopt if it has no more.
 Components findComponents(uint32_t count, llvm::function_ref<std::optional<uint32_t>(uint32_t node, size_t i)> edge);
 
 } // namespace tenon

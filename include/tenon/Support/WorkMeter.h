@@ -1,7 +1,7 @@
-//===- tenon/Support/WorkMeter.h - Work in small pieces -------------------===//
+//===- tenon/Support/WorkMeter.h - Batching the work of tight loops -------===//
 //
-// Budget::spend() reads a clock, and other engines may take their turns in it. A loop whose steps take nanoseconds
-// therefore counts them with a meter, which spends them from the budget a few times in a millisecond.
+// Budget::spend() reads a clock, and may yield to other engines. So a loop whose iterations take nanoseconds counts
+// them with a meter, which charges the budget in batches, a few times per millisecond.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,15 +15,15 @@ namespace tenon {
 /// How a WorkMeter counts. All amounts but `unit` are in the meter's units.
 struct MeterOptions {
   Work unit = 1;                             ///< The work that one unit stands for.
-  uint64_t portion = WorkPerMillisecond / 4; ///< The budget is asked whenever so much has come together.
-  uint64_t firstPortion = portion;           ///< It is asked for the first time after so much.
-  uint64_t most = UINT64_MAX;                ///< The meter stops with Limit::States when it has counted so much.
+  uint64_t portion = WorkPerMillisecond / 4; ///< The batch size: the budget is polled after this many units.
+  uint64_t firstPortion = portion; ///< The size of the first batch.
+  uint64_t most = UINT64_MAX; ///< The meter stops with Limit::States after this many units.
   /// The destructor spends what is left, unless the budget has ended. The budget must then outlive the meter.
   bool spendsRest = true;
 };
 
-/// Adds up work, and spends it from a budget in portions. The first limit that it learns of stops it for good. The
-/// moments at which it asks the budget depend on the amounts alone. It belongs to one thread.
+/// Accumulates work, and charges it to a budget in batches. The first limit that it sees stops it permanently. When it
+/// polls the budget depends only on the counted amounts. A meter belongs to one thread.
 class WorkMeter {
 public:
   static constexpr uint64_t Endless = UINT64_MAX;
@@ -33,33 +33,33 @@ public:
   WorkMeter &operator=(const WorkMeter &) = delete;
   virtual ~WorkMeter();
 
-  /// Counts work, and returns whether it may go on. Within a portion this costs an addition and a comparison.
+  /// Counts work, and returns whether the caller may continue. Within a batch, this costs an addition and a comparison.
   bool spend(uint64_t units) { return (total += units) < nextPoll || poll(); }
-  /// Counts work without asking the budget, which the next spend() does if a portion is full.
+  /// Counts work without polling the budget. The next spend() polls if the batch is full.
   void count(uint64_t units) { total += units; }
   /// Counts work that has been spent from the budget already, and stops if the budget has ended.
   void note(uint64_t units);
-  /// All units that have been counted.
+  /// Returns the total number of units counted.
   uint64_t spent() const { return total; }
 
-  /// Spends the present portion although it is not full, and returns whether the work may go on.
+  /// Charges the current batch even if it is not full, and returns whether the caller may continue.
   bool poll();
-  /// Spends the present portion when the work is done. A limit does not stop the meter then, so the result stays valid.
+  /// Charges the last batch when the work is done. A limit does not stop the meter then, so the result stays valid.
   void settle() { passOn(); }
 
-  /// Whether it has stopped for good, or pauses.
+  /// Whether the meter has stopped permanently or is paused.
   bool isStopped() const { return nextPoll == 0; }
-  /// Why it has stopped for good. It is None during a pause.
+  /// Returns the limit that stopped the meter permanently, or None during a pause.
   Budget::Limit limit() const { return reached; }
-  /// Stops for good with this limit, unless it is None or the meter has one already.
+  /// Stops the meter permanently with this limit, unless it is None or the meter already has one.
   void stop(Budget::Limit limit);
-  /// Ends a pause, and pauses again after so many units.
+  /// Resumes the meter, and pauses it again after `share` units.
   void allow(uint64_t share);
 
   const Budget &budget;
 
 protected:
-  /// Is called before each portion is spent, except by the destructor, so that a subclass can report its progress.
+  /// Called before each batch is charged, except by the destructor, so that a subclass can report its progress.
   virtual void showProgress() const {}
 
 private:
@@ -67,7 +67,7 @@ private:
   void planPoll();
 
   uint64_t total = 0;
-  uint64_t nextPoll; ///< It is 0 while the meter is stopped, so that spend() needs no second comparison.
+  uint64_t nextPoll; ///< The `total` at which to poll. 0 while stopped, so that spend() needs no second comparison.
   uint64_t passedOn = 0, pause = Endless;
   MeterOptions options;
   Budget::Limit reached = Budget::Limit::None;

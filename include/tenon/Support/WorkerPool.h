@@ -8,23 +8,24 @@
 
 namespace tenon {
 
-/// What has become of a job.
+/// The outcome of a job.
 struct EndedJob {
   enum class Status {
     Answered,
-    Crashed,   ///< Its worker has ended without an answer.
-    Abandoned, ///< It was still running when the caller cancelled.
+    Crashed, ///< The worker ended without an answer.
+    Abandoned, ///< The job was still running when the caller cancelled.
   };
   size_t job = 0;
   Status status = Status::Crashed;
-  std::string answer = {}; ///< It is empty unless the job has answered. Parcel.h has its format.
-  double seconds = 0;      ///< The time on the clock since its worker began.
+  std::string answer = {}; ///< The serialized result (Parcel.h). Empty unless the status is Answered.
+  double seconds = 0; ///< The wall-clock time since the worker started.
 };
 
-/// A limited number of workers, each with a job that the caller has given a number. They end with the pool.
+/// Runs a limited number of worker processes, each with a job that the caller has numbered. The workers end with the
+/// pool.
 class WorkerPool {
 public:
-  /// A wait that can be cancelled asks this often whether it is.
+  /// The interval at which wait() checks for cancellation.
   static constexpr int PollMilliseconds = 20;
 
   /// At most `size` jobs run at once.
@@ -60,10 +61,10 @@ private:
   std::vector<RunningJob> running;
 };
 
-/// Starts the jobs from 0 to `count` - 1 in their order, at most `atOnce` at a time, and passes on each as it ends. A
-/// job that gets no process waits for a running one to end, and the command fails (SystemFailure.h) if there is
-/// none. `isCancelled` is asked only while jobs are left. Once it says so, the running jobs are abandoned, and the
-/// others neither start nor are passed on. No worker is left on return. The host must have workers.
+/// Runs the jobs 0 to `count` - 1 in order, at most `atOnce` at a time, and calls `onEnd` as each ends. A job that gets
+/// no process waits for a running one to end, and the command fails (SystemFailure.h) if none is running. `isCancelled`
+/// is polled only while jobs are left. Once it returns true, the running jobs are abandoned, and the others are neither
+/// started nor reported. No worker is left on return. The host must have workers.
 void runJobs(size_t count, size_t atOnce, llvm::function_ref<std::string(size_t job)> work,
              llvm::function_ref<bool()> isCancelled, llvm::function_ref<void(const EndedJob &)> onEnd);
 

@@ -9,19 +9,18 @@ namespace tenon {
 
 enum class StandardStream { Output, Error };
 
-/// The columns of the terminal behind a stream, or those of the variable COLUMNS if it is set. The result is at
-/// least 40, or 0 for a pipe or file, whose lines stay whole for the programs that search them.
+/// Returns the width of a stream's terminal, or the variable COLUMNS if it is set. The result is at least 40, or 0 for
+/// a pipe or file, whose lines stay unwrapped for the programs that search them.
 size_t terminalWidth(StandardStream stream);
 
-/// The columns that a text in UTF-8 takes on a terminal: two for a wide character, and none for a combining one.
+/// Returns the display width of a UTF-8 text: two columns for a wide character, and none for a combining one.
 size_t columnsOf(llvm::StringRef text);
 
-/// Writes the rest of a line of which so many columns are `used`. What does not fit the width goes on in lines with
-/// this indentation. The text is broken at blanks, and if possible after a comma that stands in few brackets. A single
-/// word is never broken, and a width of 0 has room for all.
+/// Writes the rest of a line that already has `used` columns, and wraps it into lines with this indentation. Breaks at
+/// spaces, preferably after a comma at a low bracket depth. A word is never broken, and a width of 0 disables wrapping.
 void writeWrapped(llvm::StringRef text, size_t used, size_t indentation, size_t width, llvm::raw_ostream &os);
 
-/// Writes a whole line, whose further parts are indented by four more blanks than it has in front.
+/// Writes a whole line, and indents its continuation lines four spaces deeper than the line itself.
 void writeWrapped(llvm::StringRef line, size_t width, llvm::raw_ostream &os);
 
 } // namespace tenon

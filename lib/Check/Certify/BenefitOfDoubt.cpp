@@ -1,4 +1,4 @@
-//===- BenefitOfDoubt.cpp - Formulas on runs that pass a bound ------------===//
+//===- BenefitOfDoubt.cpp - Formulas on runs that exceed a bound ----------===//
 
 #include "BenefitOfDoubt.h"
 

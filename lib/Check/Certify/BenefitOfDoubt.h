@@ -1,6 +1,6 @@
-//===- BenefitOfDoubt.h - Formulas on runs that pass a bound --------------===//
+//===- BenefitOfDoubt.h - Formulas on runs that exceed a bound ------------===//
 //
-// For the independent checker: nothing here is shared with the searches.
+// This is part of the independent checker, and shares no code with the searches.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,9 @@
 
 namespace tenon {
 
-/// The formula in which, at a step with the label `beyond`, each use of an action or a fluent has the value that helps.
-/// One that no `occurring` label can change keeps its value. The time is linear in the shared nodes.
+/// Rewrites a formula so that, at a step with the label `beyond`, each action or fluent takes the value that favors the
+/// formula. One that no `occurring` label can change keeps its value. The time is linear in the formula's distinct
+/// nodes.
 TemporalFormulaRef withBenefitOfDoubt(const TemporalFormula &formula, const FluentTable &fluents, LabelId beyond,
                                       const std::set<LabelId> &occurring);
 

@@ -1,4 +1,4 @@
-//===- CertifyCommands.cpp - Checks of a set of states with data ----------===//
+//===- CertifyCommands.cpp - Certifying a set of states with data ---------===//
 
 #include "tenon/Check/Certify/CertifyCommands.h"
 

@@ -1,4 +1,4 @@
-//===- CertifyDiagram.cpp - Checks of a set of states ---------------------===//
+//===- CertifyDiagram.cpp - Certifying a symbolic set of states -----------===//
 
 #include "tenon/Check/Certify/CertifyDiagram.h"
 

@@ -1,4 +1,4 @@
-//===- EndComponents.cpp - Where runs end if some steps are never forced --===//
+//===- EndComponents.cpp - Maximal end components -------------------------===//
 
 #include "EndComponents.h"
 

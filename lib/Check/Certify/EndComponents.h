@@ -1,6 +1,6 @@
-//===- EndComponents.h - Where runs end if some steps are never forced ----===//
+//===- EndComponents.h - Maximal end components ---------------------------===//
 //
-// For the independent checker: nothing here is shared with the searches.
+// This is part of the independent checker, and shares no code with the searches.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,9 @@ namespace tenon {
 
 using EdgeTest = llvm::function_ref<bool(const ConfigurationGraph::Edge &)>;
 
-/// The largest sets of configurations that allowed edges connect strongly, and in which each other edge, and each that
-/// leaves the set, is optional. The graph has `count` configurations in all. The time is at most quadratic.
+/// Returns the maximal end components: the largest sets of configurations that are strongly connected by allowed edges,
+/// and in which every disallowed or leaving edge is optional. The graph has `count` configurations. The time is at most
+/// quadratic.
 std::vector<std::vector<uint32_t>> endComponentsOf(ConfigurationGraph &graph, size_t count, EdgeTest isAllowed,
                                                    EdgeTest isOptional);
 

@@ -1,7 +1,7 @@
 //===- FairRuns.h - The weakly fair runs of one transition system ---------===//
 //
-// For the independent checker: nothing here is shared with the translation of formulas to automata or with the searches
-// for accepting cycles.
+// This is part of the independent checker. It shares no code with the translation of formulas to automata, or with the
+// searches for accepting cycles.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +15,9 @@ namespace tenon {
 /// Whether the network is one transition system without ERROR, whose steps nothing restricts.
 bool isPlainGraph(const Network &network);
 
-/// Whether all weakly fair runs of such a network satisfy the formula. `anything` has all sequences of steps, and
-/// `valued` their values. There is no result if the budget ends or the tables would be too large.
+/// Whether all weakly fair runs of a network with isPlainGraph() satisfy the formula. `anything` is the graph of all
+/// sequences of steps, and `valued` holds their truth values. Returns nullopt if the budget ends or the tables would be
+/// too large.
 ///
 /// This is the check of ValuedRuns, but it stores no edges, and only 4 bytes for each pair of a state and a position
 /// with values. Its time is linear in the edges between these pairs. The components are found as in Gabow, "Path-Based

@@ -1,4 +1,4 @@
-//===- PlainSets.h - Decision diagrams without any cleverness -------------===//
+//===- PlainSets.h - Simple decision diagrams for the certifier -----------===//
 
 #ifndef TENON_LIB_CHECK_CERTIFY_PLAINSETS_H
 #define TENON_LIB_CHECK_CERTIFY_PLAINSETS_H
@@ -12,20 +12,20 @@
 
 namespace tenon {
 
-/// Sets of vectors of one length. Equal sets have equal numbers. Nothing is ever freed.
+/// Hash-consed decision diagrams for sets of vectors of equal length. Equal sets have equal IDs. Nothing is ever freed.
 class PlainSets {
 public:
   using Set = uint32_t;
   static constexpr Set None = 0, Leaf = 1; ///< The empty set, and the set of the empty vector.
-  using Branch = std::pair<uint32_t, Set>; ///< A first number, and what may follow it.
+  using Branch = std::pair<uint32_t, Set>; ///< A first element, and the set of suffixes that may follow it.
   using Branches = llvm::SmallVector<Branch, 4>;
-  /// The kind of an operation and its operands. Kinds from FirstFreeKind on are the caller's.
+  /// A cache key: the kind of an operation and its operands. Callers may define kinds from FirstFreeKind on.
   using Key = std::tuple<uint32_t, Set, Set, Set>;
   enum Kind : uint32_t { Union, Intersection, Difference, FirstFreeKind };
 
   PlainSets(const Budget &budget, uint64_t maxSteps) : budget(budget), maxSteps(maxSteps) {}
 
-  /// From then on, results mean nothing.
+  /// Whether the step limit or the budget is exhausted. All results are meaningless from then on.
   bool isCutOff() const { return steps > maxSteps; }
   llvm::ArrayRef<Branch> branches(Set set) const { return all[set]; }
   Set after(Set set, uint32_t value) const {
@@ -33,7 +33,7 @@ public:
     return branch != all[set].end() && branch->first == value ? branch->second : None;
   }
 
-  /// The branches may come in any order, and several may have the same number.
+  /// Returns the set with these branches. They may come in any order, and several may have the same first element.
   Set make(Branches given) {
     llvm::sort(given);
     Branches joined;
@@ -62,7 +62,7 @@ public:
     return results[key] = result;
   }
 
-  /// The set with `change(value, rest)` after each of its first numbers.
+  /// Returns the set in which the suffixes `rest` of each first element `value` are replaced by `change(value, rest)`.
   template <typename Change> Set map(Set set, Change change) {
     Branches changed(branches(set));
     for (Branch &branch : changed)

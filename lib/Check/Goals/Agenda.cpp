@@ -1,4 +1,4 @@
-//===- Agenda.cpp - The questions of one run take turns -------------------===//
+//===- Agenda.cpp - Fair scheduling of the questions of a run -------------===//
 
 #include "Agenda.h"
 

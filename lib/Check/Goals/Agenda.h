@@ -1,8 +1,8 @@
-//===- Agenda.h - The questions of one run take turns ---------------------===//
+//===- Agenda.h - Fair scheduling of the questions of a run ---------------===//
 //
-// The questions are answered in their order. While one takes long, the later ones get a share of its work, so that none
-// starves behind a search that never ends. The present question waits within Budget::spend(), and loses nothing. A
-// later one is asked of a checker of its own, and begins again with more work if its turn was too short.
+// Questions are answered in order. While one takes long, the later ones get a share of its work, so that none starves
+// behind a search that never ends. The current question (the *host*) pauses inside Budget::spend(), and loses no
+// progress. A later one (a *guest*) runs in a separate checker, and restarts with more work if its turn was too short.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,33 +17,35 @@ namespace tenon {
 
 class Agenda {
 public:
-  /// The arguments must outlive it.
+  /// The arguments must outlive the agenda.
   Agenda(Checker &host, Checker::Listener listener);
   ~Agenda();
 
-  /// Adds a question, and the parts of the default checks if it asks for these.
+  /// Adds a question. If it asks for the default checks, their parts are added too.
   void add(const Question &question, std::optional<DefinitionRef> definition);
-  /// The answers in the order of the questions.
+  /// Answers all questions, and returns the answers in the order of the questions.
   std::vector<Answer> answerAll();
-  /// Whether that has left out a question which the listener does not want.
+  /// Whether answerAll() has skipped a question that the listener does not want.
   bool hasLeftOut() const { return hasUnwanted; }
 
-  /// Visits the open questions about the same system that follow the present one or are parts of it, until `visit`
-  /// returns false.
+  /// Visits the unanswered questions about the same system that follow the current one or are parts of it, until
+  /// `visit` returns false.
   void forEachLater(llvm::function_ref<bool(const Question &)> visit) const;
-  /// These later questions get no turns, because the present search answers them too. It replaces the last such call.
+  /// Names the later questions that need no turns, because the current search answers them too. Replaces the previous
+  /// list.
   void setWatched(llvm::ArrayRef<const Question *> questions);
-  /// Answers a later question now. It is known to be violated, so its search will end.
+  /// Answers a later question now. The question must be known to be violated, so that its search ends.
   void hurry(const Question &question);
 
 private:
   struct Entry {
     Question question;
     std::optional<DefinitionRef> definition;
-    /// It is one of the default checks of the last entry that is no part. Only a violation counts as its answer.
+    /// True if this is one of the default checks of the last entry that is not a part. Only a violation counts as its
+    /// answer.
     bool isPart = false;
     std::optional<std::vector<Answer>> answers = {};
-    Work turn = FirstTurn; ///< The work of its next turn.
+    Work turn = FirstTurn; ///< The work allowed for the question's next turn.
   };
   struct Guest;
 
@@ -65,9 +67,9 @@ private:
   std::vector<const Question *> watched;
   std::unique_ptr<Guest> guest;
   Work hostWork = 0, guestWork = 0;
-  Work nextLook = 0; ///< No turn is due before the host has done so much.
+  Work nextLook = 0; ///< No turn is due until `hostWork` reaches this.
   bool hasUnwanted = false;
-  bool hasNews = false; ///< Some answer has come since the last reminder.
+  bool hasNews = false; ///< True if an answer has arrived since the last call of Listener::onDelay.
 };
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- Apart.cpp - An engine's work in a process of its own ---------------===//
+//===- Apart.cpp - Running an engine's work in a worker process -----------===//
 
 #include "tenon/Check/Goals/Apart.h"
 

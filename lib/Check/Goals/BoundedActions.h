@@ -7,9 +7,8 @@
 
 namespace tenon {
 
-/// Returns the actions of a system that one of its components does only finitely often, whatever its partners do, on
-/// its way to being idle for good. It explores each component with `idle` by itself, and passes over those that have
-/// millions of transitions.
+/// Returns the actions that some component of a system does only finitely often before it stays idle forever, whatever
+/// its partners do. Explores each component that has `idle` in isolation, and skips those with millions of transitions.
 llvm::DenseSet<LabelId> boundedActions(const SystemModel &system, Lowering &lowering);
 
 } // namespace tenon

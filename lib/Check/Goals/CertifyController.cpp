@@ -1,4 +1,4 @@
-//===- CertifyController.cpp - The check of a closed loop -----------------===//
+//===- CertifyController.cpp - Certifying a controller with its plant -----===//
 
 #include "tenon/Check/Goals/ControlCheck.h"
 

@@ -1,4 +1,4 @@
-//===- Checker.cpp - The questions about a model --------------------------===//
+//===- Checker.cpp - Answering questions about a model --------------------===//
 
 #include "tenon/Check/Goals/Checker.h"
 

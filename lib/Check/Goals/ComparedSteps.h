@@ -9,32 +9,32 @@
 
 namespace tenon {
 
-/// What has to change in the labels of two sides before their values can be compared.
+/// Describes how the labels of two compared systems (the *sides*) must change before their values can be compared.
 struct ComparedSteps {
-  /// The visible names of steps, on each side, whose labels lack their arguments although the other side has values
-  /// behind the same name.
+  /// For each side, the visible step names whose labels lack their arguments, although the other side has values for
+  /// the same name.
   llvm::DenseSet<LabelId> left, right;
   /// The reverse: these steps have their arguments in their labels, and the other side has only the bare name.
   llvm::DenseSet<LabelId> bareLeft = {}, bareRight = {};
-  /// These labels begin with the name of a step, and go on with something else than its arguments, as `pay.done` does.
+  /// The labels that start with a step's name but continue with something other than its arguments, such as `pay.done`.
   llvm::DenseSet<LabelId> unrelated = {};
-  /// Why a comparison may overlook values, so that it can refute but cannot prove. It is empty if none can be missed.
+  /// Why the comparison may overlook values, so that it can refute but not prove. Empty if no value can be missed.
   std::string doubt = {};
 
   bool empty() const { return left.empty() && right.empty() && bareLeft.empty() && bareRight.empty(); }
-  /// The behavior in which these steps have lost their arguments.
+  /// Returns the behavior with the arguments removed from the labels of these steps.
   Lts withoutArguments(Lts behavior, const llvm::DenseSet<LabelId> &steps) const;
-  /// Lets the behavior of the right side watch all `occurring` values of its steps, also those that it never has.
+  /// Adds all `occurring` values of the right side's steps to its alphabet, including those that it never uses.
   Lts watchingValues(Lts behavior, const Alphabet &occurring) const;
 
 private:
-  /// The one of the `steps` of which a label is a value.
+  /// Returns the step among `steps` of which the label is a value, if any.
   std::optional<LabelId> stepOf(LabelId label, const llvm::DenseSet<LabelId> &steps, const LabelTable &labels) const;
 };
 
-/// A comparison counts values only where the two sides spell them alike, and has a doubt otherwise. This lowers the
-/// sides only if one has values, and visits no state. It fails if a side cannot be lowered, if equal values could have
-/// different labels, or if just one side has a name both with and without values.
+/// Determines which step arguments a comparison counts. Values count only if both sides spell them alike, and otherwise
+/// `doubt` is set. This lowers the sides only if one has values, and visits no state. It fails if a side cannot be
+/// lowered, if equal values could have different labels, or if just one side has a name both with and without values.
 Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right, ComparisonKind kind);
 
 } // namespace tenon

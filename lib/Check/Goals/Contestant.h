@@ -12,30 +12,30 @@
 
 namespace tenon::detail {
 
-/// What the contestants of one task share. Their members are read and changed under its mutex.
+/// The synchronization state that the engines of one task share. The mutex guards the members of each `Contestant`.
 struct Venue {
   std::mutex mutex;
   std::condition_variable change;
-  std::function<void()> onProgress; ///< It is called under the mutex, in any thread.
-  unsigned working = 0;             ///< So many contestants are in their engines, and do not wait.
+  std::function<void()> onProgress; ///< Called with the mutex held, in any thread.
+  unsigned working = 0; ///< The number of engines that are running and not paused.
 };
 
-/// One run of an engine, in turns. Between them it waits inside Budget::spend(), so it keeps all that it has. Where no
-/// thread can be started, it begins again whenever its allowance has doubled.
+/// One run of an engine, divided into turns. Between turns it waits inside Budget::spend(), so it keeps its state. If
+/// no thread can be started, it instead restarts whenever its allowance has doubled.
 class Contestant {
 public:
-  /// It ends with Limit::Memory when the whole process has more than this share of the memory.
+  /// The engine stops with Limit::Memory when the whole process uses more than `share` of the memory.
   Contestant(const Turn &given, Task own, const Budget &budget, double share, Venue &shared)
       : turn(given), task(std::move(own)), memoryShare(share), venue(shared) {
     outer.inherit(budget);
     outer.isConcurrent = true;
   }
-  /// Ends the run, and waits for that. The caller must not hold the mutex.
+  /// Stops the engine and waits for it. The caller must not hold the mutex.
   ~Contestant();
   Contestant(const Contestant &) = delete;
   Contestant &operator=(const Contestant &) = delete;
 
-  /// Lets it go on for so much more work. This returns at once if it has a thread.
+  /// Lets the engine continue for `share` more work. Returns at once if the engine has its own thread.
   void resume(Work share, std::unique_lock<std::mutex> &lock);
   bool isRunning() const { return state == State::Running; }
   bool hasEnded() const { return state == State::Ended; }
@@ -44,15 +44,15 @@ public:
 
   const Turn turn;
   const Task task;
-  /// What the task points to, if it was made for the contestants.
+  /// These own the system that `task` points to, if it was built for the schedule.
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
-  std::function<void()> prepare; ///< If it is set, resume() calls it before the first turn.
+  std::function<void()> prepare; ///< If set, resume() calls this before the first turn.
   SearchProgress progress;
-  double seconds = 0;             ///< Its turns have taken so long. Only the log reads this.
-  std::optional<Finding> finding; ///< It is set at the end, unless the engine has met an obstacle.
-  std::string obstacle;           ///< The clause, if the engine has met one.
-  std::string internalError;      ///< The message, if the engine has ended with one.
+  double seconds = 0; ///< The total time of the engine's turns, for the log.
+  std::optional<Finding> finding; ///< Set when the engine ends, unless it met an obstacle.
+  std::string obstacle; ///< The obstacle that the engine met, if any.
+  std::string internalError; ///< The message of the engine's InternalError, if any.
 
 private:
   enum class State { Waiting, Running, Ended };
@@ -61,7 +61,7 @@ private:
   bool spend(Work work, bool canWait);
   std::unique_ptr<Worker> startWorker(llvm::function_ref<std::string()> work);
 
-  Budget outer; ///< It is cancelled at the end, which also stops a solver that does not call spend().
+  Budget outer; ///< Cancelled at the end, which also stops a solver that does not call spend().
   Stopwatch sinceResumed;
   double memoryShare;
   Venue &venue;

@@ -12,11 +12,11 @@
 
 namespace tenon {
 
-/// The places in the source at which something has run.
+/// The source positions at which something has run.
 using RunPlaces = std::set<const char *>;
 
-/// The gaps of a process, component or function, without their lines. A function of the file that has not run at all
-/// has none, since it may serve constants and conditions. The time is O(size of the definition × log places).
+/// Returns the coverage gaps of a process, component or function, without line numbers. A top-level function that never
+/// ran has none, since constants and conditions may use it. The time is O(size of the definition × log places).
 std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const RunPlaces &places);
 
 /// Adds the names of the processes that a process runs in sequence, as in `P;Q`.

@@ -1,7 +1,7 @@
-//===- EarlyVerdicts.cpp - A verdict is told before it is explained -------===//
+//===- EarlyVerdicts.cpp - Reporting a verdict before explaining it -------===//
 //
-// Replaying, shortening and reviewing a long run can use up the time or the memory. The process then reports what its
-// listener has heard, so the listener hears of a violation as soon as a search has found it.
+// Replaying, shortening and reviewing a long run can exhaust the time or the memory. The process then reports only what
+// its listener has received, so the listener is notified of a violation as soon as a search finds it.
 //
 //===----------------------------------------------------------------------===//
 

@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// The graph on which a formula about finite data is answered, whose fluents have these conditions. For a large system
-/// it may be only a part that has a violation, or come with the result of a search on the fly.
+/// Builds the state graph on which a formula about finite data is checked. `conditions` are those of its fluents. For a
+/// large system, the result may be only a part that has a violation, or may carry the result of an on-the-fly search.
 Lowered<LiveSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
                                     std::vector<ir::ExprRef> conditions, Lowering &lowering,
                                     const CheckOptions &options);

@@ -10,8 +10,9 @@
 
 namespace tenon {
 
-/// Accepts the runs that violate a formula, and with `isWeak` only the weakly fair ones. It has no answer once threads
-/// and untils together are more than there are duties. The arguments must outlive it.
+/// Accepts the runs that violate a formula, and with `isWeak` only the weakly fair ones. Each thread and each until
+/// subformula needs one acceptance condition, and the judge gives up if there are more than 64. The arguments must
+/// outlive it.
 class FormulaJudge final : public RunJudge {
 public:
   FormulaJudge(const FormulaOverSteps &over, ViewedSteps &steps, bool isWeak, const Budget &budget);
@@ -35,7 +36,8 @@ private:
   LtlPool pool;
   LtlId negation;
   Tableau tableau;
-  llvm::DenseMap<unsigned, unsigned> threads; ///< They get the lowest bits, as they turn up.
+  /// The bit of each thread. Threads get the lowest bits, in order of appearance.
+  llvm::DenseMap<unsigned, unsigned> threads;
   llvm::DenseMap<LtlId, Duties> untils;
   Duties dutiesOfUntils = 0;
 };

@@ -7,22 +7,22 @@
 
 namespace tenon {
 
-/// A formula over labels of its own, with one for each kind of step that it could tell apart in any system. Unlike
-/// FormulaOverValues, it needs no graph.
+/// A formula rewritten over abstract labels, one for each kind of step that it can distinguish in any system. Unlike
+/// FormulaOverValues, it needs no state graph.
 class FormulaOverSteps {
 public:
   /// Each fluent with a condition gets one label that starts it and one that ends it. With `combines`, there is also a
   /// label for each kind of step with each valuation of the conditions, so there must be few of these.
   FormulaOverSteps(const Model &source, const TemporalFormula &written, bool combines = false);
 
-  /// It is tau if the formula does not name the step.
+  /// Returns the abstract label of a step, or tau if the formula does not name the step.
   LabelId labelOf(SeenStep step) const;
   /// Whether it is a safety formula, whichever steps occur.
   bool isSafety() const;
 
   Model model{std::make_shared<LabelTable>()};
   TemporalFormulaRef formula;
-  std::vector<uint32_t> conditions; ///< The fluents that have one, in the order of fluentsOf().
+  std::vector<uint32_t> conditions; ///< The fluents that have a condition, in the order of fluentsOf().
 
 private:
   LabelId addLabel(SeenStep step);
@@ -30,12 +30,12 @@ private:
   std::vector<LabelId> expand(llvm::ArrayRef<LabelId> labels) const;
 
   llvm::DenseMap<std::pair<LabelId, LabelId>, LabelId> kinds;
-  llvm::DenseMap<LabelId, std::vector<LabelId>> standIns; ///< For each label that is written.
+  llvm::DenseMap<LabelId, std::vector<LabelId>> standIns; ///< The abstract labels for each label in the source.
   unsigned labelCount = 0;
 };
 
-/// Whether the truth of a formula cannot depend on steps that it does not name and that change none of its conditions.
-/// It is also false if it takes more than a moment to find that out.
+/// Whether the formula is invariant under steps that it does not name and that change none of its conditions.
+/// Conservatively returns false if that cannot be decided quickly.
 bool ignoresOtherSteps(const Model &model, const TemporalFormula &formula, const Budget &budget);
 
 } // namespace tenon

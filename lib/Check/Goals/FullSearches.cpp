@@ -1,7 +1,7 @@
-//===- FullSearches.cpp - Searches that have filled the memory ------------===//
+//===- FullSearches.cpp - Not repeating searches that ran out of memory ---===//
 //
-// A proof of another goal about the same system would need about as many states. So that goal gets only a short
-// search, which still finds a fault near the start, and then the other engines.
+// If a search has exhausted the memory, a proof of another goal about the same system would need about as many states.
+// So that goal gets only a short search, which still finds shallow faults, and then the other engines.
 //
 //===----------------------------------------------------------------------===//
 

@@ -16,7 +16,7 @@ namespace tenon {
 /// Whether some component of the network begins with such a step, and the formula may notice it.
 bool noticesInitialChoice(const TemporalFormula &formula, const Network &network, const Lowering &lowering);
 
-/// The formula for runs that begin with one such step, which is `X formula`.
+/// Returns `X formula`, which skips the initial choice.
 TemporalFormula afterInitialChoice(const TemporalFormula &formula);
 
 } // namespace tenon

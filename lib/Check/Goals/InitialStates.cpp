@@ -1,7 +1,7 @@
 //===- InitialStates.cpp - Very many initial states -----------------------===//
 //
-// A proof by induction starts in each state that satisfies an invariant. It takes long to list these, or is impossible.
-// A solver needs no list, and a violation often shows from a few of them.
+// A proof by induction starts in each state that satisfies an invariant. Enumerating these states is slow or
+// impossible. A solver needs no enumeration, and a few of the states often suffice to find a violation.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
 //===- KnownDeadlocks.h - A deadlock also has a stuck thread --------------===//
 //
-// The search for a deadlock has symmetry, walks and solvers. That for a stuck thread needs a graph, which may be far
-// too large.
+// The search for a deadlock can use symmetry, random walks and solvers. The search for a stuck thread needs a state
+// graph, which may be far too large. So a known deadlock is reused as a counterexample to `stuckfree`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,10 +12,10 @@
 
 namespace tenon {
 
-/// Keeps a result if it is a deadlock of a system with data.
+/// Caches a result if it is a deadlock of a system with data.
 void keepDeadlock(const Answer &result, Lowering &lowering);
 
-/// The violation of `stuckfree` that a kept deadlock of the system shows.
+/// Returns the violation of `stuckfree` that a cached deadlock of the system shows, if there is one.
 std::optional<Answer> stuckInKnownDeadlock(const SystemModel &system, Lowering &lowering);
 
 } // namespace tenon

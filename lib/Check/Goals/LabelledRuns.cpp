@@ -1,7 +1,7 @@
-//===- LabelledRuns.cpp - Runs of programs, told by their labels ----------===//
+//===- LabelledRuns.cpp - Converting runs of programs to labels -----------===//
 //
-// Whoever writes `put[1]` in a process expects `put.1` in a trace, and an animation of that system takes such labels.
-// The verdict is known before anything here runs, and the work is bounded.
+// A user who writes `put[1]` in a process expects `put.1` in a trace, and an animation of that system needs such
+// labels. The verdict is known before this conversion runs, and its work is bounded.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- LiveSystem.cpp - A system as liveness sees it ----------------------===//
+//===- LiveSystem.cpp - A system prepared for liveness checks -------------===//
 
 #include "tenon/Check/Goals/LiveSystem.h"
 

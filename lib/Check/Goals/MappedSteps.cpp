@@ -1,4 +1,4 @@
-//===- MappedSteps.cpp - A system, and a specification that follows its variables -===//
+//===- MappedSteps.cpp - The product for a refinement mapping -------------===//
 
 #include "MappedSteps.h"
 

@@ -1,8 +1,8 @@
-//===- MappedSteps.h - A system, and a specification that follows its variables -===//
+//===- MappedSteps.h - The product for a refinement mapping ---------------===//
 //
 // This decides `refines Q with { … }` (Abadi and Lamport, "The Existence of Refinement Mappings", 1991). The mapping
-// need not name all variables of Q, and cannot name its locations. So these are found by the subset construction, on
-// demand.
+// need not name all variables of Q, and cannot name its locations. So these are found by an on-demand subset
+// construction.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,13 +18,13 @@
 
 namespace tenon {
 
-/// A state is one of the system, and a last word for the set of states that the specification can be in by then. If
-/// the mapping fixes all of these, the system has no more states than by itself. A state with the empty set leads to
-/// ERROR. Only one thread may search it.
+/// The product of a system and its specification. A state is a system state plus one word that identifies the set of
+/// states that the specification can be in. If the mapping determines the specification's state, the product is no
+/// larger than the system. A state with the empty set leads to ERROR. Only one thread may search the product.
 class MappedSteps final : public NextState {
 public:
-  /// The lists are the two sides of the mapping. The specification follows to no state of the system in which
-  /// `isDefined` is false. All arguments but the lists must outlive it.
+  /// `values` and `targets` are the two sides of the mapping. The specification cannot match a system state in which
+  /// `isDefined` is false. All arguments except these two lists must outlive this object.
   MappedSteps(const CompiledSteps &system, llvm::ArrayRef<Term> values, Term isDefined,
               const CompiledSteps &specification, llvm::ArrayRef<Term> targets, const Budget &budget);
   ~MappedSteps() override;
@@ -34,9 +34,9 @@ public:
   bool mayRest(const uint64_t *) const override { return true; }
   Work workOfState() const override { return 4 * system.workOfState(); }
 
-  /// Whether the budget has ended within the specification, so that an empty set means nothing.
+  /// Whether the budget ended while the specification was explored, so that an empty set is inconclusive.
   bool isCutShort() const;
-  /// The part of a path to ERROR that the system takes. It ends in a state if the specification cannot follow.
+  /// Projects a path to ERROR onto the system. If the specification cannot follow, the result ends in a regular state.
   static StatePath pathOfSystem(StatePath path);
 
 private:

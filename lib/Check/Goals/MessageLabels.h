@@ -8,21 +8,21 @@
 
 namespace tenon {
 
-/// The types whose values the label of a message has, one after the other. A channel for numbers has none.
+/// Returns the types of the values in a message's label, in order. The result is empty for a channel of numbers.
 std::vector<DataType> typesInLabel(const ChannelModel &channel);
 
-/// Whether the single values of a type, which a label has, are not those that code writes.
+/// Whether a label spells a value of this type, scalar by scalar, differently from how source code writes it.
 bool hasOtherSpelling(DataType type);
 
-/// The steps of a component that have arguments, also in dead code, each with these as its message. A name has an entry
-/// for each list of types.
+/// Returns a component's steps with arguments, including those in dead code, as channels whose message is the
+/// arguments. A name has one entry for each list of argument types.
 std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const LabelTable &labels);
 
-/// The label of a message with a container, an option or a union has all its single values. So `reply.none` and
-/// `reply[2]` would match nothing, and a goal that forbids them would hold. The same goes for only the first values of
-/// any message. This reports an error for each channel of which the question or its system names a value in such a way,
-/// and returns whether there is one. It does the same for a value of a step that is renamed or hidden by itself, or
-/// that the step's labels lack. Nothing is composed.
+/// Reports an error for each channel of which the question or its system names a value in a way that matches no label,
+/// and returns whether there is one. The label of a message with a container, an option or a union lists all its
+/// scalars. So `reply.none` and `reply[2]` match nothing, and a goal that forbids them would hold vacuously. The same
+/// goes for a prefix of any message's values. Also reports a value of a step that is renamed or hidden by itself, or
+/// that the step's labels lack. Composes nothing.
 bool refuseMisspeltMessages(const Question &question, Lowering &lowering);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- ProgramWalks.cpp - Random walks with finite data -------------------===//
 //
-// The cells of a state are a flag, the locations and the numbers of the variables. While the flag is 0, the only rule
-// is the one that chooses the initial values. The parts are the components and the monitor.
+// A state consists of a flag, the locations and the values of the variables. While the flag is 0, the only rule is the
+// one that chooses the initial values. The parts of the walked system are the components and the monitor.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- Question.cpp - What is asked ---------------------------------------===//
+//===- Question.cpp - Questions and their options -------------------------===//
 
 #include "tenon/Check/Goals/Question.h"
 

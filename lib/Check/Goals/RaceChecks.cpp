@@ -1,6 +1,6 @@
 //===- RaceChecks.cpp - Freedom from data races ---------------------------===//
 //
-// To the engines, this is a question about the safety of another system (Lower/RaceSystem.h).
+// Race freedom is checked as the safety of an instrumented system (Lower/RaceSystem.h).
 //
 //===----------------------------------------------------------------------===//
 

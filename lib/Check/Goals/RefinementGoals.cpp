@@ -1,7 +1,7 @@
 //===- RefinementGoals.cpp - The goal `refines` ---------------------------===//
 //
-// For a large system, the specification becomes a safety property, which the schedule decides. Of a large
-// specification, only the part is built that the system leads to. Otherwise both sides are composed.
+// If the system is large, the specification becomes a safety property, which the schedule of engines decides. If the
+// specification is large, only the part that the system's traces reach is built. Otherwise both sides are composed.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- Schedule.cpp - Engines take turns ----------------------------------===//
+//===- Schedule.cpp - Scheduling the engines in turns ---------------------===//
 
 #include "Contestant.h"
 #include "ScheduleLog.h"

@@ -1,4 +1,4 @@
-//===- ScheduleLog.cpp - The words of the schedule's log ------------------===//
+//===- ScheduleLog.cpp - The log of the engine schedule -------------------===//
 
 #include "ScheduleLog.h"
 

@@ -1,4 +1,4 @@
-//===- ScheduleLog.h - The words of the schedule's log --------------------===//
+//===- ScheduleLog.h - The log of the engine schedule ---------------------===//
 
 #ifndef TENON_LIB_CHECK_GOALS_SCHEDULELOG_H
 #define TENON_LIB_CHECK_GOALS_SCHEDULELOG_H
@@ -7,8 +7,8 @@
 
 namespace tenon::detail {
 
-/// The log of one task (Support/Log.h). Its lines begin with the number of the task, because an engine may have tasks
-/// of its own, whose lines then stand in between. The tasks of a process are counted from 1.
+/// The log of one task (Support/Log.h). Each line begins with the task's number, because an engine may have subtasks
+/// whose lines are interleaved. The tasks of a process are numbered from 1.
 class ScheduleLog {
 public:
   /// Writes the line that says what the task is.
@@ -18,14 +18,14 @@ public:
   void write(llvm::function_ref<std::string()> line) const;
 
 private:
-  unsigned number = 0; ///< It is 0 if the log is off.
+  unsigned number = 0; ///< The task's number, or 0 if the log is off.
 };
 
-/// Work in milliseconds, as in `12.5 ms`.
+/// Formats work in milliseconds, as in `12.5 ms`.
 std::string describeWork(double work);
-/// What is looked for, as in `ERROR and deadlock`.
+/// Describes what a task looks for, as in `ERROR and deadlock`.
 std::string describeAim(const Task &task);
-/// The verdict, or why there is none.
+/// Describes the verdict, or why there is none.
 std::string describeOutcome(const Finding &finding);
 
 } // namespace tenon::detail

@@ -1,4 +1,4 @@
-//===- SourceCertificate.cpp - Runs and states of the source --------------===//
+//===- SourceCertificate.cpp - Certifying safety against the source -------===//
 
 #include "SourceCertificate.h"
 

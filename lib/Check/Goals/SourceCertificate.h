@@ -1,8 +1,8 @@
 //===- SourceCertificate.h - Answers checked against the source -----------===//
 //
-// The certificates of Certify begin at transition systems or programs, so they cannot tell whether components were
-// translated and composed right. These checks ask the reference interpreter, which runs the syntax tree. Each gives
-// true if it confirms the answer, false if it contradicts it, and nothing if the system is beyond it.
+// The certificates of Certify start from transition systems or programs, so they cannot detect errors in translating or
+// composing components. These checks use the reference interpreter, which runs the syntax tree. Each returns true if it
+// confirms the answer, false if it contradicts it, and nullopt if the interpreter cannot handle the system.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,7 +17,7 @@ namespace tenon {
 
 class SourceCertifier {
 public:
-  /// `system` is the question's. All arguments have to outlive the certifier.
+  /// `system` is the system of the question. All arguments must outlive the certifier.
   SourceCertifier(const SystemModel &system, const Question &question, Lowering &lowering, const CheckOptions &options);
 
   // SourceCertificate.cpp
@@ -31,7 +31,7 @@ public:
   // `occurring` has the labels of the translated system.
   std::optional<bool> certifyProgress(const Answer &answer, const ProgressRequirement &requirement,
                                       const Alphabet &occurring) const;
-  /// The interpreter reads the formula of the assertion from the syntax tree.
+  /// Certifies an answer about an assertion, whose formula the interpreter reads from the syntax tree.
   std::optional<bool> certifyFormula(const Answer &answer, const AssertionModel &assertion, bool byPrefix,
                                      const Alphabet &occurring) const;
   std::optional<bool> certifyStuck(const Answer &answer) const;
@@ -43,7 +43,7 @@ private:
   std::optional<Sought> soughtBy(const Answer &answer) const;
   std::optional<reference::Replay> replay(const Run &run, reference::SystemOptions options) const;
   std::optional<bool> isReached(const Sought &sought, bool isSure) const;
-  /// Whether the interpreter has the steps of the answer's run, if there is one.
+  /// Whether the interpreter can take the steps of the answer's run, if it has one.
   bool mayHaveRun(const Answer &answer) const;
   std::optional<Graph> graphOf(const Answer &answer, const Alphabet &occurring,
                                std::vector<reference::Condition> conditions = {}) const;
@@ -54,7 +54,7 @@ private:
   size_t maxStates;
 };
 
-/// Notes in a certified answer about components what a SourceCertifier has said of it.
+/// Records the result of a SourceCertifier in a certified answer about components.
 void noteSourceCheck(Answer &answer, std::optional<bool> isConfirmed);
 
 } // namespace tenon

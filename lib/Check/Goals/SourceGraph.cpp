@@ -1,4 +1,4 @@
-//===- SourceGraph.cpp - Liveness in the states of the source -------------===//
+//===- SourceGraph.cpp - Certifying liveness against the source -----------===//
 
 #include "InitialChoice.h"
 #include "SourceCertificate.h"

@@ -1,4 +1,4 @@
-//===- SourceInput.cpp - What the reference interpreter gets of a model ---===//
+//===- SourceInput.cpp - Building the reference interpreter's input -------===//
 
 #include "SourceInput.h"
 

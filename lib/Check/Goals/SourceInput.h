@@ -1,4 +1,4 @@
-//===- SourceInput.h - What the reference interpreter gets of a model -----===//
+//===- SourceInput.h - Building the reference interpreter's input ---------===//
 
 #ifndef TENON_LIB_CHECK_GOALS_SOURCEINPUT_H
 #define TENON_LIB_CHECK_GOALS_SOURCEINPUT_H
@@ -8,10 +8,11 @@
 
 namespace tenon {
 
-/// The lowering has to outlive the result. The time is linear in the definitions and the members of the named sets.
+/// Builds the reference interpreter's input. The lowering must outlive it. The time is linear in the definitions and
+/// the members of named sets.
 reference::Source sourceOf(Lowering &lowering);
 
-/// The definition whose name stands at this place, or null.
+/// Returns the definition whose name is at this source range, or null.
 const ast::Definition *definitionAt(llvm::SMRange name, const Model &model);
 
 reference::Words wordsOfLabel(LabelId label, const LabelTable &labels);

@@ -1,4 +1,4 @@
-//===- SourceRuns.cpp - Given runs, in the source -------------------------===//
+//===- SourceRuns.cpp - Replaying runs in the reference interpreter -------===//
 
 #include "tenon/Check/Goals/SourceRuns.h"
 

@@ -1,4 +1,4 @@
-//===- SourceSteps.cpp - Steps of programs, as in the source --------------===//
+//===- SourceSteps.cpp - Mapping translated steps to the source -----------===//
 
 #include "tenon/Check/Goals/SourceSteps.h"
 

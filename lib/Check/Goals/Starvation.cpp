@@ -1,4 +1,4 @@
-//===- Starvation.cpp - What a run waits for in vain ----------------------===//
+//===- Starvation.cpp - The eventualities that a lasso misses -------------===//
 
 #include "Starvation.h"
 

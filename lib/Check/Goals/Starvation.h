@@ -1,4 +1,4 @@
-//===- Starvation.h - What a run waits for in vain ------------------------===//
+//===- Starvation.h - The eventualities that a lasso misses ---------------===//
 
 #ifndef TENON_LIB_CHECK_GOALS_STARVATION_H
 #define TENON_LIB_CHECK_GOALS_STARVATION_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// The actions and fluents that the violated parts of a formula ask for eventually, and that the cycle of the run never
-/// has. They are in label order. The time is O(length of the run × size of the formula × its depth).
+/// Returns, in label order, the actions and fluents that the violated parts of a formula require eventually, and that
+/// never occur on the run's cycle. The time is O(length of the run × size of the formula × its depth).
 std::vector<std::string> starvingIn(const Lasso &run, const TemporalFormula &formula, const Model &model);
 
 } // namespace tenon

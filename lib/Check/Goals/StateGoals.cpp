@@ -1,7 +1,7 @@
 //===- StateGoals.cpp - Invariants, targets and freedom from ERROR --------===//
 //
-// These goals are questions about safety to the engines (Sema/Conditions.h, Lower/Targets.h). This file asks them, and
-// puts the answers back into the words of the goal.
+// These goals are reduced to safety questions for the engines (Sema/Conditions.h, Lower/Targets.h). This file asks
+// those questions, and translates the answers back into the terms of the goal.
 //
 //===----------------------------------------------------------------------===//
 

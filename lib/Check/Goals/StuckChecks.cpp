@@ -1,4 +1,4 @@
-//===- StuckChecks.cpp - Threads that never get on ------------------------===//
+//===- StuckChecks.cpp - Checking for stuck threads -----------------------===//
 
 #include "KnownDeadlocks.h"
 #include "SourceCertificate.h"

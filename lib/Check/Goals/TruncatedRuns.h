@@ -1,9 +1,9 @@
 //===- TruncatedRuns.h - Formulas on runs that a bound cuts off -----------===//
 //
-// Nobody knows how a run goes on beyond the bound, so it satisfies a formula unless its steps so far violate it. That
-// is the weak view of Eisner, Fisman, Havlicek, Lustig, McIsaac and Van Campenhout, "Reasoning with Temporal Logic on
-// Truncated Paths", 2003: the run goes on with a letter at which each literal is true. In a graph, that letter is
-// ThreadRoles::beyond. So it takes only another formula, and no other search.
+// The continuation of a run beyond the bound is unknown, so the run satisfies a formula unless its prefix already
+// violates it. That is the weak view of Eisner, Fisman, Havlicek, Lustig, McIsaac and Van Campenhout, "Reasoning with
+// Temporal Logic on Truncated Paths", 2003: the run continues with a letter at which each literal is true. In a graph,
+// that letter is ThreadRoles::beyond. So only the formula changes, and the search stays the same.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,10 +22,11 @@ public:
   /// The time is linear in the shared nodes of the formula. The model must outlive this.
   TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId beyond, const Alphabet &occurring);
 
-  /// It has the value of the written formula on each run without `beyond`. An action that does not occur stays false
-  /// beyond the bound, and a fluent that cannot change keeps its value.
+  /// Returns the rewritten formula, which agrees with the original on each run without `beyond`. An action that does
+  /// not occur stays false beyond the bound, and a fluent that cannot change keeps its value.
   const TemporalFormula &formula() const { return *root; }
-  /// A run that violates formula(). If it passes the bound, the result is its shortest prefix that does so, too.
+  /// Takes a run that violates formula(). If it exceeds the bound, returns its shortest violating prefix, and otherwise
+  /// the run itself.
   Lasso withinBound(Lasso run) const;
 
 private:

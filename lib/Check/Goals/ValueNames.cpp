@@ -1,4 +1,4 @@
-//===- ValueNames.cpp - The names behind which a system has values --------===//
+//===- ValueNames.cpp - The actions of a system that carry values ---------===//
 
 #include "ValueNames.h"
 

@@ -1,4 +1,4 @@
-//===- ValueNames.h - The names behind which a system has values ----------===//
+//===- ValueNames.h - The actions of a system that carry values -----------===//
 
 #ifndef TENON_LIB_CHECK_GOALS_VALUENAMES_H
 #define TENON_LIB_CHECK_GOALS_VALUENAMES_H
@@ -9,19 +9,20 @@
 
 namespace tenon {
 
-/// How the values behind a name are spelled: the types of their scalars, in the order of the label. A type that
-/// hasOtherSpelling() stays whole. It is never empty.
+/// The types of the scalars that follow a name in its labels, in order. A type that hasOtherSpelling() is not split.
+/// Never empty.
 using LabelSignature = std::vector<DataType>;
 
 /// The visible steps, channels and operations of a system that carry values. They are taken from the source, so dead
 /// code and the goals of the model make no difference.
 struct ValueNames {
-  llvm::MapVector<LabelId, std::vector<LabelSignature>> signatures; ///< The different ones of each name.
-  llvm::DenseSet<LabelId> steps;                                    ///< The names of steps among them.
+  llvm::MapVector<LabelId, std::vector<LabelSignature>> signatures; ///< The distinct signatures of each name.
+  llvm::DenseSet<LabelId> steps; ///< The names in `signatures` that belong to steps.
   llvm::DenseSet<LabelId> unspelled;                                ///< The steps whose labels lack their arguments.
 };
 
-/// It takes time for each step and channel of each leaf, and lowers nothing.
+/// Collects the names that carry values, without lowering. The time is linear in the steps and channels of all
+/// instances.
 ValueNames valueNamesOf(llvm::StringRef system, const Lowering &lowering);
 
 } // namespace tenon

@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// It gets a label, and a function that finds where that is written.
+/// A callback that gets a label, and a function that finds the label's source range.
 using LabelVisitor = llvm::function_ref<void(LabelId, llvm::function_ref<llvm::SMRange()>)>;
 
 inline bool isPropertyOrConstraint(const SystemLeaf &leaf) {

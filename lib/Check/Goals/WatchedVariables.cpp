@@ -1,4 +1,4 @@
-//===- WatchedVariables.cpp - Variables that stand where actions must -----===//
+//===- WatchedVariables.cpp - Variables that are mistaken for actions -----===//
 
 #include "WatchedVariables.h"
 

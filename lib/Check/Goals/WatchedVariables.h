@@ -1,4 +1,4 @@
-//===- WatchedVariables.h - Variables that stand where actions must -------===//
+//===- WatchedVariables.h - Variables that are mistaken for actions -------===//
 
 #ifndef TENON_LIB_CHECK_GOALS_WATCHEDVARIABLES_H
 #define TENON_LIB_CHECK_GOALS_WATCHEDVARIABLES_H

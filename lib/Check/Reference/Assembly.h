@@ -8,18 +8,20 @@
 
 namespace tenon::reference {
 
-/// The leaves of a definition and their ports, found by recursion over its syntax tree.
+/// The leaves of a definition (its instances of processes, components and buffers) and their ports, found by recursion
+/// over its syntax tree.
 struct Assembly {
   struct Part {
     Port::Owner kind = Port::Owner::Process;
-    Words prefix = {}; ///< Those of all compositions around it. A buffer has its name here.
+    Words prefix = {}; ///< The prefixes of all enclosing compositions. For a buffer, its name.
 
     const ast::ComponentDefinition *component = nullptr;
     Bindings parameters = {};
     Uses uses = {};
-    std::vector<std::pair<const Channel *, uint32_t>> looks = {}; ///< What it looks into, with the leaf of the buffer.
+    /// The buffered channels whose contents the part reads, each with its buffer's leaf.
+    std::vector<std::pair<const Channel *, uint32_t>> looks = {};
 
-    /// A thread has the leaf that starts it, and what that has planned for it.
+    /// For a spawned thread, the leaf that starts it, and its entry in that leaf's ThreadPlan.
     uint32_t parent = 0;
     const ThreadPlan::Entry *planned = nullptr;
     bool isJoined = false;
@@ -28,33 +30,33 @@ struct Assembly {
     const ast::Definition *definition = nullptr;
     std::vector<Words> arguments = {};
     const Process *process = nullptr;
-    /// What is composed first has no process yet, because that depends on the channels of the system.
+    /// Set for a part that is composed first. It has no process yet, because that depends on the system's channels.
     std::shared_ptr<const Assembly> composed = nullptr;
 
     std::vector<Words> alphabet() const { return composed ? composed->alphabet() : process->alphabet; }
   };
-  /// They are in the order of the text, and the buffers come last.
+  /// The leaves in source order, with the buffers last.
   std::vector<Part> parts;
   Ports ports;
-  /// For the number of each use of a named composition, its first leaf and the one after its last.
+  /// The half-open range of leaves of each use of a named composition, keyed by the number of that use.
   std::map<uint32_t, std::pair<uint32_t, uint32_t>> scopes;
-  uint32_t ownScope = 0; ///< The number of the definition itself, if that is a composition.
-  bool isAlone = false;  ///< The environment calls its operations, and answers its calls.
+  uint32_t ownScope = 0; ///< The scope number of the definition itself, if that is a composition.
+  bool isAlone = false; ///< True if the environment calls the definition's operations, and answers its calls.
 
-  Concealment low; ///< If it is composed first, this picks the labels of low priority.
+  Concealment low; ///< Selects the labels of low priority, if the definition is composed first.
 
-  /// The names of the ports that are not hidden, sorted and each once.
+  /// Returns the names of the visible ports, sorted and without duplicates.
   std::vector<Words> alphabet() const;
 };
 
-/// Assembles a definition, or DEFAULT if it is null. Its own priority and modifiers are left out if it is a
-/// composition. The time is O(ports × depth²). The result means nothing if the file has an obstacle afterwards.
+/// Assembles a definition, or DEFAULT if it is null. A composition's own priority and modifiers are ignored. The time
+/// is O(ports × depth²). The result is meaningless if `file` has an obstacle afterwards.
 Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &file);
 
-/// A definition of plain FSP as one leaf.
+/// Returns a plain FSP definition as one leaf.
 Assembly::Part partOf(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, Definitions &file);
 
-/// Whether it is a composition of which the interpreter makes a process by itself.
+/// Whether the definition is a composition that the interpreter composes itself, without Source::translate.
 bool isProductOfLeaves(const ast::Definition &definition, const Definitions &file);
 
 /// Whether some definition, in any system, has an idle state. If the Source says otherwise, that is an obstacle.

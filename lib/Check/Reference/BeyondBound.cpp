@@ -1,4 +1,4 @@
-//===- BeyondBound.cpp - Runs that pass the bound -------------------------===//
+//===- BeyondBound.cpp - Runs that exceed the bound -----------------------===//
 //
 // Beside a clock with `bound now <= 3;`, a thread in `when (now > 5)` is not stuck, because a run beyond the bound
 // frees it. If such a run can be neither found nor ruled out, as for `x != y` while both grow in step, the verdict is

@@ -1,4 +1,4 @@
-//===- CommonStep.cpp - Partners on their way through one step ------------===//
+//===- CommonStep.cpp - The partners of a synchronized step ---------------===//
 
 #include "CommonStep.h"
 

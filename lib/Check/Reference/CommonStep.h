@@ -1,4 +1,4 @@
-//===- CommonStep.h - Partners on their way through one step --------------===//
+//===- CommonStep.h - The partners of a synchronized step -----------------===//
 //
 // "First all partners run up to the communication, and then all run to their ends. Each sees the stores of those before
 // it." (docs/semantics.md, Communication)
@@ -17,9 +17,9 @@ struct Party {
   uint32_t leaf = 0;
   const Offer *offer = nullptr;
   const Composition::Member *port = nullptr;
-  Datum given = {};                 ///< The message or the result that it gets.
-  bool lacksValue = false;          ///< The partner that was to give it has failed.
-  const Outcome *outcome = nullptr; ///< An operation has already run to its end.
+  Datum given = {}; ///< The message or result that the leaf receives.
+  bool lacksValue = false; ///< True if the partner that should supply `given` has failed.
+  const Outcome *outcome = nullptr; ///< Set for an operation, which has already run to its end.
 };
 
 class CommonStep {
@@ -31,9 +31,9 @@ public:
   CommonStep(llvm::ArrayRef<Prospect> prospects, Meetings &found) : prospects(prospects), found(found) {}
 
   llvm::ArrayRef<Offer> offersOf(uint32_t leaf, const Memory &memory);
-  /// Runs the second half of a party.
+  /// Runs the part of a party's step that follows the communication.
   std::vector<Outcome> finish(const Party &party, const Memory &memory);
-  /// Finds all steps of these parties with the leaves of `joiners`. The meeting has no parts yet.
+  /// Finds all steps that these parties take together with the leaves of `joiners`. `meeting` must have no parts yet.
   void complete(const Meeting &meeting, Parties parties, Joiners joiners);
 
 private:

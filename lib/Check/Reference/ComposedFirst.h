@@ -8,14 +8,14 @@
 
 namespace tenon::reference {
 
-/// There is no result if it has more than MaxComposedStates.
+/// Determinizes a process. Returns nullopt if the result has more than MaxComposedStates states.
 std::optional<Process> madeDeterministic(const Process &product, Definitions &file);
 
-/// The process of a part that is no component and no buffer. `channels` are those of the system, by the names that the
-/// part has for them. The file keeps the result, and may get an obstacle.
+/// Returns the process of a part that is neither a component nor a buffer. `channels` are the system's channels, under
+/// the part's names for them. `file` caches the result, and may record an obstacle.
 const Process &processOf(const Assembly::Part &part, const Channels &channels, Definitions &file);
 
-/// The same as a leaf of a composition.
+/// Returns the result of processOf() as a leaf of a composition.
 std::unique_ptr<Leaf> processLeaf(const Assembly::Part &part, const Channels &channels, Definitions &file);
 
 } // namespace tenon::reference

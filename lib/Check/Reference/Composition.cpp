@@ -1,4 +1,4 @@
-//===- Composition.cpp - Who takes part in what ---------------------------===//
+//===- Composition.cpp - Which leaves synchronize on a label --------------===//
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md.
 //

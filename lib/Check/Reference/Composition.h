@@ -1,7 +1,7 @@
-//===- Composition.h - Who takes part in what -----------------------------===//
+//===- Composition.h - Which leaves synchronize on a label ----------------===//
 //
 // All operands of `||` that have a label take part in it. A named composition takes part with one of its own labels
-// that has got this name. That recursion is worked out for one message at a time, when a step first needs it.
+// that was renamed to this name. This recursion is evaluated lazily, for one message at a time.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,21 +20,22 @@ public:
   /// A port of the whole system.
   struct Member : Port {
     Junction *junction = nullptr;
-    std::optional<Message> message = {}; ///< The one that its name in the system has, if that has one.
-    bool isOnlyUser = false;             ///< It is an end of a channel, and may have the environment as its partner.
+    std::optional<Message> message = {}; ///< The message that the port's name in the system includes, if any.
+    bool isOnlyUser = false; ///< True if the port is an end of a channel, and may have the environment as its partner.
 
-    /// Whether it takes part in this message of its junction.
+    /// Whether the port takes part in this message of its junction.
     bool carries(const Message &passed) const { return message ? passed == *message : !exceptions.contains(passed); }
   };
   using Members = llvm::SmallVector<const Member *, 2>;
 
-  /// Whether the ports of one name clear a buffer, which the system may lack. Its components then take turns.
+  /// Whether the ports of one name clear a buffer, which the system may lack. Their components then interleave instead
+  /// of synchronizing.
   static bool isClearing(llvm::ArrayRef<const Member *> ports);
 
-  /// One way in which a label can happen.
+  /// One combination of ports that can synchronize on a label.
   struct Way {
     Members ends;    ///< A step takes one of these that writes, and another that reads.
-    Members joiners; ///< Each leaf among these takes part in every step. They are in the order of their leaves.
+    Members joiners; ///< Each leaf among these takes part in every step. Sorted by leaf.
   };
   /// A plain action, or one message of a channel.
   struct Event {
@@ -49,35 +50,36 @@ public:
     const Channel *channel = nullptr;
     bool hasEnds = false;
     Members members = {};
-    std::set<Message> named = {};       ///< The messages of its members. Those without one add an empty one.
-    std::vector<Members> partners = {}; ///< Who belongs together, whatever the message is.
+    std::set<Message> named = {}; ///< The messages that the members name. A member without one adds the empty message.
+    std::vector<Members> partners = {}; ///< The groups of ports that belong together for any message.
     std::map<Message, Event> events = {};
   };
 
-  /// `outer` has the channels of the system around it, if there is one. The file may get an obstacle.
+  /// `outer` has the channels of the enclosing system, if there is one. `file` may record an obstacle.
   Composition(const Ports &ports, const Channels &outer, Definitions &file);
   Composition(const Composition &) = delete;
 
   const std::deque<Member> &members() const { return all; }
-  /// The ports for what a leaf calls `own`.
+  /// Returns the ports of the action that a leaf calls `own`.
   llvm::ArrayRef<const Member *> membersOf(uint32_t leaf, Name own) const;
-  /// The message is empty for a plain action. For a channel, an empty one stands for those that nobody names.
+  /// Returns the event for a message, which is empty for a plain action. For a channel, the empty message stands for
+  /// all that no port names.
   const Event &eventOf(Junction &junction, const Message &message = {});
   const Channels &visibleChannels() const { return channels.at(0); }
-  /// The actions of a leaf that stand for channels, by what the leaf calls them.
+  /// Returns a leaf's actions that stand for channels, keyed by the leaf's own names.
   const Channels &channelsJoinedBy(uint32_t leaf) { return joined[leaf]; }
 
 private:
   void addRenamedValue(const Port &port);
-  /// See OpenQuestions.cpp.
+  /// Whether the semantics leave a relabelling of this system unspecified. See OpenQuestions.cpp.
   bool hasOpenQuestion() const;
 
   Definitions &file;
-  std::map<uint32_t, Channels> channels; ///< By scopes.
+  std::map<uint32_t, Channels> channels; ///< Keyed by scope.
   std::deque<Member> all;
   std::map<std::pair<uint32_t, Words>, Junction> junctions;
   llvm::DenseMap<std::pair<uint32_t, Name>, Members> byLeaf;
-  std::map<uint32_t, Channels> joined; ///< By leaves.
+  std::map<uint32_t, Channels> joined; ///< Keyed by leaf.
 };
 
 } // namespace tenon::reference

@@ -7,13 +7,14 @@
 
 namespace tenon::reference {
 
-/// Whether it is an observer, or a property that tests variables or has the marks `accept` or `reject`.
+/// Whether the definition is an observer, or a property that tests variables or has the marks `accept` or `reject`.
 bool watchesData(const ast::ProcessDefinition &definition, const Definitions &file);
 
-/// A goal with `reaches` wants one of these to become true.
+/// Returns the targets of a `reaches` goal. The goal holds if one of them can become true.
 std::vector<Fluent> targetsOf(const ast::GoalDefinition &goal, Definitions &file);
 
-/// A process that goes to ERROR as soon as one of these fluents of actions is true, in a system with these channels.
+/// Returns a process that goes to ERROR as soon as one of these action fluents is true, in a system with these
+/// channels.
 Process watcherOf(llvm::ArrayRef<Fluent> targets, const Channels &channels);
 
 } // namespace tenon::reference

@@ -1,7 +1,7 @@
 //===- Containers.h - The values of lists, sets, options and unions -------===//
 //
-// The operators work on the plain row of a container's members. Their results are *loose*: they have just these members
-// as their parts, and get a capacity only when they are stored.
+// The operators work on the plain sequence of a container's members. Their results are *loose*: they have just these
+// members as their parts, and get a capacity only when they are stored.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,14 +18,14 @@ inline bool isOption(const Type *type) {
 inline bool isContainer(const Type *type) {
   return type && (type->setOf || type->isSequence());
 }
-/// The type without its `?`. It may be null.
+/// Strips the `?` from an option type, and returns any other type, or null, unchanged.
 inline const Type *unlessOption(const Type *type) {
   return isOption(type) ? &type->part(1) : type;
 }
 inline bool isNone(const Datum &value) {
   return isOption(value.type) && value.parts.front().kind == Datum::Kind::Number && !isTrue(value.parts.front().number);
 }
-/// What an option holds. Any other value is itself.
+/// Returns the payload of an option, or any other value unchanged.
 inline const Datum &heldBy(const Datum &value) {
   return isOption(value.type) ? value.parts.back() : value;
 }
@@ -33,17 +33,17 @@ inline size_t variantOf(const Datum &value) {
   return static_cast<int64_t>(value.parts.front().number.numerator);
 }
 
-/// Those of a set ascend. The container has no Undefined part.
+/// Returns the members of a container, in ascending order for a set. The container must have no Undefined part.
 std::vector<Datum> membersIn(const Datum &container);
-/// The order of two values of one type, in which `none` is the least.
+/// Compares two values of the same type. `none` is the least.
 std::strong_ordering orderOf(const Datum &a, const Datum &b);
 void sortAsSet(std::vector<Datum> &members);
 bool areEqual(const Datum &left, const Datum &right);
 
-/// The value as a container, an option or a union. `fit` converts its parts, and its length.
+/// Converts a value to a container, option or union type. `fit` converts its parts and its length.
 std::optional<Datum> reshaped(const Datum &value, const Type &type,
                               llvm::function_ref<std::optional<Datum>(const Datum &, const Type &)> fit);
-/// The type that a step of a path leads to, or null if there is no such part.
+/// Returns the type of the member or element that a path step selects, or null if there is none.
 const Type *typeBehind(const Type *whole, const ast::PathStep &step);
 
 } // namespace tenon::reference

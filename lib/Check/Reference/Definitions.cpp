@@ -1,4 +1,4 @@
-//===- Definitions.cpp - What the names of a file stand for ---------------===//
+//===- Definitions.cpp - The symbol table of the reference interpreter ----===//
 
 #include "Definitions.h"
 

@@ -1,4 +1,4 @@
-//===- Definitions.h - What the names of a file stand for -----------------===//
+//===- Definitions.h - The symbol table of the reference interpreter ------===//
 
 #ifndef TENON_LIB_CHECK_REFERENCE_DEFINITIONS_H
 #define TENON_LIB_CHECK_REFERENCE_DEFINITIONS_H
@@ -20,29 +20,30 @@ namespace tenon::reference {
 
 class Definitions;
 
-/// A label that the Definitions keep. Equal labels have the same address.
+/// An interned label, owned by Definitions. Equal labels have the same address.
 using Name = const Words *;
 
-/// What the text of a component or an observer names, whether or not a run gets there.
+/// The actions, channels and shared variables that a component or observer mentions, even in dead code.
 struct Uses {
   llvm::SetVector<Name> actions;
-  llvm::SetVector<Name> steps;                          ///< Those of the actions that are the names of steps.
+  llvm::SetVector<Name> steps; ///< The actions that are names of steps.
   llvm::MapVector<Name, const Channel *> reads, writes; ///< A provider reads its operations, and callers write them.
   llvm::StringSet<> shared;
   bool hasAccept = false, hasIdle = false, hasFairness = false;
 };
 
-/// What a function does, with all that it calls (docs/semantics.md, Functions).
+/// The effects of a function, including those of its callees (docs/semantics.md, Functions).
 struct Effects {
-  bool acts = false;        ///< It communicates, has marks, or assigns a variable that is not its own.
-  bool hasSteps = false;    ///< It has more than initialized declarations, assignments, `if` and `return`.
-  bool readsShared = false; ///< It reads a shared variable.
-  bool hasRanges = false;   ///< It has ranges, arrays or records of its own.
-  bool readsOwn = false, writesOwn = false; ///< It does so with a variable at the top of the component.
+  bool acts = false; ///< Communicates, has marks, or assigns a variable that is not its own.
+  bool hasSteps = false; ///< Has statements other than initialized declarations, assignments, `if` and `return`.
+  bool readsShared = false; ///< Reads a shared variable.
+  bool hasRanges = false; ///< Has ranges, arrays or records of its own.
+  bool readsOwn = false, writesOwn = false; ///< Reads or writes a top-level variable of the component.
   bool mayVary = false; ///< A second run may differ although the same shared variables and calls give the same values.
-  bool callsSteps = false; ///< It calls a function that takes steps of its own.
-  unsigned accesses = 0; ///< Of an expression: its reads of shared variables and its calls. Above 1, it means several.
-  llvm::SmallVector<llvm::StringRef, 2> assigned = {}; ///< Its own variables that it assigns, unless they hide one.
+  bool callsSteps = false; ///< Calls a function that takes steps of its own.
+  unsigned accesses = 0; ///< The number of shared reads and calls in an expression. Any value above 1 means several.
+  /// The function's own variables that it assigns, unless they shadow another one.
+  llvm::SmallVector<llvm::StringRef, 2> assigned = {};
   std::set<llvm::StringRef> changed = {};              ///< The other variables that it assigns.
 
   bool onlyComputes() const { return !acts && !hasSteps; }
@@ -55,37 +56,40 @@ struct Instance {
   Definitions *file = nullptr;
   uint32_t leaf = 0;
   Variables parameters = {};
-  const ast::ComponentDefinition *component = nullptr; ///< It is null for the others.
-  llvm::ArrayRef<ast::LocalProcess> locals = {};       ///< Those of the automaton form, or of a property.
+  const ast::ComponentDefinition *component = nullptr; ///< Null for a property or a condition.
+  llvm::ArrayRef<ast::LocalProcess> locals = {}; ///< The local processes of the automaton form, or of a property.
   llvm::StringMap<const ast::FunctionStatement *> functions = {}, operations = {};
-  /// A thread has a shared record that no text names. Its members are its ThreadStatus and its arguments.
+  /// A spawned thread. Its hidden shared record holds its ThreadStatus and its arguments.
   struct Child {
     const ThreadPlan::Entry *planned;
     const ast::Identifier *record;
   };
   std::vector<Child> children = {};
-  const ast::Identifier *record = nullptr; ///< It is null unless a `spawn` starts this instance.
+  /// The hidden record of this thread. Null unless a `spawn` starts this instance.
+  const ast::Identifier *record = nullptr;
   bool isJoined = false;
-  bool hasFairness = false; ///< It has `weak` or `strong`.
-  /// Puts the contents of the buffers that it knows by this name into the value of the empty queues.
+  bool hasFairness = false; ///< True if the component has a `weak` or `strong` statement.
+  /// Copies the contents of the buffers with this name into a value that holds empty queues.
   std::function<void(llvm::StringRef, Datum &)> look = {};
-  /// By a function, and the number of the component's variables that it sees.
+  /// A cache, keyed by function and by the number of the component's variables that the function sees.
   mutable std::map<std::pair<const ast::FunctionStatement *, uint32_t>, Effects> effects = {};
 
   Instance(Definitions &file, uint32_t leaf = 0, const ast::ComponentDefinition *component = nullptr);
   bool defines(const ast::FunctionStatement &function) const;
 };
 
-/// A channel with a buffer that is shared or is looked into, with all its indices.
+/// A buffered channel, with all its indices, that is shared or whose contents a component reads.
 struct SharedChannel {
   ast::Identifier name;
   llvm::ArrayRef<ast::LabelPart> indices;
   const ast::ChannelDefinition *definition;
-  /// These are its channels if it is not shared. Its variable then stays empty, and a read gets what the buffers hold.
+  /// The underlying channels, if this one is not shared. Its variable then stays empty, and a read gets the buffers'
+  /// contents.
   std::vector<const Channel *> viewed = {};
 };
 
-/// The definitions of a model by their names. It also owns the types and the labels that others refer to.
+/// The definitions of a model by name. This object also owns the interned types and labels, and records the *obstacle*:
+/// the reason why the interpreter cannot handle a system.
 class Definitions {
 public:
   explicit Definitions(const Source &source);
@@ -99,25 +103,26 @@ public:
         return sought;
     return nullptr;
   }
-  /// The function of the file with this name, or null.
+  /// Returns the top-level function with this name, or null.
   const ast::FunctionStatement *function(llvm::StringRef name) const { return functions.lookup(name); }
-  /// Some operation with this name, or null. All of them have the same types.
+  /// Returns any operation with this name, or null. All of them have the same signature.
   const ast::FunctionStatement *operation(llvm::StringRef name) const { return operations.lookup(name); }
   const Channel &signature(llvm::StringRef operation) const { return signatures.at(operation); }
-  /// It is null for an operation, and for a shared channel with a buffer.
+  /// Returns the channel with this name. Null for an operation, and for a shared buffered channel.
   const Channel *channel(const Words &name) const;
-  /// All numbers in the names of channels.
+  /// Returns all numbers that occur in the names of channels.
   std::vector<Datum> channelIndices() const;
-  /// What a name means in a composition. If it means nothing, that is an obstacle.
+  /// Returns the definition that a name in a composition refers to. Records an obstacle if there is none.
   const ast::Definition *operand(llvm::StringRef name);
-  /// A definition sees the constants, ranges and sets before it. `earlier` may be null.
+  /// Whether `earlier`, which may be null, precedes `user`. A definition sees only the constants, ranges and sets
+  /// before it.
   bool isBefore(const ast::Definition *earlier, const ast::Definition &user) const {
     return earlier && positions.at(earlier) < positions.at(&user);
   }
-  /// An `enum` with numbers is a range.
+  /// These two look up a set or a range. An `enum` with numbers counts as a range.
   const ast::Definition *setNamed(llvm::StringRef name) const;
   const ast::Definition *rangeNamed(llvm::StringRef name) const;
-  /// The `typedef` that gives this name to another type, or null.
+  /// Returns the `typedef` that gives this name to another type, or null.
   const ast::TypedefDefinition *typedefNamed(llvm::StringRef name) const;
   bool mayBeConstant(llvm::StringRef name) const;
   /// Whether the name of a type is this built-in one.
@@ -128,21 +133,22 @@ public:
   bool isOld(const ast::Expr &e) const;
   bool isReference(const ast::Formal &formal) const;
   const Type &threadType() { return intern({Type::Kind::Int, std::nullopt, 0, {ast::ThreadWord}}); }
-  /// It counts those who sleep, and those who have been woken and have not noticed yet.
+  /// Returns the type of a condition variable. It counts the sleeping threads, and those that were woken but have not
+  /// resumed yet.
   const Type &condType() { return intern({Type::Kind::Record, std::nullopt, 0, {"", ""}, {&intType(), &intType()}}); }
-  /// Adds a shared variable that no text can name, with the value nearest to zero.
+  /// Adds a shared variable that the source cannot name, initialized to the value nearest to zero.
   const ast::Identifier &addHidden(const Type &type);
-  /// `#l - 1`, for the list that a path names before its step `last`. It is made once for each such step.
+  /// Returns the expression `#l - 1`, for the list that a path names before its step `last`. Cached for each such step.
   const ast::Expr &lastPositionOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> before,
                                   llvm::SMRange last);
   llvm::StringMap<const ast::Identifier *> condsOfMutexes;
   llvm::DenseSet<const ast::LabelElement *> chanPolls; ///< The ast::pollsOf() each `select`.
   llvm::StringSet<> spawned;                           ///< The components that the `spawn` of another one names.
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
-  /// Whether the name is that of unshared buffers which a component may look into.
+  /// Whether the name is that of unshared buffers whose contents a component may read.
   bool isViewed(llvm::StringRef name) const { return queues.contains(name) && !queues.at(name).viewed.empty(); }
 
-  /// The members of a named set. They are values of an enumeration if all of them are plain names.
+  /// Returns the members of a named set. They are values of an enumeration if all of them are plain names.
   std::vector<Datum> membersOf(llvm::ArrayRef<Words> set);
 
   const Type &intern(Type type) { return *types.insert(std::move(type)).first; }
@@ -152,13 +158,13 @@ public:
   const Type &arrayType(const Type &element, uint32_t length);
   const Type &enumType(std::vector<llvm::StringRef> names);
   const Type &optionType(const Type &value);
-  /// Without a capacity, it is loose.
+  /// Returns the type of a list or sorted set. Without a capacity, the type is loose (see Type::Shape).
   const Type &sequenceType(Type::Shape shape, const Type &element, uint32_t capacity);
   const Type &setType(const Type &member);
-  /// The values that a set can hold, in the order of its flags.
+  /// Returns the values that a set can hold, in the order of its flags.
   llvm::ArrayRef<Datum> candidatesOf(const Type &set) const { return candidates.at(set.setOf); }
   Name nameOf(const Words &label) { return &*labels.insert(label).first; }
-  /// `c.clear`, for either end of a buffer.
+  /// Returns the label `c.clear`, for either end of a buffer.
   Name clearingOf(const Channel &channel) {
     return nameOf(followedBy(channel.input->name, {channel.freeWord("clear")}));
   }
@@ -174,26 +180,27 @@ public:
   /// Calls Source::translate. If that fails, there is an obstacle.
   Process translate(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, const Messages &named = {});
 
-  /// Notes why the interpreter cannot take a system. The first reason counts.
+  /// Records why the interpreter cannot handle a system. Only the first reason is kept.
   void giveUp(llvm::StringRef reason);
-  /// Whether there is no obstacle. It makes one of the end of the budget, and of too great a `size` or depth.
+  /// Returns true if there is no obstacle. First records one if the budget has ended, or if `size` or `depth` is too
+  /// large.
   bool goesOn(size_t size = 0);
   llvm::Error takeObstacle();
 
   const Source &source;
-  llvm::StringMap<Datum> typedConstants; ///< Components see these values in the place of Source::constants.
-  Channels sharedChannels;               ///< Those without buffers.
-  std::shared_ptr<Variables> shared;     ///< The shared variables as they start.
-  std::map<std::pair<const ast::Definition *, std::vector<Words>>, Process> processes; ///< See processOf().
-  std::optional<bool> hasIdle;                                                         ///< See hasIdleStates().
-  size_t depth = 0;                ///< So many definitions are being written out within each other.
-  bool isPartial = false;          ///< A step from the state at hand has too many ways, and some were left out.
-  bool hasBound = false;           ///< The system has a bound, so a step goes on when a value has left its range.
+  llvm::StringMap<Datum> typedConstants; ///< Components see these values instead of those in Source::constants.
+  Channels sharedChannels; ///< The shared channels without buffers.
+  std::shared_ptr<Variables> shared; ///< The initial values of the shared variables.
+  std::map<std::pair<const ast::Definition *, std::vector<Words>>, Process> processes; ///< The cache of processOf().
+  std::optional<bool> hasIdle; ///< The cache of hasIdleStates().
+  size_t depth = 0; ///< The nesting depth of the definitions being expanded.
+  bool isPartial = false; ///< True if a step from the current state has too many paths, and some were skipped.
+  bool hasBound = false; ///< True if the system has a bound, so that a step continues after a value leaves its range.
   llvm::StringSet<> namedByBounds; ///< The names in the bounds of the system, and in the functions that they call.
-  bool isBeyondBound = false;      ///< The bound cuts no step, and numbers may leave their ranges.
+  bool isBeyondBound = false; ///< If true, the bound cuts no step, and numbers may leave their ranges.
   std::map<llvm::StringRef, SharedChannel> queues;
-  const Instance outside; ///< What stands outside of all components sees only this.
-  /// The statements that have run for the value of a constant, by their beginnings.
+  const Instance outside; ///< The scope of code outside all components.
+  /// The statements that have run to compute constants, keyed by their start.
   llvm::DenseMap<const char *, llvm::SMRange> computed;
 
 private:

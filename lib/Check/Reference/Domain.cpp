@@ -1,7 +1,7 @@
 //===- Domain.cpp - The values that an index ranges over ------------------===//
 //
-// Values ascend like their labels. Permutations go by the positions in their operand, and subsets come in the order of
-// a `set<T>`.
+// Values are enumerated in the order of their labels. Permutations are ordered by the positions in their operand, and
+// subsets like the values of a `set<T>`.
 //
 //===----------------------------------------------------------------------===//
 

@@ -16,15 +16,15 @@ public:
   /// All values that a set could hold. The set has to outlive the domain.
   explicit Domain(const Datum &set) : type(set.type->setOf), flags(set.parts) {}
   explicit Domain(std::vector<Datum> listed) : listed(std::move(listed)) {}
-  /// Some values of the type that are not known. One Undefined candidate stands for all of them.
+  /// Returns a domain of unknown values of the type. One Undefined candidate stands for all of them.
   static Domain unknown(const Type &type = intType()) {
     return Domain(std::vector{Datum::filled(type, Datum::Kind::Undefined)});
   }
 
-  /// It is at most UINT32_MAX.
+  /// Returns the number of candidates, capped at UINT32_MAX.
   uint32_t size() const;
   Datum operator[](uint32_t position) const;
-  /// Whether the index takes that candidate. This is a bool, or Undefined.
+  /// Whether the index takes the candidate at this position, as a bool Datum or Undefined.
   Datum has(uint32_t position) const;
 
 private:
@@ -35,9 +35,10 @@ private:
 
 /// Whether each number in a value is a member of its `enum`, if it belongs to one. Unset parts pass.
 bool hasOnlyMembers(const Datum &value);
-/// Whether a row of scalars is a value of its type. The free places of a list, an option or a union have only one.
+/// Whether a row of scalars is a canonical value of its type. The unused slots of a list, option or union have only one
+/// valid value.
 bool isArbitraryValue(const Datum &row);
-/// The values that `any` and an index give to a finite type.
+/// Returns the values of a finite type that `any` and an index range over.
 Domain arbitraryValuesOf(const Type &type);
 
 } // namespace tenon::reference

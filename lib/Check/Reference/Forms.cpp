@@ -1,4 +1,4 @@
-//===- Forms.cpp - What can be told of a construct without running it -----===//
+//===- Forms.cpp - Static analysis of constants and effects ---------------===//
 
 #include "Machine.h"
 

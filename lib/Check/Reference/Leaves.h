@@ -1,7 +1,7 @@
-//===- Leaves.h - What the parts of a system can do -----------------------===//
+//===- Leaves.h - The common interface of a system's parts ----------------===//
 //
-// Components, buffers and processes look alike to the system: in each state they make offers, and say what comes of an
-// offer once its partner is known.
+// A *leaf* is one instance of a component, buffer or process. All leaves have the same interface: in each state they
+// make *offers* (the steps that they are ready for), and compute an offer's outcome once its partner is known.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +14,7 @@
 
 namespace tenon::reference {
 
-/// Numbers threads, so that a state of the system is a row of numbers.
+/// Interns thread states, so that a system state is a vector of numbers.
 class ThreadStore {
 public:
   uint32_t numberOf(Thread thread);
@@ -25,13 +25,13 @@ private:
   std::deque<Thread> threads;
 };
 
-/// What has become of a leaf after a step.
+/// The state and effects of a leaf after a step.
 struct Outcome {
   uint32_t state = ErrorState;
-  bool hasFailed = false; ///< It is in ERROR without having finished the step.
+  bool hasFailed = false; ///< True if the leaf reached ERROR without finishing the step.
   bool isDoubtful = false;
-  Datum result = {};  ///< That of an operation.
-  Memory shared = {}; ///< It is null unless the leaf has stored a shared variable, and has not failed.
+  Datum result = {}; ///< The return value of an operation.
+  Memory shared = {}; ///< The new shared variables. Null unless the leaf has written one and has not failed.
   bool hasReadShared = false;
   std::vector<llvm::SMRange> ran = {};
   bool isUnfair = false, isCrash = false;
@@ -39,50 +39,51 @@ struct Outcome {
   std::vector<Duty> duties = {};
   std::vector<Access> accesses = {};
   bool isSpurious = false;
-  bool onlyReads = false; ///< It is no end of the step, and only has the `accesses` up to a wait or a failure.
+  /// True if the step did not complete, and this only holds its `accesses` up to a wait or failure.
+  bool onlyReads = false;
 };
 
 struct Outcomes {
   std::vector<Outcome> all = {};
-  std::optional<Cell> missing = {}; ///< As in Ways.
+  std::optional<Cell> missing = {}; ///< See Ways::missing.
   bool isBlocked = false;
-  bool mayWait = false;    ///< An undefined value has decided whether it goes on.
-  bool usesShared = false; ///< As in Ways.
-  /// As in Ways. There is a list only if accesses are noted, and the leaf has not failed on its way to the meeting.
+  bool mayWait = false; ///< True if an undefined value decided whether the step continues.
+  bool usesShared = false; ///< See Ways::usesShared.
+  /// See Ways::reads. Set only if accesses are recorded, and the leaf did not fail before the communication.
   std::optional<std::vector<Access>> reads = {};
 };
 
 struct Offer {
   enum class Kind { Alone, Action, Write, Read, Call, Answer };
   Kind kind = Kind::Alone;
-  Name label = nullptr;        ///< It is null for a step that is taken alone, and if an index is undefined.
-  Datum message = {};          ///< What is written, or the arguments. It is Undefined if the step has failed before.
-  const Type *takes = nullptr; ///< The values that a Read can store, or the parameters of an operation.
-  const Type *gives = nullptr; ///< The result of an operation, if it has one.
+  Name label = nullptr; ///< Null for a step that is taken alone, and if an index is undefined.
+  Datum message = {}; ///< The written value, or the arguments. Undefined if the step has already failed.
+  const Type *takes = nullptr; ///< The type that a Read can store, or the parameter types of an operation.
+  const Type *gives = nullptr; ///< The result type of an operation, if it has one.
   bool assigns = false;        ///< The operation has an assignment to a variable of its provider.
-  /// Runs the rest of the step. It gets the value that is read, the arguments or the result.
+  /// Runs the rest of the step, given the value that is read, the arguments or the result.
   std::function<Outcomes(const Datum &, const Memory &)> finish = {};
   Memory shared = {}; ///< As in Outcome, for the part of the step before the communication.
 };
 
-/// A leaf in one state.
+/// The offers and status of a leaf in one state.
 struct Prospect {
   std::vector<Offer> offers = {};
   std::optional<Cell> missing = {};
   bool hasEnded = false, isIdle = false, accepts = true;
-  bool mayShare = false; ///< It is a component of a model with shared variables.
-  /// The prospect after a partner has stored. This is null if shared variables have no say in the offers.
+  bool mayShare = false; ///< True for a component of a model with shared variables.
+  /// Recomputes the offers after a partner has written shared variables. Empty if the offers do not depend on those.
   std::function<Prospect(const Memory &)> after = {};
-  std::vector<Access> reads = {}; ///< As in Ways.
+  std::vector<Access> reads = {}; ///< See Ways::reads.
 };
 
-/// What a leaf may get to, in any state.
+/// A summary of what a leaf can do in any of its states.
 struct Profile {
   bool hasEnd = false, hasIdle = false, usesShared = false;
   llvm::DenseSet<Name> channels = {}; ///< The channels and operations at which it may wait.
 };
 
-/// What a leaf can see of the others.
+/// What a leaf can see of the rest of the system, and what it should record.
 struct Scene {
   std::shared_ptr<Variables> shared;
   const Surroundings *surroundings = nullptr;
@@ -92,19 +93,20 @@ struct Scene {
 class Leaf {
 public:
   virtual ~Leaf() = default;
-  /// It may be ErrorState.
+  /// Returns the leaf's initial state, which may be ErrorState.
   virtual Outcome start(const Scene &scene) = 0;
   virtual Prospect prospectOf(uint32_t state, const Scene &scene) = 0;
-  /// With `isSure`, it has only what the leaf gets to whatever the values of its variables are.
+  /// Summarizes the leaf. With `isSure`, includes only what it reaches regardless of the values of its variables.
   virtual Profile profile(bool isSure, const Scene &scene) = 0;
-  /// The states of a process have no thread.
+  /// Returns false for a process, whose states have no Thread.
   virtual bool hasThreads() const { return true; }
 };
 
-/// A component, or a property or observer with data. `hasAccept` says that it accepts only at its marks.
+/// Creates the leaf of a component, or of a property or observer with data. With `hasAccept`, it accepts only at its
+/// marks.
 std::unique_ptr<Leaf> threadLeaf(Instance instance, bool hasAccept, ThreadStore &store);
 std::unique_ptr<Leaf> bufferLeaf(const Channel &channel, Definitions &file, ThreadStore &store);
-/// With `isIdle`, all its states count as idle.
+/// Creates the leaf of a process. With `isIdle`, all its states count as idle.
 std::unique_ptr<Leaf> processLeaf(const Process &process, bool isIdle, Definitions &file);
 
 } // namespace tenon::reference

@@ -1,7 +1,8 @@
-//===- Machine.h - One component on its way through one step --------------===//
+//===- Machine.h - Executing one step of one component --------------------===//
 //
-// This is docs/semantics.md as code. A machine works on the innermost frame of its thread, again and again, until the
-// step is over or needs a partner. Where the manual leaves a choice, the machine is copied.
+// This is docs/semantics.md as code. A machine repeatedly advances the innermost frame of its thread, until the step is
+// over or needs a partner. At a nondeterministic choice, the machine is copied, and each copy follows one *path*
+// through the step.
 //
 // One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), `assume`
 // (Assumptions.cpp), the automaton form (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks
@@ -24,43 +25,44 @@ namespace tenon::reference {
 
 class Machine;
 
-/// What a step needs a partner for.
+/// The action, message or call for which a step needs a partner.
 struct Communication {
   enum class Kind { Action, Write, Read, Call };
   Kind kind = Kind::Action;
-  Datum label;                 ///< It is Undefined if one of its indices is.
+  Datum label; ///< Undefined if one of its indices is.
   Datum message = {};          ///< The value that is written, or the arguments.
   const Type *takes = nullptr; ///< The type of the variable that a Read fills.
 };
 
-/// A read or a write of a shared place.
+/// A read or write of a shared variable, or of a part of one.
 struct Access {
   Cell cell;
   bool isWrite = false, isAtomic = false;
 };
 
-/// No more ways than these are followed through one step.
+/// The maximum number of paths that are followed through one step.
 constexpr size_t MaxWays = size_t(1) << 18;
 
-/// All that can come of running a machine.
+/// The results of running a machine along all its paths.
 struct Ways {
-  std::vector<Machine> done;    ///< They have finished the step, or have failed in it.
-  std::vector<Machine> waiting; ///< They have got as far as their communication.
-  std::optional<Cell> missing;  ///< The run needs this initial value. If there is one, nothing else counts.
-  bool isBlocked = false;       ///< On some way, it has to wait.
-  bool isIdle = false;          ///< The step begins at an idle place.
+  std::vector<Machine> done; ///< The machines that have finished the step, or have failed in it.
+  std::vector<Machine> waiting; ///< The machines that have reached their communication.
+  /// An initial value that the step needs first. If set, the other members are meaningless.
+  std::optional<Cell> missing;
+  bool isBlocked = false; ///< True if some path has to wait.
+  bool isIdle = false; ///< True if the step begins at an idle location.
   bool hasStopped = false;      ///< The thread is at STOP.
-  bool accepts = false;         ///< It begins at an `accept`.
-  bool usesShared = false;      ///< On some way, it reads or stores a shared variable.
-  std::vector<Access> reads;    ///< With `notesAccesses`, what any way reads before it waits or fails.
+  bool accepts = false; ///< True if the step begins at an `accept`.
+  bool usesShared = false; ///< True if some path reads or writes a shared variable.
+  std::vector<Access> reads; ///< With `notesAccesses`, what any path reads before it waits or fails.
 };
 
-/// The variables of other components, which properties and conditions look at.
+/// Access to the variables of other components, for properties and conditions.
 class Surroundings {
 public:
   virtual ~Surroundings() = default;
-  /// The variable at the top of the component that `key` names, such as `t.0`, and the number of that component. An
-  /// empty word in the key stands for any index.
+  /// Returns the top-level variable `name` of the component that `key` names, such as `t.0`, and that component's
+  /// index. An empty word in the key matches any index.
   virtual std::optional<std::pair<Variable *, uint32_t>> find(const Words &key, llvm::StringRef name) const = 0;
 };
 
@@ -69,84 +71,84 @@ public:
   Machine(const Instance &instance, Thread thread = {}, std::shared_ptr<Variables> shared = nullptr)
       : thread(std::move(thread)), shared(std::move(shared)), instance(&instance) {}
 
-  /// Gives the thread its variables, and takes it to where its first step begins.
+  /// Creates the thread's variables, and advances it to the beginning of its first step.
   void start();
   /// Runs the next step of the thread up to its communication, or to its end if it has none.
   Ways step() &&;
-  /// Runs the rest of a step after its communication, which has given it this value.
+  /// Runs the rest of a step, given the value that its communication has delivered.
   Ways resume(Datum value, const Memory &memory = nullptr) const;
-  /// Runs an operation for a caller. Each machine that is done has its result.
+  /// Runs an operation for a caller. Each finished machine holds its `result`.
   Ways answer(const ast::FunctionStatement &operation, const Datum &arguments) &&;
-  /// Runs the step before the statements of a thread, or the one behind them.
+  /// Runs the extra step of a spawned thread before its statements, or the one after them.
   Ways startOrFinish() &&;
-  /// The type of the shared record of a thread of this component.
+  /// Returns the type of the hidden shared record of a thread of this component.
   const Type &recordOf(const ast::ComponentDefinition &component) const;
-  /// Evaluates a condition in one step. Each machine that is done has its result.
+  /// Evaluates a condition in one step. Each finished machine holds its `result`.
   Ways test(const ast::Expr &condition, const Type *expected = nullptr) &&;
 
-  /// Finds the alphabet of its instance, which has this extension or null. The file may get an obstacle.
+  /// Computes the alphabet of the instance, with this alphabet extension if it is not null. May record an obstacle.
   Uses uses(const ast::LabelSet *extension) &&;
 
-  /// The value of an expression without variables. It can call any function that uses only its own.
+  /// Evaluates an expression without variables. It may call any function that uses only its own variables.
   Datum compute(const ast::Expr &e, const Type *expected = nullptr) const;
-  /// The values that an index takes.
+  /// Returns the values that an index ranges over.
   std::vector<Datum> valuesOf(const ast::IndexSpec &index) const;
-  /// What a function or an operation does, if it is called within the calls `around`.
+  /// Returns the effects of a function or operation that is called inside the calls `around`.
   Effects effectsOf(const ast::FunctionStatement &function,
                     llvm::ArrayRef<const ast::FunctionStatement *> around = {}) const;
-  /// A variable as its declaration makes it before the first step.
+  /// Returns a variable with the value that its declaration gives it before the first step.
   Variable initially(const ast::TypeName &type, const ast::Declarator &item) const;
-  /// The empty queues of a shared channel.
+  /// Returns the variable of a shared channel, with empty queues.
   Variable initially(const SharedChannel &channel) const;
-  /// The types of the parameters of a function or an operation, as those of a record.
+  /// Returns the parameter types of a function or operation as a record type.
   const Type &parametersOf(const ast::FunctionStatement &function) const;
   const Type &typeOf(const ast::TypeName &name, llvm::ArrayRef<const ast::Expr *> sizes = {}) const;
-  /// Null for `void`.
+  /// Returns the result type, or null for `void`.
   const Type *resultOf(const ast::FunctionStatement &function) const;
 
   Thread thread;
-  std::shared_ptr<Variables> shared; ///< A write replaces the list, which others may still be looking at.
+  std::shared_ptr<Variables> shared; ///< Copied on write, since other machines may still read the list.
   const Surroundings *surroundings = nullptr;
-  /// What `old` sees in the place of these two.
+  /// The values of `shared` and `surroundings` that `old` sees.
   Memory oldShared;
   const Surroundings *oldSurroundings = nullptr;
-  /// It knows the value of no variable, and so takes every way that constants leave open.
+  /// If true, the machine treats all variables as unknown, and takes every path that constants allow.
   bool isBlind = false;
   bool notesStatements = false, notesAccesses = false;
 
-  Communication communication; ///< What it waits for.
-  Datum result;                ///< Of answer() and test().
+  Communication communication; ///< What the machine waits for.
+  Datum result; ///< The result of answer() or test().
   bool hasFailed = false;      ///< The step goes to ERROR.
   bool entersError = false;    ///< The step is complete, and the local process after it is ERROR.
-  /// An undefined value has decided on its way. If it has failed, it `isDoubtful` where that has decided on its
-  /// partner.
+  /// `hasGuessed` is true if an undefined value has decided a branch. A failed step `isDoubtful` if that has also
+  /// decided its partner.
   bool hasGuessed = false, isDoubtful = false;
   bool hasReadShared = false, hasWrittenShared = false;
   bool isUnfair = false;          ///< The step enters an `unfair` statement, or begins within one.
   std::vector<llvm::SMRange> ran; ///< With `notesStatements`, the statements and actions that the step has run.
-  bool isSelfRuled = false;       ///< The step has no fairness but that of its duties.
+  bool isSelfRuled = false; ///< True if the step's only fairness is that of its `duties`.
   std::vector<Duty> duties;
-  std::vector<Access> accesses; ///< With `notesAccesses`, those of the step so far.
-  /// Under a bound, a step goes on when a value has left its range. One that `failsLate` goes to ERROR unless the bound
-  /// cuts it.
+  std::vector<Access> accesses; ///< With `notesAccesses`, the step's accesses so far.
+  /// Under a bound, a step continues after a value has left its range. If `failsLate` is set, the step goes to ERROR
+  /// unless the bound cuts it off.
   bool hasOverflown = false, failsLate = false;
   /// Whether a variable is still outside of its range.
   bool isOutOfRange() const;
-  bool hasBadArgument = false; ///< A value has left its range in front of a function whose statements are steps.
-  bool isSpurious = false;     ///< The step ends a wait without a signal.
+  bool hasBadArgument = false; ///< True if a value left its range before a function whose statements are steps.
+  bool isSpurious = false; ///< True if the step is a spurious wakeup.
 
 private:
   enum class Status { Running, Done, Waiting, Blocked };
   /// How control leaves a statement.
   enum class Exit : uint32_t { End, Break, Continue, Return, ReturnValue };
   using Path = llvm::SmallVector<ast::PathStep, 4>;
-  /// A variable or a part of one. It has no value if an index is outside of its array.
+  /// An lvalue: a variable or a part of one. It does not exist if an index is out of bounds.
   struct Place {
     Variable *variable = nullptr;
     Cell cell = {};
     const Type *type = nullptr;
     bool exists = true;
-    bool isInContainer = false; ///< The way to it has got to a list, an option or a union without a failure.
+    bool isInContainer = false; ///< True if the access path reached a list, option or union without failing.
   };
 
   // Machine.cpp
@@ -265,7 +267,7 @@ private:
 
   // References.cpp
   using Operands = llvm::SmallVector<std::pair<const ast::Expr *, const Type *>, 4>;
-  /// A variable or a part of one, as it is written.
+  /// A variable or a part of one, as written in the source.
   struct Written {
     ast::Identifier root;
     Path steps;
@@ -397,13 +399,13 @@ private:
   Place locate(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
   Place rootOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> &steps, llvm::ArrayRef<Datum> &indices) const;
   bool isShared(const ast::Identifier &root) const;
-  /// The value of a `const` that needs no variable.
+  /// Returns the value of a `const` whose initializer needs no variable.
   std::optional<Variable> asConstant(const ast::Declaration &declaration, const ast::Declarator &item) const;
   std::optional<Datum> load(const Place &place);
   void store(const Place &place, const Datum &value);
   Datum fitted(const Datum &value, const Type &type);
   const Type &namedType(llvm::StringRef name) const;
-  /// The range or the enumeration of this name, unless it is that of a value.
+  /// Returns the range or enumeration with this name, or null if the name is that of a value.
   const Type *valuesNamed(const ast::Identifier &name) const;
   bool isOverSets(const ast::BinaryExpr &e) const;
   const Type *typeOfWhole(const ast::IndexSpec &index) const;
@@ -427,43 +429,44 @@ private:
   const Machine *outer = nullptr; ///< The machine for which this one computes a constant.
   Status status = Status::Running;
   Ways *found = nullptr;
-  std::vector<Machine> *others = nullptr; ///< The copies that have yet to run.
-  llvm::StringSet<> *guesses = nullptr;   ///< The places at which one of them has guessed.
-  std::optional<size_t> decision;         ///< This copy takes another way than the machine that it was made of.
+  std::vector<Machine> *others = nullptr; ///< The worklist of copies that have yet to run.
+  llvm::StringSet<> *guesses = nullptr; ///< The program points at which some copy has branched on an undefined value.
+  std::optional<size_t> decision; ///< The alternative that this copy takes at the choice where it was forked.
   std::optional<Datum> received;
-  size_t floor = 0;              ///< The frames of the thread up to this one are not its concern.
+  size_t floor = 0; ///< The machine leaves the thread's frames below this depth alone.
   size_t firstAssume = SIZE_MAX; ///< The depth of the outermost `assume` that has begun in this step.
 
   bool isOver = false;          ///< The step has done its work, and control moves on to where the next one begins.
   bool hasAccessed = false;     ///< The step has had its one access outside of `atomic`.
-  bool hasChosen = false;       ///< It has taken a branch of a `select`, or the only one behind a guard.
-  bool hasBranched = false;     ///< Within an expression, a value has decided whether an operand with steps counts.
+  bool hasChosen = false; ///< The step has taken a branch of a `select`, or the only one after a guard.
+  bool hasBranched = false; ///< Within an expression, a value has decided whether an operand with steps is evaluated.
   bool isDeclaring = false;     ///< So far, the component has only declared variables with constant values.
-  bool isRuledOut = false;      ///< It is no way through the step, and goes on only to find the marks of the step.
-  bool isAnswering = false;     ///< It runs an operation.
-  bool isUpdating = false;      ///< It runs `cas`, `exchange` or `fetchAdd`.
-  bool isReferring = false;     ///< It makes a reference, whose place need not be in use before the function uses it.
-  bool wantsConstant = false;   ///< It gives up at the first variable.
-  bool hasCommunicated = false; ///< It is past its communication, or cannot have one.
-  llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads it has passed without a step.
+  bool isRuledOut = false; ///< This path is infeasible, and continues only to find the step's marks.
+  bool isAnswering = false; ///< The machine is running an operation.
+  bool isUpdating = false; ///< The machine is running `cas`, `exchange` or `fetchAdd`.
+  bool isReferring = false; ///< The machine is creating a reference, whose target need not exist until it is used.
+  bool wantsConstant = false; ///< The machine gives up at the first variable.
+  bool hasCommunicated = false; ///< The step is past its communication, or cannot have one.
+  llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads were passed without a step.
 };
 
-/// The function that a call means within the calls of `callers`, the innermost last. It is null for an operation.
+/// Resolves a call inside the calls `callers`, of which the innermost is last. Returns null for an operation.
 const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
                                              llvm::ArrayRef<const ast::FunctionStatement *> callers,
                                              const Instance &instance);
 
-/// The expressions that an index of a quantifier or a `choose` evaluates: its two bounds, its set, or none.
+/// Returns the expressions that an index of a quantifier or `choose` evaluates: its two bounds, its set, or none.
 llvm::SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index);
-/// The type in which a value of this one is a number. It may be null.
+/// Returns the type to which a value is promoted in arithmetic: int for a bool or enum, and the payload of an option.
+/// May be null.
 inline const Type *promoted(const Type *type) {
   return type && (type->kind == Type::Kind::Bool || type->kind == Type::Kind::Enum) ? &intType() : unlessOption(type);
 }
-/// Whether it is a shift or a power, whose right operand is a count and has no say in the type.
+/// Whether the operator is a shift or a power, whose right operand is a count and does not affect the result type.
 bool takesCount(ast::BinaryOperator op);
-/// The label of a call of a function or an operation, and null for anything else.
+/// Returns the callee if the expression calls a function or an operation, and otherwise null.
 const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file);
-/// The statement that corresponds to an action with a label.
+/// Returns the statement that corresponds to an action with a label.
 ast::SimpleStatement statementOf(const ast::Action &action);
 
 } // namespace tenon::reference

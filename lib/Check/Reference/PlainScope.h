@@ -9,7 +9,7 @@
 
 namespace tenon::reference {
 
-/// `/{new/old}`
+/// A relabelling, `/{new/old}`.
 struct Renaming {
   std::map<Words, std::set<Words>> oldToNew;
   /// "A label also stands for the labels that continue it after a dot." "If several old labels of a relabelling match,
@@ -17,18 +17,18 @@ struct Renaming {
   std::vector<Words> imagesOf(WordsRef label) const;
 };
 
-/// `\ S` or `@ S`
+/// A hiding `\ S`, or an interface `@ S`.
 struct Concealment {
   std::set<Words> listed;
   bool exposes = false;
   bool hides(Words label) const;
 };
 
-/// A place in a definition, with the values of the names around it. If an expression has no value, the file gets an
-/// obstacle, and the results mean nothing.
+/// A scope of plain FSP, with the values of the parameters and indices in it. If an expression has no value, `file`
+/// records an obstacle, and the results are meaningless.
 class PlainScope {
 public:
-  /// It gets a label or the values of indices, and the scope with the variables that these declare.
+  /// A callback that gets a label or the values of indices, and the scope with the variables that these declare.
   using Visitor = llvm::function_ref<void(const Words &, const PlainScope &)>;
 
   /// Without arguments, the parameters have their defaults.
@@ -46,7 +46,7 @@ public:
   void forEach(llvm::ArrayRef<ast::LabelPart> parts, Visitor visit, const Words &before = {}) const;
   void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Visitor visit, const Words &before = {}) const;
 
-  /// The body of an `if` that its conditions choose, or null.
+  /// Returns the branch of an `if` that its conditions select, or null.
   template <typename Conditional> auto branchOf(const Conditional &conditional) const {
     for (const auto &branch : conditional.branches)
       if (numberOf(*branch.condition) != 0)
@@ -54,7 +54,7 @@ public:
     return conditional.otherwise;
   }
 
-  /// The value of the innermost parameter or index of this name, or null.
+  /// Returns the value of the innermost parameter or index with this name, or null.
   const Words *find(llvm::StringRef name) const;
 
   Bindings bindings;
@@ -70,7 +70,7 @@ private:
   const ast::Definition *definition;
 };
 
-/// The bindings as the parameters of an Instance.
+/// Converts bindings to the parameters of an Instance.
 Variables variablesOf(const Bindings &bindings);
 
 } // namespace tenon::reference

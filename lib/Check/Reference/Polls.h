@@ -17,7 +17,7 @@ bool mayPoll(const Uses &uses, Definitions &file);
 /// "For such a component, it is no progress to name a step or to call a lock."
 bool isQuiet(const Offer &offer, const Uses &uses);
 
-/// The shared variables `after` a step, with the locks as they were `before` it.
+/// Returns the shared variables `after` a step, with the locks reset to their values `before` it.
 Variables withLocksOf(const Variables &before, Variables after, Definitions &file);
 
 } // namespace tenon::reference

@@ -1,7 +1,7 @@
 //===- Ports.h - Prefix, sharing, relabelling and hiding ------------------===//
 //
-// An operand of a composition is known to the others by its ports. Each operator of FSP is a function on these, as in
-// Magee and Kramer, "Concurrency: State Models & Java Programs". The ports of `P || Q` are those of both.
+// An operand of a composition is represented by its ports. Each FSP operator is a function on ports, as in Magee and
+// Kramer, "Concurrency: State Models & Java Programs". The ports of `P || Q` are the union of those of P and Q.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,43 +19,44 @@ struct Port {
   uint32_t leaf = 0;
   Owner owner = Owner::Component;
   Role role = Role::Joins;
-  Name own = nullptr;               ///< What the leaf calls it.
-  const Channel *channel = nullptr; ///< It is null if the port joins.
+  Name own = nullptr; ///< The leaf's own name for the action.
+  const Channel *channel = nullptr; ///< Null if the role is Joins.
 
   Words name = *own;
-  uint32_t scope = 0; ///< The named composition that hides it, or 0. No operator changes a hidden port.
-  /// The named compositions around it, from the inside out, each with the name that the port has there.
+  uint32_t scope = 0; ///< The named composition that hides the port, or 0. No operator changes a hidden port.
+  /// The enclosing named compositions, innermost first, each with the port's name there.
   std::vector<std::pair<uint32_t, Words>> borders = {};
-  /// A value that an operator names gets a port of its own, and is an exception of the port for the others.
+  /// A value that an operator names gets its own port (`only`), and becomes one of the `exceptions` of the port for the
+  /// other values.
   std::optional<Message> only = {};
   std::set<Message> exceptions = {};
 
-  /// Each user of a channel with a buffer brings the ports of one along, until the whole system is known.
+  /// Each user of a buffered channel carries the ports of a candidate buffer, until the whole system is known.
   struct Candidate {
     Role use = Role::Joins;
     uint32_t user = 0;
-    size_t position = 0;           ///< Of the channel.
-    std::vector<size_t> copy = {}; ///< Which prefix it has taken at each sharing.
+    size_t position = 0; ///< The channel's index in source order.
+    std::vector<size_t> copy = {}; ///< The prefix that the candidate took at each sharing operator.
 
     friend auto operator<=>(const Candidate &, const Candidate &) = default;
   };
   Candidate candidate = {};
-  const Channel *cleared = nullptr; ///< It is the `clear` of this channel, in a buffer or a component.
-  bool isClearing = false;          ///< It is such a `clear`, and has been renamed only along with its channel.
-  bool isCleared = false; ///< It is no port, and only follows the name of a channel that its component clears.
-  bool isStep = false;    ///< It is the name of a `step`.
-  bool isLook = false;    ///< It only finds the buffer that its leaf looks into.
+  const Channel *cleared = nullptr; ///< The channel whose `clear` action this is, in a buffer or a component.
+  bool isClearing = false; ///< True for such a `clear` that was renamed only together with its channel.
+  bool isCleared = false; ///< True for a pseudo-port that tracks the name of a channel which its component clears.
+  bool isStep = false; ///< True if the port is the name of a `step`.
+  bool isLook = false; ///< True for a pseudo-port that locates a buffer whose contents the leaf reads.
 
-  /// Whether it passes this message of its leaf.
+  /// Whether the port passes this message of its leaf.
   bool passes(const Message &message) const { return only ? message == *only : !exceptions.contains(message); }
 };
 using Ports = std::vector<Port>;
 
-/// `a:P` and `{a, b}::P`. The `shared` channels and their messages take no prefix.
+/// Applies `a:P` or `{a, b}::P`. The `shared` channels and their messages get no prefix.
 void applyPrefixes(Ports &ports, llvm::ArrayRef<Words> prefixes, const Channels &shared);
-/// `P/{new/old}`
+/// Applies `P/{new/old}`.
 void applyRenaming(Ports &ports, const Renaming &renaming);
-/// `||N = P \ S.`, where `number` tells this use of N from all others.
+/// Applies the definition `||N = P \ S.`, where `number` identifies this use of N.
 void applyDefinition(Ports &ports, uint32_t number, Concealment concealment);
 
 } // namespace tenon::reference

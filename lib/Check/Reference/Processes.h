@@ -7,7 +7,8 @@
 
 namespace tenon::reference {
 
-/// The process that a definition is with these arguments. The file keeps it, and gets an obstacle if there is none.
+/// Expands a definition with these arguments to a process. `file` caches the result, and records an obstacle on
+/// failure.
 const Process &processOf(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, Definitions &file);
 
 /// "`property` adds a step to ERROR wherever a state lacks an action of the alphabet", and "END becomes an ordinary

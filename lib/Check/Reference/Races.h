@@ -7,10 +7,10 @@
 
 namespace tenon::reference {
 
-/// The name of a `step` is no partner, so what comes behind it belongs to Ways::reads, too.
+/// Adds the reads after the name of a `step` to Ways::reads, since such a name needs no partner.
 void addReadsOfNamedSteps(Ways &ways);
 
-/// Whether the state with these prospects and steps is a data race. The time is quadratic in their accesses.
+/// Whether the state with these offers and steps has a data race. The time is quadratic in their accesses.
 bool isRace(llvm::ArrayRef<Prospect> prospects, const Meetings &meetings);
 
 } // namespace tenon::reference

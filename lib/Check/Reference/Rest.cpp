@@ -1,4 +1,4 @@
-//===- Rest.cpp - Where a system may stand still --------------------------===//
+//===- Rest.cpp - Valid end states ----------------------------------------===//
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md, Idle states.
 //

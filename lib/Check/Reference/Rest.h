@@ -1,4 +1,4 @@
-//===- Rest.h - Where a system may stand still ----------------------------===//
+//===- Rest.h - Valid end states ------------------------------------------===//
 
 #ifndef TENON_LIB_CHECK_REFERENCE_REST_H
 #define TENON_LIB_CHECK_REFERENCE_REST_H
@@ -9,12 +9,12 @@
 
 namespace tenon::reference {
 
-/// Whether a state without steps is no deadlock (docs/semantics.md, Idle states). Each leaf has a profile, and a
-/// prospect in that state. The time is linear in the partners of all ports.
+/// Whether a state without steps is a valid end state and no deadlock (docs/semantics.md, Idle states). `profiles` and
+/// `prospects` have one entry for each leaf. The time is linear in the partners of all ports.
 bool mayRest(const Assembly &assembly, const Composition &composition, llvm::ArrayRef<Profile> profiles,
              llvm::ArrayRef<Prospect> prospects);
 
-/// Whether a state in which the leaves may rest is even the END of the whole.
+/// Whether a state for which mayRest() holds is also the END state of the whole system.
 bool isEnd(const Composition &composition, llvm::ArrayRef<Profile> profiles, llvm::ArrayRef<Prospect> prospects);
 
 } // namespace tenon::reference

@@ -1,4 +1,4 @@
-//===- Thread.cpp - Where a component stands ------------------------------===//
+//===- Thread.cpp - The execution state of a component --------------------===//
 
 #include "Thread.h"
 

@@ -1,4 +1,4 @@
-//===- Thread.h - Where a component stands --------------------------------===//
+//===- Thread.h - The execution state of a component ----------------------===//
 //
 // The state of a component is its variables and a stack with a frame for each construct that it has begun and not
 // finished. A step can end in the middle of an expression, so expressions have frames, too.
@@ -16,42 +16,43 @@
 
 namespace tenon::reference {
 
-/// A part of a variable, by the positions of the members and elements that lead to it.
+/// A part of a variable, identified by the indices of the members and elements on the path to it.
 struct Cell {
   static constexpr uint32_t Shared = ~uint32_t(0);
   uint32_t leaf = Shared; ///< The component that has the variable.
   const ast::Identifier *name = nullptr;
-  const Type *type = nullptr; ///< Of the whole variable.
+  const Type *type = nullptr; ///< The type of the whole variable.
   llvm::SmallVector<uint32_t, 2> path = {};
 };
 
-/// What a parameter by reference stands for. It does not exist if an index was outside of its array.
+/// The target of a reference parameter. It does not exist if an index was out of bounds.
 struct Referent {
   Cell cell;
   bool exists = true;
-  bool isInContainer = false; ///< Its list, option or union exists, even if it does not itself.
+  bool isInContainer = false; ///< True if the enclosing list, option or union exists, even if the target does not.
 };
 
 struct Variable {
   enum class Life : uint8_t {
     Index,    ///< A parameter of a definition, or an index of plain FSP.
     Constant, ///< The variable of a quantifier, or a parameter of a function that stands for a constant.
-    Scoped,   ///< It ends with its block.
-    Kept,     ///< It keeps its value between the executions of its block.
+    Scoped, ///< Lives until its block ends.
+    Kept, ///< Keeps its value between executions of its block.
   };
-  const ast::Identifier *name = nullptr; ///< In its declaration, which tells it from others of that name.
+  /// The identifier in the declaration, whose address distinguishes equal names.
+  const ast::Identifier *name = nullptr;
   Datum value;
   Life life = Life::Scoped;
-  std::shared_ptr<const Referent> referent = {}; ///< If there is one, only the type of `value` counts.
-  std::optional<size_t> messages = {};           ///< The items of an unshared buffer have only so many elements.
+  std::shared_ptr<const Referent> referent = {}; ///< Set for a reference. Only the type of `value` matters then.
+  std::optional<size_t> messages = {}; ///< For the items of an unshared buffer, the number of elements in use.
 
   bool isConstant() const { return life == Life::Index || life == Life::Constant; }
 };
 using Variables = std::vector<Variable>;
-/// The shared variables in the middle of a step. It is null as long as nobody has stored one.
+/// The shared variables in the middle of a step, or null if none has been written yet.
 using Memory = std::shared_ptr<Variables>;
 
-/// A value that the condition of an `assume` has got from a shared variable, or else from a call.
+/// A value that the condition of an `assume` has read from a shared variable or a call.
 struct Reading {
   Datum value;
   Cell cell = {};
@@ -59,30 +60,32 @@ struct Reading {
 };
 
 struct Frame {
-  /// A FunctionStatement stands for a call of it, and a LabelElement for working out its words.
+  /// The construct being executed. A FunctionStatement stands for a call of it, and a LabelElement for evaluating the
+  /// label.
   using Node = std::variant<const ast::ComponentDefinition *, const ast::Statement *, const ast::SimpleStatement *,
                             const ast::Declaration *, const ast::FunctionStatement *, const ast::Expr *,
                             const ast::LabelElement *, const ast::LocalProcess *, const ast::ProcessBody *,
                             const ast::Alternative *, const ast::Action *>;
-  /// The names around a frame that can be used within it.
+  /// Which enclosing names are visible inside a frame.
   enum class Sight : uint8_t { All, Component, File };
 
   Node node;
-  uint32_t phase = 0, count = 0; ///< They say how far it has got. Each construct uses them in its own way.
-  /// The rounds of a loop within a step that has failed, and those of them that a test with a value has begun. They
-  /// only enforce its limit, and so are no part of a key.
+  uint32_t phase = 0, count = 0; ///< The frame's progress. Each construct uses these in its own way.
+  /// The iterations of a loop within a step that has failed, and how many of them began with a defined condition. They
+  /// only enforce the iteration limit, so Thread::key() omits them.
   uint32_t rounds = 0, testedRounds = 0;
-  std::vector<Datum> values = {}; ///< What its operands have given so far.
+  std::vector<Datum> values = {}; ///< The values of the operands evaluated so far.
   Variables locals = {};
-  std::vector<Reading> readings = {}; ///< Of an `assume` that waits for one of them to change.
-  const Type *expected = nullptr;     ///< An expression is used as a value of this type, if that is known.
+  std::vector<Reading> readings = {}; ///< The values whose change a blocked `assume` waits for.
+  const Type *expected = nullptr; ///< The type that the context expects of an expression, or null.
   Sight sight = Sight::All;
-  bool isAtomic = false;       ///< All that happens within it is one step.
-  bool onlyComputes = false;   ///< Its statements are no steps, but its reads of shared variables are.
-  bool isInExpression = false; ///< It is a call whose value is used.
-  /// Waiting within it is no deadlock: until the next statement is done, or for as long as the frame lasts.
+  bool isAtomic = false; ///< True if everything inside the frame is one step.
+  bool onlyComputes = false; ///< True if only the frame's shared reads are steps, and its statements are not.
+  bool isInExpression = false; ///< True for a call whose result is used.
+  /// Waiting in this frame is no deadlock: until the next statement is done (`isIdle`), or until the frame ends
+  /// (`staysIdle`).
   bool isIdle = false, staysIdle = false;
-  bool hasIdleHead = false; ///< It is a loop that was entered at an idle place.
+  bool hasIdleHead = false; ///< True for a loop that was entered at an idle location.
 
   template <typename Kind> const Kind *as() const {
     const Kind *const *held = std::get_if<const Kind *>(&node);
@@ -94,21 +97,21 @@ struct Frame {
 };
 
 struct Thread {
-  std::vector<Frame> frames = {}; ///< There are none at its end.
-  Variables variables = {};       ///< Those at the top of the component.
-  uint32_t declared = 0;          ///< Control has got past the declarations of so many of them.
-  Variables kept = {};            ///< Those of blocks that it has left.
+  std::vector<Frame> frames = {}; ///< The stack, which is empty once the thread has ended.
+  Variables variables = {}; ///< The component's top-level variables.
+  uint32_t declared = 0; ///< The number of `variables` whose declarations have been executed.
+  Variables kept = {}; ///< The preserved variables of blocks that the thread has left.
   ast::LocalProcess::Mark mark = ast::LocalProcess::Mark::None;
   bool hasCrashed = false, hasRestarted = false;
-  /// A thread of a `spawn` has a step before its statements, and one behind them if its parent may join it.
+  /// A spawned thread has an extra step before its statements, and one after them if its parent may join it.
   bool isUnstarted = false, hasFinished = false;
-  bool isAsleep = false; ///< It needs a signal.
+  bool isAsleep = false; ///< True if the thread waits for a signal.
 
-  /// Remembers the variable of a block that ends.
+  /// Preserves a variable of a block that ends.
   void keep(Variable variable);
-  /// Gives a value to a cell that has none.
+  /// Initializes a cell that is still unset.
   void set(const Cell &cell, const Datum &value);
-  /// Two threads have the same key if and only if they are equal.
+  /// Serializes the state. Two threads have the same key if and only if they are equal.
   std::string key() const;
 };
 

@@ -2,8 +2,8 @@
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md and docs/components.md.
 //
-// To count the threads, Tenon follows the component's own variables, and lets shared ones and messages have any value.
-// A thread stands within the prefixes, relabellings and hidings of its parent.
+// To count the threads, Tenon tracks the component's own variables, and lets shared variables and messages have any
+// value. A thread inherits the prefixes, relabellings and hidings of its parent.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
 //===- UseFinder.h - The alphabet of a component --------------------------===//
 //
-// A component has the labels of all its code, even of code that never runs, with each call written out (Uses.cpp). An
-// index that depends on variables counts with all values between the bounds that their types give it (Bounds.cpp).
+// A component's alphabet has the labels of all its code, including dead code, with each call inlined (Uses.cpp). An
+// index that depends on variables contributes all values within the bounds that their types imply (Bounds.cpp).
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,11 +14,12 @@ namespace tenon::reference {
 
 class Machine::UseFinder {
 public:
-  /// The machine only keeps the scopes. It never takes a step.
+  /// The machine only tracks scopes, and never takes a step.
   explicit UseFinder(Machine machine) : machine(std::move(machine)), file(this->machine.file()) {}
 
   Uses run(const ast::LabelSet *extension);
-  /// The values that the types allow for the variable of a quantifier or a `choose`. Too many of them are unknown.
+  /// Returns the values that the types allow for the variable of a quantifier or `choose`, or Domain::unknown() if
+  /// there are too many.
   Domain allowedBy(const ast::IndexSpec &index);
 
 private:
@@ -70,10 +71,10 @@ private:
   Machine machine;
   Definitions &file;
   Uses found;
-  Labels prefixes{Words()}; ///< Those that the innermost call may have.
+  Labels prefixes{Words()}; ///< The possible label prefixes of the innermost call.
   bool isAtomic = false;
   bool isInFormula = false; ///< The function of the innermost call is just an expression over its parameters.
-                            /// Within a call whose bounds are wanted, this gets those of each `return`.
+                            /// Collects the bounds of each `return`, inside a call whose bounds are wanted.
   std::vector<Bounds> *returned = nullptr;
 };
 

@@ -1,4 +1,4 @@
-//===- BlindFormulas.cpp - Formulas that hold because they see nothing ----===//
+//===- BlindFormulas.cpp - Formulas that hold vacuously -------------------===//
 
 #include "BlindFormulas.h"
 

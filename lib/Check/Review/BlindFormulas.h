@@ -1,4 +1,4 @@
-//===- BlindFormulas.h - Formulas that hold because they see nothing ------===//
+//===- BlindFormulas.h - Formulas that hold vacuously ---------------------===//
 
 #ifndef TENON_LIB_CHECK_REVIEW_BLINDFORMULAS_H
 #define TENON_LIB_CHECK_REVIEW_BLINDFORMULAS_H
@@ -12,22 +12,23 @@ namespace tenon {
 /// Whether each action that a formula looks at violates it (`[]!crash`), or has to cease (`<>[]!jam`).
 bool onlyForbids(const FormulaQuestion &question, const Budget &budget);
 
-/// A formula that holds of a system, and the means to find out why.
+/// A formula that holds for a system, with the callbacks to find out whether it does so vacuously.
 struct HeldFormula {
   const FormulaQuestion &question;
   const Alphabet &occurring;
   const Budget &budget;
-  /// It took no search, because the alphabet of the system decides it.
+  /// True if the system's alphabet alone decides the formula, without a search.
   bool isSettled;
-  /// The labels of the searched system that stand for these actions.
+  /// Returns the labels of the searched system that stand for these actions.
   llvm::function_ref<std::vector<LabelId>(llvm::ArrayRef<LabelId>)> labelsOf;
-  /// Searches the system briefly for a run that violates another formula. It is nullopt if that stays open.
+  /// Searches the system briefly for a run that violates another formula. Returns nullopt if that stays undecided.
   llvm::function_ref<std::optional<bool>(const FormulaQuestion &)> isViolated;
 
-  /// The actions that the system lacks, if the formula holds only because of that: it would hold whatever the system
-  /// did with its own actions, or it fails with the actions that the system has in their place. Otherwise none.
+  /// Returns the actions that the system lacks, if the formula holds only because of that: it would hold whatever the
+  /// system did with its own actions, or it fails once the system's similar actions are substituted. Otherwise the
+  /// result is empty.
   std::vector<LabelId> absentCauses(const SystemActions &actions) const;
-  /// Whether some runs pass a `bound`.
+  /// Whether some runs exceed a `bound`.
   bool isBounded() const;
   /// Whether only infinite runs count, or only those within a bound, and the system has none.
   bool hasNoRun() const;

@@ -12,9 +12,9 @@
 
 namespace tenon {
 
-/// Looks at the processes among the participants, beside the channels of `system`.
+/// Checks the processes among the participants against the channels of `system`.
 void reviewCoveredChannels(llvm::ArrayRef<Participant> participants, llvm::StringRef system, Lowering &lowering);
-/// Looks at the property, the specification or the clauses of a question.
+/// Checks the property, the specification or the contract clauses of a question.
 void reviewCoveredChannels(const Question &question, Lowering &lowering);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- DroppedConditions.cpp - Conditions that a system is checked without -===//
+//===- DroppedConditions.cpp - Conditions that silently do not apply ------===//
 
 #include "DroppedConditions.h"
 

@@ -1,4 +1,4 @@
-//===- DroppedConditions.h - Conditions that a system is checked without --===//
+//===- DroppedConditions.h - Conditions that silently do not apply --------===//
 
 #ifndef TENON_LIB_CHECK_REVIEW_DROPPEDCONDITIONS_H
 #define TENON_LIB_CHECK_REVIEW_DROPPEDCONDITIONS_H
@@ -8,10 +8,10 @@
 
 namespace tenon {
 
-/// A requirement, a `bound` and an `initially` apply to the systems that have their variables. This refuses each that
-/// does not apply to the system of a question although that has all components and prefixes that it names, as when
-/// there are two threads `Worker` for a `Worker.x`. Requirements count only where a question asks for all of them.
-/// Returns whether there is such a condition.
+/// Reports an error for each requirement, `bound` or `initially` that does not apply to a question's system, although
+/// the system has all components and prefixes that it names. Returns whether there is one. A condition applies only to
+/// systems that have its variables, so `Worker.x` does not apply if there are two threads `Worker`. Requirements count
+/// only if a question asks for all of them.
 bool refuseDroppedConditions(llvm::ArrayRef<Question> questions, Lowering &lowering);
 
 } // namespace tenon

@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Whether a condition has this value for all values of its variables' types. It tries a few thousand at most, and is
-/// false if that does not settle it.
+/// Whether a condition has this value for all values of its variables' types. Tries at most a few thousand valuations,
+/// and returns false if that does not settle it.
 bool isAlways(bool value, Term condition, const ProgramSystem &system);
 
 /// Whether the initializers of its variables give a condition this value.

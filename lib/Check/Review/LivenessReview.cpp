@@ -1,4 +1,4 @@
-//===- LivenessReview.cpp - Formulas and progress tests that see nothing --===//
+//===- LivenessReview.cpp - Vacuous formulas and progress tests -----------===//
 //
 // A formula or progress test is not called vacuous under `--system`, or if the default checks cover several systems,
 // since it may be meant for another one.

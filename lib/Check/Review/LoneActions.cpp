@@ -1,6 +1,6 @@
 //===- LoneActions.cpp - Actions that lack their partner ------------------===//
 //
-// Most actions that a process does alone are meant so. A warning needs a sign that this one is not.
+// Most actions that a process does alone are intentional. So a warning requires evidence that a partner is missing.
 //
 //===----------------------------------------------------------------------===//
 

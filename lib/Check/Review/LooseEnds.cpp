@@ -1,4 +1,4 @@
-//===- LooseEnds.cpp - Compositions that connect too little ---------------===//
+//===- LooseEnds.cpp - Unconnected channels and processes -----------------===//
 //
 // A system with `spawn` is a whole program, so an open channel is refused there. It is reported under `check Main;`,
 // and where a single component is searched for deadlocks or stuck threads. Other compositions may be open on purpose,

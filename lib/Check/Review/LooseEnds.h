@@ -1,4 +1,4 @@
-//===- LooseEnds.h - Compositions that connect too little -----------------===//
+//===- LooseEnds.h - Unconnected channels and processes -------------------===//
 
 #ifndef TENON_LIB_CHECK_REVIEW_LOOSEENDS_H
 #define TENON_LIB_CHECK_REVIEW_LOOSEENDS_H

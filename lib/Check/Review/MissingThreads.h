@@ -7,11 +7,12 @@
 
 namespace tenon {
 
-/// Refuses copies of a component that do an action as one step, because they have no prefixes of their own. It is only
-/// a remark if they have no other way to cooperate.
+/// Reports an error if copies of a component synchronize on an action because they have no prefixes of their own. It is
+/// only a remark if they have no other way to cooperate.
 void reviewJointActions(const SystemActions &actions, Lowering &lowering);
 
-/// Refuses `w[2]:Worker`, if the model has no other `w`. A system without components gets only a remark.
+/// Reports an error for `w[2]:Worker`, which makes only one thread, if the model has no other `w`. A system without
+/// components gets only a remark.
 void reviewSingleCopies(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon

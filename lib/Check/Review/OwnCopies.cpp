@@ -1,4 +1,4 @@
-//===- OwnCopies.cpp - What prefixes keep apart ---------------------------===//
+//===- OwnCopies.cpp - Channels that prefixes duplicate by mistake --------===//
 
 #include "OwnCopies.h"
 

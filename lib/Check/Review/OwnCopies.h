@@ -1,4 +1,4 @@
-//===- OwnCopies.h - What prefixes keep apart -----------------------------===//
+//===- OwnCopies.h - Channels that prefixes duplicate by mistake ----------===//
 
 #ifndef TENON_LIB_CHECK_REVIEW_OWNCOPIES_H
 #define TENON_LIB_CHECK_REVIEW_OWNCOPIES_H
@@ -7,7 +7,8 @@
 
 namespace tenon {
 
-/// Refuses the channels and providers on which threads cannot meet, because each prefix has its own copy.
+/// Reports an error for each channel or provider through which threads cannot communicate, because each prefix has its
+/// own copy.
 void refuseOwnCopies(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon

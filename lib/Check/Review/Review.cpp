@@ -1,4 +1,4 @@
-//===- Review.cpp - What a verdict alone would hide -----------------------===//
+//===- Review.cpp - Detecting misleading verdicts -------------------------===//
 //
 // The alphabets decide most vacuous goals. If the system has an action of the property but may never reach it, a
 // bounded search looks for that action. If the search ends undecided, or the action is hidden, the verdict stands.

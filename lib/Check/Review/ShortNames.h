@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// For each name of a component, such as `SYSTEM.{a,b}::one:LOCK`, the shortest one that fits no other: the
-/// composites around it, the sharing and the prefixes are each left out where they are not needed.
+/// Maps each component name, such as `SYSTEM.{a,b}::one:LOCK`, to its shortest unambiguous form. The enclosing
+/// composites, the sharing and the prefixes are each dropped if they are not needed.
 llvm::StringMap<std::string> shortNames(llvm::ArrayRef<llvm::StringRef> names);
 
 } // namespace tenon

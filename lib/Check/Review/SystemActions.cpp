@@ -1,4 +1,4 @@
-//===- SystemActions.cpp - The actions of a system, and those like them ---===//
+//===- SystemActions.cpp - A system's actions, and lookup of similar names -===//
 
 #include "SystemActions.h"
 

@@ -1,4 +1,4 @@
-//===- SystemActions.h - The actions of a system, and those like them -----===//
+//===- SystemActions.h - A system's actions, and lookup of similar names --===//
 
 #ifndef TENON_LIB_CHECK_REVIEW_SYSTEMACTIONS_H
 #define TENON_LIB_CHECK_REVIEW_SYSTEMACTIONS_H
@@ -28,35 +28,39 @@ public:
   const std::string system;
   const std::vector<Participant> participants;
 
-  /// Whether there is something beside properties.
+  /// Whether the system has participants other than properties.
   bool hasProcesses() const { return !uses.empty(); }
-  /// The text of a label, hidden or not.
+  /// Returns the text of a label, whether it is hidden or not.
   llvm::StringRef nameOf(LabelId label) const { return table.plainText(label); }
   LabelPath pathOf(LabelId label) const { return table.path(label); }
-  /// The processes and components that have a label, or the channel that it is a value of. Properties do not count.
+  /// Returns the processes and components that have a label, or the channel that it is a value of. Properties do not
+  /// count.
   llvm::ArrayRef<Use> usesOf(LabelId label) const;
   bool isDone(LabelId label) const;
 
-  // Each of these finds labels of processes that resemble a name. They find none if there are more than 50,000.
+  // The next functions find labels of processes that resemble a name. They find none if the system has over 50,000
+  // labels.
   bool isCompared() const { return !byName.empty(); }
   llvm::ArrayRef<LabelId> named(LabelPath name) const;
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> respelt(LabelPath name) const;
-  /// With a prefix or an index more, or less.
+  /// Returns the labels that have one prefix or index more, or one less.
   std::vector<LabelId> reprefixed(LabelPath name) const;
-  /// What the system calls an action that a definition writes in this way.
+  /// Returns the system's names for an action that a definition calls `written`.
   llvm::ArrayRef<LabelId> renamedFrom(LabelId written) const;
-  /// Those that differ only in the prefix, if nothing in the system has the prefix of this name.
+  /// Returns the labels that differ only in the prefix, if nothing in the system has the prefix of this name.
   std::vector<LabelId> underKnownPrefixes(LabelPath name) const;
-  /// What was most likely meant by a label that the system lacks: those that are reprefixed(), or else a near spelling.
+  /// Returns the likely intended labels for one that the system lacks: the result of reprefixed(), or else a similar
+  /// spelling.
   std::vector<LabelId> meantBy(LabelId absent) const;
-  /// With one number that is larger or smaller by one.
+  /// Returns the labels in which one number is off by one.
   std::vector<LabelId> shifted(LabelPath name) const;
 
-  /// `p[1..2].enter`, shortened if it would fill more than a line.
+  /// Describes labels as in `p[1..2].enter`, shortened if that would fill more than a line.
   std::string describe(llvm::ArrayRef<LabelId> labels) const { return describeActions(labels, table); }
-  /// `the system does p[1..2].enter`, for labels that it does not have; empty if nothing resembles them.
+  /// Returns a hint such as `the system does p[1..2].enter` for absent labels, or an empty string if nothing resembles
+  /// them.
   std::string describeLikely(llvm::ArrayRef<LabelId> absent) const;
-  /// Why a property has seen nothing: `MUTEX watches enter, but the system does p[1..2].enter`.
+  /// Explains why a property saw nothing, as in `MUTEX watches enter, but the system does p[1..2].enter`.
   std::string describeUnseen(const std::string &property, llvm::ArrayRef<LabelId> watched) const;
 
 private:
@@ -68,7 +72,7 @@ private:
   LabelSpelling spelling;
   llvm::StringMap<llvm::SmallVector<LabelId, 1>> byName, byShortening;
   llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> byWritten;
-  mutable llvm::StringMap<std::vector<LabelId>> byVerb; ///< By their last names. It is filled when it is first needed.
+  mutable llvm::StringMap<std::vector<LabelId>> byVerb; ///< The labels by their last name. Filled on first use.
 };
 
 } // namespace tenon

@@ -11,10 +11,10 @@ namespace tenon {
 /// Says whether a fluent is known to have a value.
 using FluentTest = llvm::function_ref<bool(uint32_t fluent, bool value)>;
 
-/// Whether a formula is small enough for the two functions below to take next to no time.
+/// Whether a formula is small enough for the two functions below to take negligible time.
 bool isShortFormula(const TemporalFormula &formula);
 
-/// Whether a formula is true however its actions and fluents come and go, apart from the fluents that are fixed.
+/// Whether a formula holds for all sequences of its actions and fluents, given the values of the fixed fluents.
 bool isTautology(const TemporalFormula &formula, FluentTest isFixed, const Budget &budget);
 
 /// Whether the fluents of the first state give a formula this value, whatever follows.

@@ -1,4 +1,4 @@
-//===- TrivialGoals.cpp - Goals that ask next to nothing ------------------===//
+//===- TrivialGoals.cpp - Trivial goals -----------------------------------===//
 
 #include "TrivialGoals.h"
 

@@ -1,4 +1,4 @@
-//===- TrivialGoals.h - Goals that ask next to nothing --------------------===//
+//===- TrivialGoals.h - Trivial goals -------------------------------------===//
 
 #ifndef TENON_LIB_CHECK_REVIEW_TRIVIALGOALS_H
 #define TENON_LIB_CHECK_REVIEW_TRIVIALGOALS_H
@@ -8,9 +8,9 @@
 
 namespace tenon {
 
-/// Remarks on what a question asks, if that looks only at the first state or is true whatever the system does. A
-/// formula that holds and seems to lack a `[]` becomes vacuous. Nothing is searched. `results` is empty if the question
-/// is not going to be answered.
+/// Remarks on a question that looks only at the initial state, or that holds whatever the system does. A formula that
+/// holds and seems to lack a `[]` is marked as vacuous. Does no search. `results` is empty if the question will not be
+/// answered.
 void reviewTrivialGoals(const Question &question, llvm::MutableArrayRef<Answer> results, Lowering &lowering);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- UnaskedFaults.cpp - Faults that no check asks about ----------------===//
 //
-// The search behind a priority only gives a warning, so it gets a fixed number of states, or a share of those of the
-// check. The search for ERROR decides the exit code, and has no limit of its own.
+// The search for faults that a priority masks only gives a warning, so it is limited to a fixed number of states, or to
+// a share of the check's states. The search for ERROR decides the exit code, and has no limit of its own.
 //
 //===----------------------------------------------------------------------===//
 

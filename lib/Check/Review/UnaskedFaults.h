@@ -11,12 +11,12 @@ namespace tenon {
 /// `checked` is a result about the system, or null.
 void warnOfMaskedFaults(llvm::StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options);
 
-/// Asks whether the system of a result can reach ERROR. Returns that answer, unless it holds. If `checked` is not as
-/// wanted anyway, the search is short and only a violation is returned.
+/// Checks whether the system of a result can reach ERROR, and returns that answer unless the system is safe. If
+/// `checked` already fails its expectation, the search is short and only a violation is returned.
 std::optional<Answer> uncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
                                      const CheckOptions &options);
 
-/// The trace of a run on one line, for a note of a warning.
+/// Formats a run's trace on one line, for a note of a warning.
 std::string traceNote(const Run &run);
 
 } // namespace tenon

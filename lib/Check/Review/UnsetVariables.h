@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Makes a remark if no statement that sets a variable of this invariant, which holds, ever runs. The search usually
-/// meets one after a few steps, and is kept in proportion to the one that has proved the invariant.
+/// Remarks on an invariant that holds although no statement that sets one of its variables ever runs. The search
+/// usually finds such a statement within a few steps, and its work is proportional to that of the invariant's proof.
 void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const CheckOptions &options);
 
 } // namespace tenon

@@ -9,8 +9,8 @@
 namespace tenon {
 
 /// Reports the invariants, and the other requirements of the main file, that none of these questions checks. They are
-/// refused if the questions include `check S;`, or the default checks of a model with components. Otherwise they get a
-/// remark. Returns whether something was refused. There must be a question.
+/// errors if the questions include `check S;`, or the default checks of a model with components, and otherwise remarks.
+/// Returns whether there was an error. `questions` must not be empty.
 bool refuseUnusedProperties(llvm::ArrayRef<Question> questions, Lowering &lowering);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- WrongNames.cpp - Goals that watch another action than they mean ----===//
+//===- WrongNames.cpp - Goals that name the wrong action ------------------===//
 
 #include "WrongNames.h"
 

@@ -1,9 +1,9 @@
-//===- WrongNames.h - Goals that watch another action than they mean ------===//
+//===- WrongNames.h - Goals that name the wrong action --------------------===//
 //
 // A goal can pass because it overlooks actions of the system, in two ways. It may name an action that the system lacks,
-// while the system does a similar one that the goal does not name. Such a result becomes vacuous. Or it may name an
-// action of a component that is not spawned, which threads also do under their prefixes. That is refused. The comment
-// `// tenon: allow absent-action` lifts both, at the goal or at the requirement. Nothing is searched.
+// while the system does a similar one that the goal does not name. Such a result is marked as vacuous. Or it may name
+// an action of an unspawned component, which spawned threads also do under their prefixes. That is an error. The
+// comment `// tenon: allow absent-action` at the goal or the requirement disables both checks. Neither needs a search.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,8 +20,8 @@ namespace tenon {
 void reviewNames(Answer &result, llvm::StringRef requirement, llvm::ArrayRef<LabelId> alphabet,
                  const SystemActions &actions, Lowering &lowering);
 
-/// Reviews a result if it is that of an assertion or a progress test. An action counts only if further occurrences
-/// could change the verdict, so `done` does not in a `<>done` that holds.
+/// Reviews the result of an assertion or a progress test, and ignores others. An action counts only if further
+/// occurrences could change the verdict, so `done` does not count in a `<>done` that holds.
 void reviewNamesInFormula(Answer &result, const Question &question, const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- ChannelFaults.cpp - Messages that shared channels lose or duplicate -===//
 //
-// Nothing in a transition says that it loses its message, since the ways through a statement are simplified together.
-// So a step has lost one if another way through its statement ends in the same state, but with a longer queue.
+// A transition does not record that it loses its message, since the paths through a statement are simplified together.
+// So a step has lost a message if another path through its statement ends in the same state, but with a longer queue.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- DeclaredVariables.cpp - Columns put together again -----------------===//
+//===- DeclaredVariables.cpp - Reassembling source variables --------------===//
 
 #include "tenon/Check/Runs/DeclaredVariables.h"
 

@@ -1,4 +1,4 @@
-//===- Endings.cpp - Why a run goes no further ----------------------------===//
+//===- Endings.cpp - Explaining why a run ends ----------------------------===//
 
 #include "Recorder.h"
 #include "tenon/Check/Runs/QueueTexts.h"

@@ -7,7 +7,8 @@
 
 namespace tenon {
 
-/// Changes the values of variables other than `kept` so that `initially` holds. It changes none if it finds no way.
+/// Changes the values of variables other than `kept` so that `initially` holds. Changes nothing if it finds no
+/// solution.
 void fitToInitially(const ProgramSystem &system, llvm::MutableArrayRef<DataValue> values,
                     std::optional<VariableId> kept = std::nullopt);
 

@@ -1,4 +1,4 @@
-//===- QueueTexts.cpp - Channels as people see them -----------------------===//
+//===- QueueTexts.cpp - Printing the contents of channels -----------------===//
 
 #include "tenon/Check/Runs/QueueTexts.h"
 

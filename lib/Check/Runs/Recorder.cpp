@@ -1,4 +1,4 @@
-//===- Recorder.cpp - A run in the making ---------------------------------===//
+//===- Recorder.cpp - Recording and describing a run ----------------------===//
 
 #include "Recorder.h"
 

@@ -1,4 +1,4 @@
-//===- Recorder.h - A run in the making -----------------------------------===//
+//===- Recorder.h - Recording and describing a run ------------------------===//
 
 #ifndef TENON_LIB_CHECK_RUNS_RECORDER_H
 #define TENON_LIB_CHECK_RUNS_RECORDER_H
@@ -13,44 +13,45 @@
 
 namespace tenon {
 
-/// The value of a term of a step, in the state before it.
+/// Evaluates a term of a step in the state before that step.
 DataValue valueIn(const ConcreteState &state, llvm::ArrayRef<DataValue> inputs, Term term);
-/// A null condition holds.
+/// Whether the condition holds in the state. A null condition always holds.
 bool holdsIn(const ConcreteState &state, Term condition, llvm::ArrayRef<DataValue> inputs = {});
 std::vector<DataValue> messageOf(const ConcreteState &state, const SystemStep &step, llvm::ArrayRef<DataValue> inputs);
-/// The state after a step, or nothing if its guard does not hold.
+/// Returns the state after a step, or nullopt if its guard is false.
 std::optional<ConcreteState> successorOf(const ConcreteState &state, const SystemStep &step,
                                          llvm::ArrayRef<DataValue> inputs);
-/// The state in which each variable without an initializer has the value nearest to zero.
+/// Returns the initial state in which each variable without an initializer has the value nearest to zero.
 ConcreteState leastInitialState(const ProgramSystem &system);
-/// The state in which a run of this system begins.
+/// Returns the state in which a run of this system begins.
 ConcreteState firstStateOf(const Run &run, const ProgramSystem &system);
-/// The names of those who take part in a step from this place.
+/// Returns the names of the participants of a step from the locations `from`.
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
-/// As describeStep(), but for people: an assignment, an `assert` and an `assume` read as they do in the source.
+/// Like describeStep(), but user-visible: an assignment, an `assert` and an `assume` read as they do in the source.
 std::string writtenStep(const ProgramSystem &system, const SystemStep &step);
-/// The text of a step with the indices of its label in brackets, as the source has them: `t[1].ask`. Steps that only
-/// processes take keep the spelling of LTSA.
+/// Rewrites a step's text with the indices of its label in brackets, as in the source: `t[1].ask`. Steps that only
+/// processes take keep LTSA's spelling.
 std::string withWrittenIndices(std::string text, const ProgramSystem &system,
                                llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers);
-/// The action or channel of a step that the system hides. It is empty for any other step.
+/// Returns the action or channel of a step that the system hides, or an empty string for any other step.
 std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step);
-/// What a step reads of the shared variables, such as `turn = 1`. It is empty if it reads none. All that it reads of
-/// them is added to `elements`.
+/// Describes the shared values that a step reads, such as `turn = 1`, or returns an empty string. Appends all shared
+/// elements that it reads to `elements`.
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state,
                           std::vector<std::pair<VariableId, size_t>> *elements = nullptr);
-/// Whether sharedReadsOf() tells the value of this variable.
+/// Whether sharedReadsOf() reports the value of this variable.
 bool isToldAsRead(VariableId id, const ProgramSystem &system);
-/// Joins the first few of such texts.
+/// Joins the first few texts of `reads`.
 std::string fewReadsOf(llvm::ArrayRef<std::string> reads);
-/// What stands behind the text of a step that chooses a record, as in ` (with m = {id: 1})`. It is empty for other
+/// Returns the suffix for the text of a step that chooses a record, such as ` (with m = {id: 1})`. Empty for other
 /// steps.
 std::string namedAsidesOf(const ProgramSystem &system, const SystemStep &step);
 
-/// The parts of a guard without inputs that all have to become true, each with the value that its term needs.
+/// Returns the unsatisfied conjuncts of a guard without inputs, each with the truth value that its term needs.
 std::vector<std::pair<Term, bool>> unmetPartsOf(Term guard, const ConcreteState &state);
 
-/// Takes steps and writes down what they do. Searches and people make their runs with it, so both read alike.
+/// Executes steps and records their descriptions. Searches and interactive simulation both use it, so their runs read
+/// alike.
 class Recorder {
 public:
   explicit Recorder(std::shared_ptr<const Network> network, Run::Detail detail = Run::Detail::Whole);
@@ -66,14 +67,14 @@ public:
   size_t finishPart();
   /// Describes the steps of a log from `at` to the position `end`, as Run::Omission::marks get them, and advances `at`.
   static Run pieceOf(const StepLog &log, StepLog::Checkpoint &at, size_t end);
-  /// Forgets all but the first steps, in time linear in their number.
+  /// Truncates the run to its first `steps` steps, in time linear in that number.
   void goBack(size_t steps);
 
   const Run &run() const { return recorded; }
   const Configuration &configuration() const { return states; }
   const ConcreteState &state() const { return now; }
   std::vector<Valuation> values() const;
-  /// The run so far, with what there is to say if it ends in this way.
+  /// Returns the run so far, with the explanation for this ending.
   Run endedBy(Run::Ending ending) const &;
   Run endedBy(Run::Ending ending) &&;
 
@@ -85,7 +86,7 @@ private:
     ConcreteState before;
   };
 
-  /// The steps that are not described yet, and what takes part in any of them.
+  /// The steps that are not described yet, with the components, transitions and variables that they involve.
   struct Middle {
     StepLog log;
     StepLog::Checkpoint older, newer;
@@ -94,7 +95,7 @@ private:
     std::set<VariableId> changed = {};
   };
 
-  /// Says whether the next step goes to `middle`, which it then has prepared.
+  /// Returns whether the next step is only logged, and prepares `middle` if so.
   bool logsNextStep();
   /// Takes a step of the programs that is only logged.
   void pass(const SystemStep &step, ConcreteState after);
@@ -113,7 +114,7 @@ private:
 
   Run recorded;
   Run::Detail detail;
-  size_t startOfPart = 0; ///< Where the trace or the cycle that is being recorded begins.
+  size_t startOfPart = 0; ///< The index at which the current trace or cycle begins.
   std::optional<Middle> middle;
   Configuration states;
   ConcreteState now;
@@ -122,22 +123,22 @@ private:
   std::map<Place, std::vector<SystemStep>> stepsAt;
 };
 
-/// What a constraint of the monitor of an invariant or a target, which can be taken now, says about the recorder's
-/// state.
+/// Describes what an enabled constraint of the monitor of an invariant or target says about the recorder's state.
 Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder);
 
-/// These are runOf() for a system with choices. A Recorder takes only copies.
+/// These implement runOf() for a system with ProgramAction::choices, which they expand into copies, as a Recorder
+/// requires.
 Run runOfCopies(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail);
 Run runOfCopies(const Network &graph, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle, Run::Detail detail);
 
-/// unwatchedRun() for moves of `watched`, which begin with these values.
+/// Like unwatchedRun(), but for moves of the system `watched` that begin with these values.
 Run unwatchedRun(const ProgramSystem &watched, llvm::ArrayRef<Valuation> initialValues,
                  const InternedVector<ConcreteMove> &moves, std::shared_ptr<const ProgramSystem> system,
                  Run::Detail detail);
-/// The detail with which a run that is made of this one is to be recorded.
+/// Returns the detail with which to record a run that is derived from this one.
 Run::Detail detailOf(const Run &run);
 
-/// The step at a position that counts on through the cycle.
+/// Returns the step at a position. Positions continue from the trace into the cycle.
 inline const Run::Step &stepAt(const Run &run, size_t position) {
   return position < run.trace.size() ? run.trace[position] : run.cycle[position - run.trace.size()];
 }
@@ -147,19 +148,19 @@ inline const ConcreteMove &moveAt(const Run &run, size_t position) {
 
 Run::Ending endingOf(ReplayOutcome outcome);
 
-/// How the leaves stand in a state without steps.
+/// These describe the status of each process or component in a state without steps.
 std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &states);
 std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
                                 llvm::function_ref<std::string(uint32_t)> nameOf);
 
-/// Says of a leaf that it only computes and reads on this cycle, at the statement that comes first in the source.
+/// Marks a leaf as spinning (only computing and reading) on this cycle, at its first such statement in the source.
 void describeSpin(Run::Leaf &leaf, llvm::ArrayRef<Run::Step> cycle);
 
-/// Why a transition has gone to ERROR in this state, given the values that it has received.
+/// Explains why a transition went to ERROR in this state, given the values that it received.
 Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &transition, const ConcreteState &state,
                        llvm::ArrayRef<DataValue> received);
 
-/// Whether it is the provider of shared variables, which people are not shown.
+/// Whether the component is the provider of shared variables, which reports do not show.
 bool providesShared(const Component &component);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- RecorderOmissions.cpp - How a recorder omits steps -----------------===//
 //
-// A recorder does not know how many steps will come. So behind the first ones it only logs them, and keeps two recent
-// checkpoints. At the end it returns to the older one, and describes the rest.
+// A recorder does not know how many steps will come. So after the first steps it only logs them, and keeps two recent
+// checkpoints. At the end it returns to the older checkpoint, and describes the remaining steps.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- Regrouping.cpp - Runs with few changes of threads ------------------===//
+//===- Regrouping.cpp - Reordering runs to reduce context switches --------===//
 
 #include "tenon/Check/Runs/Regrouping.h"
 

@@ -25,10 +25,11 @@ struct StepLog {
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
   Checkpoint start;
-  /// Each step of the network has its two labels and the number of its movers, and then each mover with its target.
+  /// For each step of the network: its two labels, the number of participants, and then each participant with its
+  /// target.
   std::vector<uint32_t> inNetwork = {};
-  InternedVector<SystemStep> steps = {};   ///< It is empty if there is a network.
-  InternedVector<ConcreteMove> moves = {}; ///< Each step has one, which is empty if no program moves.
+  InternedVector<SystemStep> steps = {}; ///< Empty if there is a network.
+  InternedVector<ConcreteMove> moves = {}; ///< One entry for each step, which is empty if no program moves.
 };
 
 /// Visits Run::Step::inNetwork of all steps, including the omitted ones, until `visit` returns false.

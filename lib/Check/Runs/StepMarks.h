@@ -1,4 +1,4 @@
-//===- StepMarks.h - What people are told about the steps of a model ------===//
+//===- StepMarks.h - User-visible annotations of steps --------------------===//
 
 #ifndef TENON_LIB_CHECK_RUNS_STEPMARKS_H
 #define TENON_LIB_CHECK_RUNS_STEPMARKS_H
@@ -14,8 +14,9 @@ namespace tenon {
 /// `Guest[0].arrive` for `Guest.0.arrive`.
 void writeAsInSource(Run &run);
 
-/// Adds `(lost)` or `(duplicated)` to the steps in which a shared channel does that to a message. The buffer of any
-/// other channel has its own transitions for this. If the system has such channels, each send is tried in all its ways.
+/// Adds `(lost)` or `(duplicated)` to the steps in which a shared channel loses or duplicates a message. The buffer of
+/// any other channel has its own transitions for this. If the system has such channels, all paths through each send are
+/// tried.
 void markFaultsOfChannels(Run &run);
 
 /// Sets Run::Step::bookkeeping, in time linear in the run and the source. A run with loops is replayed for this.

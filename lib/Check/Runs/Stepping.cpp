@@ -1,4 +1,4 @@
-//===- Stepping.cpp - What a page needs to step by hand -------------------===//
+//===- Stepping.cpp - Data for stepping through a system in HTML ----------===//
 
 #include "tenon/Check/Runs/Stepping.h"
 

@@ -1,4 +1,4 @@
-//===- UnwatchedRuns.cpp - Runs without what has watched them -------------===//
+//===- UnwatchedRuns.cpp - Removing the monitor from a run ----------------===//
 
 #include "Recorder.h"
 

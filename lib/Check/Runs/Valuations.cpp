@@ -1,4 +1,4 @@
-//===- Valuations.cpp - Values in the words of the source -----------------===//
+//===- Valuations.cpp - Printing values in source syntax ------------------===//
 
 #include "tenon/Check/Runs/Run.h"
 

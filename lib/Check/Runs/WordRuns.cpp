@@ -1,4 +1,4 @@
-//===- WordRuns.cpp - A run that does a word ------------------------------===//
+//===- WordRuns.cpp - Finding a run with a given trace --------------------===//
 
 #include "tenon/Check/Runs/WordRuns.h"
 

@@ -1,4 +1,4 @@
-//===- WrittenSteps.cpp - Steps in the words of the source ----------------===//
+//===- WrittenSteps.cpp - Printing steps in source syntax -----------------===//
 
 #include "Recorder.h"
 #include "StepMarks.h"

@@ -1,10 +1,9 @@
 //===- tenon/Check/Certify/Certify.h - The independent checker ------------===//
 //
-// These functions check verdicts again from the definitions: configurations of the network are enumerated by the
-// interpreter of Search/Interpreter.h, and formulas are read as they are written. Nothing is shared with the searches
-// and with the translation of formulas to automata. It is slow (tens of thousands of configurations a second) and
-// serves
-// `--certify`.
+// These functions check verdicts again from the definitions, for `--certify`. The interpreter of Search/Interpreter.h
+// enumerates the configurations of the network, and formulas are evaluated as written. No code is shared with the
+// searches or with the translation of formulas to automata. The check is slow: tens of thousands of configurations a
+// second.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,18 +20,19 @@ namespace tenon {
 /// The number of configurations up to which verdicts on progress and formulas are checked again.
 constexpr size_t MaxCertifiedConfigurations = 20000;
 
-/// Whether no reachable state of the network has the outcome (Deadlock or Error). Returns nullopt when the budget ends.
+/// Checks that no reachable state of the network has the outcome (Deadlock or Error). Returns nullopt if the budget
+/// ends.
 std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome, const Budget &budget,
                                    uint64_t maxMoves = UINT64_MAX);
 
-/// What was found for one of the requirements of a search.
+/// What a progress search has reported for one of its requirements.
 struct ProgressClaim {
   const ProgressRequirement &requirement;
-  /// The reported sets, which for a search are some of those that violate the requirement.
+  /// The reported terminal sets. A search may report only some of those that violate the requirement.
   std::vector<const TerminalSet *> sets;
-  /// How many sets violate the requirement in all; nullopt: not claimed.
+  /// The total number of terminal sets that violate the requirement, or nullopt if no number is claimed.
   std::optional<uint64_t> count;
-  /// Where these change the terminal sets, the claim is about the sets that searchStarvation() describes.
+  /// The thread roles. If they change the terminal sets, the claim is about the sets that searchStarvation() describes.
   const ThreadRoles *threads = nullptr;
 };
 
@@ -43,14 +43,14 @@ struct ProgressClaim {
 /// budget ended. The count of a network that is too large is not checked if there is one at all.
 std::optional<bool> certifyProgress(const Network &network, const ProgressClaim &claim, const Budget &budget);
 
-/// A formula, and when it holds.
+/// A temporal formula, with the semantics under which it is checked.
 struct FormulaQuestion {
   const Model &model;
   const TemporalFormula &formula;
   Choice choice = Choice::Fair;
-  /// Only finite prefixes are asked about, whether or not they go on.
+  /// True if only finite prefixes are checked, whether or not they extend to an infinite run.
   bool byPrefix = false;
-  const ThreadRoles *threads = nullptr; ///< Choice::Weak needs them, and so do bounds and spurious wakeups.
+  const ThreadRoles *threads = nullptr; ///< Required for Choice::Weak, bounds and spurious wakeups.
 };
 
 /// Checks whether the formula holds. With fair choice it must hold with probability 1, where runs that end go on
@@ -70,8 +70,9 @@ std::optional<bool> certifyFormula(const Network &network, const FormulaQuestion
 std::optional<bool> certifyViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                      const Budget &budget);
 
-/// Checks what searchStuck() has found: that no thread is stuck in any reachable configuration, or that the run leads
-/// to one in which the named threads are. Returns nullopt if the network is too large or the budget ended.
+/// Checks the result of searchStuck(): that no thread is stuck in any reachable configuration, or that the run leads to
+/// a configuration in which the named threads are stuck. Returns nullopt if the network is too large or the budget
+/// ended.
 std::optional<bool> certifyStuck(const Network &network, const ThreadRoles &threads, const StuckSearch &claim,
                                  const Budget &budget);
 

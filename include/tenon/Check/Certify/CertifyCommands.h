@@ -1,4 +1,4 @@
-//===- tenon/Check/Certify/CertifyCommands.h - Checks of a set of states with data -===//
+//===- tenon/Check/Certify/CertifyCommands.h - Certifying a set of states with data -===//
 
 #ifndef TENON_CHECK_CERTIFY_CERTIFYCOMMANDS_H
 #define TENON_CHECK_CERTIFY_CERTIFYCOMMANDS_H
@@ -8,11 +8,12 @@
 
 namespace tenon {
 
-/// Whether the set has the initial states, no command leads out of it, and it has no deadlock, or else no violation.
-/// Each level of the set has one cell in the place of its components, and 32-bit numbers in the place of their states.
+/// Checks that `set` is an inductive invariant: it contains the initial states, is closed under all commands, and
+/// contains no deadlock (if `isDeadlock`) or no violation (otherwise). Each level of the diagram stands for one cell
+/// instead of components, and its values are 32-bit numbers instead of states.
 ///
-/// It shares only the commands with the search. It splits the set by the values of their terms, and takes one image
-/// under each. Returns nullopt if the budget ends or a term is very deep.
+/// The check shares only the commands with the search. It partitions the set by the values of a command's terms, and
+/// computes one image for each part. Returns nullopt if the budget ends or a term is very deep.
 std::optional<bool> certifyCommands(const CommandSystem &system, const StateDiagram &set, bool isDeadlock,
                                     const Budget &budget);
 

@@ -1,8 +1,8 @@
-//===- tenon/Check/Certify/CertifyDiagram.h - Checks of a set of states ---===//
+//===- tenon/Check/Certify/CertifyDiagram.h - Certifying a symbolic set of states -===//
 //
-// A search on decision diagrams hands over the set that it has found, as plain data. These functions check it by images
-// under the rules of the network, which they read off the components. They have a few operations on diagrams of their
-// own, and share only the rule of rest with the search.
+// A search on decision diagrams exports its set of reachable states as plain data. These functions check that set by
+// computing its images under the synchronization rules, which they derive from the components. They have their own
+// diagram operations, and share with the search only the rule for when a state without steps is no deadlock.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +13,8 @@
 
 namespace tenon {
 
-/// A set of states of a network. Each path from the first node of the first level through all levels is one of them.
+/// A set of network states as a decision diagram. Each path from the first node of the first level through all levels
+/// is one state.
 struct StateDiagram {
   struct Level {
     std::vector<uint32_t> components;         ///< Each component belongs to one level.
@@ -26,13 +27,14 @@ struct StateDiagram {
   std::vector<StateId> recurring = {};
 };
 
-/// Whether the set has the initial state, no step leads from it to a state outside, and it has none of the faults,
-/// which are Deadlock and Error. It takes one image under each rule. Returns nullopt if the budget ends.
+/// Checks that the set contains the initial state, is closed under all steps, and has none of the `faults` (Deadlock or
+/// Error). Computes one image per synchronization rule. Returns nullopt if the budget ends.
 std::optional<bool> certifyInvariant(const Network &network, const StateDiagram &set,
                                      llvm::ArrayRef<ReplayOutcome> faults, const Budget &budget);
 
-/// Whether the set is such an invariant without ERROR, and each terminal set in it meets the requirements. It repeats
-/// images until nothing is added, and returns nullopt if that takes more than some seconds' work or the budget ends.
+/// Checks that the set is an inductive invariant without ERROR, and that each terminal set in it meets the
+/// requirements. Iterates images to a fixpoint, and returns nullopt if that takes more than a few seconds of work or
+/// the budget ends.
 std::optional<bool> certifyProgress(const Network &network, const StateDiagram &set,
                                     llvm::ArrayRef<ProgressRequirement> requirements, const Budget &budget);
 

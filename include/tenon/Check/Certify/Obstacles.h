@@ -9,11 +9,11 @@ namespace tenon {
 
 struct FormulaCertificate {
   std::optional<bool> result;
-  /// What the independent check cannot do, if that is why there is no result. Otherwise a size or the budget is.
+  /// The unsupported feature that prevented a result. Empty if the cause was the system's size or the budget.
   llvm::StringRef obstacle = {};
 };
 
-/// The results of certifyFormula() and certifyViolation(), each with its obstacle.
+/// These are like certifyFormula() and certifyViolation(), but also say why there is no result.
 FormulaCertificate certificateOfFormula(const Network &network, const FormulaQuestion &question, const Budget &budget);
 FormulaCertificate certificateOfViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                           const Budget &budget);

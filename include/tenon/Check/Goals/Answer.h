@@ -24,7 +24,7 @@ class Engine;
 
 enum class Verdict { Holds, Violated, Unknown };
 
-/// What was asked; the names are those of the JSON output.
+/// The kind of check that an answer belongs to. The names match the JSON output.
 enum class CheckKind {
   Deadlock,
   Safety,
@@ -55,13 +55,13 @@ struct TerminalSetReport {
   uint64_t states = 0;
 };
 
-/// An automaton that comes with an answer: an assumption, an interface.
+/// An automaton that is reported with an answer, such as an assumption or an interface.
 struct AutomatonReport {
   std::string name;
   uint64_t states = 0;
   uint64_t transitions = 0;
   std::vector<std::string> alphabet; ///< In label order.
-  std::string source;                ///< FSP, a whole definition.
+  std::string source; ///< The automaton as a complete FSP definition.
 };
 
 /// An assumption that a proof rests on.
@@ -71,20 +71,20 @@ struct AssumptionReport {
   LtsRef lts;
 };
 
-/// What was found out about the environments of a component (Interface/InterfaceGoals.h).
+/// The result of computing or checking a component's interface (Interface/InterfaceGoals.h).
 struct InterfaceReport {
   enum class Outcome {
     NotBegun, ///< The search for an interface could not begin.
     Unknown,
-    All,   ///< Every environment will do.
-    None,  ///< No environment will do.
-    Some,  ///< The automaton says which environments will do.
+    All, ///< Every environment is safe.
+    None, ///< No environment is safe.
+    Some, ///< The automaton describes the safe environments.
     Given, ///< The user has given the interface.
   };
   enum class Permissive { NotBegun, Unknown, Proved, NotRefuted, Refuted };
 
   Outcome outcome = Outcome::NotBegun;
-  std::optional<AutomatonReport> automaton; ///< None if no environment will do.
+  std::optional<AutomatonReport> automaton; ///< Unset if no environment is safe.
   bool safe = false;
   Permissive permissive = Permissive::NotBegun;
   std::vector<std::string> alphabet;                 ///< The actions that an environment sees, in label order.
@@ -99,10 +99,10 @@ struct InterfaceReport {
   /// If the may and must method ends undecided, these are the largest interface known to be safe, and the smallest
   /// known to be permissive.
   std::optional<AutomatonReport> bestSafe, bestPermissive;
-  std::optional<std::vector<std::string>> difference; ///< A shortest word that only the latter allows.
+  std::optional<std::vector<std::string>> difference; ///< A shortest word that only bestPermissive allows.
 };
 
-/// A branch of a tree of actions: what is done, and what can then be done, branch by branch.
+/// A node in a tree of actions: one action, and the subtrees of what can follow it.
 struct ActionTree {
   std::string action; ///< `ERROR` or `END` for the state reached; `…` where the rest is left out.
   std::vector<ActionTree> then;
@@ -112,8 +112,8 @@ struct ActionTree {
 struct RepairStepReport {
   std::string trigger;    ///< `membership query`, `equivalence query`, or `check` where copies were repaired together.
   std::string trace;      ///< The component's part of the error trace, as source.
-  std::string constraint; ///< What was inserted; empty where traces were removed.
-  std::string location;   ///< Where it stands, or where the trace ended.
+  std::string constraint; ///< The inserted constraint. Empty if traces were removed instead.
+  std::string location; ///< Where the constraint was inserted, or where the trace ended.
 };
 
 enum class RepairOutcome {
@@ -129,24 +129,24 @@ enum class RepairOutcome {
 struct RepairReport {
   std::string component;
   RepairOutcome outcome = RepairOutcome::Unknown;
-  std::string method;     ///< `exact`, `approximate`, `aggressive`: the one that was taken.
+  std::string method; ///< The method used: `exact`, `approximate` or `aggressive`.
   uint64_t states = 0;    ///< The number of states of the component, after the repair if there is one.
-  std::string source;     ///< The whole file, repaired; empty if it is not.
-  std::string diff;       ///< What `diff -u` says about it.
+  std::string source; ///< The whole repaired file. Empty if there is no repair.
+  std::string diff; ///< The repair as a unified diff.
   std::string assumption; ///< The assumption that the proof rests on, as source; empty if there is none.
   std::vector<RepairStepReport> steps;
   /// Describes the side effects of the repair: goals that held before and do not any more, actions that nobody does any
   /// more, deadlocks that were not there, constraints that stay false. It may also say that they are not known.
   std::vector<std::string> costs;
   std::vector<std::string> remarks; ///< Further remarks on how the repair was made.
-  std::vector<std::string> cycle;   ///< `diverges`: the steps that error traces repeat.
+  std::vector<std::string> cycle; ///< If the outcome is Diverges, the steps that the error traces repeat.
   struct Alternative {
     std::string source, diff;
-    std::vector<std::string> changes, costs; ///< In words.
-    std::string difference = {};             ///< A sentence with a shortest run that only this or the best one has.
-    std::optional<RepairKind> kind = {};     ///< A mutation has none.
-    std::vector<std::string> grounds = {};   ///< These sentences say what is proved of it, or why it is a guess.
-    std::vector<unsigned> lines = {};        ///< Of each change, from 1 in the faulty text; 0 where none is known.
+    std::vector<std::string> changes, costs; ///< User-visible descriptions.
+    std::string difference = {}; ///< Describes a shortest run that distinguishes this repair from the best one.
+    std::optional<RepairKind> kind = {}; ///< Unset for a mutation.
+    std::vector<std::string> grounds = {}; ///< Sentences on what is proved about the repair, or why it is a guess.
+    std::vector<unsigned> lines = {}; ///< The 1-based line of each change in the faulty text, or 0 if unknown.
   };
   std::vector<Alternative> alternatives;   ///< The best comes first, and is the repair itself.
   std::vector<std::string> details;        ///< Methods and counts, for --verbose.
@@ -157,16 +157,16 @@ struct RepairReport {
 struct ControlReport {
   std::optional<AutomatonReport> automaton;
   bool isMostPermissive = false;
-  std::vector<std::string> abandoned; ///< Goals that it can give up, because an assumption fails then.
+  std::vector<std::string> abandoned; ///< The goals that the controller may give up by making an assumption fail.
 
   struct Position {
     std::string turn;  ///< `environment`, `controller`, `blocked`, `deadlock` or `error`.
     std::string state; ///< The local processes of the plant, if they are known.
     std::vector<std::pair<std::string, uint32_t>> moves; ///< Each is an action and the position after it.
   };
-  std::vector<Position> play; ///< How the environment wins: the first positions, breadth first.
+  std::vector<Position> play; ///< The environment's winning strategy: its first positions, breadth first.
   uint64_t positionCount = 0;
-  std::vector<std::string> goalsToDrop, actionsToControl; ///< Either would give a controller.
+  std::vector<std::string> goalsToDrop, actionsToControl; ///< Either change would make a controller exist.
 };
 
 /// The terminal sets that violate a progress test.
@@ -175,64 +175,66 @@ struct TerminalSets {
   uint64_t count = 0;                    ///< How many there are, also those that are not listed.
 };
 
-/// For a proof with data, this says what is true at each place. It may change from run to run.
+/// The invariant of a proof with data: what holds at each program location. It may differ between invocations.
 struct InvariantReport {
   std::vector<std::string> lines;
 };
 
 /// A bounded check of a C program is undecided because some executions go beyond the bound.
 struct CutReport {
-  std::string places; ///< Where they do, such as `loop at sum.c:4`.
+  std::string places; ///< Where executions exceed the bound, such as `loop at sum.c:4`.
 };
 
 /// A proof by contracts, or how far it has got (Contracts/ContractEngine.h).
 struct ContractReport {
-  /// Some equal copies keep a contract. The last premise has no copies, and says that the guarantees are enough.
+  /// The premise that some identical copies of a definition satisfy a contract. The last premise has no copies, and
+  /// states that the guarantees imply the goal.
   struct Premise {
     std::string subject; ///< The definition with its arguments, or else the system.
     std::vector<std::string> copies, assumptions, guarantees;
     Verdict verdict = Verdict::Unknown;
     SearchStatistics statistics;
     std::string engine;
-    uint32_t goal = 0; ///< The place of the contract among the goals of the model.
+    uint32_t goal = 0; ///< The index of the contract among the model's goals.
     std::vector<Value> arguments;
+    /// The protocols in the contract's `follows` clause.
     std::vector<std::string> followed = {};
-    std::vector<std::string> assumedConditions = {}, guaranteedConditions = {}; ///< The texts of those in brackets.
+    std::vector<std::string> assumedConditions = {}, guaranteedConditions = {}; ///< The texts of bracketed conditions.
   };
   /// A step that one part may take, and that a clause of another part or the goal forbids.
   struct Gap {
-    std::string mover;                   ///< It is empty if the clause is false at the start.
-    std::vector<std::string> guarantees; ///< They allow the step. A part without a contract has none.
-    std::string relier;                  ///< The part that assumes the clause. It is empty for the goal.
+    std::string mover; ///< The part that takes the step. Empty if the clause is false initially.
+    std::vector<std::string> guarantees; ///< The guarantees that allow the step. Empty if the part has no contract.
+    std::string relier; ///< The part that assumes the clause. Empty if the clause is the goal.
     std::string clause;
     std::vector<std::string> before, after; ///< Values, as in `x = 1`.
   };
-  /// A copy assumes something about actions in which another part takes part.
+  /// A dependency: `part` makes an assumption about actions in which the part `on` participates.
   struct Reliance {
     std::string part, assumption, on;
   };
   std::vector<Premise> premises;
   std::vector<Reliance> reliances;
   std::optional<Gap> gap;
-  std::optional<Run> run;            ///< It breaks the last of the premises.
+  std::optional<Run> run; ///< A run that violates the last of the premises.
   std::optional<bool> isReal;        ///< Whether the whole system can do that run, if this has been decided.
-  std::vector<std::string> refusing; ///< The copies that cannot do their part in it.
-  std::string whyVacuous;            ///< It is set if a contract by itself holds and has checked nothing.
+  std::vector<std::string> refusing; ///< The copies that cannot follow that run.
+  std::string whyVacuous; ///< Set if a contract, checked by itself, holds vacuously.
 };
 
-/// How far a verdict goes that was asked for all values of a constant.
+/// The sizes that a verdict covers, if the goal was asked for all values of a constant (--every).
 struct SizeReport {
   Sizes asked;
-  bool isProved = false;            ///< It holds at all these sizes.
-  std::optional<int32_t> upTo = {}; ///< The sizes up to this one were searched, and it holds at each.
-  std::optional<int32_t> at = {};   ///< It is violated at this size and at no smaller one.
-  unsigned members = 0;             ///< A view of the proof has so many of the equal threads.
+  bool isProved = false; ///< True if the goal holds at all sizes in `asked`.
+  std::optional<int32_t> upTo = {}; ///< The goal was checked, and holds, at each size up to this one.
+  std::optional<int32_t> at = {}; ///< The smallest size at which the goal is violated.
+  unsigned members = 0; ///< The number of identical threads in each view of the proof.
   uint64_t views = 0;
-  std::vector<std::string> grounds = {};  ///< These sentences say what the proof rests on.
-  std::shared_ptr<const void> store = {}; ///< It keeps alive what the run of another size refers to.
+  std::vector<std::string> grounds = {}; ///< Sentences on what the proof relies on.
+  std::shared_ptr<const void> store = {}; ///< Owns the data that a counterexample at another size refers to.
 };
 
-/// How far an engine got that did not decide.
+/// The progress of an engine that stopped without a verdict.
 struct Attempt {
   std::string engine;
   std::string progress; ///< In words, such as "120000 states to depth 9".
@@ -241,7 +243,7 @@ struct Attempt {
 /// A verdict that was found, but counts as Unknown because its certificate or its run is missing.
 struct Unconfirmed {
   Verdict verdict = Verdict::Holds;
-  std::string lack; ///< A clause that can follow "but".
+  std::string lack; ///< What is missing, as a clause that can follow "but".
 
   /// Returns the reason for Unknown, with the given words for the two verdicts.
   std::string reason(const char *holds = "it holds", const char *violated = "it is violated") const {
@@ -249,7 +251,7 @@ struct Unconfirmed {
   }
 };
 
-/// Makes an answer, or the claim of an engine, Unknown although `found` was found.
+/// Downgrades an answer or an engine's claim to Unknown, and records the verdict `found` and what it lacks.
 template <typename Result> void leaveUnconfirmed(Result &result, Verdict found, std::string lack) {
   result.verdict = Verdict::Unknown;
   result.unconfirmed = Unconfirmed{found, std::move(lack)};
@@ -260,57 +262,59 @@ template <typename Result> void leaveUnconfirmed(Result &result, Verdict found, 
 struct Answer {
   CheckKind kind = CheckKind::Deadlock;
   std::string system;
-  std::string property;               ///< Empty where the kind says it all.
-  std::string method;                 ///< What reports call the way to this answer. Empty: the direct one.
+  std::string property; ///< Empty if `kind` already identifies the check.
+  std::string method; ///< The name of the method in reports. Empty for the direct search.
   std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
-  const Engine *answeredBy = nullptr; ///< The row of the table that has answered, if one has.
-  std::string networkEngine;          ///< Its name, if it reads networks. Reports outlive the table.
+  const Engine *answeredBy = nullptr; ///< The engine of the table that answered, or null.
+  std::string networkEngine; ///< The name of that engine if it reads networks. Copied, since answers outlive the table.
   bool isAboutPrograms = false;       ///< The system was given to the engines as programs.
-  bool isUnlowered = false;           ///< It is unknown because lowering has reached a limit.
-  bool isDefaultProperty = false;     ///< The default checks have asked about `property`, which is no part of `system`.
-  std::string fairness;               ///< Formulas: `weak`, or what the goal has after `fair`; else empty.
+  bool isUnlowered = false; ///< True if the verdict is Unknown because lowering reached a limit.
+  bool isDefaultProperty = false; ///< True if the default checks chose `property`, which is not part of `system`.
+  std::string fairness; ///< The fairness of a formula: `weak`, or the goal's word after `fair`. Otherwise empty.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
   std::string reason;                          ///< The reason for Unknown, or an optional remark on Violated.
-  std::optional<Run> counterexample;           ///< Where Reachability holds, this is the run that gets there.
-  std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
-  /// What only one kind of answer has. A run, a tree and assumptions can come with several.
+  std::optional<Run> counterexample; ///< For a Reachability goal that holds, the witness run.
+  /// A simulation counterexample (what only one side can do), or a game's play.
+  std::optional<std::vector<ActionTree>> tree;
+  /// The evidence that is specific to one kind of answer.
   std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport,
                ContractReport, CutReport>
       evidence;
-  std::vector<AssumptionReport> assumptions;  ///< The assumptions of a rule. The one about the most sides comes first.
+  /// The assumptions of an assume-guarantee proof. The one about the most sides comes first.
+  std::vector<AssumptionReport> assumptions;
   std::vector<std::string> components;        ///< The components that a proof rests on, if it did not need all.
-  std::vector<Attempt> attempts;              ///< For Unknown.
-  std::optional<uint64_t> iterations;         ///< Rules: conjectures made.
-  std::optional<uint64_t> membershipQueries;  ///< Learning.
-  std::optional<uint64_t> equivalenceQueries; ///< Learning.
-  std::optional<uint64_t> satVariables;       ///< Rules that use SAT.
-  std::optional<uint64_t> satClauses;         ///< Likewise.
+  std::vector<Attempt> attempts; ///< How far each engine got, if the verdict is Unknown.
+  std::optional<uint64_t> iterations; ///< The conjectures of an assume-guarantee rule.
+  std::optional<uint64_t> membershipQueries; ///< Set by learning methods.
+  std::optional<uint64_t> equivalenceQueries; ///< Set by learning methods.
+  std::optional<uint64_t> satVariables; ///< Set by rules that use SAT.
+  std::optional<uint64_t> satClauses; ///< Set by rules that use SAT.
   std::vector<std::string> notes;             ///< What the method made use of, or why it did not apply.
   SearchStatistics statistics;
   bool searched = false;         ///< Whether `statistics` is meaningful.
-  bool hasForeignCounts = false; ///< They are those of a search for another goal, so people are not shown them.
-  /// Whether the bound of the system leaves out a step, if the search can tell.
+  bool hasForeignCounts = false; ///< True if `statistics` come from another goal's search, so reports hide them.
+  /// Whether the system's `bound` cuts off a step. Unset if the search cannot tell.
   std::optional<bool> meetsBound = {};
   /// The qualified names of variables that the search has seen change. It need not list all.
   std::vector<std::string> changedVariables = {};
   std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
-  /// That check has started from the translation of components or of a C program, and not from their source.
+  /// True if certification started from the translation of components or C, and not from the source.
   bool isAfterTranslation = false;
   double seconds = 0;
-  Work work = 0;                    ///< What the engines have spent on it.
+  Work work = 0; ///< The work that the engines spent on this answer.
   bool vacuous = false;             ///< The property looked at nothing, so the verdict says nothing of the system.
-  std::vector<std::string> without; ///< Deadlock: the properties that were taken out of the system.
+  std::vector<std::string> without; ///< For a deadlock check, the properties removed from the system.
 
-  /// Deadlock: whether runs end in ERROR, if the search has found that out.
+  /// For a deadlock check, whether some run ends in ERROR. Unset if the search did not find out.
   std::optional<bool> reachesError;
-  std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
-  std::vector<std::string> verboseNotes = {};  ///< Notes that people see only with --verbose.
-  std::optional<SizeReport> every = {};        ///< It is set if all values of a constant were asked.
-  /// Where the goal stands, or else the definition of the system. For a C program, it is the function that starts it.
+  std::optional<Unconfirmed> unconfirmed = {}; ///< If set, `reason` is derived from this.
+  std::vector<std::string> verboseNotes = {}; ///< Notes that are shown only with --verbose.
+  std::optional<SizeReport> every = {}; ///< Set if the goal was asked for all values of a constant.
+  /// The location of the goal, or else of the system's definition. For a C program, that of its entry function.
   SourcePlace source = {};
 
-  /// These give the evidence if it is of their kind, and else null or nothing.
+  /// These return the evidence if it is of that kind, and otherwise null or an empty list.
   const InvariantReport *invariant() const { return std::get_if<InvariantReport>(&evidence); }
   const InterfaceReport *interface() const { return std::get_if<InterfaceReport>(&evidence); }
   const RepairReport *repair() const { return std::get_if<RepairReport>(&evidence); }
@@ -320,12 +324,12 @@ struct Answer {
     const auto *sets = std::get_if<TerminalSets>(&evidence);
     return sets ? llvm::ArrayRef(sets->listed) : llvm::ArrayRef<TerminalSetReport>();
   }
-  /// The counterexample, and the run into each terminal set.
+  /// Returns the counterexample and the run into each terminal set.
   std::vector<Run *> runs();
 
-  /// `why` becomes part of the reason. A vacuous result has no certificate.
+  /// Marks the answer as vacuous, adds `why` to the reason, and drops its certificate.
   void setVacuous(const std::string &why);
-  /// The word that people see: the verdict, but `vacuous` for a goal that holds because nothing was checked.
+  /// Returns the user-visible verdict, which is `vacuous` for a goal that holds because nothing was checked.
   llvm::StringRef word() const;
   bool asWanted() const {
     return vacuous == (expectation == Expectation::Vacuous) &&
@@ -336,7 +340,7 @@ struct Answer {
 /// The remark on a system that is free of deadlock and can reach ERROR.
 constexpr const char *EndsInError = "but some runs end in ERROR";
 
-/// The remark on a verdict whose run is missing. `limit` is the sentence about what has run out.
+/// Returns the remark for a verdict whose run is missing. `limit` is a sentence that names the exhausted resource.
 std::string remarkOnMissingRun(llvm::StringRef limit);
 
 llvm::StringRef verdictName(Verdict verdict);

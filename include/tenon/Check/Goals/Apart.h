@@ -1,4 +1,4 @@
-//===- tenon/Check/Goals/Apart.h - An engine's work in a process of its own -===//
+//===- tenon/Check/Goals/Apart.h - Running an engine's work in a worker process -===//
 
 #ifndef TENON_CHECK_GOALS_APART_H
 #define TENON_CHECK_GOALS_APART_H
@@ -7,13 +7,14 @@
 
 namespace tenon {
 
-/// Calls `work` in a worker process, and returns its bytes (Support/Parcel.h). They are empty if the worker crashes, or
-/// if the budget ends before it answers. Without Task::startWorker or a free process, `work` runs in the calling
+/// Calls `work` in a worker process, and returns its serialized result (Support/Parcel.h). The result is empty if the
+/// worker crashes or the budget ends first. Without Task::startWorker or a free process, `work` runs in the calling
 /// thread.
 ///
-/// What the work spends and tells of its progress goes to `budget`, and the worker is paused while other engines have
-/// their turns. Processor time is charged as well, as far as it exceeds three times the counted work and a short start.
-/// So work that counts nothing still takes turns, and the course of work that counts well depends on no clock.
+/// The worker's counted work and progress reports go to `budget`, and the worker is paused during the turns of other
+/// engines. Processor time is charged too, as far as it exceeds three times the counted work plus a short startup
+/// allowance. So work that counts nothing still takes turns, and work that counts accurately is scheduled
+/// deterministically.
 std::string runApart(const Task &task, const Budget &budget,
                      llvm::function_ref<std::string(const Budget &, bool isInWorker)> work);
 

@@ -1,4 +1,4 @@
-//===- tenon/Check/Goals/Checker.h - The questions about a model ----------===//
+//===- tenon/Check/Goals/Checker.h - Answering questions about a model ----===//
 
 #ifndef TENON_CHECK_GOALS_CHECKER_H
 #define TENON_CHECK_GOALS_CHECKER_H
@@ -13,8 +13,8 @@ namespace tenon {
 
 class Agenda;
 
-/// Answers questions about one model: it lowers the system to the form that the method needs, has the engines of the
-/// table decide, describes and certifies what they find, and has it reviewed.
+/// Answers questions about one model. It lowers the system to the form that the method needs, runs the engines,
+/// describes and certifies their findings, and passes the answers to the reviewer.
 ///
 /// Errors in the model that show while it is lowered go to the lowering's diagnostics; the results are then incomplete.
 class Checker {
@@ -23,20 +23,22 @@ public:
   Checker(const Checker &) = delete;
   ~Checker();
 
-  /// Who follows a run(). Each function may be empty.
+  /// Callbacks that observe a run(). Each may be empty.
   struct Listener {
-    /// Hears each result once, as soon as it is known, which may be before those of earlier goals. The verdicts on
-    /// controllers that no goal asks for are known last, and it does not hear them; they stand first among all results.
+    /// Called once for each result as soon as it is known, possibly before those of earlier goals. Not called for the
+    /// verdicts on controllers that no goal asks for, which are known last but come first in the returned results.
     llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)> onAnswers;
-    /// The run takes long, and has found results since the last call. It gets an unknown one for each open question.
+    /// Called if the run takes long and has found results since the last call. Each undecided question appears as
+    /// Unknown.
     llvm::function_ref<void(llvm::ArrayRef<Answer>)> onDelay;
-    /// Hears each question before any is answered, with an unknown result. onAnswers gets the same object later.
+    /// Called for each question before any is answered, with an Unknown placeholder. onAnswers later gets the same
+    /// object.
     llvm::function_ref<void(const Question &, const Answer &)> onQuestion;
-    /// Says whether a question is to be answered. Without it, all are.
+    /// Selects the questions to answer. If empty, all are answered.
     llvm::function_ref<bool(const Question &)> wants = {};
-    /// Hears of a violation before it is explained, which can take longer than the process has left. It gets the
-    /// results of the question so far, of which the last may lack its run. Each call replaces the one before, and
-    /// onAnswers replaces all. With this function, a result may lack its run if the budget ends.
+    /// Called when a violation is found, before it is explained, since explaining can outlast the time limit. It gets
+    /// the question's results so far, of which the last may lack its run. Each call supersedes the previous one, and
+    /// onAnswers supersedes all. If this is set, a result may lack its run when the budget ends.
     llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)> onViolation = {};
     /// With Run::Detail::Ends, the results must not outlive the source text if their omitted steps are to be read.
     Run::Detail detail = Run::Detail::Whole;
@@ -49,8 +51,8 @@ public:
   /// composite. If `system` names a definition, that one gets the default checks instead.
   std::vector<Answer> run(llvm::StringRef system, Listener listener);
   std::vector<Answer> run(llvm::StringRef system = "") { return run(system, {}); }
-  /// Whether run() refuses the model, because its checks would pass over a requirement or a restriction. The errors are
-  /// reported. Nothing is searched.
+  /// Returns true, and reports errors, if run() would reject the model because its checks would ignore a requirement or
+  /// a restriction. Does no search.
   bool refusesGoals(llvm::StringRef system = "");
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
@@ -60,56 +62,56 @@ private:
   friend class Agenda;
 
   static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
-  /// A race that corrupts data has a great many states behind it, and they all go when it is mended. So the default
-  /// checks visit only so many of a system that can reach ERROR.
+  /// The state limit of the default checks for a system that can reach ERROR. A race that corrupts data leads to very
+  /// many states, which all disappear once it is fixed.
   static constexpr uint64_t StatesBesideError = 20'000;
-  /// The definitions that get the default checks. Nullopt stands for DEFAULT.
+  /// Returns the definitions that get the default checks. Nullopt stands for DEFAULT.
   std::vector<std::optional<DefinitionRef>> targets() const;
   bool compileEverything();
-  /// The verdicts on the controllers that other checks have needed, and on all or on the wanted one.
+  /// Returns the verdicts on the controllers that other checks needed, plus those on all controllers or on `wanted`.
   std::vector<Answer> checkControllers(bool wantsAll, llvm::StringRef wanted);
 
-  /// An unknown result of the kind that a question gets.
+  /// Returns a placeholder: an Unknown answer of the question's kind.
   Answer outlineOf(const Question &question) const;
-  /// answer(), for all parts of a goal if it asks for them together, and for the properties of the default checks.
+  /// Calls answer() for each part of a combined goal, and for each property of the default checks.
   std::vector<Answer> answerWhole(const Question &question, std::optional<DefinitionRef> definition);
-  /// `definition` is that of the question's system. A name alone may stand for two.
+  /// Answers one question. `definition` identifies its system, since a name alone can be ambiguous.
   std::vector<Answer> answer(const Question &question, std::optional<DefinitionRef> definition);
   void dispatch(const Question &question, std::optional<DefinitionRef> definition);
-  /// Answers by an engine that lowers what it needs by itself.
+  /// Answers with an engine that does its own lowering (Engine::Input::Source).
   void checkFromSource(const Question &question, std::optional<DefinitionRef> definition);
   void checkContract(Question question, std::optional<DefinitionRef> definition);
-  /// Leaves a question to `auto`, and tells why.
+  /// Passes a question on to the method `auto`, and notes why.
   void fallBack(Question question, std::optional<DefinitionRef> definition, std::string why);
   void checkDefaults(const Question &question, std::optional<DefinitionRef> definition);
   void checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition);
   void checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition);
   CheckKind kindOf(const Question &question) const;
 
-  /// The network to explore; its `property` modifier takes effect.
+  /// Returns the network to explore, with the definition's `property` modifier applied.
   Lowered<Network> networkOf(std::optional<DefinitionRef> definition);
   Lowered<Network> watchedNetwork(const Question &question, std::optional<DefinitionRef> definition);
   Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
-  /// tenon::decide(), which does not repeat a search that has filled the memory (FullSearches.cpp).
+  /// Calls tenon::decide(), but does not repeat a search that has already exhausted the memory (FullSearches.cpp).
   Finding decide(const Task &task, const Engine *method) const;
-  /// Decides by the method of the task's question.
+  /// Decides the task with the method that its question names.
   Finding decide(const Task &task) const { return decide(task, task.question->method.engine); }
   /// Describes and certifies what was found about deadlock, or else about ERROR.
   Answer safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
-  /// Says in a result who has found it and at what cost, or how far each engine got.
+  /// Records in `result` the deciding engine and its cost, or else how far each engine got.
   void credit(Answer &result, const Finding &finding) const;
-  /// Why a search ended without an answer, and what to try.
+  /// Explains why a search ended without an answer, and what to try.
   std::string limitReason(const Task &task, const Finding &finding) const;
 
   /// Records the answer of the independent check. Nullopt means that it gave none, because the system is too large or
   /// because the budget ended. In the latter case, Holds becomes Unknown.
   void setCertified(Answer &result, std::optional<bool> certified) const;
-  /// Has the reference interpreter check a certified result about components, or else notes that it has not.
+  /// Checks a certified result about components against the reference interpreter, or notes that this was not possible.
   void certifyInSource(Answer &result, const Question &question) const;
-  /// Gives a result the names and the expectation of its question, and the time since the result before.
+  /// Appends a result, after filling in the question's names and expectation, and the time since the previous result.
   void add(const Question &question, Answer result);
   void addUnknown(const Question &question, CheckKind kind, llvm::StringRef property, std::string reason);
-  /// For a system that could not be lowered: an Unknown result at a limit, and none after an error.
+  /// Handles a lowering failure: adds an Unknown result if a limit was reached, and nothing after an error.
   void addLimit(const Question &question, const LoweringFailure &failure);
   void addLimit(const Question &question, CheckKind kind, llvm::StringRef property, const LoweringFailure &failure);
 
@@ -117,7 +119,7 @@ private:
   Run::Detail detailFor(const Question &question) const;
   /// Tells the listener that the question has a violation of this kind, whose run is not built yet.
   void announceViolation(const Question &question, CheckKind kind, llvm::StringRef property = "") const;
-  /// The same for a fault that a search has found, if that settles the question.
+  /// Announces a deadlock or error that a search has found, if it settles the question.
   void announceFault(const Question &question, bool isDeadlock) const;
   /// Sets Task::onViolation, for a task whose programs are those of its question.
   void listenForFault(Task &task) const;
@@ -126,71 +128,74 @@ private:
   void checkRefines(const Question &question);
   /// Decides `refines` without composing the one side that is large. There is no result if both have to be composed.
   std::optional<Answer> refinesOnDemand(const Question &question);
-  /// Has the schedule decide it, with the specification as a safety property.
+  /// Decides `refines` with the schedule of engines, by treating the specification as a safety property.
   std::optional<Answer> refinesAsSafety(const Question &question);
 
   // MappingGoals.cpp
   void checkMapping(const Question &question);
 
   // BoundNotes.cpp
-  /// Tells in the results that rest on all states of a system whether its bound has left out a step.
+  /// Notes, in each result that depends on all states of the system, whether its `bound` has cut off a step.
   void noteBound(const Question &question);
 
   // LabelledRuns.cpp
-  /// safetyResult() for programs. A violation is told by labels such as `put.1` where the user speaks in these, if that
-  /// takes only a moment.
+  /// Like safetyResult(), but for programs. If the user's model uses labels such as `put.1`, the counterexample is
+  /// converted to them, provided that this is cheap.
   Answer programResult(const Task &task, const Finding &finding, std::optional<DefinitionRef> definition);
 
   // StateGoals.cpp
-  /// dispatch(), with what invariants, targets and `errorfree` need before and after it.
+  /// Calls dispatch(), with the pre- and postprocessing that invariants, reachability targets and `errorfree` need.
   void translate(const Question &question, std::optional<DefinitionRef> definition);
-  /// Answers a question about an invariant or a target, with a run of the system alone. Returns null after an error.
+  /// Answers a question about an invariant or a target, and removes the monitor from its run. Returns null after an
+  /// error.
   Answer *askWatched(const Question &question, std::optional<DefinitionRef> definition);
-  /// Makes the run of a result one of the system alone, without the property that stood for the question.
+  /// Projects the run of a result onto the system, removing the monitor that encoded the question.
   void unwatch(Answer &result, std::optional<DefinitionRef> definition);
   void checkInvariant(const Question &question, std::optional<DefinitionRef> definition);
-  /// If the last result is an invariant that only ERROR violates, it is replaced by the answer for the states that are
-  /// reached. `maxStates` is as in a Task.
+  /// If the last result is an invariant that is violated only by a run to ERROR, checks it again with the failing steps
+  /// blocked, and replaces the result. `maxStates` is as in Task.
   void lookBesideError(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates);
   void checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition);
   void checkReaches(const Question &question, std::optional<DefinitionRef> definition);
   void requireInvariantsToFit(llvm::ArrayRef<std::optional<DefinitionRef>> systems);
 
   // InitialStates.cpp
-  /// Lists the initial states of hasty programs, in turns with the engines that need no list. There is a result if
-  /// these decide first.
+  /// Enumerates the initial states of programs whose lowering has deferred that, taking turns with the engines that
+  /// need no enumeration. Returns a finding if those engines decide first.
   std::optional<Finding> decideBeforeListing(const Task &task, ProgramSystem &programs);
 
   // JointGoals.cpp
-  /// decide() for the programs of the task, which may get their initial rows. What a search has shown about other goals
-  /// is kept for them.
+  /// Calls decide() for the task's programs, enumerating their initial states if needed. Caches what the search proves
+  /// about other goals.
   Finding decidePrograms(Task task, ProgramSystem &programs, std::optional<DefinitionRef> definition);
-  /// The part of that which shares searches. Only tasks with the same `variant` of a system have the same states.
+  /// Decides a task with a search that is shared among goals. Only tasks with the same `variant` of a system have the
+  /// same states.
   Finding decideJointly(const Task &task, llvm::StringRef variant = "");
   struct SystemProofs;
   struct LaterGoals;
-  /// Lets the properties of later goals watch, too, unless the system is small. There is no result if the task is still
-  /// open.
+  /// Searches with the monitors of later goals added, unless the system is small. Returns nullopt if the task is still
+  /// undecided.
   std::optional<Finding> decideWithLater(const Task &task, SystemProofs &proofs);
-  /// The later goals that can be tested on the states of this task. It stops when it has `most` monitors.
+  /// Returns the later goals that can be checked on the states of this task, with at most `most` monitors.
   LaterGoals laterGoals(const Task &task, const SystemProofs &proofs, size_t most = SIZE_MAX);
-  /// One search with all these goals. It leaves out those that turn out to be violated, and then begins again.
+  /// Searches with all these goals at once. Whenever one is violated, drops it and restarts.
   std::optional<Finding> searchWith(const Task &task, LaterGoals &later, SystemProofs &proofs);
 
   // LivenessChecks.cpp
   void checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition);
-  /// The default checks of liveness. `known` is the result of the search for deadlock and ERROR. If there is no system,
-  /// `obstacle` says why.
+  /// Runs the default liveness checks. `known` is the result of the search for deadlock and ERROR. If there is no
+  /// system, `obstacle` says why.
   void checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
                      const std::string &obstacle);
-  /// The same for a system with data, whose deadlock and safety stand first among the results. `known` is given if they
-  /// were searched on its network.
+  /// Runs the default liveness checks of a system with data, whose deadlock and safety results come first in `results`.
+  /// `known` is given if those were searched on its network.
   void checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition,
                          const Finding *known = nullptr);
   /// Checks all `tests` in one search. If there are none, it checks the default test.
   void checkProgress(const Question &question, const LiveSystem &system, llvm::ArrayRef<const ProgressTest *> tests,
                      const Finding *known = nullptr);
-  /// `parts` gives the network of the components. It is not asked where a graph is needed or better.
+  /// Checks a temporal formula. `parts` builds the network of the components, and is not called if a state graph is
+  /// needed or better.
   void checkFormula(const Question &question, const AssertionModel &assertion,
                     llvm::function_ref<Lowered<Network>()> parts);
   void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, Lasso run) const;
@@ -204,27 +209,28 @@ private:
 
   // StuckChecks.cpp
   void checkStuck(const Question &question, std::optional<DefinitionRef> definition);
-  /// The last of the default checks of a system with components, whose deadlock and safety stand first.
+  /// Checks for stuck threads, as the last default check of a system with components. Its deadlock and safety results
+  /// come first in `results`.
   void checkDefaultStuck(const Question &question, std::optional<DefinitionRef> definition);
 
   Lowering &lowering;
   const CheckOptions options;
   std::unique_ptr<Reviewer> review;
-  std::optional<bool> compiles; ///< What compileEverything() has found.
-  bool isOnlyTarget = false;    ///< The default checks of the file are about one system.
-  std::vector<Answer> results;  ///< Of the question at hand.
-  Agenda *agenda = nullptr;     ///< It is set during run().
+  std::optional<bool> compiles; ///< The cached result of compileEverything().
+  bool isOnlyTarget = false; ///< True if the file's default checks cover just one system.
+  std::vector<Answer> results; ///< The results of the current question.
+  Agenda *agenda = nullptr; ///< Non-null during run().
   Stopwatch watch;
-  /// run() sets these from its listener. The function is bound to the question at hand, and may be empty.
+  /// run() copies these two from its listener. The callback is bound to the current question, and may be empty.
   Run::Detail detail = Run::Detail::Whole;
   std::function<void(llvm::ArrayRef<Answer>)> onViolation;
-  llvm::StringSet<> errorFreeSystems; ///< These are known not to reach ERROR.
-  /// A search for faults that has filled the memory during the present run() or ask().
+  llvm::StringSet<> errorFreeSystems; ///< The systems that are known not to reach ERROR.
+  /// A safety search that has exhausted the memory during the current run() or ask().
   struct FullSearch {
     uint64_t states = 0;
     std::string reason;
   };
-  mutable std::map<std::pair<std::string, const Engine *>, FullSearch> fullSearches; ///< By the system and the method.
+  mutable std::map<std::pair<std::string, const Engine *>, FullSearch> fullSearches; ///< Keyed by system and method.
 };
 
 } // namespace tenon

@@ -8,10 +8,11 @@
 
 namespace tenon {
 
-/// Whether a controller exists, or the assumptions are compatible. A controller or losing play whose certificate fails
-/// gives *unknown*. The controller is written as source if it has at most `maxWrittenStates`.
+/// Checks whether a controller exists, or whether the assumptions are compatible. The verdict is Unknown if the
+/// certificate of the controller or of the losing play fails. The controller is printed as source if it has at most
+/// `maxWrittenStates` states.
 Answer checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64_t maxWrittenStates);
-/// The same for a composite that hasVerdict(), with default parameters. Returns nullopt after an error.
+/// Checks a composite for which hasVerdict() holds, with its default parameters. Returns nullopt after an error.
 std::optional<Answer> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
                                    uint64_t maxWrittenStates);
 

@@ -23,9 +23,9 @@ struct Coverage {
     SourcePlace source;
   };
   std::vector<Gap> gaps; ///< In the order of the source.
-  /// Each of these sentences says why a system was not searched to the end. If there are any, a gap may yet be reached.
+  /// One sentence for each system whose search was incomplete. If there are any, a gap may still be reachable.
   std::vector<std::string> obstacles;
-  /// These processes have no gaps listed, because their transitions cannot be traced to their text.
+  /// The processes for which no gaps are listed, because their transitions cannot be traced to the source.
   std::vector<std::string> skipped;
 };
 

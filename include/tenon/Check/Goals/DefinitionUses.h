@@ -14,22 +14,22 @@ namespace tenon {
 /// The copies of a definition that have the same arguments in one system.
 struct DefinitionUse {
   std::string system;
-  std::vector<Value> arguments; ///< There is one for each parameter.
+  std::vector<Value> arguments; ///< One value for each parameter.
   bool isSpawned = false;
 
   friend bool operator==(const DefinitionUse &, const DefinitionUse &) = default;
 };
 
-/// The uses of a definition in all compositions, and in all components that spawn threads, at any depth. The first call
-/// for a lowering flattens each of these. One that has an error is left out, and the error is not reported.
+/// Returns the uses of a definition in all compositions and in all components that spawn threads, at any depth. The
+/// first call for a lowering flattens all of them. One with an error is skipped silently.
 llvm::ArrayRef<DefinitionUse> usesOfDefinition(llvm::StringRef definition, Lowering &lowering);
 
-/// The systems with data that a goal asks about, and then those that are no part of another system.
+/// Returns the systems with data that a goal asks about, followed by those that are not part of another system.
 std::vector<const SystemModel *> systemsOfFile(Lowering &lowering);
 
-/// The arguments of a definition, with the defaults for those that are not `given`.
+/// Returns the `given` arguments of a definition, completed with the defaults.
 std::vector<Value> withDefaultArguments(llvm::StringRef definition, llvm::ArrayRef<Value> given, const Model &model);
-/// The same for a leaf.
+/// Returns the arguments of one instance in a system, completed with the defaults.
 std::vector<Value> allArgumentsOf(const SystemLeaf &leaf, const Model &model);
 
 } // namespace tenon

@@ -1,6 +1,6 @@
-//===- tenon/Check/Goals/Engine.h - Who answers ---------------------------===//
+//===- tenon/Check/Goals/Engine.h - The interface of engines --------------===//
 //
-// An engine is a name, the reason why it cannot take a task, and a run under a budget. All engines stand in one table,
+// An engine has a name, says why it cannot take a task, and runs under a budget. All engines are listed in one table,
 // from which the options, `using`, the help and the completions take their methods.
 //
 //===----------------------------------------------------------------------===//
@@ -26,134 +26,139 @@ class Reviewer;
 class Worker;
 struct SystemModel;
 
-/// A limit on states gives an engine that does not visit them one by one so much work for each.
+/// Converts a state limit into a work limit, for engines that do not enumerate states: the work allowed per state.
 constexpr Work WorkOfLimitedState = 200;
 
-/// Can the system reach ERROR, or a deadlock? The members mean what those of SafetyOptions do. Programs are asked for
-/// one of the two. With both, the question is that of deadlock, and only the search of states minds the monitor: it
-/// also ends at a violation.
+/// Asks whether the system can reach ERROR or a deadlock. The members are as in SafetyOptions. A task on programs asks
+/// for one of the two. If both are set, it asks for deadlock, and only the explicit-state search also stops at a
+/// violation of the monitor.
 struct SafetyAim {
   bool wantError = true, wantDeadlock = false, stopAtFirst = false;
 };
 
-/// Does every terminal set meet the requirements?
+/// Asks whether every terminal set meets the requirements.
 using ProgressAim = llvm::ArrayRef<ProgressRequirement>;
 
-/// Does a run violate the formula? It has a monitor if the formula is about prefixes, and else an automaton.
+/// Asks whether a run violates the formula. `monitor` is set if bad prefixes decide it, and `violations` otherwise.
 struct FormulaAim {
   FormulaQuestion question;
   LtsRef monitor = nullptr;
   std::shared_ptr<const BuchiAutomaton> violations = nullptr;
 };
 
-/// A question as an engine gets it: what to look for, and the system in at most one lowered form. Nothing is owned.
-/// It does not say who has chosen the engine, but only what follows from that.
+/// The input of an engine: what to look for, and the system in at most one lowered form. A task owns nothing. It does
+/// not say how the engine was chosen, only the settings that follow from that choice.
 struct Task {
   std::variant<SafetyAim, ProgressAim, FormulaAim> aim;
-  const Network *network = nullptr;        ///< With the property as its first component, if there is one.
-  const ProgramSystem *programs = nullptr; ///< With the property as its monitor.
+  const Network *network = nullptr; ///< The property, if any, is its first component.
+  const ProgramSystem *programs = nullptr; ///< The property is their monitor.
   /// Where the task comes from. Both are null for a system that no model has, such as a premise.
   const Question *question = nullptr;
   Lowering *lowering = nullptr;
   unsigned jobs = 1;
   bool certify = false;
-  /// A proof without Finding::certificate would be checked state by state, however many there are.
+  /// True if a proof without Finding::certificate would be certified state by state, however large the system.
   bool needsCertificate = false;
-  /// Give up with Budget::Limit::States at about so many states, or sets of states. If both are 0, never.
+  /// The engine gives up with Budget::Limit::States at about this many states, or sets of states. 0 means no limit.
   uint64_t maxStates = 0, maxSets = 0;
-  /// If this is not 0, the engine that begins ends with Budget::Limit::Memory at so many states, and the others go on.
+  /// If nonzero, the primary engine (which runs first) stops with Budget::Limit::Memory at this many states. The others
+  /// continue.
   uint64_t maxStatesOfHost = 0;
-  /// decide() sets it, for an engine that has questions of its own.
+  /// The table of engines, for an engine that has subtasks. decide() sets it.
   const EngineTable *engines = nullptr;
-  /// Only a proof is of use, so a violation of programs may come without its run.
+  /// True if only a proof matters, so that a violation of programs may come without its run.
   bool wantsOnlyProof = false;
-  /// Without this, the run of a violation only has to tell what is violated.
+  /// If false, a counterexample need not be short, and only has to identify what is violated.
   bool needsShortRun = true;
   /// How much of a long counterexample an engine has to describe.
   Run::Detail detail = Run::Detail::Whole;
-  /// If it is set, an engine calls it when it knows that these programs are violated, before it builds the run. If it
-  /// returns true, the violation may come without its run where the budget ends.
+  /// If set, an engine calls this as soon as it knows that the programs are violated, before it builds the run. If it
+  /// returns true, the run may be missing when the budget ends.
   std::function<bool(const ProgramSystem &)> onViolation = {};
-  /// An earlier search has shown that the programs have too many states for the opening of their search.
+  /// True if an earlier search has shown that the programs are too large for the quick first phase of their search.
   bool hasHadGlance = false;
-  /// If it is set, the engine that begins says with it how many states it hopes to merge into one by symmetry.
+  /// If set, the primary engine calls this with the number of states that it expects symmetry to merge into one.
   std::function<void(double states)> onSymmetry = {};
-  /// Finding::meetsBound is wanted.
+  /// True if the engine should set Finding::meetsBound.
   bool notesBound = false;
-  /// ProgramEvidence::invariant is worth a second search of a small system.
+  /// True if ProgramEvidence::invariant is worth a second search of a small system.
   bool showsInvariant = false;
-  /// Makes a network of the same question as `programs`, if about so much work is enough. The engines that need
-  /// parts then have their turns on it. No engine is running during the call.
+  /// Lowers the question of `programs` to a network, if that takes no more than about the given work. The engines that
+  /// need one LTS per component then run on it. No engine is running during the call.
   std::function<std::optional<Network>(Work)> lowerParts = {};
-  /// Other engines take turns with this one, and one of them searches the whole system. So it need not do that, and it
-  /// may go on without hope of an end, because their answer ends it. Otherwise nobody begins before it has given up.
+  /// True if other engines take turns with this one, and one of them searches the whole system. This engine then need
+  /// not do so itself, and may run indefinitely, since their answer stops it. If false, no other engine starts until
+  /// this one gives up.
   bool hasRivals = false;
-  /// The numbers of states and transitions of the system as it is written are worth extra work.
+  /// True if the state and transition counts of the unreduced system are worth extra work.
   bool wantsCounts = false;
-  /// The search of programs is to use its passes from the first state, even for a small system or a certificate.
+  /// True if the search of programs must use its reduction passes from the start, even for a small system or a
+  /// certificate.
   bool wantsPasses = false;
-  /// If this is set, the work after a fault has been found, such as shortening its run, counts here and not for a turn.
+  /// If set, the work after a fault is found, such as shortening its run, is charged to this budget and not to a turn.
   const Budget *afterTurns = nullptr;
-  /// The schedule sets it for an engine that needsProcess(), unless the host has none. See runApart().
+  /// Starts a worker process. The schedule sets it for an engine that needsProcess(), if the host has workers. See
+  /// runApart().
   std::function<std::unique_ptr<Worker>(llvm::function_ref<std::string()>)> startWorker = {};
-  /// Finding::handover of the engine that this one follows, if that has ended.
+  /// The Finding::handover of the engine that this one depends on (Turn::follows), once that engine has ended.
   std::any handover = {};
-  /// If this is set, the task has no ERROR provided that the system of the question, as the model has it, reaches none
-  /// and keeps these properties. Whoever gives a copy of the task another system resets it.
+  /// If set, the task has no ERROR provided that the question's original system has none and satisfies these
+  /// properties. Reset it when you give a copy of the task another system.
   std::optional<std::vector<std::string>> followsFrom = {};
 };
 
-/// What an engine has found, of which the checker makes an answer. A search of a network gives the result that fits the
-/// aim, and the others give evidence (Evidence.h). An engine that could not lower the system says why.
+/// The result of an engine, which the checker turns into an Answer. A search of a network gives the result type that
+/// matches the aim, and other engines give evidence (Evidence.h). An engine that could not lower the system says why.
 struct Finding {
   std::variant<LoweringFailure, SafetySearch, ProgressSearch, AcceptanceSearch, ProgramEvidence, RuleEvidence,
                InterfaceEvidence>
       found;
-  Budget::Limit limit = Budget::Limit::None; ///< Why it has stopped early, if it has.
-  std::vector<std::string> notes = {};       ///< For the user: what was made use of, or why a method does not apply.
-  /// The search was shared, and this process alone has no room for a search of the same states for liveness.
+  Budget::Limit limit = Budget::Limit::None; ///< The limit that stopped the engine early, if any.
+  std::vector<std::string> notes = {}; ///< User-visible: which techniques were used, or why a method does not apply.
+  /// True if the search was distributed, and this process alone lacks the memory for a liveness search of the same
+  /// states.
   bool exceedsOneProcess = false;
-  const Engine *engine = nullptr; ///< The schedule sets it.
-  bool isRough = false;           ///< Its traces may be needlessly long, so decide() shortens them.
-  /// Checks all that the search says holds, against evidence that it has kept and with code that the search does not
-  /// use. It gives nullopt if the budget ends. Without it, the checker has the interpreter visit all states.
+  const Engine *engine = nullptr; ///< The engine that found this. The schedule sets it.
+  bool isRough = false; ///< True if the traces may be needlessly long, so that decide() shortens them.
+  /// Certifies everything that the search claims to hold, from evidence that it has kept and with independent code.
+  /// Returns nullopt if the budget ends. If this is empty, the checker has the interpreter visit all states.
   std::function<std::optional<bool>(const Budget &)> certificate = {};
-  /// These become those of the Answer.
+  /// These three are copied to the Answer.
   std::vector<std::string> components = {};
   std::vector<AssumptionReport> assumptions = {};
   std::vector<Attempt> attempts = {};
-  /// Why it has given up by itself, with Budget::Limit::States. It is said in place of that limit.
+  /// Why the engine gave up by itself with Budget::Limit::States. Reports show this instead of the limit.
   std::string reason = {};
-  Work work = 0; ///< Of all engines together. decide() sets it.
-  /// If the memory has ended the engine that began, it had stored so many states by then. decide() sets it.
+  Work work = 0; ///< The total work of all engines. decide() sets it.
+  /// The number of states that the primary engine had stored if it ran out of memory. decide() sets it.
   uint64_t statesInMemory = 0;
   /// If ERROR and deadlock were settled by different runs, this is the finding of the first, which has settled the
   /// deadlock if `isDeadlockEarlier`, and else ERROR. Its trace is in `found`, too.
   std::shared_ptr<const Finding> earlier = {};
   bool isDeadlockEarlier = false;
-  /// It has also shown that the programs without their monitor reach neither ERROR nor a deadlock.
+  /// True if the programs without their monitor were also proved to reach neither ERROR nor a deadlock.
   bool isFaultless = false;
-  /// Whether the bound of the programs leaves out a step, if it has seen one or has seen all.
+  /// Whether the programs' `bound` cuts off a step. Set once the search has seen such a step, or all steps.
   std::optional<bool> meetsBound = {};
-  /// The states that it has counted include those of the monitor of another goal.
+  /// True if the state counts include the states of another goal's monitor.
   bool hasForeignCounts = false;
-  /// What the engine was given, if the schedule has made that of the programs of the task.
+  /// The engine's actual input, if the schedule derived it from the task's programs.
   std::shared_ptr<const Network> network = {};
   std::shared_ptr<const ProgramSystem> programs = {};
-  /// What the engine leaves to code of its own library, such as facts for the engines that follow it (Turn::follows).
+  /// Data for other code in the engine's own library, such as facts for the engines that depend on it (Turn::follows).
   std::any handover = {};
 
-  /// The finding that has the engine, the counts and the certificate for deadlock, or else for ERROR.
+  /// Returns the finding that has the engine, counts and certificate for deadlock (if `isDeadlock`) or for ERROR.
   const Finding &about(bool isDeadlock) const { return earlier && isDeadlock == isDeadlockEarlier ? *earlier : *this; }
 
-  /// The common part of its evidence. It is null for the search of a network.
+  /// Returns the part that all kinds of evidence share, or null for the search of a network.
   const Claim *claim() const;
-  /// Violated if any fault was found, and Holds if nothing is left to look at.
+  /// Returns Violated if any fault was found, Holds if the search is complete, and otherwise Unknown.
   Verdict verdict() const;
 };
 
-/// An engine has caught Tenon in a mistake. Unlike an obstacle, this is not left to the other engines, whose answer
-/// would cover it up.
+/// An engine has detected a bug in Tenon. Unlike an obstacle, this does not pass the task on to other engines, whose
+/// answer would hide the bug.
 class InternalError : public llvm::ErrorInfo<InternalError> {
 public:
   explicit InternalError(std::string sentence) : text(std::move(sentence)) {}
@@ -166,8 +171,8 @@ private:
   std::string text;
 };
 
-/// An obstacle that lies in what the user has written, such as a split that leaves a system on one side. It is an error
-/// in a goal that is bound to the engine.
+/// An obstacle caused by the user's input, such as a split that puts the whole system on one side. It is reported as an
+/// error if the goal names the engine.
 class UnfitSystem : public llvm::ErrorInfo<UnfitSystem, llvm::StringError> {
 public:
   explicit UnfitSystem(const llvm::Twine &clause) : ErrorInfo(clause, llvm::inconvertibleErrorCode()) {}
@@ -175,7 +180,7 @@ public:
   static char ID;
 };
 
-/// One way to answer questions. It keeps no state between runs.
+/// A verification method. An engine keeps no state between runs.
 class Engine {
 public:
   /// The form of the system that an engine reads. With Source, it lowers what it needs by itself.
@@ -184,84 +189,85 @@ public:
   Engine(llvm::StringRef name, llvm::StringRef summary, Input input) : name(name), summary(summary), input(input) {}
   virtual ~Engine() = default;
 
-  /// Why it cannot take the task, as a clause such as "the system has action priority"; empty if it can.
+  /// Returns why the engine cannot take the task, as a clause such as "the system has action priority". Empty if it
+  /// can.
   virtual std::string obstacle(const Task &task) const = 0;
-  /// Why the schedule is to leave it out. Beside its obstacle, that may be a task on which it would only repeat the
-  /// work of others.
+  /// Returns why the schedule should skip the engine: its obstacle, or that it would only repeat the work of others.
   virtual std::string obstacleInSchedule(const Task &task) const { return obstacle(task); }
-  /// The features that it handles in such a task. It declines all others.
+  /// Returns the features that the engine supports for this task. It declines all others.
   virtual FeatureSet features(const Task &) const { return {}; }
-  /// obstacle() or obstacleInSchedule(), and else a clause about the features that it declines. It takes the task only
-  /// if this is empty.
+  /// Returns obstacle() or obstacleInSchedule(), or else a clause about unsupported features. The engine takes the task
+  /// only if the result is empty.
   std::string objection(const Task &task, bool isInSchedule = false) const;
-  /// Answers a task without an objection. It fails with such a clause if one shows only during the run, or with an
+  /// Answers a task for which objection() is empty. Fails with an obstacle that shows only during the run, or with an
   /// InternalError.
   virtual llvm::Expected<Finding> run(const Task &task, const Budget &budget) const = 0;
-  /// run(), which also fails if there is an objection.
+  /// Calls run(), but fails if objection() is not empty.
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
   /// Whether an engine for networks also reads programs, where the default would lower a system to them.
   virtual bool alsoReadsPrograms() const { return false; }
-  /// Whether it stands for the passes where the steps of programs are searched, or turned into a graph.
+  /// Whether choosing this engine turns on the reduction passes when programs are searched or turned into a graph.
   virtual bool usesPasses() const { return false; }
-  /// Whether it is of use only where each component is a transition system of its own.
+  /// Whether the engine is useful only if each component has its own LTS.
   virtual bool needsParts() const { return false; }
-  /// Whether it has work that does not stop to be counted, or that may crash. It does that work by runApart().
+  /// Whether the engine has work that cannot be paused or may crash. It does that work through runApart().
   virtual bool needsProcess() const { return false; }
-  /// Whether it searches a system that may have infinitely many states. If it begins, only engines for programs take
-  /// turns with it. Each gets as much work as it does, and they go on if it gives up.
+  /// Whether the engine searches systems that may have infinitely many states. If it runs first, only engines for
+  /// programs take turns with it. Each gets as much work as it does, and they continue if it gives up.
   virtual bool isOpenEnded() const { return false; }
-  /// What reports call it.
+  /// Returns the name that reports use for the engine.
   virtual llvm::StringRef title() const { return name; }
-  /// The sentence for the user about an obstacle.
+  /// Turns an obstacle into a user-visible sentence.
   std::string refusal(llvm::Error obstacle) const;
-  /// The InternalError for a trace of this engine that does not replay.
+  /// Returns the InternalError for a trace of this engine that does not replay.
   llvm::Error wrongTrace() const;
 
-  const llvm::StringRef name;    ///< What `--method` and `using` call it; empty if users do not choose it.
-  const llvm::StringRef summary; ///< Its line in the help.
+  const llvm::StringRef name; ///< The name for `--method` and `using`. Empty if users cannot choose the engine.
+  const llvm::StringRef summary; ///< The engine's line in the help.
   const Input input;
 };
 
-/// The features of a task, in the form that an engine with this input reads. A network has none, because whoever has
-/// made it has handled or declined them.
+/// Returns the features of a task in the form that an engine with this input reads. A network has none, because its
+/// lowering has already handled or declined them.
 FeatureSet featuresOf(const Task &task, Engine::Input input);
 
 /// Whether a run of programs has replayed, and ends in a violation unless it is to show a deadlock.
 bool replays(const ProgramRun &run, bool isDeadlock);
 
-/// The part that an engine has in `auto`, beside the direct search. All get the same share of a round, but the one that
-/// has covered the most states gets twice as much.
+/// How the method `auto` schedules an engine beside the direct search. All engines get the same share of a round,
+/// except that the one that has covered the most states gets twice as much.
 struct Turn {
-  /// It cannot prove anything, and finds most of what it finds at once. So its share falls from round to round.
+  /// True if the engine cannot prove anything and finds most bugs early, so that its share shrinks with each round.
   bool onlyRefutes = false;
-  /// If this is set, the engine is a last resort. Unless it suits the task, it waits until the search looks hopeless.
+  /// If set, the engine is a last resort: unless this returns true for the task, it waits until the search looks
+  /// hopeless.
   bool (*suits)(const Task &) = nullptr;
-  /// If this is set, the engine only proves, and does better with the handover of that one. It waits for this up to
-  /// Schedule::patience, and begins again when it comes. It leaves if that engine meets an obstacle.
+  /// If set, the engine only proves, and benefits from the Finding::handover of this other engine. It waits for that up
+  /// to Schedule::patience, and restarts when it arrives. It drops out if the other engine meets an obstacle.
   const Engine *follows = nullptr;
   const Engine *engine = nullptr;
 };
 
-/// What `auto` does. The direct search goes first, and whenever it has done enough, the other engines get a round, each
-/// larger than the one before. If ERROR and deadlock are both wanted, all begin again when one of the two is settled,
-/// and once when the system turns out to be large.
+/// The parameters of the method `auto`. The direct search runs first, and at intervals the other engines get a round of
+/// turns, each round larger than the last. If both ERROR and deadlock are asked for, all engines restart when one of
+/// the two is settled, and once when the system turns out to be large.
 struct Schedule {
-  /// A system with no more states is answered by the direct search.
+  /// The direct search alone answers a system with at most this many states.
   uint64_t openingStates = uint64_t(1) << 17;
-  /// The first round comes when there are more states, or else after this much work.
+  /// The first round starts once `openingStates` is exceeded, or after this much work.
   Work openingWork = 150 * WorkPerMillisecond;
   Work firstRound = 10 * WorkPerMillisecond;
-  /// If the direct search is known to need this much work, the others get as much together. Their work grows with the
-  /// power 3/4 of that need, so that they cost less and less in proportion: a half at 5 seconds, a quarter at 80.
+  /// If the direct search is known to need this much work, the other engines together get the same amount. Their work
+  /// grows with the power 3/4 of that need, so their relative cost falls: a half at 5 seconds, a quarter at 80.
   Work evenWork = 300 * WorkPerMillisecond;
-  /// However hopeless the direct search is, the others get no more than so many times its work.
+  /// The upper bound on the work of the other engines, as a multiple of the direct search's work.
   unsigned greatestLead = 12;
   /// The search of programs looks hopeless when it is known to need this much work.
   Work hopelessWork = 3000 * WorkPerMillisecond;
-  /// The passes make the search of programs hard to beat. So the others get only this share of its work at first. The
-  /// share grows with the need, to a half where the search looks hopeless.
+  /// The other engines' initial share of the work of a search of programs, which its reductions make hard to beat. The
+  /// share grows with the needed work, up to a half when the search looks hopeless.
   double modestShare = 0.1;
-  /// The states that others have found may be so many times as many as those that the passes leave.
+  /// The factor by which the reductions may shrink the number of states that other engines have found.
   double savedByPasses = 1000;
   Work patience = 1000 * WorkPerMillisecond; ///< See Turn::follows.
   std::vector<Turn> turns = {};              ///< Of two engines that decide in the same round, the earlier one wins.
@@ -273,31 +279,32 @@ public:
   explicit EngineTable(Schedule given = {}) : plan(std::move(given)) {}
   void add(std::unique_ptr<const Engine> engine, std::optional<Turn> turn = std::nullopt);
 
-  /// All engines, in the order in which they were added.
+  /// Returns all engines, in the order in which they were added.
   auto engines() const { return llvm::make_pointee_range(rows); }
-  /// The search of the states of programs, which is the first engine for these. There may be none.
+  /// Returns the explicit-state search of programs, which is the first engine for programs, or null.
   const Engine *searchOfPrograms() const;
-  /// The first engine. It takes every task about a network, and finds shortest runs.
+  /// Returns the first engine, which takes every task on a network and finds shortest runs.
   const Engine &direct() const { return *rows.front(); }
   const Schedule &schedule() const { return plan; }
-  /// Answer::method for an answer of this engine.
+  /// Returns the Answer::method for an answer of this engine.
   llvm::StringRef labelOf(const Engine &engine) const { return &engine == &direct() ? "" : engine.name; }
-  /// The method of that name, for a question that names it. `auto` is one, too.
+  /// Looks up a method by its name, including `auto`.
   std::optional<Method> findMethod(llvm::StringRef name) const;
-  /// The names that findMethod() knows.
+  /// Returns the names that findMethod() accepts.
   std::vector<llvm::StringRef> methodNames() const;
 
-  /// Says whether the constraints of a system's monitor are well formed, and reports those that are not. That needs a
-  /// solver, so it comes from above; see checkMonitorConstraints().
+  /// Checks that the constraints of a system's monitor are well formed, and reports those that are not. This needs a
+  /// solver, so a higher library supplies it; see checkMonitorConstraints().
   bool (*checkConstraints)(const ProgramSystem &, DiagnosticEngine &, const Budget &) = nullptr;
-  /// Makes the reviewer of a checker, whose arguments outlive it. It comes from above, too; see makeReview(). Without
-  /// it, there are no warnings and no result is vacuous.
+  /// Creates the reviewer of a checker. The arguments outlive it. A higher library supplies this; see makeReview(). If
+  /// it is null, there are no warnings and no result is vacuous.
   std::unique_ptr<Reviewer> (*makeReviewer)(Lowering &, const CheckOptions &) = nullptr;
-  /// Proves that no thread gets stuck, on sets of states. It comes from above, too; see saturateThreads().
+  /// Proves symbolically that no thread gets stuck. A higher library supplies this; see saturateThreads().
   std::optional<SearchStatistics> (*saturateThreads)(const SystemModel &, Lowering &, const Budget &) = nullptr;
-  /// Whether the graph of a system with data may leave out orders of steps. The checker builds it, and no engine.
+  /// Whether the state graph of a system with data may use partial-order reduction. The checker builds it, not an
+  /// engine.
   bool allowsPartialOrder = true;
-  /// The same for permutations of threads.
+  /// Whether that graph may use symmetry reduction.
   bool allowsSymmetry = true;
   /// Whether several machines share the direct search, which then takes the place of `auto`.
   bool isOnCluster = false;
@@ -307,9 +314,10 @@ private:
   Schedule plan;
 };
 
-/// Answers a task by the engine `method`. If that is null, or has an obstacle, it follows the schedule. The place of
-/// the direct search goes to the first engine without a turn that can take the task. For programs with finite data,
-/// that is the search of their states. The name of an engine for programs stands for this schedule, too.
+/// Answers a task with the engine `method`, or with the schedule if that is null or has an obstacle. The primary
+/// engine, which plays the role of the direct search, is the first one without a Turn that can take the task. For
+/// programs with finite data, that is the explicit-state search. Naming an engine for programs also selects this
+/// schedule.
 ///
 /// An engine waits for its next turn in a thread of its own, and with several jobs as many run at a time. The result
 /// does not depend on the jobs or on any clock, unless the budget ends or runApart() charges by the clock. On a host

@@ -1,4 +1,4 @@
-//===- tenon/Check/Goals/Evidence.h - What engines have to show -----------===//
+//===- tenon/Check/Goals/Evidence.h - The results of engines --------------===//
 //
 // A search of a network returns its own result type. The other engines return one of the types here. None of them knows
 // the names or the expectation of its question; answerFrom() and the checker add those.
@@ -12,23 +12,23 @@
 
 namespace tenon {
 
-/// What an engine claims. The members here and in the derived types mean what those of Answer do.
+/// An engine's verdict. The members here and in the derived types have the same meaning as in Answer.
 struct Claim {
   Verdict verdict = Verdict::Unknown;
   std::string reason;
   std::optional<Run> counterexample;
-  std::optional<bool> certified; ///< It is set if the engine had to have its claim checked while it held the proof.
+  std::optional<bool> certified; ///< Set if the engine had to certify the claim itself, while it still held the proof.
   std::vector<std::string> notes;
-  std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
+  std::optional<Unconfirmed> unconfirmed = {}; ///< If set, `reason` is derived from this.
 };
 
-/// Whether programs reach ERROR, or a deadlock.
+/// The result of checking whether programs reach ERROR or a deadlock.
 struct ProgramEvidence : Claim {
   llvm::StringRef prover; ///< The technique that has decided, if the engine has several.
   std::optional<InvariantReport> invariant;
   SearchStatistics statistics;
   bool searched = false;
-  bool hasFewStates = false; ///< A search has visited them all without reductions, and could describe them.
+  bool hasFewStates = false; ///< True if an unreduced search has visited all states, and could describe them.
   std::optional<bool> reachesError;
   std::vector<std::string> verboseNotes = {};
   std::vector<std::string> changedVariables = {}; ///< As in Answer.
@@ -36,7 +36,7 @@ struct ProgramEvidence : Claim {
 
 /// The outcome of an assume-guarantee rule.
 struct RuleEvidence : Claim {
-  llvm::StringRef rule;      ///< Its name, or `assumption` if given assumptions about data were checked.
+  llvm::StringRef rule; ///< The rule's name, or `assumption` if given assumptions about data were checked.
   bool isSimulation = false; ///< The claim is that the property simulates the system. A violation then has a tree.
   std::optional<std::vector<ActionTree>> tree;
   std::vector<AssumptionReport> assumptions;
@@ -51,7 +51,7 @@ struct InterfaceEvidence : Claim {
   std::optional<uint64_t> membershipQueries, equivalenceQueries;
 };
 
-/// The answer that evidence gives about a system and a property. That for programs is left to the checker to name,
+/// These convert evidence into an answer about a system and a property. For programs, the checker fills in the names,
 /// because one search can answer several questions.
 Answer answerFrom(ProgramEvidence evidence);
 Answer answerFrom(RuleEvidence evidence, llvm::StringRef system, llvm::StringRef property);

@@ -9,16 +9,16 @@
 
 namespace tenon {
 
-/// A formula and its fluents over the labels that a system really has: those with the values of channels, and those
-/// that say which conditions a step changes.
+/// A formula and its fluents, rewritten over a system's actual labels. These include the values of messages, and say
+/// which conditions a step changes.
 class FormulaOverValues {
 public:
-  /// `graph` is null unless the network is that of a graph. The fluents with conditions come in the order of those of
-  /// the graph.
+  /// `graph` is null unless the network was built from a state graph. The fluents with conditions are in the same order
+  /// as the graph's conditions.
   FormulaOverValues(const TemporalFormula &source, const Network &network, const SystemGraph *graph,
                     const Lowering &lowering);
 
-  /// The labels of the system that stand for these actions.
+  /// Returns the labels of the system that stand for these actions.
   std::vector<LabelId> expand(llvm::ArrayRef<LabelId> labels) const;
 
   Alphabet occurring;

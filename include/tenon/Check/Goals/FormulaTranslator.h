@@ -17,18 +17,20 @@
 
 namespace tenon {
 
-/// Its automata are right about all runs of the network. Each function returns nullopt when the budget ends.
+/// Translates a formula into automata that are correct for all runs of one network. Each function returns nullopt if
+/// the budget ends.
 class FormulaTranslator {
 public:
-  /// The arguments must outlive it. The network is left alone until a translation has taken the work `headStart`.
+  /// The arguments must outlive this object. The network is searched only once a translation has used the work
+  /// `headStart`.
   FormulaTranslator(const Network &network, const Model &model, const TemporalFormula &formula, const Budget &budget,
                     Work headStart = 20 * WorkPerMillisecond)
       : network(network), model(model), formula(formula), budget(budget), headStart(headStart),
         occurring(network.visibleAlphabet()) {}
 
-  /// As safetyMonitor().
+  /// Returns the monitor of bad prefixes, as safetyMonitor() does.
   std::optional<Lts> monitor();
-  /// The automaton of the runs that violate the formula, as the search needs it for this kind of choice.
+  /// Returns the automaton of the violating runs, in the form that the search needs for this kind of choice.
   std::optional<BuchiAutomaton> violations(Choice choice);
 
   struct Reducible {
@@ -36,7 +38,7 @@ public:
     /// Unless this is set, a reduction may add and remove the steps outside of the automaton's alphabet.
     bool noticesOthers;
   };
-  /// The same for a search that reduces the network.
+  /// Like violations(), but for a search that reduces the network.
   std::optional<Reducible> reducibleViolations(Choice choice);
 
   /// Whether the automata have only the combinations of fluents that the network reaches.

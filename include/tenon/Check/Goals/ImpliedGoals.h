@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// Whether a question is for the default checks of a model without components, which have the verdicts of LTSA.
+/// Whether a question asks for the default checks of a model without components, whose verdicts must match LTSA's.
 inline bool keepsLtsaDefaults(const Question &question, const Model &model) {
   return !question.aim && model.components.empty();
 }

@@ -1,7 +1,7 @@
 //===- tenon/Check/Goals/LargeSides.h - Comparing on demand ---------------===//
 //
-// Two systems first differ one step after a trace that both have. So of a large system, only the states matter that the
-// traces of the other lead to.
+// Two systems first differ one step after a common trace. So a comparison needs only those states of a large system
+// that the traces of the other system reach. A *side* is one of the two compared systems.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,25 +21,25 @@ bool isLargeSide(const SimulationSide &side, uint64_t few);
 /// and also says yes if there are millions of these.
 bool allowsSomeAction(const SimulationSide &side);
 
-/// The states of a network that traces of `guide` lead to, with all their transitions and the whole visible alphabet.
-/// Other targets have no transitions, and no state is END or idle. Labels that the network lacks move the guide alone.
-/// Both must have the same table of labels.
+/// Returns the part of a network that the traces of `guide` reach: those states with all their transitions, and the
+/// whole visible alphabet. Other target states have no transitions, and no state is END or idle. Labels that the
+/// network lacks move only the guide. Both must use the same label table.
 ///
 /// The time is linear in the transitions of the pairs of states that are met. There is no result if the budget ends, or
 /// if there are so many pairs for each state that it is cheaper to compose the network.
 std::optional<Lts> partAlong(const Network &network, const Lts &guide, const Budget &budget);
 
-/// That part of lowerSpecification() which the traces of a system with these channels lead to. It comes from the steps
-/// of the programs if a component has more than `few` transitions. Without a result, the whole has to be composed.
+/// Returns the part of lowerSpecification() that the traces of `system` reach. If a component has more than `few`
+/// transitions, the part is built from the steps of the programs. Returns nullopt if the whole has to be composed.
 std::optional<Lts> specificationAlong(const SimulationSide &specification, const Lts &system,
                                       const ChannelNames &channels, uint64_t few);
 
-/// Lowering::ltsNamed(), unless a component is large by itself. The compiled steps of the whole are then tried first.
-/// The result is strongly bisimilar, but its alphabet lacks the values that never occur.
+/// Like Lowering::ltsNamed(), but if a single component is large, tries the compiled steps of the whole system first.
+/// That result is strongly bisimilar, but its alphabet lacks the values that never occur.
 LoweredLts behaviorOfSide(const SimulationSide &side);
 
-/// A shortest trace that only one side has, if just one of them is large and partAlong() shows such a trace. It refutes
-/// every equivalence. Without a result, nothing is known.
+/// Returns a shortest trace that only one side has, if exactly one side is large and partAlong() reveals such a trace.
+/// The trace refutes every equivalence. Nullopt proves nothing.
 std::optional<ComparisonResult> differenceOnDemand(const SimulationSide &left, const SimulationSide &right);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Check/Goals/LiveSystem.h - A system as liveness sees it ------===//
+//===- tenon/Check/Goals/LiveSystem.h - A system prepared for liveness checks -===//
 
 #ifndef TENON_CHECK_GOALS_LIVESYSTEM_H
 #define TENON_CHECK_GOALS_LIVESYSTEM_H
@@ -16,18 +16,18 @@ struct LiveSystem {
   explicit LiveSystem(std::shared_ptr<const SystemGraph> whole)
       : network(whole->network), threads(whole->threads), graph(std::move(whole)) {}
 
-  /// Gives a network of processes its threads.
+  /// Identifies the threads of a network of processes, with separateThreads().
   void separate(const Model &model);
   bool isReduced() const { return graph && graph->isReduced; }
   bool isPart() const { return graph && graph->isPart; }
-  /// The visible labels, without the one of the steps that a bound cuts.
+  /// Returns the visible labels, except the one that marks steps cut off by a bound.
   Alphabet actions() const;
-  /// The run along a lasso of `network`, in the terms of the source. It has as many steps, until tidy() is called.
-  /// If `stuck` has threads, it says where these are.
+  /// Describes a lasso of `network` as a run in source terms, with the same number of steps until tidy() is called. If
+  /// `stuck` names threads, the run says where they are.
   Run runAlong(Lasso lasso, Run::Detail detail, const llvm::BitVector &stuck = {}) const;
-  /// Takes from such a run what only the graph has.
+  /// Removes from such a run the steps that exist only in the graph, such as the choice of initial values.
   void tidy(Run &run) const;
-  /// Names the reduced method in an answer if the graph or the search is reduced, or adds the `refusal` as a note.
+  /// Sets the answer's method to `reduced` if the graph or the search was reduced, or adds `refusal` as a note.
   void creditReduction(Answer &answer) const;
   /// Adds a note to a proof that was certified on a reduced graph alone.
   void qualifyCertificate(Answer &answer) const;
@@ -35,40 +35,42 @@ struct LiveSystem {
   Network network;
   ThreadRoles threads;
   std::shared_ptr<const SystemGraph> graph;
-  std::optional<SearchStatistics> searched; ///< The counts of a search on the fly.
-  /// If that search has found no violation, this is the limit that it has reached, or None for a proof.
+  std::optional<SearchStatistics> searched; ///< The statistics of an on-the-fly search, if there was one.
+  /// If the on-the-fly search found no violation, the limit that it reached, or None for a proof.
   std::optional<Budget::Limit> endOfSearch;
-  bool isSearchReduced = false; ///< That search has left out orders, even if the graph has them.
-  bool isErrorFree = false;     ///< That search has seen all states, and no step to ERROR.
-  std::string refusal;          ///< Why the graph was built without the passes, if the question has asked for them.
+  /// True if the on-the-fly search used partial-order reduction, even if the graph does not.
+  bool isSearchReduced = false;
+  bool isErrorFree = false; ///< True if the on-the-fly search saw all states, and no step to ERROR.
+  std::string refusal; ///< Why the graph was built without reductions, although the question asked for them.
 
 private:
-  std::optional<Network> written; ///< This is the network before separate().
+  std::optional<Network> written; ///< The network as it was before separate().
 };
 
-/// Why a verdict on the fair runs of a system is vacuous, if none of them stays within its bound.
+/// Returns the reason why a verdict is vacuous if no fair run of the system stays within its bound.
 std::string passesBound(llvm::StringRef system);
 
-/// The texts of labels in their order, with `tau` first.
+/// Returns the texts of the labels in label order, with `tau` first.
 std::vector<std::string> sortedTexts(const LabelTable &table, llvm::ArrayRef<LabelId> labels);
 
-/// The system of a network, if there is one.
+/// Wraps a network in a LiveSystem, or passes on its lowering failure.
 Lowered<LiveSystem> liveSystemOf(Lowered<Network> network);
 
-/// Whether a question about labels alone is to be answered on the transition systems of the components. That is so for
-/// processes, for a method that needs them, and where they are small.
+/// Whether a question about labels alone should be answered on the LTSs of the components. True for processes, for a
+/// method that needs those LTSs, and if they are small.
 bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options);
 
-/// The graph of the system of a question, just as the view says.
+/// Builds the state graph of a question's system with exactly the given settings.
 Lowered<LiveSystem> graphWithView(const Question &question, const GraphView &view, Lowering &lowering);
 
-/// A graph with so many states takes the independent check some seconds.
+/// The size of a graph whose certification takes a few seconds. Larger graphs may be reduced despite --certify.
 constexpr uint64_t MaxCertifiedGraph = uint64_t(1) << 22;
 
-/// The graph of a system with finite data. A small system keeps all its states, and so does one that can be certified
-/// with them or whose question names a method without the passes. Otherwise the passes are used, unless the graph then
-/// has ERROR or is not `enough`. For the default method, a large graph ends early with a part that `isViolated`.
-/// Before it uses the passes, it asks whether the question `isSettled` in another way, and then gives no graph.
+/// Builds the state graph of a system with finite data. The graph is unreduced if the system is small, can be certified
+/// unreduced, or is asked about with a method without reductions. Otherwise it is reduced, unless the reduced graph has
+/// ERROR or fails `isEnough`. With the default method, building a large graph stops early once a part satisfies
+/// `isViolated`. Before reducing, this calls `isSettled`, and returns no graph if the question was decided in another
+/// way.
 Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
                              llvm::function_ref<bool(const LiveSystem &)> isViolated = {},
                              llvm::function_ref<bool(const LiveSystem &)> isEnough = {},
@@ -78,10 +80,10 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering 
 /// `z`, but without fairness that is no violation unless the run goes on for ever.
 bool isDecidedByPrefix(const Model &model, const TemporalFormula &formula, const Alphabet &occurring, Choice fair);
 
-/// The engine that is to search this system. It is null for the schedule.
+/// Returns the engine that should search this system, or null for the schedule.
 const Engine *methodFor(const LiveSystem &system, const Question &question, const EngineTable &engines);
 
-/// Whether the question names a method that uses the passes.
+/// Whether the question names a method that uses the reduction passes.
 bool asksForReduction(const Question &question);
 
 } // namespace tenon

@@ -9,13 +9,13 @@ namespace tenon {
 
 // The table of engines is open, so a method is known by the name that users write after `using` or --method.
 
-/// It follows the schedule of the table.
+/// Follows the schedule of the engine table.
 constexpr llvm::StringLiteral AutoMethod = "auto";
-/// It goes through all states.
+/// Visits all states.
 constexpr llvm::StringLiteral DirectMethod = "direct";
-/// It skips states by partial-order and symmetry reduction.
+/// Skips states by partial-order and symmetry reduction.
 constexpr llvm::StringLiteral ReducedMethod = "reduced";
-/// It proves goals by contracts, and also checks each contract by itself.
+/// Proves goals by contracts, and also checks each contract by itself.
 constexpr llvm::StringLiteral ContractsMethod = "contracts";
 
 /// These find an interface, except for the last, which checks one that the user has written.

@@ -14,13 +14,13 @@
 
 namespace tenon {
 
-/// The names that occur in an observer or invariant, and in the functions that it calls.
+/// Returns the names that occur in an observer or invariant, and in the functions that it calls.
 llvm::StringSet<> namesReadBy(llvm::StringRef observer, const Model &model);
-/// The same for all bounds of a system.
+/// Returns the names that occur in the bounds of a system, and in the functions that they call.
 llvm::StringSet<> namesReadByBounds(const SystemModel &system, const Model &model);
 
-/// Says that a bound of the system, or the `observer`, names one of the shared variables `ofOthers` which the system
-/// does not use itself. It is empty if none does. The observer may be empty.
+/// Returns an explanation if a bound of the system, or the `observer`, names one of the shared variables `ofOthers`
+/// that the system itself does not use. Otherwise the result is empty. `observer` may be empty.
 std::string whyConditionsAreOpen(const SystemModel &system, llvm::StringRef observer,
                                  llvm::ArrayRef<const VariableModel *> ofOthers, const Model &model);
 

@@ -1,9 +1,8 @@
 //===- tenon/Check/Goals/OpenVariables.h - Comparing parts that share variables -===//
 //
-// By itself a component has its shared variables for its own, and its accesses are hidden. So two components may look
-// alike although one cannot take the place of the other. They are therefore compared once more, beside an environment
-// that may look at these variables and change them between any two steps. Each such look is a visible action that says
-// the values.
+// In isolation, a component owns its shared variables, and its accesses are hidden. So two components may look alike
+// although one cannot replace the other. They are therefore compared again, in an environment that may read and change
+// these variables between any two steps. Each read by the environment is a visible action that carries the values.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,31 +13,32 @@
 
 namespace tenon {
 
-/// The systems of the composites with data, and of the components that start threads.
+/// Returns the systems of the composites with data, and of the components that spawn threads.
 std::vector<const SystemModel *> compositionsOf(const Model &model);
 
-/// The components that may run beside a definition, whose leaves are those of `alone`: those that a composition puts
-/// there, further copies of it included, and all others if it has just one. It is linear in the systems of the model.
+/// Returns the components that may run in parallel with a definition whose own system is `alone`. These are the
+/// components that some composition puts beside it, including further copies of it, and all other components if it is a
+/// single thread. The time is linear in the systems of the model.
 std::vector<const ComponentModel *> componentsBeside(llvm::StringRef definition, const SystemModel &alone,
                                                      const Model &model);
 
 /// Whether compareAmongOthers() compares the values of some variable.
 bool areVariablesCompared(const SimulationSide &left, const SimulationSide &right, bool isSymmetric = false);
 
-/// Whether the two are compared beside others that store values in their shared variables.
+/// Whether the environment in which the two sides are compared writes to their shared variables.
 bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right);
 
-/// What the right side of a comparison is to the left one.
+/// The role of the right side of a comparison.
 enum class ComparisonKind : uint8_t {
-  Specification, ///< It passes over the actions that it does not have, and its plain `c` matches all values of `c`.
-  Preorder,      ///< It has to follow all actions.
-  Equivalence,   ///< Each has to follow all actions of the other.
+  Specification, ///< It ignores actions outside its alphabet, and its plain `c` matches all values of `c`.
+  Preorder, ///< It must match all actions of the left side.
+  Equivalence, ///< Each side must match all actions of the other.
 };
 
-/// Takes the `result` of comparing two definitions by themselves. If that holds, and they share variables with others
-/// (docs/semantics.md), it is replaced by what `compare` says of the two beside those others. It becomes unknown if the
-/// variables have too many values for that, or if the budget ends. Both sides are composed. The right one says what
-/// variables count, except in an equivalence.
+/// Refines the `result` of comparing two definitions in isolation. If that holds, and they share variables with other
+/// components (docs/semantics.md), it is replaced by the result of `compare` in an environment that accesses those
+/// variables. It becomes Unknown if the variables have too many values, or if the budget ends. Both sides are composed.
+/// The right side determines which variables count, except in an equivalence.
 ///
 /// The second comparison also has the arguments of steps in its labels, where both sides have values behind one name.
 /// For those, it takes place even if no variable is open. A result that holds becomes unknown if the sides spell

@@ -12,8 +12,8 @@ namespace tenon {
 /// Whether a system uses operations, buffers or the like. Its default checks are then those that suit a protocol.
 bool isProtocol(const Model &model, llvm::StringRef system);
 
-/// The direct search takes the transition systems of the components if so much work makes them, because a run then has
-/// the labels that `tenon lts` shows. Otherwise it takes the compiled steps.
+/// The direct search uses the LTSs of the components if building them takes at most this much work, because a run then
+/// has the labels that `tenon lts` shows. Otherwise it uses the compiled steps.
 constexpr Work WorkOfQuickParts = 40 * WorkPerMillisecond;
 
 /// Whether deadlock or safety is to be decided on programs. Transition systems are for systems without data, and
@@ -23,10 +23,11 @@ bool takesPrograms(const Question &question, Lowering &lowering);
 /// Whether takesPrograms() has found that a buffer or provider by itself is larger than the whole system.
 bool hasOutgrownParts(llvm::StringRef system, Lowering &lowering);
 
-/// The system of a question as programs, with the property as their monitor. They keep their choices.
+/// Lowers a question's system to programs, with the property as their monitor. ProgramAction::choices are not expanded.
 Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering, bool isHasty = false);
 
-/// Where an engine can look up lines. It is null without a model, and where other engines may run beside this one.
+/// Returns the sources in which an engine can look up lines. Null without a model, or if other engines may run
+/// concurrently.
 const llvm::SourceMgr *sourcesOf(const Task &task);
 
 } // namespace tenon

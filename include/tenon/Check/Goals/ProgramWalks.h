@@ -13,12 +13,13 @@ namespace tenon {
 /// bits. If these walks find nothing at once and steps have few inputs, most of the work goes to SteeredWalks.
 class ProgramWalks {
 public:
-  /// They look for a deadlock, or else for a violation. FiniteStates::canEnumerate() must hold.
+  /// The walks look for a deadlock if `wantsDeadlock`, and otherwise for a violation. Requires
+  /// FiniteStates::canEnumerate().
   ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, const Budget &budget);
   ~ProgramWalks();
 
-  /// Goes on as Walker::run() does, and returns a shortened run to the fault, if it finds one. If there is a
-  /// budget for `shortening`, that takes the place of the first one from then on.
+  /// Continues the walks as Walker::run() does, and returns a shortened run to the fault if it finds one. If
+  /// `shortening` is given, that budget replaces the original one once a fault is found.
   std::optional<ProgramRun> run(Work until, bool mayTire = false, const Budget *shortening = nullptr);
   WalkCounts counts() const;
 
@@ -27,8 +28,7 @@ private:
   std::unique_ptr<Walks> walks;
 };
 
-/// Shortens a run to a deadlock, or else to a violation, as that of a walk is. It takes some tenths of a second at
-/// most.
+/// Shortens a run to a deadlock or violation, as is done for a random walk. Takes at most a few tenths of a second.
 ProgramRun shortenRun(const ProgramSystem &system, bool isDeadlock, ProgramRun run, const Budget &budget);
 
 } // namespace tenon

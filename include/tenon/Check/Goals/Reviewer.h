@@ -1,4 +1,4 @@
-//===- tenon/Check/Goals/Reviewer.h - Who looks at results once more ------===//
+//===- tenon/Check/Goals/Reviewer.h - The interface for reviewing results -===//
 //
 // The library Review implements this interface, and asks questions of its own. So it stands above the checker, which
 // gets it from EngineTable::makeReviewer.
@@ -20,37 +20,36 @@ struct CheckedFormula {
   const Question &asked;
   const AssertionModel &assertion;
   const LiveSystem &system;
-  const FormulaQuestion &question; ///< It has the labels of `system`.
-  const FormulaOverValues *over;   ///< It is null if these are the labels of the assertion.
+  const FormulaQuestion &question; ///< The formula over the labels of `system`.
+  const FormulaOverValues *over; ///< Null if the system uses the assertion's own labels.
   const Alphabet &occurring;
-  bool hasConditions; ///< One of its fluents is about variables.
+  bool hasConditions; ///< True if one of the formula's fluents is a condition on variables.
 };
 
-/// The checker shows its work to a reviewer, which reports warnings and remarks to the diagnostics of the lowering, and
-/// may mark results as vacuous. This base class has nothing to say. Unless CheckOptions::review is set, the checker
-/// calls only the two functions about absent labels.
+/// Inspects the checker's questions and results. A reviewer reports warnings and remarks to the lowering's diagnostics,
+/// and may mark results as vacuous. This base class does nothing. Unless CheckOptions::review is set, the checker calls
+/// only warnOfAbsentLabels().
 class Reviewer {
 public:
   virtual ~Reviewer() = default;
 
-  /// Gets the questions of a run before any is answered. It reports an error for each requirement or restriction of the
-  /// file that they would pass over, and returns whether there is one. Unless they are those of the whole file, a
-  /// requirement may go unused.
+  /// Called with all questions before any is answered. Reports an error for each requirement or restriction of the file
+  /// that they would ignore, and returns whether there is one. A requirement may go unused unless `isWholeFile`.
   virtual bool refusesQuestions(llvm::ArrayRef<Question> /*questions*/, bool /*isWholeFile*/) { return false; }
-  /// Comes before any search of a system.
+  /// Called before any search of a system.
   virtual void warnAbout(llvm::StringRef /*system*/) {}
-  /// Takes the place of run() for a question that is not going to be answered.
+  /// Called instead of run() for a question that will not be answered.
   virtual void warnWithoutAnswer(const Question & /*question*/) {}
-  /// Gets all results of a question. It may change them, and add others.
+  /// Reviews all results of a question, and may change them or add more.
   virtual void run(std::vector<Answer> & /*results*/, const Question & /*question*/) {}
 
-  // The rest is called while the system of a question about liveness is at hand.
+  // The remaining functions are called during a liveness check, while its lowered system still exists.
 
-  /// These come before the search. `isMeant` says that the test was written for this system.
+  /// These two are called before the search. `isMeant` is true if the test was written for this system.
   virtual void warnOfAbsentLabels(const CheckedFormula & /*formula*/) {}
   virtual void warnOfAbsentLabels(const ProgressTest & /*test*/, const Question & /*question*/,
                                   const Alphabet & /*occurring*/, bool /*isMeant*/) {}
-  /// These get the result of a formula, or of progress tests that watch these labels.
+  /// These two review the result of a formula, or of progress tests that watch the given labels.
   virtual void reviewFormula(Answer & /*result*/, const CheckedFormula & /*formula*/, const Finding & /*finding*/) {}
   virtual void reviewProgress(Answer & /*result*/, llvm::ArrayRef<LabelId> /*watched*/,
                               const Alphabet & /*occurring*/) {}

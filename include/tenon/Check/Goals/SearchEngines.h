@@ -1,7 +1,8 @@
 //===- tenon/Check/Goals/SearchEngines.h - The searches of a network, as engines -===//
 //
-// All three give the same verdicts, and runs of the network itself. Where a reduction would be unsound, that is its
-// obstacle; docs/engines.md lists the cases. The reductions find one terminal set for each violated requirement.
+// All three engines give the same verdicts, and counterexamples of the unreduced network. An engine declines a task for
+// which its reduction would be unsound; docs/engines.md lists the cases. The reductions find one terminal set for each
+// violated requirement.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,9 +18,10 @@ namespace tenon {
 struct SearchOptions {
   Reductions reductions;
   bool compress = true; ///< See SafetyOptions.
-  /// If set, it takes the place of searchSafety(): a search whose states are shared among several processes.
+  /// If set, replaces searchSafety() with a search that is distributed over several processes.
   std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> sharedSearch = {};
-  /// The same for compiled steps. If it is set, the direct engine leaves programs to the search of their states.
+  /// The distributed search of compiled steps. If set, the direct engine leaves programs to their explicit-state
+  /// search.
   SharedStepsSearch sharedSteps = {};
 };
 
@@ -31,11 +33,11 @@ std::unique_ptr<Engine> reducedEngine(SearchOptions options = {});
 /// Searches by searchCompositional(), and in projections for liveness.
 std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});
 
-/// The obstacle of an engine for networks at a task that has none.
+/// Returns the obstacle that an engine for networks reports for a task without a network.
 std::string whyNoNetwork(const Task &task);
 
-/// Has `searchError` look for ERROR in the network with the monitor of a formula as its last component. It fails if the
-/// monitor notices steps that it does not name. The result decides nothing if the system itself reaches ERROR.
+/// Calls `searchError` to look for ERROR in the network, with a formula's monitor added as the last component. Fails if
+/// the monitor depends on steps outside its alphabet. The result is inconclusive if the system itself reaches ERROR.
 llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
                                                  llvm::function_ref<SafetySearch(const Network &)> searchError);
 
@@ -52,7 +54,7 @@ bool needsEndComponents(const FormulaQuestion &question);
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
                       llvm::function_ref<Finding(FormulaAim)> search);
 
-/// Formulas that all hold if and only if this one does. Each names fewer labels, so that more can be hidden.
+/// Splits a formula into conjuncts. Each names fewer labels, so that more can be hidden.
 std::vector<TemporalFormula> conjunctsOf(const TemporalFormula &formula);
 
 } // namespace tenon

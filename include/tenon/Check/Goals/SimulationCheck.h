@@ -12,11 +12,11 @@
 
 namespace tenon {
 
-/// A definition, or DEFAULT, with the lowering of its model.
+/// One side of a comparison: a definition, or DEFAULT, with the lowering of its model.
 struct SimulationSide {
   Lowering &lowering;
   llvm::StringRef name;
-  std::string title = name.str(); ///< What it is called in the report.
+  std::string title = name.str(); ///< The name in the report.
 };
 
 /// Checks whether `right` simulates `left`, of one model or of two, by searchSimulation(): a composite on the left is
@@ -26,7 +26,7 @@ struct SimulationSide {
 std::optional<Answer> checkSimulation(const SimulationSide &left, const SimulationSide &right,
                                       const SimulationOptions &options, bool certify);
 
-/// Writes a tree out for a report. One with more than 2000 actions is cut short.
+/// Unfolds a counterexample tree for a report, and truncates it after 2000 actions.
 std::vector<ActionTree> unfoldTree(const SpelledTree &tree);
 
 } // namespace tenon

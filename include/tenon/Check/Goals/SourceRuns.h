@@ -1,4 +1,4 @@
-//===- tenon/Check/Goals/SourceRuns.h - Given runs, in the source ---------===//
+//===- tenon/Check/Goals/SourceRuns.h - Replaying runs in the reference interpreter -===//
 
 #ifndef TENON_CHECK_GOALS_SOURCERUNS_H
 #define TENON_CHECK_GOALS_SOURCERUNS_H
@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// A run of a translated system, without what people are told about it.
+/// A run of a translated system, without its user-visible description.
 struct BareRun {
   std::vector<DataValue> initialValues;
   InternedVector<ConcreteMove> moves;
@@ -21,7 +21,7 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
                                                 reference::SystemOptions options = {},
                                                 llvm::function_ref<void(const reference::Step &)> onStep = {});
 
-/// The leaves that the reference interpreter needs for a definition, with or without data.
+/// Returns the instances (leaves) that the reference interpreter needs for a definition, with or without data.
 std::optional<SystemModel> sourceLeavesOf(llvm::StringRef name, Lowering &lowering);
 
 /// Finds the parts of the source that none of these runs exercises, in time linear in their lengths.

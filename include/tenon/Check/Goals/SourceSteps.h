@@ -1,7 +1,7 @@
-//===- tenon/Check/Goals/SourceSteps.h - Steps of programs, as in the source -===//
+//===- tenon/Check/Goals/SourceSteps.h - Mapping translated steps to the source -===//
 //
-// The reference interpreter knows variables by their declarations, and steps by their labels. These functions say the
-// same of a translated system, so that the two can be compared.
+// The reference interpreter identifies variables by their declarations, and steps by their labels. These functions
+// describe a translated system in the same terms, so that the two can be compared.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,11 +16,13 @@
 
 namespace tenon {
 
-/// The reference interpreter for the definition that `system` was made of. It gets none of the leaves.
+/// Creates the reference interpreter for the definition from which `system` was built. It does not use the leaves of
+/// `system`.
 llvm::Expected<std::unique_ptr<reference::System>> interpret(const SystemModel &system, Lowering &lowering,
                                                              reference::SystemOptions options = {});
 
-/// The definition or goal for SystemOptions::property, or null. `goal` asks about the property, if it is not null.
+/// Returns the definition or goal for SystemOptions::property, or null. `goal`, if not null, is the goal about the
+/// property.
 const ast::Definition *propertyInSource(llvm::StringRef property, const Goal *goal, const Model &model);
 
 /// Finds the variables of the source among those of a translated system.
@@ -28,9 +30,9 @@ class SourceVariables {
 public:
   explicit SourceVariables(const ProgramSystem &system);
 
-  /// The variable that has this single value, in O(log variables). There is none if the translation has left it out.
+  /// Returns the variable that holds this scalar, in O(log variables), or nullopt if the translation has dropped it.
   std::optional<VariableId> find(const reference::Slot &slot) const;
-  /// The value itself, or null.
+  /// Returns the value of that scalar among `values`, or null.
   const Rational *valueIn(llvm::ArrayRef<DataValue> values, const reference::Slot &slot) const;
 
 private:
@@ -38,7 +40,7 @@ private:
   std::map<std::pair<std::optional<uint32_t>, const char *>, std::vector<VariableId>> byDeclaration;
 };
 
-/// What can be seen of a step that is taken from a state. It leaves SeenStep::hasValue empty.
+/// Returns the observable part of a step from the state `from`. SeenStep::hasValue is left empty.
 reference::SeenStep seenStepOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &from,
                                llvm::ArrayRef<DataValue> inputs);
 

@@ -1,7 +1,7 @@
 //===- tenon/Check/Goals/Specification.h - What a specification watches ---===//
 //
-// `refines` and `simulates` pass over the actions that their specification does not have. A component has all values of
-// its channels and operations, but its transition system has labels only for those that it uses.
+// `refines` and `simulates` ignore the actions outside the specification's alphabet. A component's alphabet includes
+// all values of its channels and operations, but its LTS has labels only for the values that it uses.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,14 +12,15 @@
 
 namespace tenon {
 
-/// Returns the same LTS with more labels in its alphabet, which it never does. It takes linear time.
+/// Returns the LTS with `labels` added to its alphabet, so that it blocks them. Takes linear time.
 Lts blocking(const Lts &lts, llvm::ArrayRef<LabelId> labels);
 
 /// Whether the transition system of a component or composition is just the product of its network.
 bool isPlainProduct(llvm::StringRef name, const Model &model);
 
-/// The alphabet of a specification, whatever form an algorithm gives it: its visible actions, and those of `occurring`
-/// that are messages or calls on its visible channels, also if they fail. No state of a plain product is visited.
+/// Returns the alphabet of a specification, independently of how it is lowered: its visible actions, and the labels in
+/// `occurring` that are messages or calls on its visible channels, including failing ones. Visits no state of a plain
+/// product.
 Lowered<Alphabet> watchedLabels(llvm::StringRef specification, const Alphabet &occurring, Lowering &lowering);
 
 /// Makes the `behavior` of a specification watch a system with these channels and labels. The result has all of its

@@ -8,9 +8,10 @@
 
 namespace tenon {
 
-/// Looks for deadlock, ERROR and bad prefixes of formulas by random walks, which can only refute. Beside rivals it goes
-/// on until its budget ends. Alone it gives up after some seconds of work, or as soon as a small system
-/// shows nothing new. It also takes programs with finite data, and by name those with integers.
+/// Creates the engine that looks for deadlock, ERROR and bad prefixes of formulas by random walks, and so can only
+/// refute. In a schedule with other engines, it runs until its budget ends. Alone, it gives up after a few seconds of
+/// work, or as soon as a small system shows nothing new. It also takes programs with finite data and, if chosen by
+/// name, those with integers.
 std::unique_ptr<Engine> walkEngine(uint64_t seed = DefaultSeed);
 
 } // namespace tenon

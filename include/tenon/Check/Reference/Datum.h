@@ -34,18 +34,18 @@ struct Type {
   std::vector<const Type *> parts = {};      ///< The types of the members of a Record, or the one of an Array.
   const Type *setOf = nullptr; ///< A `set<T>` is an Array with a bool for each value of this T, in ascending order.
 
-  /// A list or a sorted set is a Record of its length and an Array, or else a *loose* Array of any length. An option is
-  /// a Record of a bool and a value. A union is a Record of its tag and all members, which can have equal names.
+  /// A list or a sorted set is a Record of its length and an Array, or else a *loose* Array, which has any length. An
+  /// option is a Record of a bool and a value. A union is a Record of its tag and all members, whose names may repeat.
   enum class Shape { Plain, List, SortedSet, Option, Union };
   Shape shape = Shape::Plain;
   std::vector<std::vector<uint32_t>> fields = {}; ///< For each tag of a union, the parts that are its members.
-  const Type *index = nullptr;                    ///< An Array may be declared with a range or an enumeration.
-  std::vector<Integer> numbers = {};              ///< The members of an `enum` whose range has other numbers too.
+  const Type *index = nullptr; ///< The range or enumeration that indexes an Array, if it was declared with one.
+  std::vector<Integer> numbers = {}; ///< The member values of an `enum` that does not fill its range.
   llvm::StringRef primitive = {};                 ///< The name of a Record that the library has defined.
 
   bool isSequence() const { return shape == Shape::List || shape == Shape::SortedSet; }
   bool isLoose() const { return isSequence() && kind == Kind::Array; }
-  /// What a container holds.
+  /// Returns the element type of a container.
   const Type &element() const { return setOf ? *setOf : isLoose() ? part(0) : part(1).part(0); }
   bool isCompound() const { return kind == Kind::Record || kind == Kind::Array; }
   const Type &innermost() const { return kind == Kind::Array ? part(0).innermost() : *this; }
@@ -60,13 +60,13 @@ const Type &boolType();
 struct Datum {
   enum class Kind : uint8_t {
     Number,    ///< A bool is 0 or 1, and a member of an enumeration is its position.
-    Label,     ///< A name that has not met a type yet, or the name of an action.
+    Label, ///< A name that has not been converted to a type yet, or the name of an action.
     Parts,     ///< A record, an array, or the arguments of a call.
     Unset,     ///< A variable without an initializer, of which no run has needed the value yet.
-    Undefined, ///< What a failed computation gives.
+    Undefined, ///< The result of a failed computation.
   };
   Kind kind = Kind::Undefined;
-  const Type *type = nullptr; ///< It is null for a label, and for a list that has not been stored yet.
+  const Type *type = nullptr; ///< Null for a label, and for a list that has not been stored yet.
   Rational number = {};
   Words label = {};
   std::vector<Datum> parts = {};
@@ -76,31 +76,31 @@ struct Datum {
   static Datum ofBool(bool value) { return ofNumber(truth(value), boolType()); }
   static Datum ofPath(Words label) { return {Kind::Label, nullptr, {}, std::move(label)}; }
   static Datum ofLabel(llvm::StringRef name) { return ofPath({name.str()}); }
-  /// A label as a value, which is a number if it is written like one.
+  /// Converts a label to a value, which is a number if the label is numeric.
   static Datum ofIndex(WordsRef label);
   static Datum ofParts(std::vector<Datum> parts) { return {Kind::Parts, nullptr, {}, {}, std::move(parts)}; }
-  /// A value of the type whose single values are all of this kind. Numbers are those nearest to zero.
+  /// Returns a value of the type whose scalars all have this kind. Numbers are as close to zero as the type allows.
   static Datum filled(const Type &type, Kind kind);
 
-  /// Whether it, or a part of it, is of this kind.
+  /// Whether the value, or any part of it, has this kind.
   bool has(Kind sought) const;
-  /// What it is called in a label: `3`, `true`, `ack`, or `3.ack` for a record.
+  /// Returns the value as it appears in a label: `3`, `true`, `ack`, or `3.ack` for a record.
   Words words() const;
   std::string text() const;
-  /// Its single values, in the order in which they are written.
+  /// Appends the scalars of the value, in source order.
   void appendScalars(std::vector<Datum *> &scalars);
 };
 
-/// The value as one of this type. One value stands for all elements of an array. There is none if it does not fit.
+/// Converts a value to a type, or returns nullopt if it does not fit. A single value fills all elements of an array.
 std::optional<Datum> convert(const Datum &value, const Type &type);
 
-/// The number as one of this type, whatever its bounds are. Bits wrap around.
+/// Converts a number to a type without checking its bounds. Bits wrap around.
 Datum wrap(const Rational &number, const Type &type);
 
-/// The type in which two operands are combined, either of which may be null. A literal adapts to bits and reals.
+/// Returns the type in which two operands are combined. Either may be null. A literal adapts to bits and reals.
 const Type *commonType(const Type *left, const Type *right);
 
-/// These compute an operator. The result is Undefined if an operand is. There is none if the operator fails.
+/// These evaluate an operator. The result is Undefined if an operand is, and nullopt if the operator fails.
 Datum apply(ast::UnaryOperator op, const Datum &operand);
 std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datum &right);
 

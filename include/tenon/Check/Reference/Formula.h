@@ -1,4 +1,4 @@
-//===- tenon/Check/Reference/Formula.h - Formulas, written out ------------===//
+//===- tenon/Check/Reference/Formula.h - Expanded temporal formulas -------===//
 
 #ifndef TENON_CHECK_REFERENCE_FORMULA_H
 #define TENON_CHECK_REFERENCE_FORMULA_H
@@ -9,10 +9,10 @@
 
 namespace tenon::reference {
 
-/// The values of the parameters and indices of plain FSP at some place, the innermost last.
+/// The values of the FSP parameters and indices in scope, with the innermost last.
 using Bindings = std::vector<std::pair<const ast::Identifier *, Words>>;
 
-/// An invariant, a target, or what stands in brackets in a fluent or a formula.
+/// A state predicate: an invariant, a target, or a bracketed condition in a fluent or formula.
 struct Condition {
   const ast::Expr *expression = nullptr;
   Bindings bindings = {};
@@ -24,8 +24,8 @@ struct Fluent {
   std::vector<Words> starting = {}, ending = {};
   bool initially = false;
 
-  /// What the fluent is after a step with this label, if the step says so. `name` is the channel of the label, or else
-  /// the label itself. A value that the fluent names wins over the plain channel.
+  /// Returns the fluent's value after a step with this label, or nullopt if the step does not affect it. `name` is the
+  /// label's channel, or else the label itself. A match of the full label takes precedence over a match of the channel.
   std::optional<bool> after(const Words &label, const Words &name) const;
 };
 
@@ -44,8 +44,8 @@ struct Formula {
   std::vector<Fluent> fluents; ///< Conditions that are written at different places are different fluents.
 };
 
-/// Writes out an assertion with the defaults of its parameters, in time linear in the result. It fails with a clause
-/// if an expression has no value.
+/// Expands an assertion with the defaults of its parameters, in time linear in the result. Fails if an expression has
+/// no value.
 llvm::Expected<Formula> formulaOf(const ast::FormulaDefinition &assertion, const Source &source);
 
 } // namespace tenon::reference

@@ -1,4 +1,4 @@
-//===- tenon/Check/Reference/Progress.h - Progress tests, written out -----===//
+//===- tenon/Check/Reference/Progress.h - Expanded progress tests ---------===//
 
 #ifndef TENON_CHECK_REFERENCE_PROGRESS_H
 #define TENON_CHECK_REFERENCE_PROGRESS_H
@@ -13,11 +13,11 @@ struct Progress {
   std::vector<Words> labels;
 };
 
-/// Writes out the tests with these names, such as `P.1`, in the order of the text. The time is linear in the number of
-/// all tests and in the result. It fails with a clause if one is not defined, or if an expression has no value.
+/// Expands the tests with these names, such as `P.1`, in source order. The time is linear in the number of all tests
+/// and in the result. Fails if a test is not defined, or if an expression has no value.
 llvm::Expected<std::vector<Progress>> progressTestsNamed(const llvm::StringSet<> &names, const Source &source);
 
-/// The formula which says that a run passes all of these tests. There has to be at least one.
+/// Returns the formula that holds if a run passes all these tests. `tests` must not be empty.
 Formula formulaOf(llvm::ArrayRef<Progress> tests);
 
 } // namespace tenon::reference

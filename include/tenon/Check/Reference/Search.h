@@ -19,12 +19,12 @@ enum class Explored {
 Explored explore(System &system, size_t maxStates, const Budget &budget,
                  llvm::function_ref<bool(State, const Expansion &)> visit);
 
-/// What can be seen of one step of a run.
+/// The observable part of one step of a run.
 struct SeenStep {
   llvm::SmallVector<uint32_t, 2> leaves; ///< As in Step.
-  std::string label;                     ///< The text of that in Step, but it is empty for a hidden one.
+  std::string label; ///< The text of Step::label, or empty for a hidden step.
   std::vector<Rational> inputs;          ///< What the environment sends.
-  bool fails = false;                    ///< It goes to ERROR. Then its leaves and its label are not compared.
+  bool fails = false; ///< True if the step goes to ERROR. Its leaves and label are then not compared.
   /// Whether a variable has this value afterwards.
   std::function<bool(const Slot &, const Rational &)> hasValue;
 };
@@ -32,15 +32,16 @@ struct SeenStep {
 struct Replay {
   enum class Outcome { Followed, Refused, GivenUp };
   Outcome outcome = Outcome::Followed;
-  size_t steps = 0;             ///< So many could be followed.
+  size_t steps = 0; ///< The number of steps that could be followed.
   std::vector<Expansion> ends;  ///< The states that the run can end in. There are none if it ends in ERROR.
   bool breaksWatcher = false;   ///< As in Step, for a run that ends in ERROR.
   bool breaksInvariant = false; ///< As in Step, for the last one.
 };
 
-/// Follows the steps that `next` gives, until it gives none. The watcher moves as it can. A run may leave open what the
-/// local variables do, so it keeps all states that fit, and gives up if these get too many. The time is linear in the
-/// length of the run. If all steps were followed, `onStep` gets those of one run that fits, the last one first.
+/// Replays the steps that `next` yields, until it returns nullopt. The property's monitor moves as it can. A run may
+/// not determine the local variables, so this tracks all matching states, and gives up if there are too many. The time
+/// is linear in the length of the run. If all steps were followed, `onStep` gets the steps of one matching run, in
+/// reverse order.
 Replay replay(System &system, llvm::function_ref<std::optional<SeenStep>()> next, const Budget &budget,
               llvm::function_ref<void(const Step &)> onStep = {});
 

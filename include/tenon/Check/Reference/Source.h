@@ -1,4 +1,4 @@
-//===- tenon/Check/Reference/Source.h - What the interpreter is given -----===//
+//===- tenon/Check/Reference/Source.h - The input of the reference interpreter -===//
 //
 // This is all that the reference interpreter has in common with the translation. The library depends on neither Sema
 // nor Lts, so the build fails if it includes one of their headers.
@@ -24,7 +24,7 @@ namespace tenon::reference {
 using State = uint32_t;
 constexpr State ErrorState = ~State(0);
 
-/// A process of plain FSP, with its reachable states written out.
+/// A plain FSP process, as an explicit LTS of its reachable states.
 struct Process {
   static constexpr uint32_t Silent = ~uint32_t(0);
   struct Transition {
@@ -50,35 +50,36 @@ struct ThreadPlan {
   struct Entry {
     llvm::SMLoc site; ///< Where the name behind `spawn` begins.
     std::string component;
-    std::vector<Words> arguments; ///< One that is not fixed is `?`.
+    std::vector<Words> arguments; ///< An argument that is not constant is `?`.
   };
   std::vector<Entry> threads;
   bool joins = false;
 };
 
-/// The syntax trees of a model that has compiled, and the values of its constants. The trees have to outlive it.
+/// The syntax trees of a model that has compiled, and the values of its constants. The trees must outlive this object.
 struct Source {
   std::vector<const ast::Definition *> definitions;
-  /// A value is a path. A number is one word.
+  /// The value of each constant, as a label path. A number is a single word.
   llvm::StringMap<Words> constants;
   llvm::StringSet<> overridden;                 ///< The constants whose values come from -D.
-  llvm::DenseMap<const char *, Words> defaults; ///< By where the name of the parameter begins.
+  llvm::DenseMap<const char *, Words> defaults; ///< Default values, keyed by the position of the parameter's name.
   llvm::StringMap<std::pair<int32_t, int32_t>> ranges;
   llvm::StringMap<std::vector<Words>> sets;
 
-  std::vector<const ast::Definition *> queues; ///< The channels with buffers that are shared, or count as shared.
-  std::map<std::pair<std::string, std::vector<Words>>, ThreadPlan> plans; ///< By component and arguments.
-  std::vector<const char *> assignedParameters;                           ///< By where their names begin.
-  llvm::StringSet<> spelledSteps; ///< The labels of the steps with these names have their arguments.
+  std::vector<const ast::Definition *> queues; ///< The buffered channels that are shared, or are treated as shared.
+  std::map<std::pair<std::string, std::vector<Words>>, ThreadPlan> plans; ///< Keyed by component and arguments.
+  std::vector<const char *> assignedParameters; ///< The positions of the names of parameters that are assigned to.
+  llvm::StringSet<> spelledSteps; ///< The names of the steps whose labels include their arguments.
   llvm::StringSet<> library;      ///< The names of the definitions that come from the built-in library.
-  bool hasIdle = false;           ///< Some definition, in any system, has an idle state. This is checked.
+  bool hasIdle = false; ///< True if any definition has an idle state. The interpreter verifies this.
   bool isLikeLtsa = false;        ///< Expressions are evaluated as with `--compat=ltsa`.
   bool ignoresProperties = false; ///< Each `property` is a process without actions.
-  const Budget *budget = nullptr; ///< It limits the work of putting a system together.
+  const Budget *budget = nullptr; ///< Limits the work of assembling a system.
 
-  /// Gives a process that the interpreter does not write out, or nothing after an error. These are imports, formulas
-  /// that are processes, controllers, and what is `minimal`. So is what is composed first, run in sequence or
-  /// `deterministic` if it has more than MaxComposedStates, and such a composition with components or read like LTSA.
+  /// Translates a process that the interpreter does not build itself, or returns nullopt after an error. This applies
+  /// to imports, formulas used as processes, controllers, and `minimal` processes. It also applies to a process that is
+  /// composed first, run in sequence or `deterministic` if it has more than MaxComposedStates states, and to such a
+  /// composition if it has components or follows LTSA's semantics.
   ///
   /// Without arguments, the defaults apply. The name of a channel also stands for its `Messages`, in each part that
   /// does not name them.
@@ -86,8 +87,8 @@ struct Source {
       translate;
 };
 
-/// What a name means in a composition or a goal, or null. A process or a component comes before a composition. The time
-/// is linear in the number of definitions.
+/// Returns the definition that a name in a composition or goal refers to, or null. A process or component takes
+/// precedence over a composition. The time is linear in the number of definitions.
 const ast::Definition *definitionNamed(llvm::StringRef name, llvm::ArrayRef<const ast::Definition *> definitions);
 
 } // namespace tenon::reference

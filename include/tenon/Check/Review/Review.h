@@ -1,4 +1,4 @@
-//===- tenon/Check/Review/Review.h - What a verdict alone would hide ------===//
+//===- tenon/Check/Review/Review.h - Detecting misleading verdicts --------===//
 //
 // A verdict can be right and still mislead, because the model does not say what its author meant (docs/warnings.md).
 //
@@ -15,8 +15,8 @@ namespace tenon {
 
 class SystemActions;
 
-/// Looks at the results of any method once more, for the person who will read them. Warnings go to the diagnostics of
-/// the lowering. The time is linear in the processes of a system, plus the searches that are named below.
+/// Reviews the results of any method for verdicts that could mislead the user. Warnings go to the lowering's
+/// diagnostics. The time is linear in the processes of a system, plus the searches that are named below.
 class Review final : public Reviewer {
 public:
   Review(Lowering &lowering, const CheckOptions &options);
@@ -42,8 +42,8 @@ public:
   void warnOfAbsentLabels(const CheckedFormula &formula) override;
   void warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring,
                           bool isMeant) override;
-  /// A formula is vacuous if the system does none of its actions, or if it holds only for want of some, or of runs.
-  /// That can take a few searches, each with about twice the work of `finding`.
+  /// Marks a formula as vacuous if the system does none of its actions, or if it holds only because actions or runs are
+  /// missing. This can take a few searches, each with about twice the work of `finding`.
   void reviewFormula(Answer &result, const CheckedFormula &formula, const Finding &finding) override;
   void reviewProgress(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring) override;
 
@@ -51,11 +51,11 @@ private:
   struct Subject;
   struct Watcher;
   Subject &subjectOf(llvm::StringRef system);
-  /// `result` is the first answer to the question, or null.
+  /// Warns of faults that action priority masks. `result` is the first answer to the question, or null.
   void warnOfMasked(const Question &question, const Answer *result);
   void addUncheckedError(std::vector<Answer> &results, const Question &question, Subject &subject);
-  /// True if a search has seen all states of a system, and none of these actions. It usually meets one after a few
-  /// steps. It is kept short, unless the search for `result` was long, too, or its goal expects to be vacuous.
+  /// Returns true if a complete search of the system finds none of these actions. It usually finds one within a few
+  /// steps. The search is kept short, unless the search for `result` was long too, or its goal expects to be vacuous.
   bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
   std::optional<Watcher> watcherOf(const Question &question);
   void warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions);
@@ -64,16 +64,16 @@ private:
   void reviewNamesOf(Answer &result, const Watcher &watcher, const SystemActions &actions);
   std::optional<Answer> hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds);
   void annotate(Answer &result, Subject &subject);
-  /// `formula` is null for progress tests.
+  /// Marks the result as vacuous if none of the `watched` labels occurs. `formula` is null for progress tests.
   void markIfUnseen(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
                     const FormulaQuestion *formula);
-  /// For a formula that holds, says why nothing was checked; empty if something was.
+  /// Returns why a formula holds vacuously, or an empty string if it does not.
   std::string whyBlind(const CheckedFormula &checked, const Finding &finding);
 
   Lowering &lowering;
   const CheckOptions &options;
   std::map<std::string, std::unique_ptr<Subject>> subjects;
-  llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
+  llvm::StringSet<> warned; ///< The assertions and progress tests already warned about for absent labels.
 };
 
 /// Says how a property, formula or target overlooks actions of a system, because it names absent ones that resemble
@@ -81,7 +81,7 @@ private:
 /// `absent-action`. It compares alphabets, and searches nothing.
 std::string describeWrongNames(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
 
-/// This is the EngineTable::makeReviewer of the product.
+/// Creates a Review. This is Tenon's EngineTable::makeReviewer.
 std::unique_ptr<Reviewer> makeReview(Lowering &lowering, const CheckOptions &options);
 
 } // namespace tenon

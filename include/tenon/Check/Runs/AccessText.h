@@ -7,7 +7,8 @@
 
 namespace tenon {
 
-/// The first line says who does what, where and under which locks. A line for each call follows.
+/// Describes one access of a data race. The first line gives the thread, operation, location and locks. One line per
+/// call follows.
 std::vector<std::string> describeAccess(const Run::Access &access, const Run &run);
 
 } // namespace tenon

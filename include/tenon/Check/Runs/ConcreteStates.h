@@ -1,7 +1,7 @@
 //===- tenon/Check/Runs/ConcreteStates.h - States with any data -----------===//
 //
-// What a LazyGraph needs of programs whose data may be unbounded. FiniteStates does the same far more quickly where
-// the data fits into words and every input is tried.
+// Provides the states and successors that a LazyGraph needs for programs whose data may be unbounded. FiniteStates is
+// much faster if the data fits into machine words and every input is tried.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,12 +26,13 @@ namespace tenon {
 /// variable that is not read before it is written does not distinguish states, unless the monitor reads it.
 class ConcreteStates {
 public:
-  /// The system must outlive this. Numbers begin at `first`. Beside the values of the sampler, a step is tried with
-  /// those that it receives in one of the `known` moves.
+  /// The system must outlive this object. State numbers begin at `first`. Each step is tried with the sampler's values,
+  /// and with the inputs that it has in the `known` moves.
   ConcreteStates(const ProgramSystem &system, ValueSampler sampler, StateId first = 0,
                  std::vector<ConcreteMove> known = {});
 
-  /// A violation gets a number too, and has no steps.
+  /// Returns the number of a state, and assigns one if it is new. A violating state gets a number too, but has no
+  /// steps.
   StateId numberOf(const ConcreteState &state) { return numberOf(*steps.rowOf(state)); }
   /// Returns the first state that got this number. It stays valid as long as this object lives.
   const ConcreteState &operator[](StateId state) const { return states[state - first]; }
@@ -41,7 +42,7 @@ public:
 
   /// A step whose guard holds with these inputs. It stays valid as long as this object lives.
   struct Choice {
-    const SystemStep *step; ///< Its target is right only for its movers.
+    const SystemStep *step; ///< Its target locations are valid only for the participating components.
     llvm::ArrayRef<DataValue> inputs;
     const FlatStep *flat = nullptr;
   };
@@ -70,12 +71,12 @@ private:
   ValueSampler sampler;
   StateId first;
   std::vector<ConcreteMove> known;
-  std::vector<std::vector<llvm::BitVector>> live; ///< By component and location.
-  llvm::BitVector watched;                        ///< The monitor reads these variables.
+  std::vector<std::vector<llvm::BitVector>> live; ///< The live variables, by component and location.
+  llvm::BitVector watched; ///< The variables that the monitor reads.
   std::map<const FlatStep *, ValueSampler::Choices> inputs;
   StateNumbers numbers;
   std::deque<ConcreteState> states;
-  std::deque<StateRow> rows; ///< Those of the states.
+  std::deque<StateRow> rows; ///< The row of each state in `states`.
 };
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Check/Runs/DeclaredVariables.h - Columns put together again --===//
+//===- tenon/Check/Runs/DeclaredVariables.h - Reassembling source variables -===//
 
 #ifndef TENON_CHECK_RUNS_DECLAREDVARIABLES_H
 #define TENON_CHECK_RUNS_DECLAREDVARIABLES_H
@@ -11,25 +11,26 @@ namespace tenon {
 
 class Model;
 
-/// A part of a variable that is neither an array nor a record. People see it as one value.
+/// A part of a variable that is neither an array nor a record. Reports show it as one value.
 struct VariableCell {
   DataType type;
-  uint64_t offset = 0; ///< Of its first scalar in the variable.
-  std::string path;    ///< It leads there from the variable: `[2].epoch`.
+  uint64_t offset = 0; ///< The index of the cell's first scalar in the variable.
+  std::string path; ///< The access path from the variable, such as `[2].epoch`.
 
   llvm::ArrayRef<Rational> in(llvm::ArrayRef<Rational> whole) const { return whole.slice(offset, type.scalarCount()); }
 };
 
-/// A variable as the source declares it. Programs have one of their variables for each of its columns.
+/// A variable as the source declares it. Lowering splits it into *columns*, such as one for each record member, and
+/// each column is a program variable.
 struct DeclaredVariable {
-  std::string owner, root; ///< People see both in a row: `Client(1).` and `table`.
+  std::string owner, root; ///< Reports show the two concatenated, such as `Client(1).` and `table`.
   DataType type;
   std::vector<VariableId> columns;
-  std::vector<std::vector<uint32_t>> positions = {}; ///< As by scalarsByColumn().
+  std::vector<std::vector<uint32_t>> positions = {}; ///< The result of scalarsByColumn().
 
   std::vector<Rational> valueIn(llvm::ArrayRef<DataValue> state) const;
   void store(llvm::ArrayRef<Rational> value, llvm::MutableArrayRef<DataValue> state) const;
-  /// The cell that has this scalar.
+  /// Returns the cell that contains this scalar.
   VariableCell cellAt(uint64_t scalar) const;
   std::vector<VariableCell> cells() const;
 };
@@ -40,22 +41,24 @@ public:
   explicit DeclaredVariables(const ProgramSystem &system);
 
   llvm::ArrayRef<DeclaredVariable> all() const { return variables; }
-  /// The variable that has this column, or null.
+  /// Returns the variable that this column belongs to, or null.
   const DeclaredVariable *find(VariableId column) const;
-  /// The cell that has an element of a column that find() knows.
+  /// Returns the cell that contains an element. find() must know the element's column.
   VariableCell cellOf(VariableElement element) const;
-  /// The texts of the members whose flags are among `read`, in the set that has the flag `element`. There are none if
-  /// the set is short, or if that leaves no member out.
+  /// A set is stored as one flag for each possible member. For the set that has the flag `element`, returns the texts
+  /// of the members whose flags are in `read`. The result is empty if the set is small, or if it would list all
+  /// members.
   std::vector<std::string> membersRead(VariableElement element, llvm::ArrayRef<VariableElement> read,
                                        llvm::ArrayRef<DataValue> state) const;
 
 private:
   std::vector<DeclaredVariable> variables;
-  llvm::DenseMap<VariableId, std::pair<size_t, size_t>> places; ///< For each column, its variable and position in that.
+  /// For each column, the index of its variable and its index within that.
+  llvm::DenseMap<VariableId, std::pair<size_t, size_t>> places;
 };
 
-/// The positions of the old members that have left a container, and of the new ones that have come. Of equal members,
-/// the first ones leave and the last ones come.
+/// The difference between two versions of a container: the positions of the removed and of the added members. Among
+/// equal members, the first ones count as removed and the last ones as added.
 struct MemberChanges {
   MemberChanges(const ContainerMembers &before, const ContainerMembers &after);
   std::vector<size_t> gone, come;

@@ -1,8 +1,8 @@
 //===- tenon/Check/Runs/LazyGraph.h - Graphs that are built on demand -----===//
 //
-// Explanations, comparisons and games look at a part of a system again and again, and often cannot afford all of it.
-// Each says what a state and an edge are. This file keeps what has been found, limits the work, and knows how much of
-// the system a result rests on. The searches that decide goals do not use it, because they keep no edges.
+// Explanations, comparisons and games visit a part of a system repeatedly, and often cannot afford to build all of it.
+// Each defines its own states and edges. LazyGraph caches the edges, limits the work, and tracks whether a result rests
+// on complete information. The searches that decide goals do not use it, because they store no edges.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,16 +19,16 @@
 
 namespace tenon {
 
-/// Tells how many of the steps that a state has in the system are edges of a graph.
+/// Says how completely a state's edges in a graph cover its steps in the system.
 enum class Extent : uint8_t {
   Whole,
   Sampled, ///< Only some of the possible values were tried.
   Cut,     ///< A limit was reached, so any step may be missing.
 };
 
-/// A graph that finds the edges of a state when they are first asked for, and keeps them. States have small numbers,
-/// such as those of StateNumbers. State 0 is the initial one. An edge has a `target`, which is ErrorState for a
-/// violation. That is no state to ask about.
+/// A graph that computes the edges of a state on first request, and caches them. States have small numbers, such as
+/// those of StateNumbers, and state 0 is the initial one. An edge has a `target`, which is ErrorState for a violation.
+/// ErrorState must not be queried.
 template <typename EdgeType> class LazyGraph {
 public:
   using Edge = EdgeType;
@@ -48,7 +48,8 @@ public:
     return {own.edges, own.count};
   }
   Extent extent(StateId state) { return lookUp(state).extent; }
-  /// Whether standing still in a state is no deadlock. That holds of a state that is cut, since nothing is known of it.
+  /// Whether a state may have no edges without being a deadlock. True for a state that is cut, since nothing is known
+  /// of it.
   bool mayRest(StateId state) { return extent(state) == Extent::Cut || isAtRest(state); }
   bool isDeadlock(StateId state) { return edges(state).empty() && !mayRest(state); }
 
@@ -59,9 +60,9 @@ public:
 
   /// The edges of a run from state 0.
   using Walk = llvm::ArrayRef<const Edge *>;
-  /// Shows random runs to `visit` until it returns false or `effort` further work is done, of which each step takes one
-  /// unit. They reach states that are too deep for a breadth-first search, and are the same in each call. A run ends
-  /// after `maxSteps`, in ErrorState, where there is no edge, or before an edge that is not `allowed`.
+  /// Passes random runs to `visit` until it returns false or `effort` more work is done, at one unit per step. The runs
+  /// reach states that are too deep for a breadth-first search, and are the same in each call. A run ends after
+  /// `maxSteps`, in ErrorState, in a state without edges, or before an edge that is not `allowed`.
   void sampleRuns(uint64_t effort, size_t maxSteps, llvm::function_ref<bool(const Edge &)> allowed,
                   llvm::function_ref<bool(Walk run, StateId last)> visit) {
     std::minstd_rand random;
@@ -81,9 +82,9 @@ public:
     }
   }
 
-  /// The work so far, in a unit that each kind of graph names. Those who search the graph may add their own.
+  /// The work so far, in a unit that the subclass defines. Searches of the graph may add their own work.
   uint64_t work = 0;
-  uint64_t maxWork = UINT64_MAX; ///< It may be raised again.
+  uint64_t maxWork = UINT64_MAX; ///< The limit on `work`. It may be raised later.
 
 private:
   /// Puts the edges of a state into `found`, which is empty, and adds to `work`. It must not ask for edges.

@@ -17,31 +17,32 @@ struct StepLog;
 
 struct Run::Omission {
   size_t count = 0;
-  ConcreteState after;                ///< The state of the programs behind the omitted steps.
+  ConcreteState after; ///< The state of the programs after the omitted steps.
   std::shared_ptr<const StepLog> log; ///< Its first `count` steps are the omitted ones.
-  /// These functions add to a newly described piece what the other steps have got since they were recorded. The piece
-  /// has a summary of no steps in front, with the state in which it begins. `first` counts the omitted steps before it.
+  /// Callbacks that give a newly described piece the annotations that the other steps got after recording. The piece
+  /// starts with an empty summary step that holds its first state. `first` is the number of omitted steps before the
+  /// piece.
   std::vector<std::function<void(Run &piece, size_t first)>> marks = {};
 };
 
 /// Whether the trace or the cycle has a summary step.
 bool hasOmissions(const Run &run);
-/// The number of steps, with those that are omitted.
+/// Returns the number of steps, including the omitted ones.
 size_t lengthOf(llvm::ArrayRef<Run::Step> steps);
 
 /// Visits all steps in pieces of bounded size, and describes the omitted ones for that. `first` is the position of the
 /// piece among all steps. Without a summary step there is one piece.
 void forEachPiece(llvm::ArrayRef<Run::Step> steps,
                   llvm::function_ref<void(llvm::ArrayRef<Run::Step> piece, size_t first)> visit);
-/// The same for the single steps.
+/// Visits all steps one by one, including the omitted ones.
 void forEachStep(llvm::ArrayRef<Run::Step> steps, llvm::function_ref<void(const Run::Step &)> visit);
-/// Run::Step::inPrograms of all steps. It describes nothing.
+/// Returns Run::Step::inPrograms for all steps, without describing the omitted ones.
 InternedVector<ConcreteMove> movesOf(llvm::ArrayRef<Run::Step> steps);
 
 /// Calls `mark` for each step with its position. For the omitted steps that happens whenever they are described, so
 /// `mark` must own its data. A summary step has the position of its last step.
 void markSteps(llvm::MutableArrayRef<Run::Step> steps, const std::function<void(Run::Step &, size_t)> &mark);
-/// Adds to Run::Omission::marks of each summary step.
+/// Appends `mark` to Run::Omission::marks of each summary step.
 void markPieces(Run &run, const std::function<void(Run &piece)> &mark);
 
 } // namespace tenon

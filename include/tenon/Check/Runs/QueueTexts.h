@@ -1,4 +1,4 @@
-//===- tenon/Check/Runs/QueueTexts.h - Channels as people see them --------===//
+//===- tenon/Check/Runs/QueueTexts.h - Printing the contents of channels --===//
 
 #ifndef TENON_CHECK_RUNS_QUEUETEXTS_H
 #define TENON_CHECK_RUNS_QUEUETEXTS_H
@@ -10,18 +10,20 @@ namespace tenon {
 /// Whether a variable is one of those that hold a shared channel.
 bool belongsToQueue(VariableId id, llvm::ArrayRef<ProgramVariable> variables);
 
-/// The name of a queue, such as `net[1][0]`, given the first variable of its channel and its position among all queues.
+/// Returns a queue's name, such as `net[1][0]`, given the first variable of its channel and the queue's flattened
+/// index.
 std::string queueName(const ProgramVariable &first, size_t position);
 
-/// The messages in each queue of a channel whose variables come first among `values`. A doubled one is listed twice.
+/// Returns the messages in each queue of a channel whose variables come first in `values`. A duplicated message is
+/// listed twice.
 std::vector<std::vector<std::string>> queuedMessages(DataType type, llvm::ArrayRef<DataValue> values);
 
-/// The messages in the buffer of a channel that is not shared, given the number of its program.
+/// Returns the messages in the buffer of an unshared channel. `buffer` is the index of the buffer's program.
 std::vector<std::string> bufferedMessages(const ProgramSystem &system, uint32_t buffer,
                                           llvm::ArrayRef<DataValue> values);
 
-/// Sets Valuation::queues to texts such as `net[1] = [3, 0]`, for the queues that differ from what they were `before`.
-/// Without such values, it takes those that are not empty.
+/// Sets Valuation::queues to texts such as `net[1] = [3, 0]`, for the queues that differ from `before`. If `before` is
+/// empty, it describes the nonempty queues.
 void describeQueues(llvm::MutableArrayRef<Valuation> shown, llvm::ArrayRef<ProgramVariable> variables,
                     llvm::ArrayRef<DataValue> values, llvm::ArrayRef<DataValue> before);
 

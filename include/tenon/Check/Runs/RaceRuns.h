@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-/// Turns a run of `probed` to ERROR into one of `system`, of which that was made. It ends in the race.
+/// Converts a run to ERROR of `probed`, which is `system` instrumented to detect races, into a run of `system` that
+/// ends in the race.
 Run runToRace(const Run &found, RaceSystem probed, const std::shared_ptr<const ProgramSystem> &system,
               Lowering &lowering);
 

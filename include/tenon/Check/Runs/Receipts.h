@@ -8,20 +8,20 @@
 
 namespace tenon {
 
-/// A step uses a member that another thread has put into a shared container.
+/// A message that passes through a shared container: a step uses a member that another thread has inserted.
 struct Receipt {
-  size_t sent, received;       ///< These positions of steps count on through the cycle.
-  uint32_t from, to, memory;   ///< The two threads and the owner of the container, as in programAt().
-  std::string container, text; ///< `reports[1]`, `{from: 0, value: 1}`
+  size_t sent, received; ///< The positions of the two steps. The numbering continues from the trace into the cycle.
+  uint32_t from, to, memory; ///< The sender, the receiver and the container's owner, as indices for programAt().
+  std::string container, text; ///< For example, `reports[1]` and `{from: 0, value: 1}`.
 };
 
-/// A step uses the members without which it could not do what it does. That is the one that it chooses or takes, or as
-/// many as its condition counts. Of an ordered container that it only reads, the last of them stands for all. Receipts
-/// are sorted by `received`, and those behind the end of the budget are missing.
+/// Returns the messages that a run passes through shared containers, sorted by `received`. A step uses the members that
+/// it depends on: the one that it chooses or removes, or as many as its condition counts. If it only reads an ordered
+/// container, the last of these stands for all. The list is incomplete if the budget ends.
 std::vector<Receipt> receiptsOf(const Run &run, const DeclaredVariables &declared, const Budget &budget);
 
-/// The same from a `spawn` to the start of its thread, and from the end of a thread to a step that joins it. These have
-/// no container.
+/// Returns the edges from each `spawn` to the start of its thread, and from the end of a thread to a step that joins
+/// it. These have no container.
 std::vector<Receipt> threadReceiptsOf(const Run &run);
 
 } // namespace tenon

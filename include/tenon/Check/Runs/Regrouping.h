@@ -1,4 +1,4 @@
-//===- tenon/Check/Runs/Regrouping.h - Runs with few changes of threads ---===//
+//===- tenon/Check/Runs/Regrouping.h - Reordering runs to reduce context switches -===//
 
 #ifndef TENON_CHECK_RUNS_REGROUPING_H
 #define TENON_CHECK_RUNS_REGROUPING_H

@@ -11,11 +11,11 @@
 
 namespace tenon {
 
-/// What tells a state from all others, such as its locations and then its values.
+/// The key that identifies a state, such as its locations followed by its values.
 using StateKey = llvm::SmallVector<int64_t, 32>;
 
-/// Numbers keys in the order in which they are met. Both directions take time linear in the length of the key, and a
-/// key is kept with one byte for each small number in it.
+/// Assigns consecutive numbers to keys in the order of first use. Lookups in both directions take time linear in the
+/// key's length. A key is stored with one byte for each small number.
 class StateNumbers {
 public:
   /// The numbers below `first` are left for states without a key, such as one that chooses the initial values.
@@ -23,7 +23,7 @@ public:
 
   StateId numberOf(llvm::ArrayRef<int64_t> key);
   StateKey keyOf(StateId state) const;
-  /// The number that the next new key gets.
+  /// Returns the number that the next new key will get.
   size_t size() const { return keys.size(); }
 
 private:

@@ -1,4 +1,4 @@
-//===- tenon/Check/Runs/Stepping.h - What a page needs to step by hand ----===//
+//===- tenon/Check/Runs/Stepping.h - Data for stepping through a system in HTML -===//
 
 #ifndef TENON_CHECK_RUNS_STEPPING_H
 #define TENON_CHECK_RUNS_STEPPING_H
@@ -11,20 +11,21 @@
 
 namespace tenon {
 
-/// Text that may stem from a file in any encoding, as JSON wants it.
+/// Converts text in any encoding to valid UTF-8, as JSON requires.
 std::string utf8(llvm::StringRef text);
 
-/// Numbers as `W:TEXT`: W bytes each (1, 2 or 4, little endian, as few as the largest needs), in base64.
+/// Encodes numbers as `W:TEXT`. TEXT is base64 with W little-endian bytes per number, where W is the least of 1, 2 and
+/// 4 that fits.
 std::string packed(llvm::ArrayRef<uint32_t> numbers);
 
-/// If people are shown a value otherwise than by its text(), this stores that in `shownValues[variable][text]`.
+/// Stores the user-visible form of a value in `shownValues[variable][text]`, if it differs from the value's text().
 void noteShownValue(const Valuation &value, llvm::json::Object &shownValues);
 
-/// The page composes the automata of a network itself. Besides them it needs the labels that are `hidden`, those of
-/// `low` priority, and `ltsa_end`.
+/// Returns the JSON for stepping through a network. The HTML page composes the automata itself, so it also gets the
+/// `hidden` labels, those of `low` priority, and `ltsa_end`.
 llvm::json::Value steppingOf(const Network &network);
 
-/// The page does not compute with data, so it gets the states near the beginning, or null if they cannot be listed:
+/// Returns the JSON for stepping through programs: the states near the initial ones, or null if they cannot be listed.
 ///
 ///   table      an automaton whose `labels` are steps, and whose first `beginnings` states are initial
 ///   open       the states whose steps are not listed

@@ -14,9 +14,9 @@ class ValueNamer {
 public:
   explicit ValueNamer(const Run &run);
 
-  /// Names the values of all variables in some state.
+  /// Names the values of all variables in one state.
   void nameState(llvm::MutableArrayRef<Valuation> values) const;
-  /// Names what the next step reads and changes, and goes past it.
+  /// Names what the next step reads and changes, and advances past that step.
   void nameStep(Run::Step &step);
   /// Names what a condition reads after the steps so far.
   void nameCondition(Run::Condition &condition) const;
@@ -31,7 +31,7 @@ private:
   std::vector<DataValue> now;
 };
 
-/// Does all that for a run with programs.
+/// Applies a ValueNamer to all states, steps and conditions of a run that has programs.
 void nameValues(Run &run);
 
 } // namespace tenon

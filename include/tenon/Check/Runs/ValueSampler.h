@@ -11,19 +11,20 @@ namespace tenon {
 /// near the numbers that the system computes with, because that is where its conditions change.
 class ValueSampler {
 public:
-  /// The samples are 0, 1, the `numbers` and their absolute values, and the neighbors of these two kinds. Up to
-  /// `maxWhole` rows of values are all tried instead.
+  /// The samples are 0, 1, the `numbers`, their absolute values, and the neighbors of both. If the inputs have at most
+  /// `maxWhole` combinations of values, all are tried instead.
   ValueSampler(llvm::ArrayRef<Rational> numbers, uint64_t maxWhole);
 
   /// A value for each input.
   using Row = std::vector<DataValue>;
   struct Choices {
-    std::vector<Row> rows; ///< They are distinct.
+    std::vector<Row> rows; ///< The distinct combinations to try.
     bool isSampled = false;
   };
-  /// A sample has all combinations while those are a few dozen, and then pairs them with the samples of each further
-  /// input in turn. It does that at once for the inputs after the first `important` ones. Values near zero come first,
-  /// since people expect to be shown those. All elements of an array get the same value.
+  /// Returns the combinations of input values to try. A sample is the full product while that has a few dozen rows.
+  /// After that, and for all inputs after the first `important` ones, the rows are paired with each further input's
+  /// samples in turn. Values near zero come first, since users expect to see those. All elements of an array get the
+  /// same value.
   Choices choicesFor(llvm::ArrayRef<StepInput> inputs, TermContext &terms, size_t important = SIZE_MAX) const;
 
 private:

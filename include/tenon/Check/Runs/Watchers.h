@@ -8,26 +8,27 @@
 
 namespace tenon {
 
-/// A property, observer or invariant that follows the steps which somebody else chooses. Unlike in a check, it neither
-/// blocks a step nor ends the run.
+/// A passive monitor: a property, observer or invariant that follows steps chosen elsewhere. Unlike in a check, it
+/// neither blocks a step nor ends the run.
 struct Watcher {
   std::string name;
   std::shared_ptr<const ProgramSystem> programs = {}; ///< A system with data, with the property as its monitor.
   LtsRef lts = {};                                    ///< Otherwise, the property over the visible labels.
 
-  /// The states or locations that it can be in, sorted.
+  /// The sorted set of states or locations that the watcher can be in.
   using Standing = std::vector<uint32_t>;
   Standing begin(const ConcreteState &state) const;
-  /// Where it is after a step. The states are those of the system without a monitor, and are empty without data.
+  /// Returns the watcher's states after a step. `before` and `after` are states of the unmonitored system, and are
+  /// empty without data.
   Standing follow(const Standing &from, const ConcreteState &before, const Run::Step &step,
                   const ConcreteState &after) const;
   bool isViolated(const Standing &standing, const ConcreteState &state) const;
 };
 
-/// The watchers for all that is asked of a system and that a finite run can break: each invariant that fits it, and
-/// the properties and formulas of its goals, or of its default checks. Of a formula such as `!b U a`, the safety part
-/// `!b W a` is watched. `leftOut` gets the names of those that have no watcher: what cannot be lowered, formulas that
-/// count the steps that they do not name, and formulas that test variables and are no invariants.
+/// Returns a watcher for each requirement of a system that a finite run can violate: each applicable invariant, and the
+/// properties and formulas of its goals or default checks. For a formula such as `!b U a`, the safety part `!b W a` is
+/// watched. `leftOut` receives the names of the requirements without a watcher: those that cannot be lowered, formulas
+/// that count steps outside their alphabet, and formulas on variables that are no invariants.
 std::vector<Watcher> watchersOf(llvm::StringRef system, Lowering &lowering, ConstraintReading reading,
                                 std::vector<llvm::StringRef> *leftOut = nullptr);
 

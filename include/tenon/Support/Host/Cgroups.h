@@ -1,7 +1,7 @@
 //===- tenon/Support/Host/Cgroups.h - The limits of containers ------------===//
 //
-// These functions read the cgroups of the process and those around them, in version 1 or 2. Only the hosts for Linux
-// define them. `root` stands in front of /proc and /sys.
+// These functions read the process's cgroups and their ancestors, in version 1 or 2. Only the Linux hosts define them.
+// `root` is a prefix for the paths /proc and /sys.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,7 +24,7 @@ struct CgroupMemory {
 /// Lists the limits at which the kernel kills the process (`memory.max`) or slows it to a crawl (`memory.high`).
 std::vector<CgroupMemory> cgroupMemoryLimits(const std::string &root = "");
 
-/// The smallest CPU quota, rounded up to whole processors, or nullopt if there is none.
+/// Returns the smallest CPU quota, rounded up to whole processors, or nullopt if there is none.
 std::optional<unsigned> cgroupProcessors(const std::string &root = "");
 
 } // namespace tenon

@@ -30,27 +30,27 @@ struct ChildOptions {
 /// even by SIGKILL. The standard input of the program is a pipe.
 class ChildProcess {
 public:
-  /// Starts a program without a shell. The first word is a path, or a name on the PATH. The error says that it is no
-  /// program. If the system has no process or descriptor left, the command fails (SystemFailure.h).
+  /// Starts a program without a shell. The first word is a path, or a name on the PATH. Returns an error if it cannot
+  /// be executed. If the system has no process or descriptor left, the command fails (SystemFailure.h).
   static llvm::Expected<std::unique_ptr<ChildProcess>> start(llvm::ArrayRef<std::string> words,
                                                              const ChildOptions &options);
   ~ChildProcess();
   ChildProcess(const ChildProcess &) = delete;
   ChildProcess &operator=(const ChildProcess &) = delete;
 
-  /// Tenon's end of the pipe that has this descriptor in the program.
+  /// Returns Tenon's end of the pipe that has this descriptor in the program.
   int pipe(unsigned descriptor) const { return pipes[descriptor]; }
   void closeInput();
   /// Sends SIGTERM to the group.
   void terminate() const;
-  /// Lets the group end as if Tenon had. The destructor then neither kills it nor waits.
+  /// Lets the group shut down as if Tenon had exited. The destructor then neither kills it nor waits.
   void abandon() { keeper.release(); }
 
   /// Waits at most this long for the end of the program, and returns whether it has ended.
   bool endsWithin(double seconds);
-  /// After the end, this is the exit code, or nullopt if a signal has ended the program.
+  /// Returns the exit code of the ended program, or nullopt if a signal killed it.
   std::optional<int> exitCode() const;
-  /// After the end, this is a predicate such as "has exited with the code 3".
+  /// Describes how the program ended, as in "has exited with the code 3".
   std::string describeEnd() const;
 
 private:
@@ -59,15 +59,15 @@ private:
 
   Keeper keeper;
   std::vector<int> pipes;
-  int process = 0; ///< It is 0 once the program has ended.
+  int process = 0; ///< The process ID, or 0 once the program has ended.
   int status = 0;
 };
 
-/// What a program has done.
+/// The exit status and output of a program.
 struct ProgramOutput {
   std::optional<int> exitCode;
   std::string end;                ///< See ChildProcess::describeEnd().
-  std::vector<std::string> texts; ///< What it has written, by descriptor.
+  std::vector<std::string> texts; ///< The program's output, indexed by descriptor.
 };
 
 /// Runs a program with an empty input to its end. The error is that of ChildProcess::start(), or else

@@ -10,11 +10,11 @@
 
 namespace tenon {
 
-/// Waits up to `milliseconds`, or without limit if that is negative, until one of the descriptors has input or has
-/// ended, and says whether one has. A host that cannot tell returns true at once, and reading then waits.
+/// Waits until one of the descriptors has input or is at end of file, and returns whether one is. A negative
+/// `milliseconds` means no timeout. A host that cannot poll returns true at once, so that the read blocks.
 bool waitForInput(llvm::ArrayRef<int> descriptors, int milliseconds);
 
-/// Changes when a file is written, replaced, created or removed. Computing it reads no contents.
+/// A fingerprint that changes when a file is written, replaced, created or removed. Computing it reads no contents.
 using FileStamp = std::array<int64_t, 4>;
 FileStamp fileStamp(const std::string &path);
 

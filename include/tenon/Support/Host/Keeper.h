@@ -1,4 +1,4 @@
-//===- tenon/Support/Host/Keeper.h - Cleaning up after any end ------------===//
+//===- tenon/Support/Host/Keeper.h - Cleaning up after a crash or kill ----===//
 
 #ifndef TENON_SUPPORT_HOST_KEEPER_H
 #define TENON_SUPPORT_HOST_KEEPER_H
@@ -7,20 +7,20 @@
 
 namespace tenon {
 
-/// A process that cleans up if this one ends without running its destructors, even by SIGKILL. It waits for the end of
-/// a pipe. A keeper inherits the pipes of earlier ones, so they act in the reverse order of their starts.
+/// A helper process that cleans up if this process ends without running its destructors, even by SIGKILL. It waits for
+/// a pipe to close. Each helper inherits the pipes of earlier ones, so they act in the reverse order of their creation.
 class Keeper {
 public:
-  /// Costs a fork. If the system refuses that, the command fails (SystemFailure.h).
+  /// Forks the helper. If the system refuses that, the command fails (SystemFailure.h).
   explicit Keeper(llvm::function_ref<void()> cleanUp);
-  /// Ends the keeper without a cleanup.
+  /// Ends the helper without a cleanup.
   ~Keeper();
   Keeper(const Keeper &) = delete;
   Keeper &operator=(const Keeper &) = delete;
 
-  /// The keeper leads a process group with this ID, and ignores all signals that can be ignored.
+  /// Returns the ID of the process group that the helper leads. The helper ignores all signals that can be ignored.
   int group() const { return process; }
-  /// Has the keeper clean up now, and does not wait for it.
+  /// Tells the helper to clean up now, without waiting for it.
   void release();
   bool isReleased() const { return lifeline < 0; }
 

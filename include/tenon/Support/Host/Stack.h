@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// The size of the calling thread's stack in bytes, if the host knows it. Only a thread's first call asks the system.
+/// Returns the size of the calling thread's stack in bytes, if the host knows it. The result is cached for each thread.
 std::optional<size_t> stackSize();
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Support/Host/Supervisor.h - A run ends, whatever it does -----===//
+//===- tenon/Support/Host/Supervisor.h - Enforcing limits and interrupts --===//
 
 #ifndef TENON_SUPPORT_HOST_SUPERVISOR_H
 #define TENON_SUPPORT_HOST_SUPERVISOR_H
@@ -7,21 +7,22 @@
 
 namespace tenon {
 
-/// Makes a closed pipe and a limit on the size of files errors of writing, instead of signals. A failure of the system
-/// (SystemFailure.h), or one that LLVM meets, then ends the process with exit code 2. `main` calls this first.
+/// Turns a closed pipe and an exceeded file size limit into write errors instead of signals. Also makes a system
+/// failure (SystemFailure.h), or a fatal error in LLVM, end the process with exit code 2. `main` calls this first.
 void reportFailuresOfSystem();
 
 struct Supervision {
   std::function<void()> command;                         ///< Does the work, and ends the process.
   std::function<void()> cancel;                          ///< Tells the command of an interrupt.
   std::function<void(const std::string &reason)> giveUp; ///< Reports what is known, and ends the process.
-  std::function<void(const std::string &cause)> fail;    ///< The same after a failure of the system.
-  const Budget *budget = nullptr;                        ///< It words the reasons.
-  double timeout = 0;                                    ///< The seconds of the budget, or 0 for no limit.
+  std::function<void(const std::string &cause)> fail; ///< Like giveUp, but after a system failure.
+  const Budget *budget = nullptr; ///< Supplies the wording of the reasons.
+  double timeout = 0; ///< The time limit in seconds, or 0 for none.
   bool isWatched = true;                                 ///< If false, signals end the process at once.
   bool readsTerminal = false;      ///< If true, the command waits for input and would not notice `cancel`.
-  std::function<void()> tick = {}; ///< If it is set, it is called many times a second, beside the command.
-  /// Says whether giveUp knows of a failed goal. It is asked if memory runs out there too, so it must not allocate.
+  std::function<void()> tick = {}; ///< If set, called many times a second, concurrently with the command.
+  /// Returns whether giveUp would report a failed goal. Also called if giveUp runs out of memory, so it must not
+  /// allocate.
   std::function<bool()> knowsFailure = {};
 };
 

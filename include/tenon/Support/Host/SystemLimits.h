@@ -1,7 +1,7 @@
-//===- tenon/Support/Host/SystemLimits.h - What the system grants ---------===//
+//===- tenon/Support/Host/SystemLimits.h - The limits of the operating system -===//
 //
-// Beside the limits of a Budget there are those that no option raises. They are kept apart, so that a message names the
-// one that was reached.
+// Besides the limits of a Budget, the system sets limits that no option raises. They are tracked separately, so that a
+// message can name the one that was reached.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,54 +24,55 @@ struct SystemLimits {
   size_t data = None;         ///< `ulimit -d`
   size_t container = None;    ///< The limit on resident memory, beyond which the kernel kills the process.
 
-  /// The limit on what is reserved, whether it is used or not.
+  /// Returns the limit on reserved memory, whether it is used or not.
   size_t reservable() const { return std::min(addressSpace, data); }
 };
 
-/// The limits of this process as they were at the first call.
+/// Returns the limits of this process, cached at the first call.
 const SystemLimits &systemLimits();
-/// Asks the system for them. Only the hosts for Linux define it.
+/// Reads the limits from the system. Only the Linux hosts define this.
 SystemLimits readSystemLimits();
 
-/// The smallest memory limit of the process's cgroup (version 1 or 2) and of those around it, or SystemLimits::None.
-/// `root` stands in front of /proc and /sys. Only the hosts for Linux define it.
+/// Returns the smallest memory limit of the process's cgroup (version 1 or 2) and its ancestors, or SystemLimits::None.
+/// `root` is a prefix for the paths /proc and /sys. Only the Linux hosts define this.
 size_t containerMemory(const std::string &root = "");
 
 /// The reason why a request for more memory or threads was refused.
 enum class Shortage { Unknown, Budget, States, Container, Allocation, Threads };
 
-/// Keeps the latest refusal. Workers (Worker.h) that are started after the first call share it with their parent.
+/// Records the latest refusal. Workers (Worker.h) that are started after the first call share the record with their
+/// parent.
 void noteShortage(Shortage shortage);
 Shortage lastShortage();
 
-/// A sentence for the user about a refusal by the system.
+/// Returns a user-visible sentence about a refusal by the system.
 std::string describeShortage(Shortage shortage);
 
-/// In bytes, as the limits of the system count them. What cannot be read is 0.
+/// The process's memory use in bytes, as the system's limits count it. A value that cannot be read is 0.
 struct MemoryUse {
   size_t addressSpace = 0, resident = 0, data = 0;
 };
 MemoryUse memoryUse();
-/// Gives the system the pages that the allocator keeps for later, and says whether there were any.
+/// Returns the allocator's cached pages to the system. The result is true if there were any.
 bool releaseSpareMemory();
-/// The most resident memory that the process has had so far.
+/// Returns the peak resident memory of the process.
 size_t peakMemoryUse();
-/// The memory of the machine, or SystemLimits::None if that is not known.
+/// Returns the machine's memory, or SystemLimits::None if it is unknown.
 size_t physicalMemory();
-/// Most of the machine's memory or of `grantedBytes`, in GiB, so that a run ends with a verdict of its own rather than
-/// the kernel's.
+/// Returns the default memory limit in GiB: 85% of the machine's memory or of `grantedBytes`, whichever is less. So
+/// Tenon stops with its own verdict before the kernel kills it.
 inline double defaultMaxMemory(size_t grantedBytes = SIZE_MAX) {
   return static_cast<double>(std::min(physicalMemory(), grantedBytes)) * 0.85 / 1073741824.0;
 }
-/// Has the system refuse data beyond so many bytes to this process, where it can.
+/// Limits the data memory of this process to `bytes`, if the system supports that.
 void limitData(size_t bytes);
 
-/// A clock that counts the processor time of all threads of this process. Where that is not known, it counts all time.
+/// Returns the processor time of all threads of this process, or the elapsed time if that is unavailable.
 double ownProcessorSeconds();
 
 constexpr size_t SmallPage = size_t(1) << 12, LargePage = size_t(1) << 21;
 
-/// Zeroed memory, in large pages where the system has them; null if it refuses. `bytes` is a multiple of SmallPage.
+/// Allocates zeroed memory, in huge pages if available. Returns null on failure. `bytes` is a multiple of SmallPage.
 void *allocatePages(size_t bytes);
 void releasePages(void *start, size_t bytes);
 

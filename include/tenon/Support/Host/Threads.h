@@ -1,4 +1,4 @@
-//===- tenon/Support/Host/Threads.h - Work beside the calling thread ------===//
+//===- tenon/Support/Host/Threads.h - Starting and watching threads -------===//
 
 #ifndef TENON_SUPPORT_HOST_THREADS_H
 #define TENON_SUPPORT_HOST_THREADS_H
@@ -12,20 +12,20 @@
 
 namespace tenon {
 
-/// The number of threads that can run at a time, or 0 if that is not known.
+/// Returns the number of threads that can run at a time, or 0 if it is unknown.
 unsigned processorCount();
 
-/// A running thread. Releasing it waits for its end.
+/// A handle of a running thread. Destroying the last copy joins the thread.
 using Thread = std::shared_ptr<void>;
 
 /// Runs `work(1)` to `work(jobs - 1)` in a thread each, or the first of them if the system has fewer threads, possibly
 /// none. Number 0 is left to the caller.
 std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)> &work);
 
-/// Runs `work` in a thread that nobody waits for, with a stack for models that are nested thousands deep. Returns false
-/// if the system has no such thread.
+/// Runs `work` in a detached thread, with a stack large enough for models that are nested thousands deep. Returns false
+/// if the system cannot create the thread.
 bool startWithLargeStack(const std::function<void()> &work);
-/// The same for a thread that is waited for. Returns null if the system has none.
+/// Like startWithLargeStack(), but the thread is joinable. Returns null if the system cannot create it.
 Thread threadWithLargeStack(const std::function<void()> &work);
 
 /// Runs `work`, and returns false if it has thrown, as the solvers and the standard library do where the system refuses
@@ -38,9 +38,9 @@ class Watch {
 public:
   /// `interrupt` is called in another thread, several times if need be.
   Watch(const std::function<void()> &interrupt, const Budget &budget);
-  /// False on a host without threads, where the work has to ask the budget itself.
+  /// Returns false on a host without threads, where the work must poll the budget itself.
   bool isActive() const { return thread != nullptr; }
-  /// Ends the watch, and returns the limit for which it has interrupted, if any.
+  /// Stops watching, and returns the limit that caused an interrupt, if any.
   Budget::Limit stop() {
     thread.reset();
     return reached;

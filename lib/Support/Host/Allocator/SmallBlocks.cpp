@@ -1,8 +1,8 @@
 //===- SmallBlocks.cpp - Reusing small objects without asking malloc ------===//
 //
-// Translating a model makes and drops many small objects, and a repair translates thousands of models. So each thread
-// keeps the small blocks that it deletes, by their size, for its next `new`. All blocks still come from malloc, on
-// whose behavior the limits on memory rely. That is why no other allocator replaces it.
+// Translating a model allocates and frees many small objects, and a repair translates thousands of models. So each
+// thread keeps free lists of small blocks, by size, for its next `new`. All blocks still come from malloc, because the
+// memory limits rely on its behavior. That is why no other allocator replaces it.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- SystemLimits.cpp - What the system grants --------------------------===//
+//===- SystemLimits.cpp - The limits of the operating system --------------===//
 
 #include "tenon/Support/Host/SystemLimits.h"
 

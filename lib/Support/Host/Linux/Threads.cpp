@@ -1,4 +1,4 @@
-//===- Threads.cpp - Work beside the calling thread -----------------------===//
+//===- Threads.cpp - Starting and watching threads ------------------------===//
 
 #include "tenon/Support/Host/Threads.h"
 

@@ -1,4 +1,4 @@
-//===- NoWorkers.cpp - A host that cannot copy itself ---------------------===//
+//===- NoWorkers.cpp - A host without worker processes --------------------===//
 
 #include "tenon/Support/Host/Worker.h"
 

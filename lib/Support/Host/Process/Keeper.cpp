@@ -1,4 +1,4 @@
-//===- Keeper.cpp - Cleaning up after any end -----------------------------===//
+//===- Keeper.cpp - Cleaning up after a crash or kill ---------------------===//
 
 #include "tenon/Support/Host/Keeper.h"
 

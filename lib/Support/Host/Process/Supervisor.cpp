@@ -1,7 +1,7 @@
-//===- Supervisor.cpp - A run ends, whatever its command does -------------===//
+//===- Supervisor.cpp - Enforcing limits and interrupts -------------------===//
 //
-// The command runs in a thread of its own. The first thread takes the signals and watches the limits, and ends the run
-// where a step does not ask its budget: a parser, a solver, a read from a pipe.
+// The command runs in its own thread. The main thread handles signals and watches the limits. It ends the run if the
+// command is stuck in code that does not poll its budget, such as a parser, a solver or a read from a pipe.
 //
 //===----------------------------------------------------------------------===//
 
