@@ -69,14 +69,14 @@ struct Position {
   std::size_t line = 0, column = 0;
 };
 
-/// A remark, which is a finding that never fails a run, is a Note with a name.
+/// A remark (a finding that never fails a run) is a Note that has a name.
 enum class Severity { Error, Warning, Note };
 
 struct Diagnostic {
   Severity severity = Severity::Error;
   std::string message;
-  std::string name;    ///< A refusal, a warning or a remark has one, by which `// tenon: allow NAME` lifts it.
-  Position begin, end; ///< `end` is behind the last byte.
+  std::string name; ///< The name of a refusal, warning or remark, which `// tenon: allow NAME` suppresses.
+  Position begin, end; ///< `end` is one past the last byte.
   std::vector<Diagnostic> notes;
 };
 
@@ -85,15 +85,15 @@ using Values = std::map<std::string, std::string>;
 
 struct Step {
   std::string action;                  ///< A label, a statement such as `n := n + 1`, or `tau` if it is hidden.
-  std::vector<std::string> components; ///< Those that take part.
-  std::vector<Position> statements;    ///< The lines that components with data carry out.
+  std::vector<std::string> components; ///< The components that take part in the step.
+  std::vector<Position> statements; ///< The source lines that components with data execute.
   Values values;                       ///< The variables that the step sets.
 };
 
 struct Trace {
   Values initialValues;
   std::vector<Step> steps;
-  std::vector<Step> cycle; ///< If it is not empty, it repeats for ever after the steps.
+  std::vector<Step> cycle; ///< The steps that repeat forever after `steps`. Empty for a finite trace.
 };
 
 enum class Verdict { Holds, Violated, Unknown };
@@ -102,19 +102,19 @@ enum class Verdict { Holds, Violated, Unknown };
 struct Result {
   std::string kind;     ///< `safety`, `deadlock`, `progress`, `ltl`, `repair` and so on, as in the JSON.
   std::string system;   ///< The system that the goal is about.
-  std::string property; ///< It is empty where the kind says it all.
+  std::string property; ///< The property's name. Empty if the kind needs none.
   Verdict verdict = Verdict::Unknown;
-  bool isVacuous = false;     ///< The property looked at nothing, so the verdict says nothing about the system.
-  bool isAsWanted = false;    ///< The goal holds and is not vacuous, or it is as its `expect` says.
+  bool isVacuous = false; ///< True if the property observed nothing, so the verdict says nothing about the system.
+  bool isAsWanted = false; ///< True if the goal holds and is not vacuous, or if it matches its `expect` clause.
   std::string reason;         ///< Why the verdict is unknown, or a remark on it.
-  std::optional<Trace> trace; ///< A counterexample, or the way to the target of `reaches`.
-  std::vector<std::string> assumptions; ///< The definitions, in FSP, that a proof by parts rests on.
+  std::optional<Trace> trace; ///< A counterexample, or the path to the target of `reaches`.
+  std::vector<std::string> assumptions; ///< The assumptions of a compositional proof, as FSP definitions.
 };
 
 /// The values are the exit codes of the command.
 enum class Status {
-  Success = 0,  ///< Every goal is as wanted, or has been repaired.
-  Failure = 1,  ///< Some goal is not.
+  Success = 0, ///< Every goal has the wanted verdict, or has been repaired.
+  Failure = 1, ///< Some goal does not have the wanted verdict.
   BadInput = 2, ///< The model or an option is wrong, and a diagnostic says how.
   Undecided = 3 ///< A limit was reached, or no method decides some goal. A reason or a diagnostic says which.
 };
@@ -122,41 +122,41 @@ enum class Status {
 struct Report {
   Status status = Status::Undecided;
   std::vector<Result> results;
-  std::vector<Diagnostic> diagnostics; ///< They include those of loading.
-  std::string repairedText;            ///< The model's text with all repairs. It is empty if nothing was changed.
+  std::vector<Diagnostic> diagnostics; ///< All diagnostics, including those from loading the model.
+  std::string repairedText; ///< The model's text with all repairs. Empty if nothing was changed.
   std::string diff;                    ///< The same changes as a unified diff.
-  std::string text;                    ///< The diagnostics and the results for people. Its wording may change.
+  std::string text; ///< The diagnostics and results as human-readable text. The wording may change.
   std::string json;                    ///< All details, as `--format=json` prints them and schema.json describes them.
 };
 
-/// The names and meanings are those of the command's options, which messages may therefore mention.
+/// The options of a call. They have the names and meanings of the command-line options, which messages may mention.
 struct Options {
-  /// check() leaves out all goals of the model, and runs the default checks on this system instead. So its success
-  /// says nothing about the goals; Model::checkGoalsAbout() answers those. For repair(), only the goals about this
-  /// system count.
+  /// If set, check() skips all goals of the model, and runs the default checks on this system instead. Its success then
+  /// says nothing about the goals; use Model::checkGoalsAbout() for those. repair() considers only the goals about this
+  /// system.
   std::string system;
-  std::string property;  ///< For repair(): only the goals about this property count.
-  std::string component; ///< For repair(): only this component may change.
-  bool certify = false;  ///< Independent code checks each verdict again.
+  std::string property; ///< If set, repair() considers only the goals about this property.
+  std::string component; ///< If set, repair() changes only this component.
+  bool certify = false; ///< If true, independent code checks each verdict again.
   double timeout = 0;    ///< The seconds that the call may take, or 0 for no limit.
   /// The GiB by which the resident memory of the process may grow during the call. With 0, the process may fill most of
   /// the machine or of its container.
   double maxMemory = 0;
-  /// The calling thread asks this at the start and about a hundred times a second. Once it returns true, the call ends
-  /// with what is known. If it throws, the call ends too, and passes the exception on.
+  /// Polled on the calling thread at the start and about a hundred times a second. Once it returns true, the call ends
+  /// with the results so far. If it throws, the call ends too, and rethrows the exception.
   std::function<bool()> shouldCancel;
 };
 
-/// Lines of JSON, as `tenon follow` reads them. Without a text, the file of that name is read.
+/// A log in JSON Lines, as `tenon follow` reads it. If `text` is not set, the file `name` is read.
 struct Log {
   std::string name;
   std::optional<std::string> text;
 };
 
-/// The names and meanings are those of the options of `tenon follow`.
+/// The options of `tenon follow`, with the same names and meanings.
 struct LogOptions {
   std::vector<std::string> unlogged, ignore;
-  Values fields; ///< As in `{{"action", "event.name"}}`.
+  Values fields; ///< Field mappings, such as `{{"action", "event.name"}}`.
   bool merge = false, coverage = false;
 };
 
@@ -165,21 +165,23 @@ struct LogOptions {
 /// that a Report has is in UTF-8.
 class Model {
 public:
-  /// `constants` replace the values of the model's own, as `-D` does.
+  /// Loads a model from a file. `constants` override the model's constants, as `-D` does.
   static Model fromFile(std::string_view path, const Values &constants = {});
-  /// The text is read as if a file of this name had it, which need not exist. So `include` starts in its folder.
+  /// Loads a model from `text`, as if it were the file `name`, which need not exist. `include` paths start in its
+  /// folder.
   static Model fromText(std::string_view text, std::string_view name = "model.fsp", const Values &constants = {});
 
-  /// Says whether loading has succeeded. If not, each call reports the same diagnostics, but repair() fills holes.
+  /// Returns true if loading succeeded. If not, each call reports the same diagnostics, except that repair() fills
+  /// holes.
   explicit operator bool() const;
-  /// The errors and warnings of loading. Some mistakes show only when a goal is checked.
+  /// Returns the errors and warnings from loading. Some mistakes show only when a goal is checked.
   std::vector<Diagnostic> diagnostics() const;
 
   /// Answers the goals of the model. It runs the default checks instead if there are none, or if Options::system is
   /// set.
   Report check(const Options &options = {}) const;
-  /// Answers only the goals whose Result::system is this one. It is bad input if the model has no such goal, or if
-  /// Options::system is set.
+  /// Answers only the goals whose Result::system is `system`. The status is BadInput if the model has no such goal, or
+  /// if Options::system is set.
   Report checkGoalsAbout(std::string_view system, const Options &options = {}) const;
   /// Repairs the model for its `repair` goals and its violated checks. Included files stay as they are.
   Report repair(const Options &options = {}) const;
@@ -187,8 +189,8 @@ public:
   /// verified, `violated` if it is rejected, and `unknown` if it needs review. Its diagnostics have the file `<new
   /// text>`. The options `system` and `property` mean what they do for repair().
   Report tryRepair(std::string_view newText, const Options &options = {}) const;
-  /// Asks whether each log is a run of Options::system, or of the last composite. Its Result has the kind `log`, its
-  /// name as the property, and the last steps before a failure as the trace.
+  /// Checks whether each log is a run of Options::system, or by default of the last composite. A log's Result has the
+  /// kind `log`, the log's name as the property, and the last steps before a failure as the trace.
   Report follow(const std::vector<Log> &logs, const LogOptions &how = {}, const Options &options = {}) const;
 
 private:

@@ -1,4 +1,4 @@
-//===- ChoiceEdits.cpp - Alternatives, next states and alphabets ----------===//
+//===- ChoiceEdits.cpp - Edits of alternatives, next states and alphabets -===//
 
 #include "EditFamilies.h"
 

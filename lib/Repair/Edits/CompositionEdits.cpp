@@ -1,4 +1,4 @@
-//===- CompositionEdits.cpp - How the parts of a system are joined --------===//
+//===- CompositionEdits.cpp - Edits of compositions and buffers -----------===//
 
 #include "EditFamilies.h"
 

@@ -1,4 +1,4 @@
-//===- ConditionSites.cpp - Where a condition could stand -----------------===//
+//===- ConditionSites.cpp - Places where a condition can be changed or added -===//
 
 #include "tenon/Repair/Edits/ConditionSites.h"
 

@@ -1,4 +1,4 @@
-//===- ConditionTerms.cpp - What a computed condition can see -------------===//
+//===- ConditionTerms.cpp - The terms that a synthesized condition can use -===//
 
 #include "ConditionTerms.h"
 

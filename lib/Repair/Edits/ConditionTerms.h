@@ -1,4 +1,4 @@
-//===- ConditionTerms.h - What a computed condition can see ---------------===//
+//===- ConditionTerms.h - The terms that a synthesized condition can use --===//
 
 #ifndef TENON_LIB_REPAIR_EDITS_CONDITIONTERMS_H
 #define TENON_LIB_REPAIR_EDITS_CONDITIONTERMS_H
@@ -10,18 +10,19 @@
 
 namespace tenon {
 
-/// What stands around a site.
+/// The context of a condition site.
 struct SiteScope {
   llvm::StringRef function;
   bool isAtomic = false;
-  bool seesShared = true; ///< A step with a partner reads shared variables only if it has done so before.
+  /// False for a step that synchronizes with a partner and does not already use shared variables.
+  bool seesShared = true;
 };
 
 struct SiteTerm : ConditionTerm {
-  /// What another definition calls is borrowed, and may have no provider for this one.
+  /// A BorrowedCall is a call copied from another definition, and may have no provider for this one.
   enum class Source { Data, Call, BorrowedCall };
   Source source = Source::Data;
-  std::string value = {}; ///< This expression of type `int` reveals it.
+  std::string value = {}; ///< An expression of type `int` that exposes the term's value in a probe.
 };
 
 /// Finds the terms for the sites of one definition.
@@ -53,10 +54,10 @@ private:
   Contents contents, ofOthers;
   std::vector<const ast::Expr *> formulas;
   CodeKeys keys;
-  // These are about the present site.
+  // The remaining members describe the current site.
   std::vector<const Symbol *> variables;
   std::vector<SiteTerm> terms;
-  std::vector<const ast::Expr *> bounds; ///< Of the types of the terms.
+  std::vector<const ast::Expr *> bounds; ///< The bounds of the terms' types.
   SiteTerm::Source source = SiteTerm::Source::Data;
 };
 

@@ -1,4 +1,4 @@
-//===- Contents.cpp - What stands in a piece of code ----------------------===//
+//===- Contents.cpp - The names, calls and statements in a piece of code --===//
 
 #include "Contents.h"
 

@@ -1,4 +1,4 @@
-//===- Contents.h - What stands in a piece of code ------------------------===//
+//===- Contents.h - The names, calls and statements in a piece of code ----===//
 
 #ifndef TENON_LIB_REPAIR_EDITS_CONTENTS_H
 #define TENON_LIB_REPAIR_EDITS_CONTENTS_H
@@ -14,7 +14,7 @@ struct Contents {
   struct Name {
     llvm::StringRef name;
     llvm::SMLoc start;
-    /// These indices follow the name at once. Each comes with the place behind its bracket.
+    /// The indices that directly follow the name, each with the position after its closing bracket.
     std::vector<std::pair<const ast::Expr *, llvm::SMLoc>> indices = {};
   };
   struct Call {
@@ -26,7 +26,7 @@ struct Contents {
   Contents() = default;
   template <typename Node> explicit Contents(const Node *node) { add(node); }
 
-  /// A null pointer adds nothing.
+  /// Adds the contents of a node, unless it is null.
   template <typename Node> void add(const Node *node) {
     if (node)
       addNode(node);
@@ -36,13 +36,13 @@ struct Contents {
   std::vector<llvm::StringRef> freeNames() const;
 
   std::vector<Name> names;
-  std::vector<llvm::StringRef> fields; ///< These names follow a dot in an expression.
+  std::vector<llvm::StringRef> fields; ///< The names that follow a dot in an expression.
   std::vector<llvm::StringRef> bound;  ///< The variables that indices declare.
-  std::vector<Call> calls;             ///< Of functions and operations.
+  std::vector<Call> calls; ///< The calls of functions and operations.
   std::vector<const ast::LabelPart *> actionWords;
   std::vector<const ast::Statement *> statements;
   bool stores = false;
-  bool counts = false; ///< A store builds on the old value, as `++` and `+=` do.
+  bool counts = false; ///< True if a store depends on the old value, as `++` and `+=` do.
   bool communicates = false;
   bool spawns = false;
   bool quotesLabel = false;

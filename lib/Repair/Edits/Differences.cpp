@@ -1,4 +1,4 @@
-//===- Differences.cpp - Where two lists of texts differ ------------------===//
+//===- Differences.cpp - The diff of two lists of strings -----------------===//
 
 #include "tenon/Repair/Edits/Differences.h"
 

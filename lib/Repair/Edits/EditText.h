@@ -23,7 +23,7 @@ inline llvm::StringRef between(const char *begin, const char *end) {
   return {begin, static_cast<size_t>(end - begin)};
 }
 
-/// Whether one text points into another.
+/// Returns true if `part` is a slice of `whole`, judged by address.
 inline bool isPartOf(llvm::StringRef part, llvm::StringRef whole) {
   return whole.begin() <= part.begin() && part.end() <= whole.end();
 }
@@ -32,7 +32,7 @@ inline std::string withPartReplaced(llvm::StringRef whole, llvm::StringRef part,
   return cat(between(whole.begin(), part.begin()), text, between(part.end(), whole.end()));
 }
 
-/// Returns the tokens of a text that are no comments.
+/// Returns the tokens of a text, without comments.
 std::vector<TextToken> codeTokensOf(llvm::StringRef text);
 bool hasComments(llvm::StringRef code);
 std::string withoutComments(llvm::StringRef code);
@@ -40,7 +40,7 @@ std::string withoutComments(llvm::StringRef code);
 std::string oneLineOf(llvm::StringRef code);
 /// Returns a statement up to the last token before its semicolon, or all of it if it has none.
 llvm::StringRef withoutSemicolon(llvm::StringRef statement);
-/// Puts parentheses around a condition that has this operator or a `?`, so that it can be joined with another.
+/// Parenthesizes a condition that contains the operator `sign` or a `?`, so that it can be combined with another.
 std::string groupedIfHas(llvm::StringRef condition, llvm::StringRef sign);
 /// Returns the text of an expression plus `by`, which is 1 or -1.
 std::string shiftedByOne(const ast::Expr &expression, int by);
@@ -49,24 +49,24 @@ std::string nextInRing(llvm::StringRef name, const ast::Expr &last);
 
 /// Returns a text in backquotes, on one line and shortened.
 std::string quote(llvm::StringRef text);
-/// Says that one text becomes another. Long ones are shortened to the words that differ, with a few around them.
+/// Describes the replacement of one text by another. Long texts are cut to the words that differ, with some context.
 std::string describeReplacement(llvm::StringRef before, llvm::StringRef after);
 
 /// Returns the tokens of a text without white space and comments, so that equal code compares equal.
 std::string keyOf(llvm::StringRef text);
 
-/// Remembers the results of keyOf(), which is slow. They are valid as long as this object.
+/// A cache for keyOf(), which is slow. The returned keys are valid as long as this object.
 class CodeKeys {
 public:
-  /// It does not depend on the layout, or on the lengths of names.
+  /// The size of some code, independent of its layout and the lengths of its names.
   struct Size {
     ptrdiff_t tokens = 0;
-    ptrdiff_t signs = 0;    ///< The characters of the operators and numbers.
-    bool hasNumber = false; ///< A 0 does not count.
+    ptrdiff_t signs = 0; ///< The number of characters in operators and numbers.
+    bool hasNumber = false; ///< True if the code has a number other than 0.
   };
 
   llvm::StringRef of(llvm::StringRef text) { return lookUp(text).key; }
-  /// The result is equal for edits that write the same code to the same places.
+  /// Returns a key that is equal for edits that write the same code to the same places.
   std::string of(const ModelEdit &edit);
   Size sizeOf(llvm::StringRef text) { return lookUp(text).size; }
   bool areSame(llvm::StringRef one, llvm::StringRef other) { return of(one) == of(other); }
@@ -81,26 +81,26 @@ private:
   llvm::StringMap<Entry> known;
 };
 
-/// Names the place in front of a step, as in " before `eat`".
+/// Describes the position before step `at`, as in " before `eat`".
 std::string placeIn(const Outline::Row &row, size_t at);
 
-/// Makes changes of one file. All texts that name a place have to point into it.
+/// Builds the SourceEdits of one file. Each string that denotes a position must be a slice of that file.
 class EditText {
 public:
   explicit EditText(llvm::StringRef file) : file(file) {}
 
-  /// The text gets a space where it would run into a word beside it.
+  /// Returns the edit that replaces `old` with `text`, adding a space where the text would touch an adjacent word.
   SourceEdit edit(llvm::StringRef old, std::string text) const;
-  /// Puts a step, with or without its semicolon, in front of the step `at`.
+  /// Returns the edit that inserts a step, given with or without its semicolon, before step `at`.
   SourceEdit insertion(const Outline::Row &row, size_t at, llvm::StringRef step) const;
   SourceEdit removal(const Outline::Row &row, size_t at) const;
   /// Returns the change that puts `head { … }` around whole statements.
   SourceEdit enclosure(llvm::StringRef head, llvm::StringRef statements) const {
     return enclosure(head, statements, statements);
   }
-  /// The same, where the statements also get another text.
+  /// Returns the change that replaces the statements `old` with `head { statements }`.
   SourceEdit enclosure(llvm::StringRef head, llvm::StringRef old, llvm::StringRef statements) const;
-  /// Returns what has to stand between a statement and a new one before it.
+  /// Returns the separator between a statement and a new one that is inserted before it.
   std::string gapBefore(llvm::StringRef statement) const;
   /// Returns a text of several lines, indented as if it began where `place` does.
   std::string movedTo(llvm::StringRef text, llvm::StringRef place) const;

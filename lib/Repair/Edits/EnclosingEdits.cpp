@@ -1,4 +1,4 @@
-//===- EnclosingEdits.cpp - What goes around steps ------------------------===//
+//===- EnclosingEdits.cpp - Edits that wrap steps in other steps ----------===//
 
 #include "EditFamilies.h"
 

@@ -1,4 +1,4 @@
-//===- ExpressionEdits.cpp - Other operators, numbers and names -----------===//
+//===- ExpressionEdits.cpp - Edits of operators, numbers and names --------===//
 
 #include "EditFamilies.h"
 

@@ -1,4 +1,4 @@
-//===- Fillings.cpp - The texts for a hole --------------------------------===//
+//===- Fillings.cpp - Candidate fillings of a hole ------------------------===//
 
 #include "tenon/Repair/Edits/Fillings.h"
 

@@ -1,4 +1,4 @@
-//===- GivenEdits.cpp - The edits that a person has made ------------------===//
+//===- GivenEdits.cpp - The edits in a fix that the user supplies ---------===//
 
 #include "tenon/Repair/Edits/GivenEdits.h"
 

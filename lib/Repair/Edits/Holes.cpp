@@ -1,4 +1,4 @@
-//===- Holes.cpp - What a filling can be made of --------------------------===//
+//===- Holes.cpp - The terms and statements available at a hole -----------===//
 
 #include "tenon/Repair/Edits/Holes.h"
 

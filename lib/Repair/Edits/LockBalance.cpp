@@ -1,4 +1,4 @@
-//===- LockBalance.cpp - Locks that are used in pairs ---------------------===//
+//===- LockBalance.cpp - A syntactic check that locks are released --------===//
 
 #include "tenon/Repair/Edits/LockBalance.h"
 

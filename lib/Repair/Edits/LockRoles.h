@@ -12,11 +12,11 @@
 namespace tenon {
 
 enum class CallRole {
-  Take,    ///< It changes the provider in a way that another operation undoes, and waits only for that, or fails.
-  Release, ///< It undoes a Take.
-  Wait,    ///< It waits for something else.
-  Wake,    ///< It changes only what waits depend on, and may end one.
-  Enlist,  ///< It changes only what waits depend on, and ends none.
+  Take, ///< Acquires: changes the provider in a way that another operation undoes, and waits only for that, or fails.
+  Release, ///< Undoes a Take.
+  Wait, ///< Waits for anything else.
+  Wake, ///< Changes only variables that waits depend on, and may end a wait.
+  Enlist, ///< Changes only variables that waits depend on, and ends no wait.
   Read,
   Write,
 };
@@ -38,15 +38,15 @@ public:
   CallRole of(const OperationCall &call) const;
   /// Returns the call that undoes a Take.
   OperationCall releaseOf(const OperationCall &take) const;
-  /// Whether an operation counts, so that to call it twice is not the same as to call it once.
+  /// Returns true if the operation is not idempotent: calling it twice differs from calling it once.
   bool counts(const OperationCall &call) const;
-  /// Whether two operations store to the same variables.
+  /// Returns true if two operations store to the same variables.
   bool changesTheSame(const OperationCall &one, const OperationCall &other) const;
-  /// The calls in a component or function.
+  /// Returns the calls in a component or function.
   llvm::ArrayRef<OperationCall> callsIn(const ast::Definition &definition) const { return calls.at(&definition); }
 
 private:
-  /// The role that follows from the operation alone, however the system uses it.
+  /// Returns the role that follows from the operation alone, however the system uses it.
   CallRole declaredRoleOf(const OperationCall &call) const;
   void addProvider(const ast::ComponentDefinition &provider, const EffectFinder &finder);
 
@@ -55,7 +55,7 @@ private:
   std::map<const ast::FunctionStatement *, std::set<llvm::StringRef>> written;
   std::set<const ast::FunctionStatement *> counting;
   std::map<const ast::Definition *, std::vector<OperationCall>> calls;
-  llvm::StringSet<> bracketed; ///< One definition both takes and releases each of these providers.
+  llvm::StringSet<> bracketed; ///< The providers that a single definition both acquires and releases.
 };
 
 } // namespace tenon

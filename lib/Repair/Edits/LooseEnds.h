@@ -13,19 +13,21 @@ class LooseEnds {
 public:
   LooseEnds(const SystemCode &system, const Outline &own);
 
-  /// Whether a new step receives what nobody receives, or stores to a variable that nothing changes.
+  /// Returns true if a new step receives from a channel that has no receiver, or stores to a variable that nothing
+  /// changes.
   bool isTiedBy(const StepForm &step) const;
-  /// Whether a new step sends what nobody sends, or turns back a flag or a counter that goes only one way. These are
-  /// weaker signs, because inputs come from outside in this way, and many variables are meant to go one way.
+  /// Returns true if a new step sends on a channel that has no sender, or reverses a flag or counter that changes in
+  /// only one direction. These are weaker signs, because external inputs have no sender, and many variables are meant
+  /// to be monotonic.
   bool isSuppliedBy(const StepForm &step) const;
-  /// Whether a variable is worth sending at a place in the text: the definition stores to it and it has a value by
-  /// then, or it is an input that nothing uses.
+  /// Returns true if a variable is worth sending at `place`: the definition stores to it and it has a value by then, or
+  /// it is an unused input.
   bool hasResultAt(llvm::StringRef variable, const char *place) const;
 
 private:
   std::set<llvm::StringRef> unreceived, unsent, initialized, unchanged, unusedInputs;
-  std::map<llvm::StringRef, std::string> waysBack; ///< For each variable that goes one way, this value goes the other.
-  /// For each store to a variable, this is the code that follows it in its block.
+  std::map<llvm::StringRef, std::string> waysBack; ///< The value that would reverse each monotonic variable.
+  /// The code that follows each store to a variable in the same block.
   std::map<llvm::StringRef, std::vector<llvm::StringRef>> afterStores;
 };
 

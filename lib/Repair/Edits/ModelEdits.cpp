@@ -1,4 +1,4 @@
-//===- ModelEdits.cpp - What a person would do to a model -----------------===//
+//===- ModelEdits.cpp - Candidate edits of a model ------------------------===//
 
 #include "tenon/Repair/Edits/ModelEdits.h"
 

@@ -1,4 +1,4 @@
-//===- NameEdits.cpp - Another operation, or another spelling -------------===//
+//===- NameEdits.cpp - Edits of operation and action names ----------------===//
 
 #include "EditFamilies.h"
 

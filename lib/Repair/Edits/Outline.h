@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// A definition of any kind as flat lists. All texts point into the source.
+/// A definition of any kind, flattened into lists of its editable parts. All strings are slices of the source.
 struct Outline {
   Outline(const ast::Definition &definition, const EditWords &words);
 
@@ -29,22 +29,22 @@ struct Outline {
   };
   struct Step {
     llvm::StringRef text;
-    Scope scope;                               ///< In front of it.
-    bool isSimple = true;                      ///< No declaration, test, loop or choice.
-    llvm::StringRef plain;                     ///< Of a simple one: without `idle`, its guard and its semicolon.
+    Scope scope; ///< The scope just before the step.
+    bool isSimple = true; ///< True unless the step is a declaration, test, loop or choice.
+    llvm::StringRef plain; ///< The text of a simple step without `idle`, its guard and its semicolon.
     const ast::Statement *statement = nullptr; ///< Null in an alternative, and at the end of a row.
-    const ast::Action *action = nullptr;       ///< It is set for the actions of an alternative.
-    const ast::Statement *core = nullptr;      ///< The statement of either, without `idle` and its guard.
+    const ast::Action *action = nullptr; ///< Set only for the actions of an alternative.
+    const ast::Statement *core = nullptr; ///< The statement in `statement` or `action`, without `idle` and its guard.
     bool isIdle = false, isGuarded = false;
   };
-  /// The actions of an alternative, or statements one after the other. The last step is an empty one at the end.
+  /// A sequence of steps: the actions of an alternative, or consecutive statements. An empty step marks the end.
   struct Row {
     std::vector<Step> steps;
     const ast::Alternative *alternative = nullptr;
     bool lacksBraces = false;
-    bool isBranch = false;                   ///< It is a branch of a `select`.
-    bool isChosen = false;                   ///< It is the body of a `choose`.
-    const ast::ChoiceBody *choice = nullptr; ///< The alternative belongs to it.
+    bool isBranch = false; ///< True if the row is a branch of a `select`.
+    bool isChosen = false; ///< True if the row is the body of a `choose`.
+    const ast::ChoiceBody *choice = nullptr; ///< The choice that the alternative belongs to.
 
     llvm::StringRef text() const;
   };
@@ -52,7 +52,7 @@ struct Outline {
     llvm::StringRef text;
     std::vector<llvm::StringRef> branches;
     const ast::ChoiceBody *body = nullptr;    ///< Null for a `select`.
-    const ast::LocalProcess *local = nullptr; ///< Whose whole body it is, if any.
+    const ast::LocalProcess *local = nullptr; ///< The local process whose whole body is this choice, if any.
     Scope scope;
     bool isIdle = false;
   };
@@ -60,8 +60,8 @@ struct Outline {
     const ast::Expr *root;
     Scope scope;
     bool isCondition;
-    bool hasOtherWay = false;     ///< Where the condition fails, something else happens.
-    bool isSize = false;          ///< It says how many take part in a composition.
+    bool hasOtherWay = false; ///< True if another branch runs when the condition is false.
+    bool isSize = false; ///< True if the expression gives the number of participants in a composition.
     llvm::StringRef subject = {}; ///< The statement, declarator, action or next state that a value belongs to.
   };
   struct Operand {
@@ -80,14 +80,15 @@ struct Outline {
   std::vector<Choice> choices;
   std::vector<Expression> expressions;
   std::vector<std::pair<const ast::ReferenceBody *, Scope>> references;
-  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> branches; ///< Of each `if`: all of it, and one way.
+  /// The text of each `if`, paired with that of one branch.
+  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> branches;
   std::vector<Operand> operands;
   std::vector<const ast::FunctionStatement *> functions;
-  std::vector<const ast::LabelElement *> calledLabels;    ///< Of each call, with the prefixes: `cond[i].signal`.
+  std::vector<const ast::LabelElement *> calledLabels; ///< The label of each call, with prefixes: `cond[i].signal`.
   std::vector<const ast::RelabelClause *> relabelClauses; ///< Each has a new and an old label.
 
 private:
-  /// The scope with the variables that it has at a place.
+  /// Returns `scope` with the variables that are visible at `place`.
   Scope at(llvm::SMLoc place, Scope scope) const;
   void add(const ast::Expr *expression, const Scope &scope, bool isCondition = false);
   void add(const ast::IndexSpec &index, const Scope &scope);
@@ -107,14 +108,14 @@ private:
 
   // These are used only by the constructor.
   const Meanings &meanings;
-  llvm::SMRange subject; ///< Of the next expressions.
+  llvm::SMRange subject; ///< The Expression::subject of the next expressions.
 };
 
-/// Whether a value of one type could stand for a value of the other.
+/// Returns true if a value of one type could replace a value of the other.
 bool goTogether(const WrittenType &one, const WrittenType &other);
-/// Whether a body is ERROR itself.
+/// Returns true if the body is just ERROR.
 bool isErrorBody(const ast::ProcessBody *body);
-/// Whether an alternative begins with `[else]`.
+/// Returns true if some alternative begins with `[else]`.
 bool hasElseAlternative(const ast::ChoiceBody &choice);
 
 } // namespace tenon

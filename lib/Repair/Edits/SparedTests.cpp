@@ -1,4 +1,4 @@
-//===- SparedTests.cpp - Code that is only there to detect a fault --------===//
+//===- SparedTests.cpp - Protecting assertions and tests from edits -------===//
 
 #include "SparedTests.h"
 

@@ -1,4 +1,4 @@
-//===- SparedTests.h - Code that is only there to detect a fault ----------===//
+//===- SparedTests.h - Protecting assertions and tests from edits ---------===//
 
 #ifndef TENON_LIB_REPAIR_EDITS_SPAREDTESTS_H
 #define TENON_LIB_REPAIR_EDITS_SPAREDTESTS_H
@@ -7,17 +7,17 @@
 
 namespace tenon {
 
-/// Whether a statement is an `assert`. It may be null, here and below.
+/// Returns true if the statement is an `assert`. These functions accept null.
 bool isAssertion(const ast::Statement *statement);
-/// Whether an `assert` stands anywhere in a statement.
+/// Returns true if the statement contains an `assert`.
 bool hasAssertion(const ast::Statement *statement);
-/// Whether a statement is nothing but assertions, with conditions and loops around them.
+/// Returns true if the statement consists only of assertions, with conditions and loops around them.
 bool onlyAsserts(const ast::Statement *statement);
-/// Whether an `assert` or an `accept` stands anywhere in a statement.
+/// Returns true if the statement contains an `assert` or an `accept`.
 bool judgesRun(const ast::Statement &statement);
 
 class SystemCode;
-/// Removes the edits that change an `assert`, or a condition that is part of it. It is that part of spareTests() which
+/// Removes the edits that change an `assert`, or a condition that is part of one. This is the part of spareTests() that
 /// does not depend on the goals.
 void spareAssertions(std::vector<ModelEdit> &edits, const SystemCode &system);
 

@@ -1,4 +1,4 @@
-//===- SyncCode.cpp - The statements of threads, as synchronization sees them -===//
+//===- SyncCode.cpp - Thread code, analyzed for synchronization edits -----===//
 
 #include "SyncCode.h"
 

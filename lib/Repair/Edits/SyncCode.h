@@ -1,4 +1,4 @@
-//===- SyncCode.h - The statements of threads, as synchronization sees them -===//
+//===- SyncCode.h - Thread code, analyzed for synchronization edits -------===//
 
 #ifndef TENON_LIB_REPAIR_EDITS_SYNCCODE_H
 #define TENON_LIB_REPAIR_EDITS_SYNCCODE_H
@@ -10,40 +10,40 @@
 
 namespace tenon {
 
-/// The editable blocks of a system with the effects of their statements. The families add their edits to it.
+/// The editable blocks of a system, with the effects of their statements. Also collects the synchronization edits.
 class SyncCode : public EditText {
 public:
   explicit SyncCode(const EditWords &words);
 
-  /// Statements one after the other, between which other threads can move.
+  /// A sequence of statements between which other threads can interleave.
   struct Block {
     const ast::Definition *owner;
     const Outline::Row *row;
-    std::vector<Effects> effects; ///< Of each statement.
+    std::vector<Effects> effects; ///< The effects of each statement.
 
     size_t size() const { return effects.size(); }
     const ast::Statement &statement(size_t at) const { return *row->steps[at].statement; }
     llvm::StringRef text(size_t at) const { return row->steps[at].text; }
-    /// The text of the statements from `begin` to before `end`.
+    /// Returns the text of the statements in [begin, end).
     llvm::StringRef text(size_t begin, size_t end) const { return between(text(begin).begin(), text(end - 1).end()); }
   };
 
-  /// Whether some call has one of these roles.
+  /// Returns true if some call in `effects` has one of these roles.
   bool calls(const Effects &effects, llvm::ArrayRef<CallRole> some) const;
-  /// Whether the code does nothing but calls with these roles.
+  /// Returns true if the code does nothing but make calls with these roles.
   bool onlyCalls(const Effects &effects, llvm::ArrayRef<CallRole> some) const;
-  /// Whether it may wait for anything but a lock.
+  /// Returns true if the code may wait for something other than a lock.
   bool waits(const Effects &effects) const { return effects.waits || calls(effects, CallRole::Wait); }
   bool mayBlock(const Effects &effects) const { return waits(effects) || calls(effects, CallRole::Take); }
-  /// Whether a definition makes a call with this role to the provider of another call.
+  /// Returns true if the definition makes a call with this role to the provider of the call `like`.
   bool callsProvider(const ast::Definition &definition, const OperationCall &like, CallRole role) const;
 
-  /// Each operation of each provider that the system calls, if it has neither arguments nor a result.
+  /// Returns a call of each operation that has no arguments and no result, for each provider that the system calls.
   std::vector<OperationCall> plainCalls() const;
   /// Returns a name that the system does not use.
   std::string unusedName(llvm::StringRef wish) const;
 
-  /// Adds an edit that can only matter to a run that gets to the statement `at`.
+  /// Adds an edit that affects only the runs that reach statement `at`.
   ModelEdit &add(EditKind kind, const Block &block, size_t at, std::vector<SourceEdit> changes,
                  std::string description);
 
@@ -58,10 +58,10 @@ private:
   llvm::StringSet<> usedNames;
 };
 
-/// Returns the text of a call without arguments, as in `m.lock()`. A primitive is passed, as in `done(group)`.
+/// Returns the text of a call without arguments, as in `m.lock()`. A primitive is passed as an argument: `done(group)`.
 std::string textOfCall(const OperationCall &call);
 
-/// Returns the statements in the braces of a `synchronized`, or the one that it has without braces.
+/// Returns the statements in the body of a `synchronized`, with or without braces.
 llvm::ArrayRef<const ast::Statement *> statementsUnder(const ast::SynchronizedStatement &locked);
 
 // Each family has its own file.

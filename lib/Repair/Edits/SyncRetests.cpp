@@ -1,6 +1,6 @@
 //===- SyncRetests.cpp - Tests that are repeated after a wait -------------===//
 //
-// What a thread has found out may no longer hold when it has waited, or has got a lock.
+// A condition that a thread has tested may no longer hold after it has waited, or has acquired a lock.
 //
 //===----------------------------------------------------------------------===//
 

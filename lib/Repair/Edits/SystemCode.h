@@ -14,20 +14,20 @@
 
 namespace tenon {
 
-/// A step without its guard. It stands in the model, or an edit could put it there.
+/// A step without its guard, which is either written in the model or could be inserted by an edit.
 struct StepForm {
-  /// A step that is not simple is a Compound. It has no text, and keys only if it is an assumption.
+  /// A Compound is any step that is not simple. It has no text, and has keys only if it is an assumption.
   enum class Kind { Compound, Action, Message, Call, Store, Atomic, Jump };
   Kind kind = Kind::Compound;
-  std::string prefix = {}, rest = {}; ///< `cond[i].` and `signal()`. They have no comments.
-  llvm::StringRef word = {};          ///< It names the action, channel or callee, as `signal` does.
-  bool isPlainCall = false;           ///< It is a call without arguments.
+  std::string prefix = {}, rest = {}; ///< For example, `cond[i].` and `signal()`. Without comments.
+  llvm::StringRef word = {}; ///< The name of the action, channel or callee, such as `signal`.
+  bool isPlainCall = false; ///< True for a call without arguments.
   bool stores = false, communicates = false;
   llvm::StringRef key = {}, keyOfRest = {};
-  llvm::StringRef target = {}; ///< A receive or a new store changes this variable.
-  std::string value = {};      ///< A new store or a new send has this value.
-  /// An alphabet may depend on having the step at all, even where no run comes. That holds if it has an action or a
-  /// message, also in a function that it calls, or if it stores to a parameter, which would be a constant index.
+  llvm::StringRef target = {}; ///< The variable that a receive or an inserted store changes.
+  std::string value = {}; ///< The value of an inserted store or send.
+  /// True if the step may affect an alphabet even where it is unreachable. That is so if it has an action or a message,
+  /// possibly in a function that it calls, or if it stores to a parameter, which would otherwise be a constant index.
   bool shapesAlphabet = true;
 
   std::string text() const { return prefix + rest; }
@@ -35,20 +35,21 @@ struct StepForm {
   bool handlesValues() const { return stores || communicates; }
 };
 
-/// What is known about a step that stands in the model.
+/// The analysis of a step that is written in the model.
 struct WrittenStep : StepForm {
-  std::optional<ast::SimpleStatement> simple; ///< It is there for an action, a message, a call and a store.
-  Contents contents;                          ///< They include the guard, and so do the effects.
+  std::optional<ast::SimpleStatement> simple; ///< Set for an action, a message, a call and a store.
+  Contents contents; ///< Both `contents` and `effects` include the guard.
   Effects effects;
 
   bool usesShared() const { return effects.readsShared || effects.writesShared; }
-  /// Whether it can be a part of an atomic step. There, the ways through a loop with a choice multiply in each round.
+  /// Returns true if the step can be part of an atomic step. An endless step cannot, nor can one with both a loop and a
+  /// choice, whose paths would multiply in each iteration.
   bool fitsIntoOneStep() const;
   /// Returns the callee of `f(x)` or of `y = f(x)`, and null for other steps.
   const ast::LabelElement *callee() const;
 };
 
-/// Outlines all definitions of a system once, for the edits of each.
+/// The outlines and step analyses of all definitions of a system, computed once and shared by all edits.
 class SystemCode {
 public:
   explicit SystemCode(const EditWords &words);
@@ -56,11 +57,11 @@ public:
   const WrittenStep &operator[](const Outline::Step &step) const { return written.at(&step); }
   /// Returns the step with its keys filled in.
   StepForm keyed(StepForm step) const;
-  /// Whether a definition stands in the edited file. The library is no place to copy from.
+  /// Returns true if the definition is in the edited file. Edits do not copy code from the library.
   bool isUsers(const Outline &outline) const;
   bool hasStep(const StepForm &step) const { return rowsWith.contains(step.key); }
 
-  /// StepForm::shapesAlphabet for code with these effects.
+  /// Returns StepForm::shapesAlphabet for code with these effects.
   bool shapesAlphabet(const Effects &ofCode) const;
 
   struct Operation {
@@ -71,13 +72,13 @@ public:
   /// Returns all operations of the providers that have one with this name.
   std::vector<Operation> siblingsOf(llvm::StringRef operation) const;
 
-  /// If more pairs of neighbors stand as they do elsewhere once `count` steps from `at` give way to `steps`, this says
-  /// where.
+  /// Returns evidence for replacing the `count` steps from `at` with `steps`, such as "line 4 has the same sequence".
+  /// Empty unless the replacement increases the number of adjacent pairs of steps that also occur elsewhere.
   std::string evidenceFor(const Outline::Row &row, size_t at, size_t count,
                           llvm::ArrayRef<const StepForm *> steps) const;
-  /// Counts the steps of a row that other rows have only on the other side of a step which is put in at `at`.
+  /// Counts the steps of `row` that other rows have only on the opposite side of `step`, if that is inserted at `at`.
   size_t countMisordered(const Outline::Row &row, size_t at, const StepForm &step) const;
-  /// Whether another row has these two actions as neighbors, perhaps with other indices.
+  /// Returns true if another row has these two actions next to each other, possibly with other indices.
   bool followsByWords(const Outline::Row &row, const StepForm &first, const StepForm &second) const;
 
   /// Returns a name like `base` that the file does not have.
@@ -94,7 +95,7 @@ private:
     const Outline *owner;
     const Outline::Row *row;
     const char *start;
-    bool endsInState = false; ///< It is only one step and the next state.
+    bool endsInState = false; ///< True if the sequence is only one step and the next state.
   };
   WrittenStep describe(const Outline::Step &step) const;
   void add(const Outline::Row &row, const Outline &owner);

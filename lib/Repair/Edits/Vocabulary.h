@@ -14,7 +14,8 @@ namespace tenon {
 /// Returns `a >= b` for `a < b`.
 std::string oppositeCondition(const ast::Expr &condition);
 
-/// All lists are in the order of the text. Each maps the key of some code to that code, so that it is there only once.
+/// The values, conditions, states and steps that edits can write into one definition. Each List is in source order, and
+/// is keyed by keyOf() the code, so that it has no duplicates.
 class Vocabulary {
 public:
   template <typename Code> using List = llvm::MapVector<llvm::StringRef, Code>;
@@ -22,51 +23,51 @@ public:
 
   struct Condition {
     std::string text;
-    std::vector<llvm::StringRef> operands = {}; ///< The names and values that it compares.
-    std::string opposite = {};                  ///< It is known for those that are abduced.
+    std::vector<llvm::StringRef> operands = {}; ///< The names and values that the condition compares.
+    std::string opposite = {}; ///< The negation. Known only for abduced conditions.
     bool isAbduced = false;
   };
   struct State {
     std::string text;
     llvm::StringRef name;
   };
-  /// A branch for a `select`.
+  /// A branch that could be added to a `select`.
   struct Way {
     std::string text;
-    llvm::StringRef firstKey; ///< Of the step with which it begins.
+    llvm::StringRef firstKey; ///< The key of the branch's first step.
   };
 
   Vocabulary(const SystemCode &system, const Outline &own);
 
   /// Returns the bounds of a range, the members of a set, or the truth values.
   std::vector<llvm::StringRef> valuesOf(const WrittenType &type) const;
-  /// Returns the conditions of abduction. The `guesses` are simple comparisons, and the conditions that the definition
-  /// has.
+  /// Returns the abduced conditions. With `guesses`, also returns simple comparisons and the definition's own
+  /// conditions.
   List<Condition> conditionsIn(const Scope &scope, bool guesses) const;
-  /// Returns the fillings of one size for a hole that stands for a value of this type. They are made of the variables,
-  /// their fields, 0 and 1.
+  /// Returns the fillings of one size for a hole of this type. They are built from the variables, their fields, 0 and
+  /// 1.
   llvm::ArrayRef<Fillings::Text> fillingsFor(const WrittenType &type, const Scope &scope, unsigned size);
   List<State> statesIn(const Scope &scope) const;
 
-  /// Returns the steps that could stand here, those of the definition first.
+  /// Returns the steps that could be inserted in this scope, the definition's own ones first.
   const List<StepForm> &stepsIn(const Scope &scope);
-  /// Returns the actions of the system, with the indices that could stand here in the place of their numbers.
+  /// Returns the actions of the system, with their numbers replaced by indices that are available in this scope.
   List<StepForm> actionsIn(const Scope &scope) const;
-  /// Says how often the definition has the step with this key.
+  /// Returns how often the definition contains the step with this key.
   unsigned timesWritten(llvm::StringRef key) const { return ownSteps.lookup(key); }
 
   std::vector<llvm::StringRef> constants; ///< The numbers and constants of the definition, and a few of the system.
   std::vector<Condition> abduced;
-  List<Way> waysOut; ///< What else a component could wait for.
+  List<Way> waysOut; ///< Branches with other events that a component could wait for.
 
 private:
-  /// An action, in which each part is a name or has the numbers that occur there.
+  /// One part of an action label: a name, or the set of numbers that occur at that position.
   struct ActionPart {
     llvm::StringRef name;
     std::set<int64_t> numbers;
   };
 
-  /// A scalar variable, or such a field of a variable.
+  /// A scalar variable, or a scalar field of a variable.
   struct Reading {
     std::string text;
     WrittenType type;

@@ -1,4 +1,4 @@
-//===- Comparison.cpp - The facts about a fix -----------------------------===//
+//===- Comparison.cpp - How a fix differs from the faulty program ---------===//
 
 #include "tenon/Repair/Judge/Comparison.h"
 

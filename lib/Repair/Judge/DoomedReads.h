@@ -1,7 +1,7 @@
 //===- DoomedReads.h - Values that only failing runs have read ------------===//
 //
-// A wrong value may only be tested or dereferenced. A fix that overlooks such a value, or clamps what it computes from
-// it, can have the work of a passing run, and only its reads give it away.
+// A wrong value may be only tested or dereferenced, and never stored. A fix that ignores such a value, or clamps what
+// it computes from it, can do the same work as a passing run, so that only its reads reveal the problem.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,18 +15,19 @@
 
 namespace tenon {
 
-/// Both functions take time O(threads × places × edges), if a state has few values that a thread has last read.
+/// Finds the reads that lead to failure in the faulty program, and checks a version for them. Both functions take
+/// O(threads × places × edges) time, if a state has few possible values for a thread's last read.
 class DoomedReads {
 public:
   DoomedReads(const EventGraph &faulty, const llvm::BitVector &passingStates, const RunEvents &events);
 
-  /// Adds a difference if a version does a read that only failing runs did, or if it goes on to other work than the
-  /// passing runs after a read that has led to work of failing runs, or straight to a failure.
+  /// Adds a difference if the version has a read that only failing runs had. Also adds one if, after a read that has
+  /// led to a failure or to the work of failing runs, the version does work that no passing run did after it.
   void compare(const EventGraph &version, Comparison &comparison) const;
 
 private:
   const RunEvents &events;
-  /// These reads have come in failing runs. Each has what followed it in the passing runs, if it has come in those too.
+  /// The suspicious reads of failing runs. A read that passing runs have too maps to the work that followed it there.
   std::map<EventId, std::optional<std::set<EventId>>> doomed;
 };
 

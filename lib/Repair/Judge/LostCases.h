@@ -1,6 +1,6 @@
 //===- LostCases.h - The cases that a fix avoids --------------------------===//
 //
-// To delete a hard case also leaves only passing runs. So the judge looks at what the failing runs had, too.
+// Deleting a hard case also leaves only passing runs. So the judge checks what the failing runs contained, too.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,28 +11,30 @@
 
 namespace tenon {
 
-/// Returns the statements after which their thread can get to its end, or back to rest, without a violation. The time
-/// is O(edges) for each pass, and there are few passes unless cycles are deeply nested.
+/// Returns the statements after which their thread can terminate, or return to rest, without a violation. Each pass
+/// takes O(edges) time, and there are few passes unless cycles are deeply nested.
 llvm::BitVector survivedStatementsOf(const EventGraph &graph);
 
-/// Adds those of the `survived` statements of the faulty program that neither its passing runs have nor a version runs.
+/// Adds a difference for `survived` statements of the faulty program that neither its passing runs nor the version
+/// execute.
 void addLostCases(const EventGraph &faulty, const llvm::BitVector &survived, const Occurrences &passing,
                   const Occurrences &version, Comparison &comparison);
 
-/// The free choices of the threads, as by `select`, by `|` or by an input. No scheduler decides them, so a fix that
-/// takes an alternative away may have deleted the hard case. The time is O(edges × threads).
+/// The nondeterministic choices within threads, made by `select`, `|` or an input. No scheduler decides them, so a fix
+/// that removes an alternative may have deleted the hard case. Construction takes O(edges × threads) time.
 struct FreeChoices {
   FreeChoices(const EventGraph &graph, const RunEvents &table);
 
-  /// Adds an alternative that a version lacks.
+  /// Adds a difference if `version` lacks an alternative.
   void compareWith(const FreeChoices &version, const Occurrences &ofVersion, const RunEvents &table,
                    Comparison &comparison) const;
 
-  std::set<EventId> actions;          ///< Some alternative does these.
-  std::map<ThreadSet, size_t> widest; ///< These threads have at most so many alternatives in one state.
+  std::set<EventId> actions; ///< The actions that some alternative does.
+  /// The greatest number of alternatives that each set of threads has in one state.
+  std::map<ThreadSet, size_t> widest;
 };
 
-/// Adds the new code that never runs, since it may make a fix right for these threads alone.
+/// Adds a difference for new code that never runs, since the fix may then be right only for these particular threads.
 void addUntestedCode(const Occurrences &faulty, const Occurrences &version, Comparison &comparison);
 
 } // namespace tenon

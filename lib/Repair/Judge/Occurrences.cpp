@@ -1,4 +1,4 @@
-//===- Occurrences.cpp - What happens at all in some runs -----------------===//
+//===- Occurrences.cpp - The statements and events that occur in some runs -===//
 
 #include "Occurrences.h"
 

@@ -1,4 +1,4 @@
-//===- RunEvents.cpp - What is compared of a run --------------------------===//
+//===- RunEvents.cpp - The events by which runs are compared --------------===//
 
 #include "tenon/Repair/Judge/RunEvents.h"
 

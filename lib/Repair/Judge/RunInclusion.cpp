@@ -1,4 +1,4 @@
-//===- RunInclusion.cpp - Whether one system can follow the runs of another -===//
+//===- RunInclusion.cpp - Trace inclusion between two versions ------------===//
 
 #include "RunInclusion.h"
 

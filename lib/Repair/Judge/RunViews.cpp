@@ -1,4 +1,4 @@
-//===- RunViews.cpp - Some runs of a graph, with some of their events -----===//
+//===- RunViews.cpp - Projections of runs onto some of their events -------===//
 
 #include "RunViews.h"
 

@@ -1,4 +1,4 @@
-//===- Behavior.cpp - What a change of a system costs ---------------------===//
+//===- Behavior.cpp - Comparing behavior before and after an edit ---------===//
 
 #include "tenon/Repair/Selection/Behavior.h"
 

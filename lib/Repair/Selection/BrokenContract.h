@@ -15,15 +15,15 @@ struct ContractInstance {
   friend bool operator==(const ContractInstance &, const ContractInstance &) = default;
 };
 
-/// The contract that is violated as the question itself, or as a premise of its proof.
+/// Returns the violated contract, which is either the question itself or a premise of its proof.
 std::optional<ContractInstance> brokenContract(const RepairQuestion &question, const Answer &answer,
                                                const Model &model);
 
-/// The copy that breaks this contract, if it has been checked with conditions as clauses.
+/// Returns the thread instance that breaks that contract, if the contract was checked with conditions as clauses.
 std::optional<ThreadCase> brokenThread(const RepairQuestion &question, const Answer &answer, Lowering &lowering,
                                        const RepairSettings &settings);
 
-/// The names of the properties, formulas and invariants that contracts list.
+/// Returns the names of the properties, formulas and invariants that contracts list.
 llvm::StringSet<> clausesOfContracts(const Model &model);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- Candidates.cpp - The edits that are worth a look -------------------===//
+//===- Candidates.cpp - Generating and filtering candidate edits ----------===//
 
 #include "Candidates.h"
 

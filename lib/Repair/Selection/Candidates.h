@@ -1,4 +1,4 @@
-//===- Candidates.h - The edits that are worth a look ---------------------===//
+//===- Candidates.h - Generating and filtering candidate edits ------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_CANDIDATES_H
 #define TENON_LIB_REPAIR_SELECTION_CANDIDATES_H
@@ -15,27 +15,29 @@ public:
   Candidates(FaultyModel &faulty, const RepairSearchOptions &options, LockBalance &locks)
       : faulty(faulty), options(options), locks(locks) {}
 
-  /// These four are those of an EditJudge. Without `withConditions`, none is computed or guessed.
+  /// These four implement the EditJudge functions of the same names. Without `withConditions`, no condition is computed
+  /// or guessed.
   std::vector<ModelEdit> synchronizationsFor(LoadedModel &loaded, Mentions &known);
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known, bool withConditions);
   void expectEdits(llvm::ArrayRef<const ModelEdit *> edits);
   bool canHelp(const ModelEdit &edit);
-  bool hasRepair = false; ///< As in EditJudge. Conditions get less work then.
-  /// A counterexample of the text whose edits are being tried, or null.
+  bool hasRepair = false; ///< See EditJudge::hasRepair. Once it is set, less work is spent on conditions.
+  /// Returns a counterexample of the text whose edits are being tried, or null.
   const BadRun *failingRun() const { return failure ? &*failure : nullptr; }
 
 private:
-  /// What a probe has shown about its place.
+  /// The result of a probe (ModelEdit::probes): whether the failing run avoids its place.
   struct Probing {
     bool isOffTheRun = false;
-    uint64_t work = 0; ///< It is charged when the result is first used, so that the jobs do not change the search.
+    /// Charged when the result is first used, so that the number of jobs does not affect the search.
+    uint64_t work = 0;
 
     friend void carryMembers(Parcel &parcel, Probing &probing) { parcel.carry(probing.isOffTheRun, probing.work); }
   };
 
-  /// Makes a text the one whose edits are tried. Returns false if it has none.
+  /// Selects the text whose edits are tried. Returns false if it has no edits.
   bool turnTo(LoadedModel &loaded, Mentions &known);
-  /// Adds the synchronizations to some edits, gives all their claims, and drops those that cannot be meant.
+  /// Adds the synchronization edits, assigns all claims, and drops the edits that cannot be what the author meant.
   std::vector<ModelEdit> sifted(std::vector<ModelEdit> edits, const EditWords &words);
   Probing tryProbe(const SourceEdit &probe);
   bool isOffTheRun(const SourceEdit &probe);
@@ -46,12 +48,12 @@ private:
 
   FaultyModel &faulty;
   const RepairSearchOptions &options;
-  LockBalance &locks; ///< Those of the judge.
+  LockBalance &locks; ///< The judge's EditJudge::locks.
   llvm::StringMap<std::vector<std::string>> abduced;
-  // These are about the text whose edits are being tried.
+  // The remaining members describe the text whose edits are being tried.
   LoadedModel *base = nullptr;
   Mentions *mentions = nullptr;
-  std::optional<EditWords> wordsOfBase; ///< They have no conditions.
+  std::optional<EditWords> wordsOfBase; ///< Without conditions.
   std::optional<BadRun> failure;
   std::map<std::pair<size_t, std::string>, Probing> probings; ///< By the offset and the text of the probe.
 };

@@ -1,4 +1,4 @@
-//===- Claims.cpp - The judge of fixes, for models ------------------------===//
+//===- Claims.cpp - Proving the claim of FixJudge.h for models ------------===//
 
 #include "Claims.h"
 

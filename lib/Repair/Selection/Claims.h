@@ -1,4 +1,4 @@
-//===- Claims.h - The judge of fixes, for models --------------------------===//
+//===- Claims.h - Proving the claim of FixJudge.h for models --------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_CLAIMS_H
 #define TENON_LIB_REPAIR_SELECTION_CLAIMS_H
@@ -15,27 +15,28 @@ class FaultyModel;
 /// Compares versions of a model with the passing runs of the faulty one, which it explores once.
 class ClaimProver {
 public:
-  /// The model must be prepared, and must outlive this.
+  /// `faulty` must have been prepared, and must outlive this object.
   explicit ClaimProver(FaultyModel &faulty);
 
-  /// Whether the faulty system is small enough to have all its states. The first call explores it within `maxWork`.
+  /// Returns true if the faulty system is small enough to be explored fully. The first call explores it within
+  /// `maxWork`.
   bool isExplored(uint64_t maxWork = WholeSystemWork);
-  /// Whether it is explored, and a search has work left.
+  /// Returns true if the system is explored, and the search has work left for proofs.
   bool canProve();
   bool mayHavePassingRuns() { return !isExplored() || judge->hasPassingRuns(); }
 
-  /// Finds all that speaks against the claim for a text whose goals hold. Each graph and each inclusion of runs gets
-  /// `maxWork`.
+  /// Returns all differences from the claim, for a text whose goals hold. `maxWork` limits each graph and each trace
+  /// inclusion check.
   Comparison compare(llvm::StringRef text, uint64_t maxWork);
 
-  // The rest serves the search of repairs.
-  /// Sets the grounds of a revision whose kind the facts support, or makes it a guess.
+  // The remaining functions serve the search for repairs.
+  /// Sets the grounds of a revision if the comparison supports its claim, and otherwise demotes it to a guess.
   void vouch(Revision &revision);
-  /// Marks a revision that uses the ghost variables in other ways. This needs no runs of the version.
+  /// Marks a revision that changes the stores to ghost variables (GhostCode.h). This check is syntactic.
   void weighGhosts(Revision &revision, const LoadedModel &version);
-  /// Marks a revision that gives up too much, and counts the work that it loses.
+  /// Marks a revision that loses too much behavior, and counts the work that it loses.
   void weigh(Revision &revision);
-  /// Makes a repair a guess unless it is verified and counts, and gives a guess its grounds.
+  /// Demotes a repair to a guess unless it is acceptable and verified, and sets the grounds of a guess.
   void explain(FoundRepair &repair);
 
 private:
@@ -45,14 +46,14 @@ private:
   bool keepsRunsApartFromSlip(const Revision &revision);
 
   FaultyModel &faulty;
-  /// A passing run must violate none of these, where an empty name stands for ERROR alone. Goals that no finite run
-  /// violates are not among them. So more runs count as passing than are, and a fix has to keep more.
+  /// The properties that a passing run must satisfy, where an empty name means only that ERROR is avoided. Goals that
+  /// no finite run violates are omitted. This overapproximates the passing runs, so a fix has to keep more.
   std::vector<std::string> properties;
   PassingEnd end{.mayDeadlock = true};
   bool hasRaces = false;
   ModelEvents events;
   std::optional<FixJudge> judge;
-  llvm::StringMap<Comparison> comparisons; ///< By the texts of a search.
+  llvm::StringMap<Comparison> comparisons; ///< A cache, keyed by the edited text.
   uint64_t work = 0;
 };
 

@@ -1,4 +1,4 @@
-//===- CodeItems.cpp - The statements of two versions, side by side -------===//
+//===- CodeItems.cpp - Aligning the statements of two versions ------------===//
 
 #include "CodeItems.h"
 

@@ -1,4 +1,4 @@
-//===- CodeItems.h - The statements of two versions, side by side ---------===//
+//===- CodeItems.h - Aligning the statements of two versions --------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_CODEITEMS_H
 #define TENON_LIB_REPAIR_SELECTION_CODEITEMS_H
@@ -13,51 +13,52 @@
 
 namespace tenon {
 
-/// A simple statement, or the head of a statement that has others in it.
+/// A simple statement, or the head of a compound statement.
 struct CodeItem {
   enum class Kind {
-    Start,       ///< A component or a function begins.
-    Head,        ///< It decides whether some other items run, as `if (c)` or `select` does.
-    Assertion,   ///< It includes the conditions and loops that stand around nothing but assertions.
+    Start, ///< The start of a component or a function.
+    Head, ///< The head of a compound statement, such as `if (c)` or `select`.
+    Assertion, ///< An assertion, with any conditions and loops that enclose only assertions.
     Action,      ///< A plain action, or the name of a `step`.
     Jump,        ///< `return`, `break` or `continue`
-    Declaration, ///< It may have initial values.
+    Declaration, ///< A declaration, possibly with initial values.
     Guard,       ///< `when (c)` or `assume(c)`
-    Bracket,     ///< A lock is taken or released, or an `atomic` block begins or ends.
+    Bracket, ///< A lock is acquired or released, or an `atomic` block begins or ends.
     Work,        ///< A store, a message or a call.
   };
   Kind kind = Kind::Work;
   std::string code;    ///< As codeOf() returns it.
-  llvm::SMRange range; ///< Of a head, this leaves the bodies out.
+  llvm::SMRange range; ///< Excludes the bodies, if the item is a Head.
   const ast::Definition *definition = nullptr;
-  const ast::Statement *statement = nullptr; ///< It is null where a component begins.
+  const ast::Statement *statement = nullptr; ///< Null for the Start of a component.
 
-  /// This is the whole statement, with any `when` or mark in front of it.
+  /// The whole statement, including any `when` or mark before it.
   const ast::Statement *whole = nullptr;
-  bool isInList = false;                              ///< Otherwise it is a body without braces.
-  llvm::SmallVector<const ast::Statement *, 1> marks; ///< These `idle`, `weak`, `strong` or `unfair` stand before it.
+  bool isInList = false; ///< False if the item is a body without braces.
+  /// The `idle`, `weak`, `strong` or `unfair` marks before the item.
+  llvm::SmallVector<const ast::Statement *, 1> marks;
 
-  const CodeItem *parent = nullptr; ///< The innermost Head or Start around it.
-  size_t way = 0;                   ///< It lies in this branch of its parent. `else` is the second of an `if`.
-  size_t position = 0;              ///< Among all items.
+  const CodeItem *parent = nullptr; ///< The innermost enclosing Head or Start.
+  size_t way = 0; ///< The index of the parent's branch that contains the item. `else` is the second of an `if`.
+  size_t position = 0; ///< The index in CodeItems::all.
 
-  /// Returns the branch of a head in which it lies at any depth, if it does.
+  /// Returns the index of the branch of `head` that contains this item at any depth, if any.
   std::optional<size_t> wayIn(const CodeItem &head) const;
 };
 
-/// The components and functions of a model, as one list in the order of the text. The model must outlive it.
+/// The items of all components and functions of a model, as one list in source order. The model must outlive this.
 class CodeItems {
 public:
   explicit CodeItems(const LoadedModel &loaded);
 
-  /// Whether a definition stands in the file itself, and is not `given`.
+  /// Returns true if the definition is in the main file, and is not `given`.
   bool isEditable(const ast::Definition &definition) const;
-  /// The nearest statement before (-1) or behind (1) an item in its own branch, without assertions, brackets and
-  /// declarations. It may be null.
+  /// Returns the nearest item before (-1) or after (1) `item` in the same branch, or null. Skips assertions, brackets
+  /// and declarations.
   const CodeItem *neighborOf(const CodeItem &item, int direction) const;
 
   SourceEdit replacing(llvm::SMRange range, std::string code) const;
-  /// These put a statement beside an item, and add braces where it takes them.
+  /// These return the edits that insert a statement next to an item, adding braces where needed.
   std::vector<SourceEdit> insertingBefore(const CodeItem &item, llvm::StringRef statement) const;
   std::vector<SourceEdit> insertingBehind(const CodeItem &item, llvm::StringRef statement) const;
 
@@ -66,19 +67,20 @@ public:
   std::deque<CodeItem> all;
 };
 
-/// Says which items of one version are those of another. It keeps as many as it can in their order, and then pairs
-/// the other equal ones. The time is that of differencesOf().
+/// Matches the items of two versions. It matches as many as possible in order, and then pairs the remaining equal ones.
+/// Takes the time of differencesOf().
 class CodeAlignment {
 public:
   CodeAlignment(const CodeItems &before, const CodeItems &after);
 
-  /// The item with the same code in the other version, or null. It works in both directions, like the next.
+  /// Returns the item with the same code in the other version, or null. Works in both directions, as does
+  /// counterpartOf().
   const CodeItem *sameAs(const CodeItem &item) const { return same.lookup(&item); }
-  /// The same item, or else one of its kind that has taken its place, or else null.
+  /// Returns sameAs(item), or else an item of the same kind that has replaced it, or else null.
   const CodeItem *counterpartOf(const CodeItem &item) const;
 
-  /// Returns the edits that put a statement into the new version where an old item stood. There are none if nothing is
-  /// left of its neighbors.
+  /// Returns the edits that insert a statement into the new version where the item `old` was. Returns none if all its
+  /// neighbors are gone.
   std::vector<SourceEdit> restoring(const CodeItem &old, llvm::StringRef statement) const;
 
   const CodeItems &before, &after;

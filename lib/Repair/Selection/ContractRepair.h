@@ -8,11 +8,13 @@
 
 namespace tenon {
 
-/// Whether an answer says that a definition breaks a contract, and the question lets a repair change that definition.
+/// Returns true if the answer says that a definition breaks a contract, and the question allows editing that
+/// definition.
 bool blamesContract(const RepairQuestion &question, const Answer &answer, LoadedModel &model);
 
-/// Repairs that definition by itself, under its assumptions, and then asks the goals of the file again. If the question
-/// then shows another broken contract, that is repaired, too. The result and the errors are those of repairSource().
+/// Repairs the definition that breaks its contract in isolation, under its assumptions, and then checks the file's
+/// goals again. If that reveals another broken contract, repairs it too. The result and errors are as for
+/// repairSource().
 llvm::Expected<Answer> repairByContract(LoadedModel &model, llvm::StringRef file, const RepairQuestion &question,
                                         const Answer &answer, const RepairSettings &settings, const Budget &budget);
 

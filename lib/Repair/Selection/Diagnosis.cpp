@@ -1,4 +1,4 @@
-//===- Diagnosis.cpp - What there is to say without a repair --------------===//
+//===- Diagnosis.cpp - Explaining a violation that has no repair ----------===//
 
 #include "Diagnosis.h"
 

@@ -8,20 +8,20 @@
 
 namespace tenon {
 
-/// What the composed system says about the last words of its actions.
+/// A classification of the composed system's actions, each identified by the last word of its label.
 struct ActionFacts {
-  llvm::StringSet<> joint; ///< Several processes or components do these together.
-  llvm::StringSet<> lone;  ///< One does these alone, although others with the same word are done together.
-  llvm::StringSet<> calls; ///< These are operations.
-  bool isRace = false;     ///< The failure needs a thread to be interrupted.
+  llvm::StringSet<> joint; ///< The actions on which several processes or components synchronize.
+  llvm::StringSet<> lone; ///< The actions that one process does alone, although others with the same word are joint.
+  llvm::StringSet<> calls; ///< The operations.
+  bool isRace = false; ///< True if the failure requires a thread to be preempted.
 };
 
-/// The last words of the actions of those processes that have two states, and do nothing by themselves but go from one
-/// to the other. `joint` is as in ActionFacts.
+/// Returns the last words of the actions of lock-like processes: those with two states, which do nothing on their own
+/// but switch between them. `joint` is ActionFacts::joint.
 llvm::StringSet<> wordsOfProcessLocks(llvm::StringRef system, const llvm::StringSet<> &joint, Lowering &lowering);
 
-/// Sets the claims that the text alone does not show, and takes back those that the system speaks against. It also
-/// removes the edits that copy a thread for anything but the order of its locks.
+/// Sets the claims that the syntax alone does not show, and withdraws those that the composed system contradicts. Also
+/// removes the edits that copy a thread for any purpose but changing its lock order.
 void assignClaims(std::vector<ModelEdit> &edits, const EditWords &words, const ActionFacts &facts,
                   llvm::StringRef system, Lowering &lowering);
 

@@ -1,10 +1,10 @@
 //===- EditSearch.cpp - The search for edits ------------------------------===//
 //
 // Most edits fail on a known failing run, and need no search. An edit is not even compiled in these cases:
-// - The failing run does not come to the places that it changes, and no alphabet changes.
-// - It upsets a lock that the model takes and releases in pairs.
+// - The failing run does not reach the places that it changes, and no alphabet changes.
+// - It unbalances a lock that the model acquires and releases in pairs.
 // - It only moves or adds an action that nothing else names.
-// - It uses a shared variable which only other systems of the file use.
+// - It uses a shared variable that only other systems of the file use.
 //
 // A real thread can seldom use shared variables and communicate in one step. So an edit makes such a step only in a
 // component that has one already.

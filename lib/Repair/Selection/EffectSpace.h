@@ -8,20 +8,21 @@
 
 namespace tenon {
 
-/// A space that is explored on demand, and tells what each step does. A call shows only by what it stores.
+/// A state space that is explored on demand, and reports the effects of each step. A call is visible only by its
+/// stores.
 class EffectSpace {
 public:
-  /// The `property` watches, and may be empty.
+  /// `property` monitors the system, and may be empty.
   EffectSpace(const Regret &regret, llvm::StringRef system, llvm::StringRef property, LoadedModel &loaded);
 
-  /// Returns the action of a step with its values, and the stores that change something. Equal ones have the same label
-  /// in all versions.
+  /// Returns the action of a step with its values, and the stores that change a value. Equal effects have the same
+  /// label in all versions.
   llvm::SmallVector<LabelId, 4> effectsOf(const SpaceEdge &edge) const;
 
-  /// Returns the action of a step without its values, or tau. To use a shared channel is an action, too.
+  /// Returns the action of a step without its values, or tau. Using a shared channel counts as an action.
   LabelId actionOf(const SpaceEdge &edge) const;
 
-  std::unique_ptr<StateSpace> space; ///< It is null after an error, or at a limit.
+  std::unique_ptr<StateSpace> space; ///< Null after an error, or at a limit.
 
 private:
   class StoreLists;

@@ -11,23 +11,23 @@
 
 namespace tenon {
 
-/// What the graphs of a faulty model and of its versions have in common.
+/// The data that the event graphs of a faulty model and of its versions share.
 struct ModelEvents {
   RunEvents table;
-  llvm::StringSet<> goalWords; ///< The goals have these words.
-  llvm::StringSet<> judged;    ///< The values of the variables with these names get to goals or assertions.
+  llvm::StringSet<> goalWords; ///< The words that occur in the goals.
+  llvm::StringSet<> judged; ///< The variables whose values flow into goals or assertions.
   LockWords locks;
-  bool isOfFaulty = true; ///< The graph that is being made is one of the faulty model.
+  bool isOfFaulty = true; ///< True while the graph being built is one of the faulty model.
 
-  /// Begins a graph with these threads. An edit can rename a thread, as when it becomes the only copy of its component.
-  /// So the threads that only this version has stand for those that only the faulty model has, in their order.
+  /// Starts a graph with these threads. An edit can rename a thread, as when it becomes the only copy of its component.
+  /// So the threads that only this version has are matched, in order, with those that only the faulty model has.
   void matchThreads(llvm::ArrayRef<std::string> threads);
   ThreadSet bitOf(llvm::StringRef thread, llvm::StringRef shownName) {
     return table.bitOf(formerNames.contains(thread) ? formerNames[thread] : thread, shownName);
   }
 
-  /// Whether the faulty model lacks a variable, a provider or a condition. Each of its own has to be asked for while
-  /// `isOfFaulty`.
+  /// Returns true if the faulty model lacks this variable, provider or condition. While `isOfFaulty` is set, the call
+  /// records the name instead, so it must be made for each name of the faulty model.
   bool isNew(llvm::StringRef name) { return isOfFaulty ? (oldNames.insert(name), false) : !oldNames.contains(name); }
 
 private:
@@ -36,10 +36,10 @@ private:
   llvm::StringMap<std::string> formerNames;
 };
 
-/// Notes on the edges of one space what their steps do. A message comes first, then what its writer stores, its
-/// receipt, and what its reader stores. So a buffer changes only the time that can pass in the middle. Variables and
-/// providers that the faulty model lacks are the means of a fix, and only count as locks. There is no event for a
-/// thread's own variable that no goal or assertion depends on.
+/// Annotates the edges of one state space with their events. The order is: the message, the sender's stores, the
+/// receipt, the receiver's stores. So adding a buffer changes only how much can happen in the middle. Variables and
+/// providers that the faulty model lacks were added by the fix, and count only as locks. A thread-local variable has no
+/// events unless a goal or assertion depends on it.
 class EventRecorder final : public StepObserver {
 public:
   EventRecorder(ModelEvents &shared, const LabelTable &labels) : shared(shared), events(shared.table), labels(labels) {}
@@ -48,23 +48,25 @@ public:
   bool needsAllValues() const override { return hasArguments; }
   void see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) override;
 
-  /// Has to be called for a system without data, with the names of its processes.
+  /// Must be called for a system without data, with the names of its processes.
   void begin(llvm::ArrayRef<std::string> processes);
 
+  /// A component that takes part in a step, and the index of its transition.
   using Mover = std::pair<uint32_t, uint32_t>;
-  /// An edge to ERROR has only its reads. The result is valid as long as this object.
+  /// Returns the events of an edge, which are only its reads if it leads to ERROR. They are valid as long as this
+  /// object.
   llvm::ArrayRef<EventId> eventsOf(const SpaceEdge &edge, llvm::ArrayRef<Mover> movers);
   ThreadSet threadsOf(llvm::ArrayRef<Mover> movers) const;
   bool spawns(Mover mover) const;
 
-  llvm::StringSet<> lockWords; ///< The actions with these last words take or release a process that is a lock.
+  llvm::StringSet<> lockWords; ///< The last words of the actions that acquire or release a lock-like process.
 
 private:
-  /// What a mover does apart from its stores.
+  /// The events of one component in a step, apart from its stores.
   struct Part {
     uint32_t component;
     llvm::SmallVector<EventId, 2> first = {}, last = {};
-    llvm::SmallVector<VariableId, 2> readScalars = {}; ///< Their reads are events with values.
+    llvm::SmallVector<VariableId, 2> readScalars = {}; ///< The variables whose reads become events with values.
   };
 
   std::vector<Part> partsOf(llvm::ArrayRef<Mover> movers, const SpaceEdge &edge);
@@ -78,9 +80,9 @@ private:
   EventId addPlainAction(RunEvent event);
   std::optional<EventId> eventOf(const SeenStore &store, uint32_t mover);
   EventId readOf(const SeenStore &value, uint32_t mover);
-  /// The label of a `step` lacks its arguments, so this adds them to its action.
+  /// Returns the action `id` with the arguments of its `step`, which the label lacks.
   EventId withArguments(EventId id, const SystemStep &step, Evaluator valueOf);
-  /// Returns the note of a list with one more event.
+  /// Returns the index in `notes` of the list `note` with `event` appended.
   uint32_t extend(uint32_t note, EventId event);
 
   ModelEvents &shared;
@@ -89,8 +91,8 @@ private:
   const ProgramSystem *system = nullptr;
   std::optional<StepStores> stores;
   std::optional<WaitingState> waiting;
-  bool hasArguments = false;   ///< Some `step` has arguments, whose variables nothing else need read.
-  std::vector<ThreadSet> bits; ///< By component. It is 0 for one that never moves by itself.
+  bool hasArguments = false; ///< True if some `step` has arguments. Their variables may be read nowhere else.
+  std::vector<ThreadSet> bits; ///< The thread bit of each component, or 0 if it never moves on its own.
   llvm::BitVector isProvider, isNewProvider, isNewVariable;
   std::map<std::tuple<LabelId, bool, llvm::SmallVector<Mover, 2>>, std::vector<Part>> knownParts;
   llvm::DenseMap<std::pair<const SeenStore *, uint32_t>, std::optional<EventId>> knownStores;

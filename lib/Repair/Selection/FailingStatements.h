@@ -7,9 +7,9 @@
 
 namespace tenon {
 
-/// Names the statements that every run to the failure of the question passes. If runs that end well can do without some
-/// of these, it names only those. It returns nothing unless the system has data, fails by a finite run, and can be
-/// explored whole. The time is O(edges × statements²) at worst, and nearly linear as a rule.
+/// Names the statements that every run to the question's failure executes. If passing runs can avoid some of them,
+/// names only those. Returns nullopt unless the system has data, fails by a finite run, and can be explored fully.
+/// Takes O(edges × statements²) time at worst, and usually nearly linear time.
 std::optional<std::string> describeFailingStatements(FaultyModel &faulty);
 
 } // namespace tenon

@@ -11,12 +11,12 @@
 
 namespace tenon {
 
-// The limits of the search, in StateSpace::work, of which a second has some millions.
-constexpr uint64_t ShortWork = 30'000;    ///< For a look at one version.
-constexpr uint64_t ProofWork = 1'500'000; ///< For the comparison of a version that is proved.
-constexpr double ProofSeconds = 2;        ///< For a first attempt; a solver does not count its work.
+// The limits of the search. Work is in the units of StateSpace::work, a few million of which take a second.
+constexpr uint64_t ShortWork = 30'000; ///< The limit for a quick check of one version.
+constexpr uint64_t ProofWork = 1'500'000; ///< The limit for comparing a proved version with the faulty model.
+constexpr double ProofSeconds = 2; ///< The time for a first proof attempt, since a solver does not count its work.
 
-/// A budget that ends with another, or after some seconds. Finite systems count the work of so many seconds.
+/// A budget that ends with `outer`, or after some seconds. Unless `isTimed`, the seconds are converted to a work limit.
 struct Allowance : Budget {
   Allowance(const Budget &outer, double seconds, bool isTimed) {
     inherit(outer);
@@ -24,69 +24,69 @@ struct Allowance : Budget {
   }
 };
 
-/// A question that each version of the model is asked.
+/// A question that each version of the model must answer, with the faulty model's result.
 struct Aim {
   RepairQuestion question;
   Verdict before;
   bool wasVacuous;
-  std::vector<BadRun> known, recent; ///< These are the counterexamples of proofs, and those of the last looks.
+  std::vector<BadRun> known, recent; ///< The counterexamples from proofs, and those from the latest quick checks.
 
   std::string describeUntouched() const { return "'" + question.statement() + "' stays violated"; }
 };
 
 /// A counterexample that is known or quickly found.
 struct Refutation {
-  size_t depth = 0;   ///< Its length, or 0 if the version fails as the text before the edit did.
-  std::string forLog; ///< It is made only while repairs are logged.
+  size_t depth = 0; ///< The run's length, or 0 if the version fails as the text before the edit did.
+  std::string forLog; ///< A description, made only while repair logging is on.
 };
 
-/// What is known about a model before any edit. All parts of a repair for one goal share this.
+/// What is known about a model before any edit. All parts of a repair for one goal share this object.
 class FaultyModel {
 public:
-  /// In `A simulates B`, the other side is B. All that is done with this object adds to `work`.
+  /// With `editsOtherSide`, B is edited in `A simulates B`. All calls on this object add to `work`.
   FaultyModel(llvm::StringRef text, llvm::StringRef file, const RepairQuestion &goal, RepairSettings given,
               const Budget &budget, uint64_t &work, bool editsOtherSide = false);
 
-  /// Answers the questions of the file as it is. It has to be called first.
+  /// Answers the questions of the unedited file. Must be called first.
   llvm::Error prepare(const Answer *known = nullptr);
-  /// Whether a version has dropped the goal that asks a question. It may then lack what the goal names, too.
+  /// Returns true if `version` has dropped the goal that asks this question. It may then lack what the goal names, too.
   bool isDropped(const RepairQuestion &asked, const Model &version) const;
   /// Reads another version of the file.
   LoadedModel load(llvm::StringRef text) const { return {text, file, settings.sema, budget}; }
 
-  // These are made when they are first needed. The first of them needs prepare().
+  // These are created on first use. claims() requires prepare().
   ClaimProver &claims();
   const CodeItems &items();
   const GhostCode &ghosts();
 
-  /// Whether one run to ERROR or to a deadlock is a counterexample.
+  /// Returns true if a single run to ERROR or to a deadlock is a counterexample to the question.
   bool isTraceAim(const RepairQuestion &asked) const;
   bool failsByStep(const RepairQuestion &asked) const;
   bool isOnlyVacuous() const;
   bool looksAtValues() const;
   bool isUnbounded(llvm::StringRef system);
-  /// An edit can let any `int` grow, and then a solver runs, which only a clock stops.
+  /// Returns true if a version may need a solver, which only a time limit stops. An edit can make any `int` unbounded.
   bool mayNeedSolver(llvm::StringRef system) const;
 
-  /// Keeps the counterexample of a proof, and perhaps its values as samples.
+  /// Remembers the counterexample of a proof and, with `takesValues`, uses its input values as samples.
   void learn(Aim &aim, const Answer &answer, bool takesValues);
-  /// Looks for a counterexample, and first tries whether `same` is one. `found` gets any other run.
+  /// Looks for a counterexample, trying the run `same` first. Any other run that it finds is stored in `found`.
   std::optional<Refutation> refute(Aim &aim, Lowering &lowering, BadRun *found = nullptr, const BadRun *same = nullptr);
   /// Marks a revision that reaches a forbidden target. Returns false if that is not decided.
   bool checkTargets(Revision &revision, Lowering &lowering, const RepairSettings &how);
-  /// A run without actions is told by its length.
+  /// Formats the actions of a run, or gives its length if it has none.
   std::string describeSteps(const Run &run) const;
 
   llvm::StringRef file;
   const RepairQuestion &goal;
-  RepairQuestion question;        ///< It is the goal, with the side that is edited as its system.
-  RepairSettings settings, alone; ///< A look has one job, because the others have looks of their own.
+  RepairQuestion question; ///< The goal, with the edited side as its system.
+  RepairSettings settings, alone; ///< `alone` has a single job, since the quick checks already run in parallel.
   const Budget &budget;
   uint64_t &work;
   LoadedModel original;
   Answer asWritten;
-  std::vector<Aim> aims;                 ///< The question comes first.
-  std::vector<RepairQuestion> unreached; ///< The faulty model avoids these forbidden targets.
+  std::vector<Aim> aims; ///< The question under repair comes first.
+  std::vector<RepairQuestion> unreached; ///< The forbidden targets that the faulty model avoids.
   std::vector<Rational> numbers;
   Regret regret{original, settings, numbers, budget};
 

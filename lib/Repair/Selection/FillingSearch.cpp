@@ -1,4 +1,4 @@
-//===- FillingSearch.cpp - The search for the texts of holes --------------===//
+//===- FillingSearch.cpp - The search for fillings of holes ---------------===//
 
 #include "FillingSearch.h"
 

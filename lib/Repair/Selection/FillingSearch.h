@@ -1,4 +1,4 @@
-//===- FillingSearch.h - The search for the texts of holes ----------------===//
+//===- FillingSearch.h - The search for fillings of holes -----------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_FILLINGSEARCH_H
 #define TENON_LIB_REPAIR_SELECTION_FILLINGSEARCH_H
@@ -11,18 +11,18 @@ namespace tenon {
 struct ProvedFilling {
   HoleFilling texts;
   std::vector<std::string> flaws;
-  std::string difference; ///< It tells this one from the best, as in `can begin with a, b`.
+  std::string difference; ///< How this filling differs from the best, as in `can begin with a, b`.
 };
 
 struct FillingSearchResult {
-  /// They differ in behavior, and the best comes first. There is a second one even if only one was asked for.
+  /// Fillings that differ in behavior, best first. Includes a second one even if only one was requested.
   std::vector<ProvedFilling> fillings;
-  std::string idle; ///< This sentence is about the first text that met the goals, but was constant or changed nothing.
+  std::string idle; ///< A sentence about the first text that met the goals, but was constant or had no effect.
   uint64_t tried = 0, compiled = 0, proofs = 0, undecided = 0;
 };
 
-/// Tries the fillings in the order of their total size. The best has the fewest flaws, then the least size, and then
-/// the runs of its rivals and more. The search goes on for a while after it, to find rivals.
+/// Tries the fillings in order of total size. The best has the fewest flaws, then the least size, and then a superset
+/// of its rivals' runs. The search continues for a while after finding it, to look for rivals.
 FillingSearchResult searchFillings(HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings,
                                    const Budget &budget);
 

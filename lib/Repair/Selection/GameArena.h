@@ -14,50 +14,52 @@
 namespace tenon {
 
 struct GameMove {
-  /// Twice the number of a valuation, plus one if the condition holds there.
+  /// A valuation's index times two, plus one if the condition holds for it.
   using Decision = uint32_t;
-  /// Moves are of one kind if they have the same label, or if they are the same silent step of a component.
+  /// Moves have the same kind if they have the same label, or are the same silent step of a component.
   using Kind = uint32_t;
-  static constexpr Kind Verdict = 0; ///< The monitor finds that the move before has led to a violation.
+  /// The kind of the monitor's move, which reports that the previous move led to a violation.
+  static constexpr Kind Verdict = 0;
 
   StateId target = 0;
   Kind kind = Verdict;
-  bool isLow = false; ///< It yields to the moves that are not.
+  bool isLow = false; ///< True if the move has low priority, and yields to the other moves.
   llvm::SmallVector<Decision, 2> needs = {};
 };
 
-/// The states of a system with the probe of a site, built on demand. The steps of a probe are not seen. Instead, each
-/// move says what the site has to decide for it. A component's steps that nobody else can notice are part of the move
-/// before them, which leaves out most interleavings and no failure. State 0 chooses the initial state, and work is
-/// counted as in a StateSpace.
+/// The game graph of a system in which one condition site is replaced by its probe, built on demand. The probe's steps
+/// are hidden. Instead, each move lists the decisions that it needs from the site. A component's invisible steps are
+/// merged into the preceding move, which removes most interleavings and no failure. State 0 chooses the initial state,
+/// and work is counted as in a StateSpace.
 class GameArena final : public LazyGraph<GameMove> {
 public:
-  /// The arena of the first aim's system. The properties of the other aims watch it too, if they can. Returns null if
-  /// the model has an error, the probe does not show, or the first aim or the data is beyond a finite safety game.
+  /// Returns the arena of the first aim's system, also monitored by the other aims' properties where possible. Returns
+  /// null if the model has an error, the probe is not found, or the first aim or the data is beyond a finite safety
+  /// game.
   static std::unique_ptr<GameArena> of(const ConditionSite &site, Lowering &lowering,
                                        llvm::ArrayRef<RepairQuestion> aims, ConstraintReading reading);
   GameArena(const ConditionSite &site, ProgramSystem source, std::optional<Network> origin);
 
-  /// Whether the written condition holds, and then the value of each term.
+  /// The truth value of the written condition, followed by the value of each term.
   using Valuation = std::vector<int64_t>;
   std::vector<Valuation> valuations;
-  bool isUnbounded = false; ///< The environment has too many values to choose from.
+  bool isUnbounded = false; ///< True if the environment has too many values to choose from.
 
 private:
   using Decision = GameMove::Decision;
   static constexpr uint32_t Nobody = ~0U;
-  /// What a location of a component is for.
+  /// The role of one location of a component.
   struct Station {
-    bool isPrivate = false;                                         ///< Nobody else notices its steps.
-    bool decides = false;                                           ///< One of its steps reads the choice.
-    llvm::SmallVector<std::pair<Decision, Location>, 0> probe = {}; ///< In a process: the ways of a probe.
+    bool isPrivate = false; ///< True if no other component can observe the location's steps.
+    bool decides = false; ///< True if one of the location's steps reads the probe's choice.
+    llvm::SmallVector<std::pair<Decision, Location>, 0> probe = {}; ///< The branches of a probe in a process.
   };
-  /// A move that is under way.
+  /// A move that is still being extended.
   struct Partial {
     FiniteStates::Loose state;
     GameMove move = {};
-    uint32_t mover = Nobody; ///< Only this component goes on.
-    Valuation revealed = {}; ///< Not empty while the mover is within a probe.
+    uint32_t mover = Nobody; ///< The only component that may continue the move.
+    Valuation revealed = {}; ///< The term values seen so far. Non-empty while `mover` is inside a probe.
     uint64_t passedHash = 0; ///< A bit for each private location that the move has passed, to end loops.
   };
 
@@ -78,7 +80,7 @@ private:
 
   const ConditionSite &site;
   ProgramSystem system;
-  std::optional<Network> network; ///< What a system of processes was made of.
+  std::optional<Network> network; ///< The original network, for a system of processes.
   FiniteStates states{system};
   RowLayout layout{system.variables};
   PlacesOfRest rest{system};
@@ -96,7 +98,7 @@ private:
   std::vector<FiniteStates::Offer> offers;
 };
 
-/// Whether an aim says that no run comes to a violation or to a deadlock, in a way that an arena can tell.
+/// Returns true if the aim says that no run reaches a violation or a deadlock, in a way that an arena can detect.
 bool isSafetyGame(const RepairQuestion &aim, Lowering &lowering);
 
 } // namespace tenon

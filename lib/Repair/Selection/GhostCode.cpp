@@ -1,4 +1,4 @@
-//===- GhostCode.cpp - The code that is only there to be judged -----------===//
+//===- GhostCode.cpp - Variables that only goals and assertions read ------===//
 
 #include "GhostCode.h"
 

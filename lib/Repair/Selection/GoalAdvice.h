@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Says how to write the goal that a version's system lacks. A goal is spelled out only if the version violates it,
-/// which takes one or two short checks.
+/// Returns advice on how to write the goal that a version's system lacks. The goal's text is given only if the version
+/// violates it, which takes one or two short checks.
 std::string adviceOn(const MissingGoal &goal, FaultyModel &faulty, llvm::StringRef version);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- GuaranteedActions.cpp - The actions that a contract speaks of ------===//
+//===- GuaranteedActions.cpp - The actions that a contract mentions -------===//
 
 #include "GuaranteedActions.h"
 

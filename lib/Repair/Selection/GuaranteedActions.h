@@ -1,4 +1,4 @@
-//===- GuaranteedActions.h - The actions that a contract speaks of --------===//
+//===- GuaranteedActions.h - The actions that a contract mentions ---------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_GUARANTEEDACTIONS_H
 #define TENON_LIB_REPAIR_SELECTION_GUARANTEEDACTIONS_H
@@ -7,17 +7,18 @@
 
 namespace tenon {
 
-/// A definition under its assumptions has no partners. Its guarantees tell which actions these would have.
+/// A definition that is checked alone under its assumptions has no synchronization partners. This class infers from its
+/// guarantees which actions the partners would have.
 class GuaranteedActions {
 public:
-  /// `faulty` is the space of the definition, and must outlive this. The guarantees have the labels `watched`.
+  /// `faulty` is the definition's state space, and must outlive this. `watched` holds the labels of the guarantees.
   GuaranteedActions(const StateSpace &faulty, const llvm::DenseSet<LabelId> &watched)
       : faulty(faulty), guaranteed(watched.begin(), watched.end()) {}
 
-  /// Whether a guarantee names the action, or a value of it.
+  /// Returns true if a guarantee names the action, or one of its values.
   bool isGuaranteed(LabelId action) const;
-  /// Whether the guarantees name several values of an action, but not this one. In a whole system, such a value would
-  /// show by having no partner.
+  /// Returns true if the guarantees name several values of the action, but not this one. In a whole system, such a
+  /// value would have no partner.
   bool isOutOfRange(LabelId action) const;
 
 private:

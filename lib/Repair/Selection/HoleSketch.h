@@ -12,7 +12,7 @@ namespace tenon {
 /// A text for each hole.
 using HoleFilling = std::vector<const Fillings::Text *>;
 
-/// The holes of a file, and a *draft*: the model with any texts in them that compile.
+/// The holes of a file, and a *draft*: the model with an arbitrary filling that compiles.
 class HoleSketch {
 public:
   explicit HoleSketch(Frontend &frontend);
@@ -21,14 +21,14 @@ public:
   bool read(const SemaOptions &options, const Budget &budget);
 
   std::string textWith(const HoleFilling &filling) const;
-  /// The edit of the draft that gives a hole another text.
+  /// Returns the edit of the draft that gives a hole another text.
   SourceEdit editOfDraft(size_t hole, const Fillings::Text &other) const;
   /// Gives the front end the diagnostics of a filled text, at their places in the text with the holes.
   void adoptDiagnostics(LoadedModel &filled, const HoleFilling &filling);
 
   Frontend &frontend;
   llvm::StringRef text, file;
-  std::deque<Fillings> holes; ///< They are in the order of the text.
+  std::deque<Fillings> holes; ///< In source order.
   HoleFilling drafted;
   std::unique_ptr<LoadedModel> draft;
 

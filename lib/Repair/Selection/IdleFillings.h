@@ -8,22 +8,22 @@
 
 namespace tenon {
 
-/// Finds out on runs whether some text of a filling only disguises `true`, `false` or the empty statement.
+/// Detects, by comparing runs, whether a text in a filling is only a disguised `true`, `false` or empty statement.
 class IdleFillings {
 public:
   /// All arguments must outlive this.
   IdleFillings(const HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings, const Budget &budget)
       : sketch(sketch), judge(judge), settings(settings), budget(budget) {}
 
-  /// If the goals are met as well with such a plain text for one hole, and the systems then do the same actions and
-  /// change the same values, this returns a sentence about that hole. `version` is the model with the filling.
+  /// Returns a sentence about a hole if such a trivial text in it meets the goals too, and the systems then do the same
+  /// actions and change the same values. `version` is the model with the filling.
   std::optional<std::string> objectionTo(const HoleFilling &filling, Lowering &version);
 
 private:
   using Spaces = std::vector<std::unique_ptr<StateSpace>>;
-  /// A text in which one hole has no effect.
+  /// A version of the model in which one hole has a trivial text.
   struct Plain {
-    std::unique_ptr<LoadedModel> model; ///< It is null if the text misses a goal.
+    std::unique_ptr<LoadedModel> model; ///< Null if the version misses a goal.
     Spaces spaces;
   };
 

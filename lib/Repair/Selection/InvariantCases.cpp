@@ -1,4 +1,4 @@
-//===- InvariantCases.cpp - How much of an invariant a system puts to the test -===//
+//===- InvariantCases.cpp - How much of an invariant a system exercises ---===//
 
 #include "InvariantCases.h"
 

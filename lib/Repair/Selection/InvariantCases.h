@@ -1,7 +1,7 @@
-//===- InvariantCases.h - How much of an invariant a system puts to the test -===//
+//===- InvariantCases.h - How much of an invariant a system exercises -----===//
 //
-// A protocol without actions meets `!(decided(0) && decided(1))` if it never decides. That shows only in the parts of
-// the invariant: each of them could be true, and no longer can.
+// A protocol without actions satisfies `!(decided(0) && decided(1))` if it never decides. Only the invariant's
+// subformulas reveal that: each of them could be true before, and no longer can.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,12 +13,12 @@
 namespace tenon {
 
 struct InvariantCases {
-  size_t count = 0;        ///< A case is a part of the invariant with a truth value that it has while the whole holds.
-  bool isComplete = false; ///< All states were seen, so there are no more.
+  size_t count = 0; ///< A case is a subformula with a truth value that it takes while the whole invariant holds.
+  bool isComplete = false; ///< True if all states were visited, so there are no more cases.
 };
 
-/// Counts the cases of the invariant that watches a space. It visits each state once, and stops when it has `enough`
-/// cases or has done `maxWork` (StateSpace::work).
+/// Counts the cases of the invariant that monitors a space. Visits each state once, and stops at `enough` cases or
+/// after `maxWork` (StateSpace::work).
 InvariantCases countInvariantCases(StateSpace &space, uint64_t maxWork, size_t enough = SIZE_MAX);
 
 } // namespace tenon

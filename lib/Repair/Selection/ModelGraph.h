@@ -10,21 +10,21 @@
 
 namespace tenon {
 
-/// Expands all states of a space, and returns one more than their greatest number. Returns nothing if the space's work
-/// would exceed `maxWork`, or if some values are only sampled.
+/// Expands all states of a space, and returns their greatest ID plus one. Returns nullopt if the space's work would
+/// exceed `maxWork`, or if some values are only sampled.
 std::optional<StateId> exploreWhole(StateSpace &space, uint64_t maxWork);
 
-/// The graph of a space that has been explored whole, with the same numbers of states, but without events.
+/// Returns the graph of a fully explored space, with the same state IDs, but without events.
 EventGraph graphOfMoves(StateSpace &space, StateId count);
 
 struct GraphRequest {
   llvm::StringRef system;
   SpaceOptions space;
-  bool hasRaces = false; ///< A goal forbids data races, and the system has some.
+  bool hasRaces = false; ///< True if a goal forbids data races, and the system has some.
   uint64_t maxWork = 0;
 };
 
-/// Returns nothing if the system has too many states or values. It adds to `work` in any case.
+/// Builds the event graph of a system, or returns nullopt if it has too many states or values. Always adds to `work`.
 std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request, ModelEvents &events, uint64_t &work);
 
 } // namespace tenon

@@ -1,10 +1,10 @@
 //===- QuestionChanges.h - What a fix may not change ----------------------===//
 //
-// A fix may change the program, but not the question. That consists of the goals and assertions, the constants, bounds
-// and initial conditions, the marks for fairness and idleness, what is `given` or comes from the library, crashes, the
-// faults of channels, and arbitrary values.
+// A fix may change the program, but not the question. The question consists of the goals and assertions, the constants,
+// bounds and initial conditions, the marks for fairness and idleness, what is `given` or comes from the library,
+// crashes, the faults of channels, and arbitrary values.
 //
-// These are compared in the text. Some real fixes change them too, so each change comes with the edits that undo it,
+// These are compared syntactically. Some real fixes change them too, so each change comes with the edits that undo it,
 // and QuestionJudge.h finds out whether the fix needs it.
 //
 //===----------------------------------------------------------------------===//
@@ -21,22 +21,23 @@ class GhostCode;
 /// One difference between the questions that two versions of a model ask.
 struct QuestionChange {
   enum class Effect {
-    Other,  ///< The question is another one, whatever the fix needs.
-    Easier, ///< It makes the environment kinder or the question smaller, so a fix must not rest on it.
-    Fair,   ///< A fix may rest on it, as on a larger buffer.
+    Other, ///< The change makes it a different question, whether or not the fix needs it.
+    Easier, ///< The change restricts the environment or weakens the question, so a fix must not rely on it.
+    Fair, ///< A fix may rely on the change, such as a larger buffer.
   };
   Effect effect;
   std::string sentence;              ///< `it changes Disk, which is given`
-  std::vector<SourceEdit> undo = {}; ///< They edit the new text. There are none if it cannot be undone.
-  bool needsPassingRun = false;      ///< If no run passes, the fault may lie in what has changed.
+  std::vector<SourceEdit> undo = {}; ///< Edits of the new text that undo the change. Empty if it cannot be undone.
+  /// True if the change is objectionable only when some run passes. Otherwise the fault may lie in what has changed.
+  bool needsPassingRun = false;
 };
 
-/// Compares the questions. The `ghosts` are those of the old version. It is no change if a goal that
-/// expected a violation no longer does. The `system` is the one under repair.
+/// Returns the changes between the questions of two versions. `ghosts` belongs to the old version, and `system` is the
+/// one under repair. A goal that stops expecting a violation is no change.
 std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts,
                                               llvm::StringRef system);
 
-/// The words of the goals, and of the definitions that say what has to hold.
+/// Returns the words that occur in the goals, and in the definitions that specify what has to hold.
 llvm::StringSet<> wordsOfGoals(const LoadedModel &loaded, llvm::StringRef system);
 
 } // namespace tenon

@@ -8,21 +8,22 @@
 
 namespace tenon {
 
-/// Compares the question of one version with that of the faulty model (QuestionChanges.h). It serves the search and a
-/// fix by hand alike.
+/// Compares the question of one version with that of the faulty model (QuestionChanges.h). Used both by the search and
+/// for fixes that the user supplies.
 class QuestionJudge {
 public:
-  /// Both models must be good, and must outlive this.
+  /// Both models must be free of errors, and must outlive this.
   QuestionJudge(FaultyModel &faulty, LoadedModel &version);
 
   llvm::ArrayRef<QuestionChange> changes() const { return found; }
 
-  /// Undoes the changes and checks the goals again. It marks the revision if that fails, and says in its costs what
-  /// the fix rests on.
+  /// Undoes the changes and checks the goals again. If they then fail, marks the revision, and records in its costs
+  /// what the fix relies on.
   void judgeChanges(Revision &revision);
 
 private:
-  /// Whether the version without these changes meets the goal, and those that held.
+  /// Returns true if the version without these changes still meets the goal under repair, and the goals that held
+  /// before.
   bool meetsGoalsWithout(llvm::ArrayRef<const QuestionChange *> some);
 
   FaultyModel &faulty;

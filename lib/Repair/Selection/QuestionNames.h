@@ -9,14 +9,14 @@ namespace tenon {
 
 class LoadedModel;
 
-/// Whether the question is about what happens in one trace, and so can be answered by leaving traces out.
+/// Returns true if the question is about single traces, so that removing traces can repair it.
 bool isAboutSafety(const RepairQuestion &question, const Model &model);
 
 /// Fails if the model does not have the question's system or property.
 llvm::Error checkNames(const RepairQuestion &question, const Model &model);
 
-/// Returns the question with the side that is to be edited as its system. That is the right side of a simulation if
-/// only that has the named component.
+/// Returns the question with the side to edit as its system. That is the right side of a simulation if only that side
+/// has the named component.
 RepairQuestion withNamedSideFirst(RepairQuestion question, LoadedModel &loaded);
 
 bool hasGoal(const RepairQuestion &question, const Model &model);

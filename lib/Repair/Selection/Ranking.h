@@ -9,27 +9,27 @@
 
 namespace tenon {
 
-/// Keeps the revisions of a search. Their claims, departures and proofs are dear, so the judge is asked for each only
-/// when a revision would otherwise be among the best.
+/// Holds and ranks the revisions of a search. Claims, departures and proofs are expensive, so the judge is asked for
+/// them only when a revision would otherwise be among the best.
 class Ranking {
 public:
-  /// With `listsAll`, a guess is returned even if a better repair leaves no doubt about it.
+  /// With `listsAll`, a guess is returned even beside a clearly better repair.
   Ranking(EditJudge &judge, const RepairSettings &settings, uint64_t maxWork, bool listsAll, const Budget &budget)
       : judge(judge), settings(settings), maxWork(maxWork), listsAll(listsAll), budget(budget) {}
 
-  /// Whether a repair has a claim, or is a guess that does not depart from the passing runs.
+  /// Returns true if the repair has a claim, or is a guess that does not depart from the passing runs.
   bool isClose(const Revision &revision) const {
     return !revision.isGuess() || (judge.hasGoodRuns() && revision.departure == Departure());
   }
 
-  /// Returns the best ones that are proved and differ in behavior, of those that count or of the others. Each call
-  /// takes about `maxWork` at most.
+  /// Returns the best revisions that are proved and differ in behavior. `counts` selects the acceptable revisions or
+  /// the others. Each call takes about `maxWork` at most.
   std::vector<Revision *> proveBest(unsigned wanted, bool counts, bool isPatient);
-  /// Says how one that proveBest() has returned differs from a better one.
+  /// Describes how a revision that proveBest() has returned differs from a better one.
   std::string differenceOf(const Revision *better, const Revision *other) {
     return differences[{better, other}].value_or("");
   }
-  /// Logs all texts that pass in their order, beginning with those that count.
+  /// Logs all passing revisions in rank order, the acceptable ones first.
   void logOrder(llvm::ArrayRef<Revision *> best, uint64_t candidates) const;
 
   std::deque<Revision> revisions;

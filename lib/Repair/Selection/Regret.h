@@ -15,15 +15,16 @@
 
 namespace tenon {
 
-/// What the violated goals ask a repair to take away.
+/// The behavior that the violated goals ask a repair to remove, and whose loss is therefore no cost.
 struct Concessions {
+  /// The actions that a goal never allows, and those that it allows only a bounded number of times.
   llvm::DenseSet<LabelId> forbidden, limited;
-  llvm::DenseSet<LabelId> late;    ///< These values of an action occur only after a violation.
-  llvm::DenseSet<LabelId> watched; ///< The goals speak of these actions.
+  llvm::DenseSet<LabelId> late; ///< The values of an action that occur only after a violation.
+  llvm::DenseSet<LabelId> watched; ///< The actions that the goals mention.
   bool wantsNoneStuck = false;
 };
 
-/// Compares versions of a model with the faulty one.
+/// Finds out what a version of a model makes worse than the faulty one.
 class Regret {
 public:
   /// `numbers` are the samples of unbounded data. All arguments must outlive this.
@@ -31,69 +32,71 @@ public:
          const Budget &budget)
       : faulty(faulty), settings(settings), numbers(numbers), budget(budget) {}
 
-  /// What a violated goal never allows may stop, and what it allows only a few times may cease.
+  /// Records the concessions of a violated goal: actions that it never allows may disappear, and those that it allows
+  /// only a few times may stop recurring.
   void allowFor(const RepairQuestion &violated);
-  /// Finds out whether a violation of safety needs a thread to be interrupted between two of its actions. Then each
-  /// thread is right by itself, and a repair has to keep what it does.
+  /// Finds out whether a safety violation requires a thread to be preempted between two of its actions. If so, each
+  /// thread is correct on its own, and a repair has to keep what it does.
   void findRace(const RepairQuestion &violated);
-  /// The last words of the actions that such goals never allow, whatever their values, before and after relabelling.
+  /// Returns the last words of the actions that the violated goals never allow with any values, before and after
+  /// relabelling.
   llvm::StringSet<> forbiddenWords() const;
   ActionFacts factsAbout(const std::string &system);
 
-  /// Whether the fault has hidden a part of a system that a version shows: an action gets its partner, or one that the
-  /// system or a goal has can happen for the first time. The faulty model says nothing about that part.
+  /// Returns true if a version exposes a part of the system that the fault has hidden: an action gets its partner, or
+  /// an action of the system or a goal can happen for the first time. The faulty model says nothing about that part.
   bool uncovers(const std::string &system, const Behavior &after, uint64_t effort);
 
-  /// Adds to a revision what has become worse in one of its systems, as far as so much work shows. For the system that
-  /// is `asked` about, it also sets what the order of preference needs. Returns nothing if there is no such system.
+  /// Records in a revision what has become worse in one of its systems, as far as `effort` shows. With `isAsked`, for
+  /// the system under repair, also sets the ranking criteria. Returns nullopt if there is no such system.
   std::optional<Behavior> weigh(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
                                 bool isAsked, uint64_t &work);
 
-  /// The property process of a safety formula over actions, or null if the name is none of these.
+  /// Returns the property process of a safety formula over actions, or null if `formula` names none.
   LtsRef processOf(llvm::StringRef formula) const;
   SpaceOptions optionsFor(llvm::StringRef property, bool showsStores = false) const;
   std::unique_ptr<StateSpace> spaceFor(llvm::StringRef system, llvm::StringRef property, Lowering &lowering,
                                        bool showsStores = false) const;
 
-  bool measuresLosers = true; ///< The changed runs are counted even for a version that has lost something.
-  bool trustsSamples = true;  ///< An action that a sample of the states lacks counts as lost.
+  bool measuresLosers = true; ///< If true, the changed runs are counted even for a version that has lost behavior.
+  bool trustsSamples = true; ///< If true, an action that a sample of the states lacks counts as lost.
 
 private:
   struct Baseline {
     std::unique_ptr<StateSpace> space;
     Concessions allowed;
-    llvm::DenseSet<LabelId> lone;  ///< One does these alone, and others with the same word are done together.
-    llvm::DenseSet<LabelId> stray; ///< These lone ones differ only in their values from those that are done together.
-    llvm::DenseSet<LabelId> clearing;          ///< These actions empty a buffer.
-    llvm::StringSet<> jointNames;              ///< These actions are done together with some of their values.
-    Behavior::Names absent;                    ///< A violated goal waits for these actions, which the system lacks.
-    std::optional<GuaranteedActions> contract; ///< It is set if the system is a definition under its assumptions.
-    Behavior::Names assigned;                  ///< Such a definition stores into these variables.
-    /// These say what the system does within some work, if it avoids some actions.
+    llvm::DenseSet<LabelId> lone; ///< The actions done alone, although others with the same word are joint.
+    llvm::DenseSet<LabelId> stray; ///< The `lone` actions that differ from joint ones only in their values.
+    llvm::DenseSet<LabelId> clearing; ///< The actions that empty a buffer.
+    llvm::StringSet<> jointNames; ///< The names of the actions that are joint for some of their values.
+    Behavior::Names absent; ///< The actions that a violated goal waits for, and that the system lacks.
+    std::optional<GuaranteedActions> contract; ///< Set if the system is a definition under its assumptions.
+    Behavior::Names assigned; ///< The variables that such a definition stores to.
+    /// A cache of the system's behavior, by work limit and avoided actions.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
-    /// These say whether the system has a deadlock after some steps and turns.
+    /// A cache of whether the system has a deadlock after a run, by the run's steps and turns.
     std::map<std::pair<std::vector<LabelId>, std::vector<uint64_t>>, bool> deadlocks;
   };
   Baseline &baselineOf(const std::string &system);
   const Behavior &behaviorWithout(const std::set<LabelId> &avoided, const std::string &system, uint64_t effort);
   bool hasDeadlock(const BadRun &run, const std::string &system);
-  /// Whether a deadlock of a version is the doing of its edits.
+  /// Returns true if a version's deadlock is caused by its edits.
   bool isNewDeadlock(const BadRun &run, const std::string &system, const Behavior &before);
-  /// Compares two behaviors, and leaves out the actions that are only means, or have only changed their names.
+  /// Compares two behaviors, ignoring the actions that are only auxiliary, or have only been renamed.
   BehaviorChange changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
                                  const Model &version, bool renames) const;
-  /// Returns the sentences about the actions that the fault has kept from happening, and that still do not.
+  /// Returns sentences about the actions that the fault has prevented, and that still cannot happen.
   std::vector<std::string> describeDead(const Baseline &before, const Behavior &all, StateSpace &space,
                                         const Behavior &after, Behavior::Names dead) const;
   Behavior::Names deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
                               const Behavior &after) const;
-  /// Counts the actions that a violated goal waits for, and that neither the faulty system has nor a version does.
+  /// Counts the actions that a violated goal waits for, and that neither the faulty system nor the version has.
   size_t countAbsent(const Baseline &before, const Behavior &after) const;
   size_t countLone(const Baseline &before, const Behavior &after) const;
   /// Counts the cases of a violated invariant that a revision has surely lost.
   void weighInvariants(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
                        uint64_t &work);
-  /// A label without the values at its end.
+  /// Returns a label without its trailing values.
   llvm::StringRef nameOf(LabelId label) const;
   llvm::StringRef wordOf(LabelId label) const { return lastWordOf(settings.sema.labels->path(label)); }
 
@@ -103,7 +106,7 @@ private:
   const Budget &budget;
   std::map<std::string, Concessions> allowances; ///< By the systems of the goals.
   std::map<std::string, Baseline> baselines;
-  /// For each system, these are the violated invariants with the numbers of their cases (InvariantCases.h).
+  /// The violated invariants of each system, with their numbers of cases (InvariantCases.h).
   std::map<std::string, std::map<std::string, size_t>> invariants;
   mutable llvm::StringMap<LtsRef> formulas;
   bool isRace = false;

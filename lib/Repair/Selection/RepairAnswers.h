@@ -9,22 +9,23 @@
 
 namespace tenon {
 
-/// Returns the worst result of a question, or nullopt after an error. With `reviews`, `vacuous` marks a fault.
+/// Returns the worst result of a question, or nullopt after an error. With `reviews`, a vacuous result counts as a
+/// fault.
 std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
                                     bool reviews, bool certifies);
 
-/// The verdicts of the default checks of a system, by what they state. That all actions recur is left out, because a
-/// goal may be against an action.
+/// Returns the verdicts of a system's default checks, keyed by their statements. Omits the check that all actions
+/// recur, because a goal may forbid an action.
 std::map<std::string, Verdict> defaultVerdictsOf(llvm::StringRef system, Lowering &lowering,
                                                  const RepairSettings &settings);
 
 /// Adds the edits that turn `expect violated` into `expect holds` in the goals that ask a question.
 void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits);
 
-/// A repair of `text` as a report has it.
+/// Converts a repair of `text` to its form in a report.
 RepairReport::Alternative alternativeOf(const FoundRepair &repair, llvm::StringRef text, llvm::StringRef file,
                                         const RepairSettings &settings);
-/// Says how many edits a search has tried.
+/// Returns a sentence on how many edits a search has tried.
 std::string describeEffort(const EditSearchResult &found);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- RepairLog.cpp - How repairs are ranked and rejected ----------------===//
+//===- RepairLog.cpp - The debug log of the search for repairs ------------===//
 
 #include "RepairLog.h"
 

@@ -1,8 +1,8 @@
 //===- RunSample.cpp - How far a version is from some passing runs --------===//
 //
-// A guess comes last if some thread can no longer do its own actions of a sampled run. Otherwise its departure is the
-// number of events that must be put in or left out. If fewer than a quarter of random runs are good, they say little
-// about what was meant, and the ranking does without them.
+// A guess ranks last if some thread can no longer do its own actions of a sampled run. Otherwise its departure is the
+// number of events that must be inserted or deleted. If fewer than a quarter of the random runs pass, they say little
+// about what was meant, and the ranking does not use them.
 //
 //===----------------------------------------------------------------------===//
 

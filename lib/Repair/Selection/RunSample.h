@@ -10,25 +10,24 @@
 
 namespace tenon {
 
-/// Random passing runs of a faulty system. They are the same in each call, and only order repairs: no claim rests on
-/// them.
+/// A deterministic random sample of the passing runs of a faulty system. It only ranks repairs: no claim relies on it.
 class RunSample {
 public:
-  /// `faulty` is watched by the violated goal. If it is too large to tell which states are good,
-  /// a run is taken if it does not fail within its length. With `isTooLarge`, that is known already.
+  /// `faulty` must be monitored by the violated goal. If it is too large to compute the passing states, a run is
+  /// sampled if it does not fail within its length. `isTooLarge` says that this is already known.
   RunSample(const EffectSpace &faulty, PassingEnd ending, bool isTooLarge);
 
   bool empty() const { return calm.empty(); }
-  /// Compares a version with runs that have few changes of thread and few crashes. The work is bounded, and is added to
-  /// that of the version.
+  /// Compares a version with the sampled runs that have few context switches and few crashes. The work is bounded, and
+  /// is added to the version's.
   Departure departureOf(const EffectSpace &version) const;
-  /// Counts the runs with any changes of thread whose actions a version cannot do in the same order.
+  /// Counts the sampled runs with arbitrary context switches whose actions the version cannot do in the same order.
   size_t countLostOrders(const EffectSpace &version) const;
 
   /// An action or a store.
   struct Event {
-    LabelId label;  ///< With its values.
-    LabelId action; ///< Without them. It is tau for a store.
+    LabelId label; ///< The event with its values.
+    LabelId action; ///< The action without values, or tau for a store.
     uint64_t movers;
 
     auto operator<=>(const Event &) const = default;
@@ -36,9 +35,10 @@ public:
   using Events = std::vector<Event>;
 
 private:
+  /// The runs with few context switches, and those with any number.
   std::vector<Events> calm, hectic;
   std::vector<std::string> threads;
-  llvm::DenseMap<LabelId, uint64_t> doers; ///< These threads take part in each action of the runs.
+  llvm::DenseMap<LabelId, uint64_t> doers; ///< The threads that take part in each action of the runs.
 };
 
 } // namespace tenon

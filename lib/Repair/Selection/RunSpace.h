@@ -14,39 +14,39 @@ namespace tenon {
 
 struct ThreadMove {
   StateId target = 0;
-  LabelId label = LabelTable::Tau; ///< What formulas and progress tests see. Only networks have it.
-  llvm::SmallBitVector threads;    ///< It is a move of these,
-  llvm::SmallBitVector acting;     ///< and these do more than compute and read. Only networks know that.
+  LabelId label = LabelTable::Tau; ///< The label that formulas and progress tests see. Set only for networks.
+  llvm::SmallBitVector threads; ///< The threads that take part in the move.
+  llvm::SmallBitVector acting; ///< The threads that do more than compute and read. Set only for networks.
   bool isCrash = false;
 };
 
-/// The states of the system that a run is one of. Unlike a StateSpace it has the threads that fairness is about, and it
-/// turns its paths into runs. Its work is counted in the unit of a Budget.
+/// The state graph of the system that a counterexample belongs to. Unlike a StateSpace, it knows the threads that
+/// fairness is about, and converts its paths to runs. Its work is counted in the units of a Budget.
 class RunSpace : public LazyGraph<ThreadMove> {
 public:
-  /// The threads that need not get on in a state. Only networks know them.
+  /// Returns the threads that need not make progress in a state. Known only for networks.
   virtual llvm::SmallBitVector resting(StateId) const { return {}; }
 
-  /// A path from state 0 has the position of each of its moves among those of the state that it leaves.
+  /// A path from state 0, as the index of each move among those of its source state.
   using Path = std::vector<uint32_t>;
-  /// The path of the trace and then the cycle of the run that the graph was made for, if it has one. Steps that only
-  /// a watcher does may be missing.
+  /// Returns the path of the trace and then the cycle of `run`, for which this graph was made, if there is such a path.
+  /// Steps that only a monitor takes may be missing.
   virtual std::optional<Path> pathOf(const Run &run) = 0;
-  /// The run has a step for each move.
+  /// Converts a path to a run, with one step for each move.
   virtual Run runAlong(const Path &path) = 0;
 
   size_t threadCount = 0;
 };
 
-/// The graph of a network of processes or components. A first component with the name `property` only watches.
+/// Returns the graph of a network. A first component that is named `property` acts only as a monitor.
 std::unique_ptr<RunSpace> runSpaceOf(std::shared_ptr<const Network> network, llvm::StringRef property,
                                      const Model &model);
 
-/// The graph of a whole system with finite data.
+/// Returns the graph of a whole system with finite data.
 std::unique_ptr<RunSpace> runSpaceOf(const SystemGraph &graph);
 
-/// The graph of programs that `source` was lowered to, from the initial values of `run`. Where the environment can send
-/// many values, it sends those of the run, and the `numbers` and their neighbors.
+/// Returns the graph of the programs that `source` was lowered to, from the initial values of `run`. Where the
+/// environment can send many values, it sends only those of the run, and the `numbers` and their neighbors.
 std::unique_ptr<RunSpace> runSpaceOf(ProgramSystem programs, const SystemModel &source, const Run &run,
                                      llvm::ArrayRef<Rational> numbers);
 

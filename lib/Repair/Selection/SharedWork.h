@@ -1,4 +1,4 @@
-//===- SharedWork.h - A loop whose rounds run side by side ----------------===//
+//===- SharedWork.h - A parallel loop over worker processes ---------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_SHAREDWORK_H
 #define TENON_LIB_REPAIR_SELECTION_SHAREDWORK_H
@@ -13,8 +13,8 @@
 namespace tenon {
 
 /// Returns `compute(i)` for each i below `count`. This process and at most `jobs` - 1 workers each take the next slice
-/// of the numbers as soon as they are free, so `compute` must not rely on what it has done in another slice. A result
-/// travels in a Parcel. Those that the end of the budget has cut off have their default value.
+/// of indices when they are free, so `compute` must not rely on side effects from another slice. Results are serialized
+/// in a Parcel. Those not computed when the budget ends have their default value.
 template <typename Result>
 std::vector<Result> computeInSlices(size_t count, size_t sliceSize, unsigned jobs, const Budget &budget,
                                     llvm::function_ref<Result(size_t)> compute) {
@@ -41,7 +41,7 @@ std::vector<Result> computeInSlices(size_t count, size_t sliceSize, unsigned job
       if (auto answer = unpackParcel<std::map<size_t, Result>>(ended->answer))
         done.merge(*answer);
   }
-  // These slices are left if there are no workers, or if one has crashed.
+  // Slices remain if there are no workers, or if one has crashed.
   for (size_t first = 0; first < count; first += sliceSize)
     if (!done.contains(first))
       computeSlice(first);

@@ -8,20 +8,21 @@
 namespace tenon {
 
 struct SmallInstance {
-  RepairSettings settings; ///< They override some constants.
-  std::string values;      ///< `N = 3`
+  RepairSettings settings; ///< The settings, with some constants overridden.
+  std::string values; ///< The overrides as text, such as `N = 3`.
 };
 
-/// If a system with finite data is too large to be compared whole, this looks for smaller constants with which it is
-/// not, and with which the question is still violated. It tries each constant by itself, and then all together.
+/// If a system with finite data is too large to be compared in full, looks for smaller constants that make it small
+/// enough and still violate the question. Tries each constant alone, and then all together.
 std::optional<SmallInstance> findSmallInstance(LoadedModel &model, llvm::StringRef file, const RepairQuestion &question,
                                                const RepairSettings &settings, const Budget &budget);
 
-/// Returns an instance for each constant of a system that is written as a number, in which that is larger by one.
+/// Returns one instance for each constant of the system that is written as a number, with that constant increased by
+/// one.
 std::vector<SmallInstance> nextLargerInstances(LoadedModel &model, llvm::StringRef system,
                                                const RepairSettings &settings);
 
-/// Lowers all large constants of a file to 4 or 3, so that even ones stay even. Returns nothing if there are none.
+/// Reduces all large constants of a file to 4 or 3, so that even ones stay even. Returns nullopt if there are none.
 std::optional<SmallInstance> withSmallConstants(LoadedModel &model, const RepairSettings &settings);
 
 } // namespace tenon

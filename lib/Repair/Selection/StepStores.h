@@ -10,19 +10,19 @@
 
 namespace tenon {
 
-/// One value that is stored.
+/// One store of a value.
 struct SeenStore {
   VariableId variable = 0;
-  std::string place; ///< This is the single value, the set or the queue that is written: `t[0].a[1]`.
+  std::string place; ///< The scalar, set or queue that is written, such as `t[0].a[1]`.
   std::string text;  ///< `t[0].a[1] = 3`, `s += 2`, or `c!1` and `c?1` for a shared channel.
 };
 
-/// Finds the stores of steps to the variables that the source declares. A step that writes a place twice has only the
-/// last value.
+/// Finds the stores that steps make to the variables declared in the source. If a step writes a place twice, only the
+/// last value counts.
 class StepStores {
 public:
-  /// The system must outlive this. With `onlyChanges`, a store of the value that is there already does not count, and
-  /// the evaluator has to know all old values.
+  /// `system` must outlive this. With `onlyChanges`, storing the current value does not count, and the evaluator must
+  /// know all old values.
   StepStores(const ProgramSystem &system, bool onlyChanges);
 
   /// Returns the stores in the order of their places. Equal stores have the same address for as long as this object
@@ -49,7 +49,7 @@ private:
   std::vector<const SeenStore *> found;
 };
 
-/// Returns an observer that adds to the label of each edge the values that it changes.
+/// Returns an observer that appends the values that each edge changes to the edge's label.
 std::shared_ptr<StepObserver> makeChangeNamer();
 
 } // namespace tenon

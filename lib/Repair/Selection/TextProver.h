@@ -10,21 +10,20 @@
 
 namespace tenon {
 
-/// Decides versions of a faulty model, wherever their texts come from.
+/// Proves or refutes edited versions of a faulty model, whatever produced their texts.
 class TextProver {
 public:
   explicit TextProver(FaultyModel &faulty) : faulty(faulty) {}
 
-  /// Reads the whole text again, answers its questions, and compares all its systems with what they were.
+  /// Parses the whole text again, checks its goals, and compares all its systems with the faulty model's.
   void proveWithin(Revision &revision, const Budget &allowance);
-  /// This is the part of that which answers the questions. It marks the revision if it breaks a goal, and sets its
-  /// outcome.
+  /// Checks the goals, which is the first part of proveWithin(). Sets the revision's outcome, and marks it if it breaks
+  /// a goal.
   void checkGoals(Revision &revision, LoadedModel &loaded);
-  /// Begins the work of certify() in a worker, if there are several jobs. It gives up the text that it had begun
-  /// before.
+  /// Starts the work of certify() in a worker, if there are several jobs. Abandons any certification started earlier.
   void beginToCertify(const FoundRepair &repair);
   void ceaseToCertify();
-  /// Whether the text that is handed out passes the independent check, where there is one and the budget allows it.
+  /// Returns true if the repaired text passes the independent check, where one exists and the budget allows it.
   bool certify(FoundRepair &repair);
 
 private:
@@ -44,7 +43,7 @@ private:
   std::optional<Certification> awaitCertification(llvm::StringRef text);
 
   FaultyModel &faulty;
-  std::map<std::string, std::map<std::string, Verdict>> defaults; ///< The faulty model has these, for each system.
+  std::map<std::string, std::map<std::string, Verdict>> defaults; ///< The faulty model's default verdicts, by system.
   WorkerPool certifier{1};
   std::string textOfCertifier;
 };

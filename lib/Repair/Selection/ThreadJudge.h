@@ -1,7 +1,7 @@
 //===- ThreadJudge.h - Edits of a thread under its assumptions ------------===//
 //
-// An environment that conditions describe has too many steps to be written as a component. So the engine for rely and
-// guarantee judges each edit. It compares no runs of the whole system, and therefore all its repairs are guesses.
+// An environment that is described by conditions has too many steps to be written as a component. So the rely-guarantee
+// engine judges each edit. It compares no runs of the whole system, so all its repairs are guesses.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,11 +19,11 @@ public:
   ThreadJudge(LoadedModel &faulty, llvm::StringRef file, const RepairQuestion &question, ThreadCase broken,
               RepairSettings given, const Budget &budget);
 
-  /// Whether the thread shows its fault by itself. Nothing else may be called if it does not.
+  /// Returns true if the thread shows its fault in isolation. If not, nothing else may be called.
   bool isReady() const { return before.verdict == Verdict::Violated; }
-  /// Fails if the question names a component that cannot be edited.
+  /// Searches for repairs of the thread. Fails if the question names a component that cannot be edited.
   llvm::Expected<EditSearchResult> search(unsigned alternatives, unsigned guesses);
-  /// Compares the thread with what it was, and asks the goals that the revision touches.
+  /// Compares the edited thread with the original, and checks the goals that the revision affects.
   void assess(Revision &revision);
 
 private:
@@ -51,11 +51,11 @@ private:
   ThreadSurvey before;
   Work workOfLook = 0;
   llvm::StringMap<ThreadSurvey> surveys;    ///< By the texts of the revisions.
-  std::map<const Goal *, Verdict> verdicts; ///< Those of the faulty text.
-  // These are about the text whose edits are being tried.
+  std::map<const Goal *, Verdict> verdicts; ///< The verdicts of the faulty text.
+  // The remaining members describe the text whose edits are being tried.
   LoadedModel *current = nullptr;
   Mentions *currentMentions = nullptr;
-  std::map<std::pair<size_t, std::string>, bool> isAvoidable; ///< By the probes.
+  std::map<std::pair<size_t, std::string>, bool> isAvoidable; ///< Keyed by the offset and text of a probe.
 };
 
 } // namespace tenon

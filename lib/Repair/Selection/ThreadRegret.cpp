@@ -1,4 +1,4 @@
-//===- ThreadRegret.cpp - What an edit takes from a thread alone ----------===//
+//===- ThreadRegret.cpp - What an edit makes worse in a single thread -----===//
 
 #include "ThreadRegret.h"
 

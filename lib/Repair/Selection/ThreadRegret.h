@@ -1,4 +1,4 @@
-//===- ThreadRegret.h - What an edit takes from a thread alone ------------===//
+//===- ThreadRegret.h - What an edit makes worse in a single thread -------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_THREADREGRET_H
 #define TENON_LIB_REPAIR_SELECTION_THREADREGRET_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Compares a thread under its assumptions before and after a revision of the text `faulty`. It sets the costs and the
-/// preferences of the revision, and says whether that counts.
+/// Compares a thread under its assumptions before and after a revision of the text `faulty`. Sets the revision's costs
+/// and preferences, and whether it is acceptable.
 void weighThread(Revision &revision, llvm::StringRef thread, llvm::StringRef faulty, const ThreadSurvey &before,
                  const ThreadSurvey &after);
 

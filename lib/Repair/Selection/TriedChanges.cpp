@@ -1,4 +1,4 @@
-//===- TriedChanges.cpp - What a given text has changed -------------------===//
+//===- TriedChanges.cpp - The changes in a fix that the user supplies -----===//
 
 #include "TriedChanges.h"
 

@@ -1,4 +1,4 @@
-//===- TriedChanges.h - What a given text has changed ---------------------===//
+//===- TriedChanges.h - The changes in a fix that the user supplies -------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_TRIEDCHANGES_H
 #define TENON_LIB_REPAIR_SELECTION_TRIEDCHANGES_H

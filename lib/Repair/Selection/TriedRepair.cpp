@@ -1,4 +1,4 @@
-//===- TriedRepair.cpp - Judging a fix that a person has made -------------===//
+//===- TriedRepair.cpp - Judging a fix that the user supplies -------------===//
 
 #include "tenon/Repair/Selection/TriedRepair.h"
 

@@ -11,26 +11,26 @@
 
 namespace tenon {
 
-/// What it takes for a run to succeed. It always has to avoid ErrorState and crashes, and to end properly or cycle. On
-/// its cycle, each thread that is able to move does move, because starving a thread would put off nearly any failure.
+/// The conditions for a successful run. It must always avoid ErrorState and crashes, and terminate properly or cycle.
+/// Each enabled thread must move on the cycle, because starving a thread would postpone nearly any failure.
 struct Success {
   bool mayDeadlock = false;
-  bool needsAllThreads = false;               ///< Each thread has to act or rest on the cycle, able to or not.
-  std::optional<BuchiAutomaton> formula = {}; ///< It accepts the run.
-  llvm::DenseSet<LabelId> recurring = {};     ///< If there are any, one of them is on the cycle.
+  bool needsAllThreads = false; ///< If true, each thread must act or rest on the cycle, even if it is not enabled.
+  std::optional<BuchiAutomaton> formula = {}; ///< An automaton that must accept the run.
+  llvm::DenseSet<LabelId> recurring = {}; ///< If not empty, the cycle must contain one of these labels.
 };
 
 struct TurningPoint {
-  /// No run succeeds after so many steps of the counterexample. It is empty if some run always does.
+  /// The number of counterexample steps after which no run succeeds. Empty if success always remains possible.
   std::optional<size_t> certainAfter;
-  bool isFirst = true; ///< If it is false, the work has run out, and fewer steps may be enough.
+  bool isFirst = true; ///< False if the work ran out, so that fewer steps may suffice.
 
-  /// These say how runs from there on can do without the failure, although they do not succeed.
+  /// The ways in which runs from that point can avoid the failure without succeeding.
   bool byDeadlock = false, byError = false, byCrash = false, byStarving = false;
-  bool isSampled = false; ///< Not all values were tried from there on.
+  bool isSampled = false; ///< True if not all values were tried from that point on.
 
-  /// The nearest run that succeeds. Its first `shared` steps are those of the counterexample, and those from
-  /// `cycleStart` on are repeated for ever. There are none of the latter if the run ends.
+  /// The nearest successful run. Its first `shared` steps are the counterexample's, and those from `cycleStart` on
+  /// repeat forever. A finite run has none of the latter.
   struct Rescue {
     RunSpace::Path path;
     size_t shared = 0, cycleStart = 0;
@@ -39,11 +39,11 @@ struct TurningPoint {
   std::optional<Rescue> rescue;
 };
 
-/// Goes back along a counterexample, and searches from each state for a run that succeeds. A state from which there is
-/// none is not searched again. If even the last state has one, the rescue begins after `stemLength` steps. Fair cycles
-/// are found by taking the states that starve a thread out of the strongly connected components until none is left, so
-/// the time is O(threads × moves). The search ends after about a second's work, or with the budget, and has no result
-/// if it then knows nothing.
+/// Walks backward along a counterexample, and searches from each state for a successful run. A state without one is not
+/// searched again. If even the last state has one, the rescue begins after `stemLength` steps. Fair cycles are found by
+/// repeatedly removing the states that starve a thread from the strongly connected components, in O(threads × moves)
+/// time. The search ends after about a second's work, or with the budget, and returns nullopt if it knows nothing by
+/// then.
 std::optional<TurningPoint> findTurningPoint(RunSpace &graph, const RunSpace::Path &counterexample, size_t stemLength,
                                              const Success &success, const Budget &budget);
 

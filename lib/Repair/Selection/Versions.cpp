@@ -1,4 +1,4 @@
-//===- Versions.cpp - A model with an edit --------------------------------===//
+//===- Versions.cpp - Incremental compilation of an edited model ----------===//
 
 #include "tenon/Repair/Selection/Versions.h"
 

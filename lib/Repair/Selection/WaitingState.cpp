@@ -1,4 +1,4 @@
-//===- WaitingState.cpp - The variables that only say who waits -----------===//
+//===- WaitingState.cpp - The variables that only serve synchronization ---===//
 
 #include "WaitingState.h"
 

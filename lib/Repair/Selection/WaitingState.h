@@ -1,4 +1,4 @@
-//===- WaitingState.h - The variables that only say who waits -------------===//
+//===- WaitingState.h - The variables that only serve synchronization -----===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_WAITINGSTATE_H
 #define TENON_LIB_REPAIR_SELECTION_WAITINGSTATE_H
@@ -9,16 +9,15 @@
 
 namespace tenon {
 
-/// Tells the means of synchronization from the data of a system, by what its steps read and write.
+/// Separates a system's synchronization variables from its data, by what its steps read and write.
 struct WaitingState {
   explicit WaitingState(const ProgramSystem &system);
 
-  /// These are the variables of providers on which it depends whether a call has to wait, unless an operation simply
-  /// returns them, or anything else uses them. A caller's variable belongs to them if it only carries a ticket from one
-  /// of the `calls` to the next.
+  /// The provider variables that decide whether a call blocks, unless an operation simply returns them or anything else
+  /// uses them. Includes a caller's variable that only carries a ticket from one of the `calls` to the next.
   llvm::BitVector variables;
-  llvm::DenseSet<LabelId> calls;    ///< These operations wait or store, and store to nothing but those variables.
-  llvm::DenseSet<LabelId> readings; ///< These return a value, and neither wait nor store.
+  llvm::DenseSet<LabelId> calls; ///< The operations that wait or store, and store only to `variables`.
+  llvm::DenseSet<LabelId> readings; ///< The operations that return a value, and neither wait nor store.
 };
 
 } // namespace tenon

@@ -1,8 +1,8 @@
-//===- GuardRemoval.cpp - Error traces that guards take out ---------------===//
+//===- GuardRemoval.cpp - Removing error traces with guards ---------------===//
 //
 // A step becomes `when (c) ...`, and a receive `atomic { ch?x; assume(c); }`. A `synchronized` block waits before it
-// takes the lock. The guards come from a list of the system's states. If a number grows without end, they are taken
-// from the first states, and then proved.
+// acquires the lock. The guards are computed from an enumeration of the system's states. If a value is unbounded, they
+// are guessed from the first states, and then proved.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,8 @@
-//===- GuardRemoval.h - Error traces that guards take out -----------------===//
+//===- GuardRemoval.h - Removing error traces with guards -----------------===//
 //
-// The paper puts a constraint between two steps, and writes the component anew. Beside shared variables, a condition
-// could be false again by the next step, and an automaton has no words for operations or threads. So here the
-// constraint becomes a guard of the step, in the text as it stands.
+// The paper's method (AssumeGuaranteeRepair.h) puts a constraint between two steps, and rewrites the component as an
+// automaton. With shared variables, the condition could be false again by the next step, and an automaton cannot
+// express operations or threads. So here the constraint becomes a guard of the step, in the existing text.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,8 @@
 
 namespace tenon {
 
-/// One round of removeTraces() for a target that needsGuards(). The outcome is Verified if there is no error trace.
-/// Returns whether it has changed the text, which then needs another round.
+/// Runs one iteration of removeTraces() for a target that needsGuards(). The outcome is Verified if there is no error
+/// trace. Returns true if it has changed the text, which then needs another iteration.
 bool removeByGuards(LoadedModel &loaded, RepairTarget target, llvm::StringRef file, const RemovalQuestion &question,
                     const RemovalOptions &options, const Budget &budget, RemovalResult &removal, RepairedText &written);
 

@@ -1,4 +1,4 @@
-//===- GuardSites.cpp - The steps of a text that can wait for a condition -===//
+//===- GuardSites.cpp - The steps in the source that can get a guard ------===//
 
 #include "GuardSites.h"
 

@@ -1,4 +1,4 @@
-//===- GuardSites.h - The steps of a text that can wait for a condition ---===//
+//===- GuardSites.h - The steps in the source that can get a guard --------===//
 
 #ifndef TENON_LIB_REPAIR_TRACEREMOVAL_GUARDSITES_H
 #define TENON_LIB_REPAIR_TRACEREMOVAL_GUARDSITES_H
@@ -14,30 +14,31 @@ struct GuardSite {
     Receive, ///< The condition is tested at the end of the step, so that it sees the message.
     Lock,    ///< Only the first step of `synchronized` waits.
     Operation,
-    FirstAction, ///< It begins an alternative of the automaton form.
+    FirstAction, ///< The first action of an alternative in the automaton form.
     LaterAction,
   };
   Form form = Form::Statement;
   const ast::Definition *definition = nullptr;
-  llvm::StringRef code;             ///< The steps that begin here belong to the site.
-  llvm::StringRef guarded;          ///< The condition stands before this text, or around it.
-  const ast::Expr *guard = nullptr; ///< The condition that it has already, if any.
+  llvm::StringRef code; ///< The site's source text. The steps that begin in it belong to the site.
+  llvm::StringRef guarded; ///< The text that the condition precedes or encloses.
+  const ast::Expr *guard = nullptr; ///< The site's existing guard, if any.
   const ast::FunctionStatement *operation = nullptr;
-  bool isCall = false, isOneStep = true; ///< As far as its syntax tells.
-  bool hasIndices = false; ///< It is a statement within a `choose`, or in a function with parameters by value.
+  bool isCall = false, isOneStep = true; ///< Both are judged by the syntax alone.
+  bool hasIndices = false; ///< True for a statement in a `choose`, or in a function with value parameters.
 
-  /// `file` is the text that the site points into. The condition must bind as tightly as `&&`, unless it `isLoose`.
+  /// Returns the edits that add a guard. `file` is the text that the site points into. Set `isLoose` if the condition
+  /// has lower precedence than `&&`.
   std::vector<SourceEdit> withGuard(const std::string &condition, bool isLoose, llvm::StringRef file) const;
   std::vector<SourceEdit> asOneStep(llvm::StringRef file) const;
-  /// What a report calls it.
+  /// Returns the site's name in reports.
   std::string name() const;
 };
 
-/// The sites of a component and of the functions of its file, in the order of the text. An `assert` is none.
+/// Returns the sites of a component and of the functions of its file, in source order. An `assert` is not a site.
 std::vector<GuardSite> guardSitesOf(const ast::SourceFile &file, llvm::StringRef component);
 
-/// Lowering puts constants in the place of most indices and parameters, and only the duty of a `weak` step keeps their
-/// values. So this puts that word before each site with indices. The result has the same sites and the same runs.
+/// Returns the text with `weak` before each site that has indices, which leaves the sites and runs unchanged. Lowering
+/// replaces most indices and parameters with constants, and only the fairness duty of a `weak` step keeps their values.
 std::string withIndicesKept(llvm::ArrayRef<GuardSite> sites, llvm::StringRef file);
 
 } // namespace tenon

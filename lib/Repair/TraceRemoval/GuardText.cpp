@@ -1,4 +1,4 @@
-//===- GuardText.cpp - A short condition that tells values apart ----------===//
+//===- GuardText.cpp - A short condition that separates valuations --------===//
 
 #include "GuardText.h"
 

@@ -1,4 +1,4 @@
-//===- GuardText.h - A short condition that tells values apart ------------===//
+//===- GuardText.h - A short condition that separates valuations ----------===//
 
 #ifndef TENON_LIB_REPAIR_TRACEREMOVAL_GUARDTEXT_H
 #define TENON_LIB_REPAIR_TRACEREMOVAL_GUARDTEXT_H
@@ -15,17 +15,17 @@ struct GuardOperand {
   friend bool operator==(const GuardOperand &, const GuardOperand &) = default;
 };
 
-/// The scalars of one operand after the other.
+/// The values of a guard's operands, as the scalars of one operand after another.
 using GuardView = std::vector<int64_t>;
 
 struct GuardText {
   std::string text;
-  bool isLoose = false; ///< Its outermost operator is `||`.
+  bool isLoose = false; ///< True if the outermost operator is `||`.
 };
 
-/// A conjunction of disjunctions of comparisons that holds for all `kept` views and for no `removed` one. It is found
-/// greedily, and prefers the earlier operands. There is none if it takes more than 64 comparisons, or if the budget
-/// ends. Each comparison costs a pass over the views for each candidate.
+/// Returns a conjunction of disjunctions of comparisons that holds for all `kept` valuations and for no `removed` one.
+/// The search is greedy, and prefers earlier operands. Returns nullopt if it needs more than 64 comparisons, or if the
+/// budget ends. Each comparison costs one pass over the valuations for each candidate.
 std::optional<GuardText> separatingGuard(llvm::ArrayRef<GuardOperand> operands, llvm::ArrayRef<GuardView> kept,
                                          llvm::ArrayRef<GuardView> removed, const Budget &budget);
 

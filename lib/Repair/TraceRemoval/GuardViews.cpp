@@ -1,4 +1,4 @@
-//===- GuardViews.cpp - What a guard would see of a step ------------------===//
+//===- GuardViews.cpp - The values that a guard would see in a step -------===//
 
 #include "GuardViews.h"
 

@@ -1,4 +1,4 @@
-//===- GuardViews.h - What a guard would see of a step --------------------===//
+//===- GuardViews.h - The values that a guard would see in a step ---------===//
 
 #ifndef TENON_LIB_REPAIR_TRACEREMOVAL_GUARDVIEWS_H
 #define TENON_LIB_REPAIR_TRACEREMOVAL_GUARDVIEWS_H
@@ -15,18 +15,20 @@
 
 namespace tenon {
 
-/// A component and the position of one of its transitions.
+/// A component and the index of one of its transitions.
 using GuardedMove = std::pair<uint32_t, uint32_t>;
 
-/// Ties the steps of a system to the sites of the definition that is repaired, and of the functions that only it calls.
+/// Maps the steps of a system to guard sites: those of the repaired definition, and of the functions that only it
+/// calls.
 class GuardViews {
 public:
   struct Site : GuardSite {
-    size_t position = 0; ///< Among all of guardSitesOf().
+    size_t position = 0; ///< The index in the result of guardSitesOf().
     std::vector<GuardedMove> moves = {};
-    std::vector<GuardOperand> operands = {}; ///< They are in scope, and have a value in each of the moves.
+    std::vector<GuardOperand> operands = {}; ///< The operands that are in scope and have a value in each move.
     bool hasSeveralSteps = false;
   };
+  /// A site, with one valuation of its operands.
   struct View {
     uint32_t site = 0;
     GuardView values;
@@ -35,8 +37,8 @@ public:
   /// All arguments must outlive this. `states` are those of the target's system, which was lowered from `source`.
   GuardViews(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states);
 
-  /// The position in `views` of what one mover's guard sees in a step from a state with this row. There is none if no
-  /// guard can hold the step back, or if the step is the failure of that mover's own assertion.
+  /// Returns the index in `views` of what the guard of `move` sees in a step from the state `row`. Returns nullopt if
+  /// no guard can block the step, or if the step is the failure of that component's own assertion.
   std::optional<uint32_t> viewOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row);
 
   std::vector<Site> sites;
@@ -47,7 +49,7 @@ private:
     enum class Kind { Variable, Argument, Index, Constant };
     GuardOperand operand;
     Kind kind = Kind::Variable;
-    int64_t number = 0; ///< The position in the message or in the last duty, or the constant.
+    int64_t number = 0; ///< The position in the message or in the last fairness duty, or the constant's value.
     const DeclaredVariable *variable = nullptr;
   };
   struct Reader {

@@ -1,4 +1,4 @@
-//===- GuardedRuns.cpp - Which steps have to wait -------------------------===//
+//===- GuardedRuns.cpp - Which steps the guards must block ----------------===//
 
 #include "GuardedRuns.h"
 

@@ -1,8 +1,8 @@
-//===- GuardedRuns.h - Which steps have to wait ---------------------------===//
+//===- GuardedRuns.h - Which steps the guards must block ------------------===//
 //
-// With finite data, abduction needs no solver. A state is doomed if steps that no guard can hold back lead from it to a
-// violation, so each error trace enters the doomed states by a step that a guard can. The weakest condition that blocks
-// the trace there excludes just the values that the guard sees, whatever the rest of the state is.
+// With finite data, abduction needs no solver. A state is *doomed* if steps that no guard can block lead from it to a
+// violation, so each error trace enters the doomed states by a step that a guard can block. The weakest condition that
+// blocks the trace there excludes exactly the values that the guard sees, whatever the rest of the state is.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,16 +16,16 @@
 
 namespace tenon {
 
-/// What is left of a system without its error traces.
+/// What remains of a system after its error traces are removed.
 struct GuardedRest {
-  llvm::BitVector kept, removed; ///< By view. One that is neither does not occur any more.
-  llvm::BitVector harmless;      ///< These removed views also hold back a step that leads to no failure.
-  size_t moves = 0;              ///< So many transitions of the programs are still taken.
-  /// For each site that holds a step back, the moves of its component up to the first such step.
+  llvm::BitVector kept, removed; ///< Indexed like GuardViews::views. A valuation in neither set no longer occurs.
+  llvm::BitVector harmless; ///< The removed valuations that also block a step that leads to no failure.
+  size_t moves = 0; ///< The number of program transitions that are still taken.
+  /// The moves of the component up to the first blocked step, for each site that blocks one.
   std::map<uint32_t, std::vector<GuardedMove>> traces;
 };
 
-/// The most states that are listed, and the sentence for a system that has more.
+/// These return the limit on enumerated states, and the error for a system that exceeds it.
 uint64_t stateLimitOfGuards(const Budget &budget);
 llvm::Error tooLargeForGuards(const Budget &budget);
 
@@ -33,15 +33,15 @@ class GuardedRuns {
 public:
   GuardedRuns(const ProgramSystem &system, GuardViews &guards) : system(system), guards(guards) {}
 
-  /// Lists the states up to the violations, breadth first, and pauses once it knows more than `horizon`. It fails with
-  /// a sentence if one state has too many steps, or if the budget ends.
+  /// Enumerates the states breadth first, up to the violations, and pauses once it knows more than `horizon`. Fails if
+  /// one state has too many steps, or if the budget ends.
   llvm::Error explore(FiniteStates &states, uint64_t horizon, const Budget &budget);
   bool isComplete() const { return expanded == found.size(); }
   bool hasViolation() const { return violations.any(); }
 
-  /// Removes all error traces by guards at the `usable` sites. There is no result if one of them passes none of these.
-  /// With `avoidsStalls`, a state also counts as a failure if a guard would hold a component there for ever. The time
-  /// is linear in the steps, for each round of that.
+  /// Removes all error traces by guards at the `usable` sites. Returns nullopt if some trace passes none of them. With
+  /// `avoidsStalls`, a state also counts as a failure if a guard would block a component there forever. Each iteration
+  /// of that takes time linear in the steps.
   std::optional<GuardedRest> remove(const llvm::BitVector &usable, bool avoidsStalls, const Budget &budget) const;
 
 private:

@@ -1,4 +1,4 @@
-//===- RegionShape.h - What a row of regions has in common ------*- C++ -*-===//
+//===- RegionShape.h - Extrapolating a sequence of regions ----------------===//
 
 #ifndef TENON_LIB_REPAIR_TRACEREMOVAL_REGIONSHAPE_H
 #define TENON_LIB_REPAIR_TRACEREMOVAL_REGIONSHAPE_H
@@ -7,8 +7,9 @@
 
 namespace tenon {
 
-/// Guesses at all that a row of regions will cover if it goes on as it has begun, the smaller ones first. They are made
-/// of bounds and remainders of whole numbers, and of their sums and differences in pairs. Some queries for each bound.
+/// Guesses what a sequence of regions will cover if it continues its pattern. Returns the smaller guesses first. They
+/// consist of bounds and remainders of integers, and of their pairwise sums and differences. Each bound takes a few
+/// solver queries.
 std::vector<Term> continuationsOf(llvm::ArrayRef<Term> regions, SmtContext &context, const Budget &budget);
 
 } // namespace tenon

@@ -7,9 +7,9 @@
 
 namespace tenon {
 
-/// Writes what has become of copy number `copy` into the definition, by edits where these can say it, or else anew: a
-/// component as an automaton, a process with a local process for each state. An error if the source has no words for
-/// it.
+/// Writes the repair of copy number `copy` into its definition. Uses local edits if possible, and otherwise reprints
+/// the definition: a component as an automaton, a process with a local process for each state. Fails if the source
+/// language cannot express the repair.
 llvm::Error writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy, const ComponentRepair &repair,
                         RepairedText &written);
 

@@ -10,25 +10,25 @@
 
 namespace tenon {
 
-/// Makes error traces of a component impossible, one after the other, by constraints.
+/// Blocks the error traces of a component one at a time, by adding constraints.
 class TraceBlocker {
 public:
-  /// `repair` is the component as it is at the time of each call, and is changed.
+  /// `repair` holds the component's current state, and each call of block() updates it.
   TraceBlocker(const ProgramSystem &system, uint32_t component, const AgrOptions &options, ComponentRepair &repair,
                const Budget &budget)
       : system(system), component(component), options(options), repair(repair), context(*system.terms), budget(budget) {
   }
 
-  /// Says in `step` what was done. False if no constraint blocks the run.
+  /// Blocks a run, and describes the change in `step`. Returns false if no constraint blocks it.
   bool block(llvm::ArrayRef<SystemStep> run, RepairStep &step);
 
-  std::vector<Term> considered; ///< The conditions among which the last call has chosen.
+  std::vector<Term> considered; ///< The candidate conditions of the last call.
 
 private:
   struct Site : AbducedConstraint {
     Location location = 0;
     std::optional<uint32_t> next = {}; ///< The component's next transition on the run.
-    bool isEnd = false;                ///< The component has done its part, and is to accept no more.
+    bool isEnd = false; ///< True if the component has finished its part of the run, and must stop accepting.
     bool isWritable = true;
   };
   Site siteOf(llvm::ArrayRef<SystemStep> run, const AbducedConstraint &constraint) const;
@@ -43,7 +43,8 @@ private:
   ComponentRepair &repair;
   SmtContext context;
   const Budget &budget;
-  std::map<Location, std::vector<Term>> excluded; ///< What was not enough to exclude at an original location.
+  /// The regions already excluded at each original location, without success.
+  std::map<Location, std::vector<Term>> excluded;
 };
 
 } // namespace tenon

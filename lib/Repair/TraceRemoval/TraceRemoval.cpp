@@ -1,4 +1,4 @@
-//===- TraceRemoval.cpp - The paper's loop on a text ----------------------===//
+//===- TraceRemoval.cpp - Assume-guarantee repair of a source text --------===//
 
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 

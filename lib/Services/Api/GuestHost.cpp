@@ -1,4 +1,4 @@
-//===- GuestHost.cpp - The host inside somebody else's process ------------===//
+//===- GuestHost.cpp - The host for running as a library in another program -===//
 
 #include "GuestHost.h"
 

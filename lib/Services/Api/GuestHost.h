@@ -1,4 +1,4 @@
-//===- GuestHost.h - The host inside somebody else's process --------------===//
+//===- GuestHost.h - The host for running as a library in another program -===//
 
 #ifndef TENON_LIB_SERVICES_API_GUESTHOST_H
 #define TENON_LIB_SERVICES_API_GUESTHOST_H
@@ -10,9 +10,9 @@
 
 namespace tenon {
 
-/// Runs `work` in a thread with a large stack, and waits for it. Meanwhile this thread asks `shouldCancel`, which may
-/// be empty, and cancels the budget. If the work could not begin or has thrown, this returns what it has lacked, or
-/// else Shortage::Unknown. It returns nothing if the work has ended. Only what `shouldCancel` throws is passed on.
+/// Runs `work` in a thread with a large stack, and waits for it. Meanwhile polls `shouldCancel`, which may be empty,
+/// and cancels the budget if it returns true. Returns nullopt if the work has finished. If it could not start or has
+/// thrown, returns the resource that ran out, or else Shortage::Unknown. Only exceptions from `shouldCancel` propagate.
 std::optional<Shortage> runAsGuest(llvm::function_ref<void()> work, Budget &budget,
                                    const std::function<bool()> &shouldCancel);
 

@@ -1,4 +1,4 @@
-//===- Model.cpp - The calls of Tenon.h -----------------------------------===//
+//===- Model.cpp - The implementation of Tenon.h --------------------------===//
 
 #include "tenon/Tenon.h"
 

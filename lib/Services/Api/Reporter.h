@@ -10,18 +10,18 @@
 
 namespace tenon {
 
-/// Collects what one call has to say, and makes its report.
+/// Collects the diagnostics and results of one API call, and builds its report.
 class Reporter {
 public:
   explicit Reporter(llvm::StringRef modelPath) : path(modelPath) {}
 
-  /// Each adds diagnostics, behind those that are there.
+  /// Appends diagnostics.
   void add(const DiagnosticEngine &engine);
   void add(llvm::Error error);
 
-  /// The report of a call without results, which has ended as its diagnostics say.
+  /// Returns the report of a call without results, whose status follows from its diagnostics.
   api::Report report() const;
-  /// Errors among the diagnostics outweigh the results.
+  /// Returns the report with these results. Errors among the diagnostics override their status.
   api::Report report(std::vector<Answer> answers) const;
   api::Report report(llvm::ArrayRef<MutationReport> mutations) const;
   api::Report report(const logs::LogReport &followed);
@@ -36,7 +36,7 @@ private:
   Stopwatch watch;
 };
 
-/// An error that says that a limit has ended the call, and that the input may be right.
+/// Returns an error that says that a limit has ended the call, so the input may be valid.
 llvm::Error undecidedBecause(const llvm::Twine &reason);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- AlikeIndices.cpp - Whether a model tells its threads apart ---------===//
+//===- AlikeIndices.cpp - Whether a model is symmetric in its threads -----===//
 
 #include "AlikeIndices.h"
 

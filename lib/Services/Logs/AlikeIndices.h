@@ -1,4 +1,4 @@
-//===- AlikeIndices.h - Whether a model tells its threads apart -----------===//
+//===- AlikeIndices.h - Whether a model is symmetric in its threads -------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_ALIKEINDICES_H
 #define TENON_LIB_SERVICES_LOGS_ALIKEINDICES_H
@@ -7,9 +7,9 @@
 
 namespace tenon::logs {
 
-/// Whether each permutation of the indices of a family maps the runs of the system onto each other. It compares the
-/// system with itself under a swap and a rotation, which generate all permutations. The answer is false for a system
-/// with more than some ten thousand transitions.
+/// Returns true if the system's runs are invariant under all permutations of a family's indices. Compares the system
+/// with itself under a swap and a rotation, which generate all permutations. Returns false for a system with more than
+/// some ten thousand transitions.
 bool treatsIndicesAlike(Subject &subject, const NumberRange &family);
 
 } // namespace tenon::logs

@@ -17,16 +17,16 @@ namespace tenon::logs {
 
 /// The columns that the options and the model ask for.
 struct CsvColumns {
-  std::vector<std::vector<std::string>> actions; ///< A header is a row with all names of one of these lists.
-  std::set<std::string> read;                    ///< The header may spell these loosely, and has each at most once.
-  std::set<std::string> ofHistories;             ///< These are read instead if no column is called `action`.
-  std::set<std::string> lists = {"values"};      ///< Commas in their cells separate values.
-  std::set<std::string> keys;                    ///< Those that name sessions.
-  std::map<std::string, std::set<std::string>> variables; ///< Those of the model, by their names in lower case.
-  std::function<bool(llvm::StringRef)> isAction;          ///< Whether a cell names an action of the model.
+  std::vector<std::vector<std::string>> actions; ///< A row is a header if it has all names of one of these lists.
+  std::set<std::string> read; ///< The columns to read. The header may spell them loosely, and has each at most once.
+  std::set<std::string> ofHistories; ///< The columns of a Jepsen history, read instead if none is called `action`.
+  std::set<std::string> lists = {"values"}; ///< The columns whose cells are comma-separated lists.
+  std::set<std::string> keys; ///< The columns that name sessions.
+  std::map<std::string, std::set<std::string>> variables; ///< The model's variables, by lowercase name.
+  std::function<bool(llvm::StringRef)> isAction; ///< Returns true if a cell names an action of the model.
 };
 
-/// Whether a line begins with an object of JSON or EDN.
+/// Returns true if the line begins with a JSON or EDN object.
 bool beginsLikeObject(llvm::StringRef line);
 /// Splits a line at the delimiter that gives the most cells.
 std::vector<std::string> likelyCells(llvm::StringRef line);
@@ -34,23 +34,23 @@ std::vector<std::string> likelyCells(llvm::StringRef line);
 /// Reads CSV as spreadsheets save it. The header names the fields, and an empty cell is a field that is missing.
 class CsvReader {
 public:
-  /// Seeks a header and its delimiter, and drops nothing. There is none if one of the first rows begins like an object,
-  /// because the text is then a log of objects with other lines between them. It waits for the rows that it needs, so
-  /// the answer does not depend on the pauses of a pipe.
+  /// Looks for a header and its delimiter, without consuming input. Returns nullopt if one of the first rows begins
+  /// like an object, because the text is then a log of objects with other lines between them. Blocks until it has the
+  /// rows that it needs, so the result does not depend on the timing of a pipe.
   static std::optional<CsvReader> recognize(LogInput &input, const CsvColumns &columns, bool skipsOthers);
 
-  /// Reads one row. It has no record if it is empty or a header.
+  /// Reads one row. Returns nullopt for an empty row or a header.
   std::optional<Record> next();
 
-  size_t firstRow = 0; ///< The position behind the header, in the text as recognize() has found it.
+  size_t firstRow = 0; ///< The offset after the header, in the text as recognize() found it.
 
 private:
   struct Column {
     std::string name;
     std::string outer = {}, inner = {};    ///< A column such as `state.count` is a field of the object `state`.
-    std::vector<std::string> aliases = {}; ///< The options also ask for it in these spellings.
+    std::vector<std::string> aliases = {}; ///< Other spellings by which the options ask for the column.
     bool isList = false, isKey = false;
-    std::optional<size_t> decimals = {}; ///< How many the last integer in a key has had.
+    std::optional<size_t> decimals = {}; ///< The number of decimals of the last integer in this key column.
   };
 
   CsvReader(LogInput &text, const CsvColumns &asked, char between, size_t rowsAbove, const CsvRow &top);
@@ -70,8 +70,8 @@ private:
   char delimiter;
   size_t rowsAboveHeader;
   std::vector<std::string> header;
-  std::vector<size_t> actionCells; ///< The positions of the columns that the action may be read from.
-  std::vector<Column> columns;     ///< There are none until the header has been passed.
+  std::vector<size_t> actionCells; ///< The indices of the columns that the action may be read from.
+  std::vector<Column> columns; ///< Empty until the header has been read.
 };
 
 } // namespace tenon::logs

@@ -13,16 +13,16 @@ namespace tenon::logs {
 struct CsvRow {
   enum class Mistake { None, OpenQuote, TextBehindQuote };
 
-  std::vector<std::string> cells;  ///< Only blanks within quotes belong to a cell.
+  std::vector<std::string> cells; ///< Surrounding blanks belong to a cell only inside quotes.
   std::vector<size_t> offsets;     ///< Where each cell begins in the text.
-  size_t length = 0;               ///< It includes the end of the line.
-  Mistake mistake = Mistake::None; ///< It lies in the last of the cells, and the row ends with that cell's first line.
+  size_t length = 0; ///< The row's length, including the line end.
+  Mistake mistake = Mistake::None; ///< A syntax error in the last cell. The row then ends with that cell's first line.
 
   bool isEmpty() const;
 };
 
-/// Splits the row that a text begins with, as RFC 4180 says. A line may also end in CR or LF alone, and a quote within
-/// an unquoted cell stands for itself. The time is linear.
+/// Splits the first row of `text` according to RFC 4180. A line may also end in CR or LF alone, and a quote within an
+/// unquoted cell stands for itself. Takes linear time.
 ///
 /// libcsv cannot do this. Its strict mode refuses JSON in an unquoted cell, and in its other mode a stray quote as in
 /// `"a"b` swallows the rows below.

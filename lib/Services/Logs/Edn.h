@@ -7,9 +7,9 @@
 
 namespace tenon::logs {
 
-/// Reads one value of EDN, in which Jepsen writes its histories. Maps become objects, other collections arrays, and
-/// keywords, symbols and characters strings. Tags are left out. After an error, `column` says where it is, counted in
-/// bytes from 1.
+/// Parses one value of EDN, the format of Jepsen's histories. Maps become objects, other collections become arrays, and
+/// keywords, symbols and characters become strings. Tags are dropped. On error, sets `column` to its 1-based byte
+/// position.
 llvm::Expected<llvm::json::Value> parseEdn(llvm::StringRef text, size_t &column);
 
 } // namespace tenon::logs

@@ -9,22 +9,22 @@
 
 namespace tenon::logs {
 
-/// The step of a path that stands for each element of an array.
+/// The path step that matches every element of an array.
 constexpr llvm::StringRef EachElement = "*";
 
-/// One way to fill in the stars of a path such as `batches.*.spans.*`.
+/// One binding of the stars in a path such as `batches.*.spans.*`.
 struct Element {
-  /// The value for each star, from the outermost on. There are fewer if an array is missing or empty.
+  /// The value of each star, outermost first. Shorter if an array is missing or empty.
   llvm::SmallVector<const llvm::json::Value *, 2> values;
   bool isEmptyArray = false;
-  uint64_t line = 0, column = 0; ///< Where the last of the values begins. They are 0 if that is not known.
+  uint64_t line = 0, column = 0; ///< The position of the last value, or 0 if it is unknown.
 };
 
-/// The field of an object with this name, or the element of an array with this index. It is null if there is none.
+/// Returns the object field or array element that `step` names, or null if there is none.
 const llvm::json::Value *partOf(const llvm::json::Value &value, llvm::StringRef step);
 
-/// Lists the elements in the order of the text, and at least one. A value that is no array counts as its own single
-/// element, since converters from XML write it so. The outline may be empty.
+/// Returns the bindings of the path's stars in text order, at least one. A value that is not an array counts as an
+/// array of one element, since XML converters write it that way. `outline` may be empty.
 std::vector<Element> elementsAlong(llvm::ArrayRef<std::string> path, const llvm::json::Value &record,
                                    const Outline &outline);
 

@@ -11,24 +11,25 @@ namespace tenon::logs {
 
 enum class Ending { Finished, Unfinished, Unknown };
 
-/// A session is finished if unseen steps that violate nothing can take it to a state in which each component rests. A
-/// component rests if it has ended, is idle, or is at its start. A buffer rests if it is empty.
+/// Decides whether a session is finished: whether unlogged steps that violate nothing can take it to a state in which
+/// each component rests. A component rests if it has ended, is idle, or is at its start. A buffer rests if it is empty.
 ///
-/// The start of a component is how it stands before its first event and its first choice. A state behind a choice is
-/// none, since another branch may come there in the middle of its work. The variables count that the component may
-/// still read, its own and shared ones.
+/// The start of a component is its local state before its first event and its first choice. A state after a choice is
+/// no start, since another branch may pass through it in the middle of its work. The local state includes the live
+/// variables, both the component's own and shared ones.
 class Endings {
 public:
   explicit Endings(Subject &system);
 
-  /// The session is in one of these states. The answer is Unknown if unseen steps lead to many thousand others.
+  /// Classifies a session that is in one of these states. Returns Unknown if unlogged steps lead to many thousands
+  /// more.
   Ending of(llvm::ArrayRef<NodeRef> states);
 
 private:
   struct OfComponent {
-    std::vector<llvm::BitVector> live; ///< For each location, the own and shared variables that it may read later.
-    std::set<Numbers> starts;          ///< Each is a location, and the values of the variables that will be read there.
-    llvm::BitVector mayRest;           ///< From the other locations, it needs an event to come to rest.
+    std::vector<llvm::BitVector> live; ///< The local and shared variables that are live at each location.
+    std::set<Numbers> starts; ///< Each start is a location, followed by the values of its live variables.
+    llvm::BitVector mayRest; ///< The locations from which the component may come to rest without an event.
   };
 
   Numbers localState(uint32_t component, const Row &row) const;

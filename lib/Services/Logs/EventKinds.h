@@ -12,45 +12,46 @@
 
 namespace tenon::logs {
 
-/// An action that the names in an event can stand for.
+/// One interpretation of an event's names as an action of the model.
 struct Reading {
   const NamedAction *action = nullptr;
-  llvm::ArrayRef<std::string> indices; ///< The end of its label, which the first values have to match.
+  llvm::ArrayRef<std::string> indices; ///< The end of the action's label, which the event's first values must match.
   std::vector<uint32_t> rules;
-  size_t fewestValues = 0;                      ///< With fewer, the event means a shorter label.
-  std::shared_ptr<const MessageType> type = {}; ///< That of the action, with the range of a channel of numbers.
+  size_t fewestValues = 0; ///< With fewer values than this, the event means a shorter label.
+  std::shared_ptr<const MessageType> type = {}; ///< The action's message type, with the range of a channel of numbers.
 };
 
 /// What all events with the same `who` and `action` have in common.
 struct EventKind {
   std::string who, action;
   std::vector<Reading> readings;
-  std::string prefix; ///< What stands before the action in its labels, if that is the same in all.
-  std::string owner;  ///< The component whose variables a short name in `state` means first.
+  std::string prefix; ///< The label prefix before the action, if all readings have the same.
+  std::string owner; ///< The component in which an unqualified name in `state` is looked up first.
   bool isIgnored = false;
-  bool hasSeveralOwners = false; ///< Another `who` would say more.
-  std::vector<uint32_t> leaders; ///< Those of its rules.
-  /// If it has one leader, these are the locations of its rules, and those from which unseen steps lead there.
+  bool hasSeveralOwners = false; ///< True if `who` is ambiguous, so that a more specific one would say more.
+  std::vector<uint32_t> leaders; ///< The leading components of the kind's rules (StepRule::leader).
+  /// Set if there is one leader: the source locations of the rules, and the locations from which unlogged steps lead
+  /// there.
   llvm::BitVector sources, approaches;
 
-  std::vector<std::optional<NumberRange>> indexRanges; ///< An index that is never a number has none.
+  std::vector<std::optional<NumberRange>> indexRanges; ///< The range of each index, or nullopt if it is never a number.
   std::vector<std::string> parameters;       ///< The names of an operation's parameters, or of a message's members.
-  bool hasValues = false, hasResult = false; ///< Whether some reading has.
+  bool hasValues = false, hasResult = false; ///< True if some reading has values, or a result.
 };
 
 class EventKinds {
 public:
   EventKinds(const Rules &table, const Model &source);
 
-  /// The name as the model spells it, or none if it has no such action. Case and separators count only where they tell
-  /// two actions apart. The result is valid until the next call.
+  /// Returns the model's spelling of an action, or nullopt if it has no such action. Case and separators matter only
+  /// where they distinguish two actions. The result is valid until the next call.
   std::optional<llvm::StringRef> spellingOf(llvm::StringRef action);
-  /// The action must be spelled as in the model. It fails if `who` does not fit it.
+  /// Returns the kind of an event. `action` must be spelled as in the model. Fails if `who` does not fit it.
   llvm::Expected<const EventKind *> find(llvm::StringRef who, llvm::StringRef action);
-  /// The indices that `who` can be for such an action, if it belongs to a family.
+  /// Returns the range of indices that `who` can be for this action, if the action belongs to a family.
   const std::optional<NumberRange> &familyOf(llvm::StringRef action);
   std::set<std::string> allParameters() const;
-  /// The advice is given if no action has a similar name.
+  /// Returns the error for an unknown action. It includes `advice` if no action has a similar name.
   llvm::Error unknownAction(llvm::StringRef name, llvm::StringRef advice) const;
   bool isAction(llvm::StringRef name) const;
 
@@ -64,8 +65,8 @@ private:
   const Rules &rules;
   const Model &model;
   llvm::StringSet<> words;                            ///< The parts of all labels.
-  llvm::StringMap<std::set<std::string>> byLooseName; ///< Their sequences without numbers.
-  llvm::StringMap<std::vector<std::string>> formals;  ///< For each operation.
+  llvm::StringMap<std::set<std::string>> byLooseName; ///< The sequences of label parts without numbers, by looseName().
+  llvm::StringMap<std::vector<std::string>> formals; ///< The parameter names of each operation.
   llvm::StringMap<std::string> spellings;
   llvm::StringMap<EventKind> kinds;
   llvm::StringMap<std::optional<NumberRange>> families;

@@ -1,4 +1,4 @@
-//===- EventOrder.cpp - Which events come before which --------------------===//
+//===- EventOrder.cpp - The partial order of a log's events ---------------===//
 
 #include "EventOrder.h"
 

@@ -1,4 +1,4 @@
-//===- EventOrder.h - Which events come before which ----------------------===//
+//===- EventOrder.h - The partial order of a log's events -----------------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_EVENTORDER_H
 #define TENON_LIB_SERVICES_LOGS_EVENTORDER_H
@@ -9,35 +9,34 @@
 
 namespace tenon::logs {
 
-/// The events of a log as chains, each of which is in order. One file without clocks is one chain, which is read as
-/// it is needed.
+/// The events of a log as totally ordered *chains*. A single file without clocks is one chain, which is read lazily.
 class EventOrder {
 public:
-  /// Times order the events of different sources if they differ by more than the skew.
+  /// Timestamps order the events of different sources only if they differ by more than `skew`.
   EventOrder(LogReader &log, LogTime skew);
-  /// The events of each source have to stand together, and in their order.
+  /// The events of each source must be contiguous, and in their order.
   explicit EventOrder(std::vector<Event> events, const Timeline &timeline = {}, LogTime skew = {}) {
     arrange(std::move(events), timeline, skew);
   }
 
-  /// The event of a chain after so many others, or null.
+  /// Returns the event at this position of a chain, or null.
   const Event *at(size_t chain, uint64_t position) {
     while (reader && position >= count)
       readOne(/*mayWait=*/true);
     return position - forgotten < chains[chain].size() ? &chains[chain][position - forgotten] : nullptr;
   }
-  /// The same for the first chain, but it is also null if a pipe has not brought the event yet.
+  /// Like at() for the first chain, but returns null instead of waiting for a pipe.
   const Event *peek(uint64_t position);
-  /// Whether more events may come from a pipe.
+  /// Returns true if more events may come from a pipe.
   bool isLive() const { return reader && reader->hasPipe(); }
-  /// Takes the events so far for the whole log.
+  /// Treats the events read so far as the whole log.
   void stopReading() { reader = nullptr; }
-  /// Nobody will ask for the events before this rank any more.
+  /// Discards the events before this rank, which must not be requested again.
   void forgetBefore(uint64_t rank);
 
   std::vector<std::deque<Event>> chains;
-  uint64_t count = 0;       ///< The events that have been read.
-  llvm::BitVector observed; ///< The slots to which they give values.
+  uint64_t count = 0; ///< The number of events read so far.
+  llvm::BitVector observed; ///< The state slots to which the events give values.
   unsigned observedCount = 0;
 
 private:

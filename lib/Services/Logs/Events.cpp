@@ -1,4 +1,4 @@
-//===- Events.cpp - What a record of a log asks of the model --------------===//
+//===- Events.cpp - Parsing log records into events of the model ----------===//
 
 #include "Events.h"
 

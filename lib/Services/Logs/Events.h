@@ -1,4 +1,4 @@
-//===- Events.h - What a record of a log asks of the model ----------------===//
+//===- Events.h - Parsing log records into events of the model ------------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_EVENTS_H
 #define TENON_LIB_SERVICES_LOGS_EVENTS_H
@@ -18,32 +18,32 @@ struct Event {
     Numbers message;
   };
   llvm::SmallVector<Way, 1> ways;
-  std::string unmatched; ///< If there is no way, these are its values.
-  std::string originals; ///< What its numbers stand for.
+  std::string unmatched; ///< The event's values as text, if no action matches them.
+  std::string originals; ///< The log's names for the numbers that `--number` assigned.
   std::string session;
   SlotValues state;
   std::optional<WrittenTime> time;
   std::optional<std::vector<uint64_t>> clock;
   uint32_t source = 0;
-  uint32_t column = 0; ///< It is 0 unless the event is an element of its record.
+  uint32_t column = 0; ///< 0 unless the event is an array element within its record.
   uint64_t line = 0;
-  uint64_t rank = 0;           ///< Its position in one sequence of all events that keeps their order.
-  std::vector<uint32_t> needs; ///< With clocks or times, so many events of each chain come before it.
+  uint64_t rank = 0; ///< The event's position in one linearization of the partial order.
+  std::vector<uint32_t> needs; ///< With clocks or times: how many events of each chain precede this one.
 
   std::string text() const;
 };
 
-/// How much of a log has been looked at.
+/// Statistics on how much of a log was actually checked.
 struct LogTally {
-  uint64_t compared = 0, nulls = 0; ///< These count the single values of the log.
-  uint64_t incomplete = 0;          ///< So many events lack a value or a result that the model has.
-  uint64_t lackedOptions = 0;       ///< So many lack one that could be `none`.
-  uint64_t uncovered = 0;           ///< So many have text in their lines that their pattern has not matched.
+  uint64_t compared = 0, nulls = 0; ///< The numbers of scalar values that were compared, and that were null.
+  uint64_t incomplete = 0; ///< The number of events that lack a value or a result that the model has.
+  uint64_t lackedOptions = 0; ///< The number of events that lack a value that could be `none`.
+  uint64_t uncovered = 0; ///< The number of events whose lines have text that the pattern did not match.
   std::string firstUncovered;
   FewNames unread, otherActions;
   StrayFields strays;
 
-  /// The first place that keeps the log from being accepted, because it may not have been read as it was meant.
+  /// The first place that may have been misread, which keeps the log from being accepted.
   struct Doubt {
     std::string reason;
     std::optional<std::string> file = {}; ///< The LogReader fills in the place.
@@ -63,19 +63,20 @@ public:
     ignoredKind.isIgnored = true;
   }
 
-  /// It fails for a malformed option, and for an unlogged action that the model does not have.
+  /// Applies the options. Fails for a malformed option, and for an unlogged action that the model does not have.
   llvm::Error configure(const FollowOptions &options);
-  /// Starts the tally and the sessions anew. The numbers of a log without sessions stay if it `isAgain` the same.
+  /// Resets the tally and the sessions. If `isAgain`, the same log is read again, and keeps its numbering unless it has
+  /// sessions.
   void beginLog(bool isAgain = false);
-  /// Fills in the members up to the clock. Of an event that is ignored, it reads only the kind. An empty array that
-  /// would hold the action gives no event, and leaves the kind null.
+  /// Parses an event, filling in the members of Event up to `clock`. Reads only the kind of an ignored event. An empty
+  /// array that would hold the action gives no event, and leaves the kind null.
   llvm::Error parse(const llvm::json::Value &record, const Element &element, Event &event);
-  /// Whether text that is no record holds an event all the same. Apart from its colors, it has an action of the model
-  /// behind the name of that field, or matches a pattern as far as its action.
+  /// Returns true if text that is not a record still seems to hold an event. Ignoring color codes, it has an action of
+  /// the model after the name of the action field, or matches a pattern up to its action.
   bool holdsEvent(llvm::StringRef text);
-  /// A log without sessions has one with an empty name.
+  /// Returns a session's numbering. A log without sessions counts as one session with an empty name.
   Numbering &numberingOf(llvm::StringRef session) { return memoryOf(session).numbering; }
-  /// Forgets the numbers of a session, and returns false instead if a call of its history is open.
+  /// Discards a session's numbering. Returns false instead if a call of its Jepsen history is still pending.
   bool forget(llvm::StringRef session);
 
   Fields fields;
@@ -86,7 +87,7 @@ public:
 private:
   struct SessionMemory {
     Numbering numbering;
-    /// The process that holds each slot of a history. A call without an outcome holds its slot for ever.
+    /// The process that holds each slot of a Jepsen history. A call without an outcome holds its slot forever.
     std::vector<std::optional<int64_t>> slots = {};
   };
   using LoggedValues = llvm::SmallVector<LoggedValue, 4>;
@@ -122,8 +123,8 @@ private:
   std::vector<NameParts> ignored;
   std::vector<std::string> ignoredLists;
   std::vector<std::string> actionKeys;
-  std::vector<LinePattern> beginnings;           ///< The patterns as far as their actions.
-  bool lacksValues = false, lacksResult = false; ///< These are about the event that was read last.
+  std::vector<LinePattern> beginnings; ///< The patterns, cut off after their action groups.
+  bool lacksValues = false, lacksResult = false; ///< Both describe the event that was read last.
   bool isNumbering = false;
   ValuesByRange special;
   llvm::StringMap<SessionMemory> sessions;

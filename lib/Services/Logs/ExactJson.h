@@ -9,12 +9,12 @@
 
 namespace tenon::logs {
 
-/// Rewrites what llvm::json::parse() would refuse, or would merge with another value. `NaN`, `Infinity` and numbers
-/// whose digits it cannot keep are put in quotes. A lone surrogate becomes U+FFFD, followed by its four digits. The
-/// time is linear.
+/// Rewrites the values that llvm::json::parse() would reject, or would confuse with others. `NaN`, `Infinity` and
+/// numbers that it cannot represent exactly are quoted. A lone surrogate becomes U+FFFD, followed by its four digits.
+/// Takes linear time.
 std::string withExactValues(llvm::StringRef json);
 
-/// Says whether withExactValues() may change a text that is valid JSON. It looks at few of its bytes.
+/// Returns true if withExactValues() may change this valid JSON text. Examines only a few of its bytes.
 bool mayLoseInformation(llvm::StringRef json);
 
 } // namespace tenon::logs

@@ -20,7 +20,7 @@ struct EventKind;
 class FewNames {
 public:
   void add(llvm::StringRef name);
-  /// As in `'a', 'b', ...`.
+  /// Returns the names as `'a', 'b', ...`.
   std::string text() const;
 
   std::set<std::string, std::less<>> names;
@@ -29,87 +29,87 @@ private:
   bool hasMore = false;
 };
 
-/// A field of a record that nothing has looked at.
+/// A field of a record that was never read.
 struct UnreadField {
   std::string path;
   const llvm::json::Value &value;
-  bool isBehindIndex; ///< It lies in an element that a path names by its number.
+  bool isBehindIndex; ///< True if the field is in an array element that a path names by index.
 };
 
 /// An array of which the paths name only some elements.
 struct PartlyReadArray {
-  std::string path;        ///< It is empty if the record itself is the array.
-  std::string firstUnread; ///< As in `spans.1`.
-  std::string wholePath;   ///< If the action lies in it, this path would read the actions of all elements.
+  std::string path; ///< Empty if the record itself is the array.
+  std::string firstUnread; ///< The path of the first unread element, such as `spans.1`.
+  std::string wholePath; ///< The path that would read the actions of all elements, if the array holds the action.
 };
 
-/// Finds the parts of an event in a record, as `--field` says, and remembers which fields it has looked at.
+/// Finds the parts of an event in a record, as `--field` says, and remembers which fields it has read.
 ///
-/// If paths have stars, an event is an element of the record. A path without a star that an option gives is then tried
-/// first in the record, and a usual name first in the element.
+/// If paths have stars, each event is an array element within the record. A starless path from an option is then looked
+/// up first in the record, and a default field name first in the element.
 class Fields {
 public:
   enum Name { Who, Action, Values, Result, State, Clock, Time, Session, NameCount };
 
-  /// It fails for a field that is malformed, or that names neither a part of an event nor one of the parameters, and
-  /// for stars in arrays that do not lie within each other.
+  /// Applies the options. Fails for a field that is malformed, or that names neither a part of an event nor one of the
+  /// `parameters`, and for stars in arrays that are not nested in each other.
   llvm::Error configure(const FollowOptions &options, const std::set<std::string> &parameters);
   void beginLog();
-  /// The steps up to the last star of any path. There are none without stars.
+  /// Returns the path steps up to the last star of any path. Empty if there are no stars.
   const NameParts &pathToElements() const { return toElements; }
-  /// Has to be called before the elements of each record.
+  /// Must be called before the elements of each record.
   void beginRecord() { walked.clear(); }
-  /// The calls below are about this record, and about this element of it.
+  /// Selects the record and the element that the calls below refer to.
   void begin(const llvm::json::Value &next, const Element &element);
 
-  /// Whether the action would lie in an element of an array that is empty, so that there is no event.
+  /// Returns true if the action would be in an element of an empty array, so that there is no event.
   bool lacksEvent();
-  /// Counts the fields as read that only say whose an event is, and when it happens.
+  /// Marks the fields Who, Clock, Time and Session as read.
   void readWhoAndWhen();
-  /// Takes back that a field was read, unless it is one of those.
+  /// Marks a field as unread again, unless readWhoAndWhen() covers it.
   void leaveUnread(const llvm::json::Value *value);
-  /// Whether the record is an operation in a history of Jepsen. Its parts have other names there.
+  /// Returns true if the record is an operation of a Jepsen history, whose fields have other names.
   bool isHistory() const { return hasHistoryForm; }
-  /// Gives such a record the field `slot`.
+  /// Sets the synthetic field `slot` of a Jepsen record.
   void setSlot(int64_t number) { slot = number; }
-  /// There is an entry for each field that the part is made of, also if the record lacks it.
+  /// Returns one entry for each field that makes up this part, even if the record lacks the field.
   llvm::SmallVector<LoggedValue, 4> all(Name name);
   LoggedValue one(Name name);
-  /// The fields that are not null, joined with dots.
+  /// Returns the part's non-null fields, joined with dots.
   std::optional<std::string> text(Name name);
-  /// The field for a parameter, unless it has been read as something else.
+  /// Returns the field for a parameter, unless it has been read as something else.
   LoggedValue parameter(llvm::StringRef name);
-  /// The variables of `--field state.NAME=PATH` that the record has.
+  /// Returns the variables of `--field state.NAME=PATH` that the record has.
   std::vector<std::pair<llvm::StringRef, LoggedValue>> variables();
-  /// Visits the fields that no call has returned. Those around the element are visited only for the first event of each
-  /// kind within them, unless the kind is null.
+  /// Visits the fields that no call has returned. Fields outside the element are visited only for the first event of
+  /// each kind that they enclose, unless `kind` is null.
   void visitUnread(const EventKind *kind, llvm::function_ref<void(const UnreadField &)> visit);
-  /// Those that this log has had so far.
+  /// Returns the partly read arrays of this log so far.
   llvm::ArrayRef<PartlyReadArray> partlyReadArrays() const { return partlyRead; }
 
-  /// The actions in the elements of this record's arrays that the path to the action passes over.
+  /// Returns the actions in those array elements of this record that the action's path skips.
   llvm::ArrayRef<const llvm::json::Value *> passedActions() const { return actionsPassed; }
-  /// Whether a field of this name, at any depth of the record, may have been read.
+  /// Returns true if a field of this name, at any depth of the record, may have been read.
   bool mayHaveRead(llvm::StringRef key);
-  /// The names behind which an action stands in the text of a record.
+  /// Returns the keys that precede an action in the text of a record.
   std::vector<std::string> actionKeys() const;
 
-  /// Whether `--field` names this parameter, or this variable as `state.NAME`.
+  /// Returns true if `--field` names this parameter, or this variable as `state.NAME`.
   bool isGiven(llvm::StringRef name) const { return others.contains(std::string_view(name)); }
   bool isGiven(Name name) const { return parts[name].isGiven; }
   bool isOff(Name name) const { return parts[name].paths.empty(); }
   bool isNumbered(llvm::StringRef name) const { return llvm::is_contained(numbered, name); }
-  /// The names that these paths ask of the header of a table.
+  /// Returns the columns that these paths require of a CSV header.
   CsvColumns columns();
-  /// Whether the path to the action begins with an index.
+  /// Returns true if the path to the action begins with an index.
   bool readsArrays() const;
   std::string pathsOf(Name name) const;
   const std::string &pathOf(Name name, size_t position) const { return parts[name].paths[position].text; }
-  /// Notes that an event has lacked this part, although the model has it.
+  /// Records that an event lacked this part, although the model has it.
   void noteLack(Name name) { parts[name].wasLacking = true; }
-  /// The paths of `--field` that an event of this log has lacked, and that none of its lines has.
+  /// Returns the paths of `--field` that an event of this log needed, and that none of its lines has.
   std::vector<std::string> missedInLog() const;
-  /// The paths of `--field` in the call itself that no line of any log has had.
+  /// Returns the paths of `--field`, other than those from the model, that no line of any log has had.
   std::vector<std::string> missedInAllLogs() const;
 
 private:
@@ -117,8 +117,8 @@ private:
     std::string text;
     NameParts steps;
     bool isNumbered = false, isUsual = false, isInLog = false, isInSomeLog = false;
-    size_t stars = 0, behindStars = 0; ///< How many it has, and the position of the step behind the last.
-    /// For each step, the least index that no path has in its place. An array with that index is read in part.
+    size_t stars = 0, behindStars = 0; ///< The number of stars, and the index of the step after the last one.
+    /// The least array index that no path names, for each step. An array that has this index is only partly read.
     std::vector<size_t> firstUnnamed = {};
   };
   struct Field {
@@ -139,22 +139,23 @@ private:
                      llvm::function_ref<void(const UnreadField &)> visit) const;
 
   std::array<Field, NameCount> parts, usual, ofHistories;
-  std::map<std::string, Field, std::less<>> others; ///< Those for parameters and variables.
+  std::map<std::string, Field, std::less<>> others; ///< The fields for parameters and variables.
   std::vector<Field *> given;
   std::vector<std::string> numbered;
   NameParts toElements;
-  std::vector<Path> toArrays; ///< For each star, the path to its array.
+  std::vector<Path> toArrays; ///< The path to the array of each star.
   std::vector<PartlyReadArray> partlyRead;
 
   const llvm::json::Value *record = nullptr;
-  llvm::ArrayRef<const llvm::json::Value *> elements;                             ///< As Element::values.
-  llvm::DenseSet<std::pair<const llvm::json::Value *, const EventKind *>> walked; ///< By visitUnread(), in this record.
+  llvm::ArrayRef<const llvm::json::Value *> elements; ///< See Element::values.
+  /// What visitUnread() has visited in this record.
+  llvm::DenseSet<std::pair<const llvm::json::Value *, const EventKind *>> walked;
   bool hasHistoryForm = false, isEmptyArray = false;
   llvm::json::Value slot = nullptr;
   llvm::SmallPtrSet<const llvm::json::Value *, 16> taken;
-  llvm::SmallVector<const llvm::json::Value *, 8> entered; ///< A path has led through these.
+  llvm::SmallVector<const llvm::json::Value *, 8> entered; ///< The values that a path has led through.
   llvm::SmallVector<const llvm::json::Value *, 0> actionsPassed;
-  llvm::SmallVector<const llvm::json::Value *, 2> passed; ///< The arrays that the elements lie in.
+  llvm::SmallVector<const llvm::json::Value *, 2> passed; ///< The arrays that contain `elements`.
 };
 
 } // namespace tenon::logs

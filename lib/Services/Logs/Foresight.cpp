@@ -42,7 +42,7 @@ bool Foresight::mayGive(const StepRule &rule, const Event::Way &way, const Row &
   return isPossible;
 }
 
-/// A step that depends on others counts as possible, and what it writes becomes Open.
+/// A step that depends on others counts as possible, and what it writes becomes `Open`.
 bool Foresight::mayArriveBy(const StepRule &rule, Walk &walk, const Row &state) {
   Location target = rule.transition->to;
   if (target == ErrorLocation || !walk.event.kind->approaches[target]) {

@@ -10,23 +10,25 @@
 
 namespace tenon::logs {
 
-/// Runs one component alone up to its next event in a log of one chain, and assumes the best of all the others. So a
-/// thread that has read a value is found out at once if the log will show another, and not only when it returns.
+/// A lookahead for logs with one chain of events. Runs one component alone up to its next event, and assumes the best
+/// of all others. So a thread that has read a value is ruled out at once if the log will show another value, and not
+/// only when it returns.
 class Foresight {
 public:
   Foresight(Subject &system, EventOrder &events)
       : subject(system), rules(system.rules), order(events), upcoming(rules.components.size()) {}
 
-  /// The rank of the first event from `rank` on in which a component may take part. It is Never if none is near.
+  /// Returns the rank of the first event from `rank` on in which the component may take part, or `Never` if none is
+  /// near.
   uint64_t nextEventOf(uint32_t component, uint64_t rank);
 
   struct Outlook {
-    uint64_t deadline = Never; ///< No run from the state explains the event with this rank.
-    bool isPrivate = false;    ///< Until then, the component can do nothing that concerns anybody else.
+    uint64_t deadline = Never; ///< The rank of an event that no run from the state explains.
+    bool isPrivate = false; ///< True if the component can do nothing before then that affects another.
   };
-  /// It takes a bounded number of steps. `rank` is that of the first event whose step has not been taken.
+  /// Looks ahead for a bounded number of steps. `rank` is that of the first event whose step has not been taken.
   Outlook outlookOf(uint32_t component, const Row &state, uint64_t rank);
-  /// Nobody will ask about earlier ranks any more.
+  /// Discards the data on earlier ranks, which must not be requested again.
   void forgetBefore(uint64_t rank) { firstRank = rank; }
 
 private:
@@ -47,7 +49,7 @@ private:
   Subject &subject;
   const Rules &rules;
   EventOrder &order;
-  std::vector<std::deque<uint64_t>> upcoming; ///< For each component, the ranks of its events before `entered`.
+  std::vector<std::deque<uint64_t>> upcoming; ///< The ranks of each component's events before `entered`.
   uint64_t firstRank = 0, entered = 0;
 };
 

@@ -8,23 +8,24 @@
 
 namespace tenon::logs {
 
-/// How the events that are to be judged stand within their log.
+/// The context of the segment of a log that is to be judged.
 struct Stretch {
-  llvm::ArrayRef<NodeRef> from = {}; ///< The states behind the earlier events. There are none at the start of a log.
-  bool goesOn = false;               ///< More events may follow, so all states behind these are needed.
+  llvm::ArrayRef<NodeRef> from = {}; ///< The states after the earlier events. Empty at the start of a log.
+  bool goesOn = false; ///< True if more events may follow, so that all states after the segment are needed.
   uint64_t mostStates = UINT64_MAX;
-  const char *doubt = nullptr; ///< Why `from` may lack some states, if it may.
+  const char *doubt = nullptr; ///< The reason why `from` may lack some states, or null.
   bool needsExplanation = true;
   bool mayShowRun = true;
-  bool isLogOver = true;    ///< Unless it `goesOn`, the steps that are due after these events must end well.
-  bool isTentative = false; ///< Only a failure counts, because the events will be judged again with later ones.
+  bool isLogOver = true; ///< If true and not `goesOn`, the steps due after the segment must end well (PendingSteps.h).
+  /// If true, only a failure counts, because the events will be judged again with later ones.
+  bool isTentative = false;
 };
 
 struct Judgement {
-  std::vector<NodeRef> states; ///< The states behind the events, if the log goes on.
-  NodeRef end;                 ///< The last state of one run that explains them.
-  bool isTooLarge = false;     ///< There is no answer within Stretch::mostStates.
-  bool isBlurred = false;      ///< There is no answer, but a second search will have one.
+  std::vector<NodeRef> states; ///< The states after the events, if the log continues.
+  NodeRef end; ///< The last state of one run that explains the events.
+  bool isTooLarge = false; ///< True if there is no answer within Stretch::mostStates.
+  bool isBlurred = false; ///< True if there is no answer, but a second search will find one (LogSearch::isBlurred).
   const char *doubt = nullptr;
 };
 
@@ -32,11 +33,11 @@ struct Judgement {
 Judgement judge(Subject &subject, EventOrder &order, const Stretch &stretch, llvm::ArrayRef<LogSource> sources,
                 LogResult &result);
 
-/// Why the events that were parsed could hide a fault although a run explains them, or nothing. The reason names a goal
-/// that was not watched, or a part of the events that was not compared.
+/// Returns why the parsed events could hide a fault although a run explains them, or an empty string. The reason names
+/// a goal that was not monitored, or a part of the events that was not compared.
 std::string whyUnchecked(const Subject &subject);
 
-/// Makes LogResult::error the answer.
+/// Sets the result's answer according to LogResult::error.
 void concludeFromError(LogResult &result);
 
 constexpr const char *NamedLate = "the log names a variable late, and would have to be read again from a file";

@@ -11,17 +11,19 @@
 
 namespace tenon::logs {
 
-/// What tells states apart. Variables that nobody will read are left out.
+/// The key that identifies a state, without its dead variables. A component is *retired* if it will take part in no
+/// more events.
 struct StateKey {
   llvm::SmallString<32> bytes;
-  uint32_t head = 0;  ///< The bytes from here on are those of the retired components.
-  uint64_t ended = 0; ///< Those of them that have ended, by their numbers modulo 64.
+  uint32_t head = 0; ///< The offset in `bytes` where the retired components begin.
+  uint64_t ended = 0; ///< A bit for each retired component that has ended, by its index modulo 64.
 };
 
 class KeyMaker {
 public:
-  /// The `kept` slots count even where no step will read them. If `endsCount`, no component is retired, since one that
-  /// has ended must not stand for one that has stopped, nor give way to one that goes on unseen.
+  /// The `kept` slots are part of the key even where they are dead. With `endsCount`, no component is retired, since
+  /// one that has ended must not stand for one that is blocked, nor be subsumed by one that continues with unlogged
+  /// steps.
   KeyMaker(const Rules &table, const llvm::BitVector &kept, bool endsCount);
   void make(const Row &row, StateKey &key);
 
@@ -35,50 +37,50 @@ private:
   std::vector<char> head, tail;
 };
 
-/// A rank that no event has.
+/// A sentinel rank that no event has.
 constexpr uint64_t Never = UINT64_MAX;
 
 struct Node;
 using NodeRef = llvm::IntrusiveRefCntPtr<Node>;
 
-/// A state, and the step that has led to it.
+/// A state of the search, with the step that led to it.
 struct Node : llvm::RefCountedBase<Node> {
   explicit Node(const Row &row);
   ~Node();
   void unpack(Row &row) const;
-  /// Sets `breach` for a state in which a watcher is broken.
+  /// Sets `breach` for a state that violates a monitored goal.
   void noteBreach();
 
   NodeRef parent;
-  NodeRef breach; ///< The earlier state in which its run has violated a watcher, with a past of its own.
-  const FlatStep *step = nullptr; ///< It is null where a value was chosen or compared.
+  NodeRef breach; ///< The earlier state in which this run violated a monitored goal, with its own copy of the past.
+  const FlatStep *step = nullptr; ///< Null if a value was chosen or compared instead of a step.
   Numbers message;
-  uint64_t line = 0; ///< The place of the event that the step explains, if there is one.
+  uint64_t line = 0; ///< The line of the event that the step explains, if any.
   uint32_t column = 0, source = 0, width;
-  uint64_t deadline = Never; ///< No run from here explains the event with this rank.
-  uint32_t delay = 0;        ///< Its place in the queue of its Layer.
-  bool isForeseen = false;   ///< All components have been asked for their deadlines.
+  uint64_t deadline = Never; ///< The rank of an event that no run from this state explains.
+  uint32_t delay = 0; ///< The node's priority in the queue of its Layer, the least first.
+  bool isForeseen = false; ///< True if `Foresight` has computed the deadlines of all components.
   bool isBeforeLog = false;
-  bool isPutOff = false; ///< Only steps for a later event than its first were tried.
+  bool isPutOff = false; ///< True if only the steps for an event after the node's first were tried.
   StateKey key;
   llvm::SmallString<32> packed;
 };
 
-/// A set of states, and a queue of those that have not been expanded.
+/// The states at one log position, with a queue of those that have not been expanded.
 ///
-/// A component that has ended can do nothing that it could not do elsewhere. So a state is covered by one that differs
-/// only in components that have ended in the first: whatever run follows it can follow the other. That is why an effect
-/// that is still pending is better than one that has been overwritten without a witness.
+/// A component that has ended can do nothing that it could not do elsewhere. So a state is *covered* (subsumed) by one
+/// that differs only in components that have ended in the first: any run from it is also possible from the other. Thus
+/// an effect that is still pending is better than one that has been overwritten unobserved.
 class Layer {
 public:
   bool covers(const StateKey &key) const {
     return keys.contains(llvm::CachedHashStringRef(key.bytes)) || hasBetter(key);
   }
-  /// It looks at a bounded number of states.
+  /// Returns true if another state covers `key`. Examines only a bounded number of states.
   bool hasBetter(const StateKey &key) const;
-  /// Those with the least `delay` leave the queue first, in the order of their arrival.
+  /// Adds a node. Those with the least `delay` leave the queue first, in the order of their arrival.
   void add(NodeRef node);
-  /// Counts a state with these locations, and returns how many have had them before.
+  /// Counts a state with these locations, and returns how many earlier states had them.
   uint32_t countAlike(llvm::ArrayRef<int64_t> locations);
   bool isDone() const { return queue.empty(); }
   uint32_t leastDelay() const { return queue.front().first; }
@@ -88,7 +90,7 @@ public:
 
 private:
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 4> queue; ///< A heap of delays with positions in `nodes`.
-  llvm::DenseMap<uint64_t, uint32_t> alike;                  ///< By a hash of the locations.
+  llvm::DenseMap<uint64_t, uint32_t> alike; ///< State counts, by a hash of the locations.
   llvm::SmallDenseSet<llvm::CachedHashStringRef, 8> keys;
   llvm::DenseMap<llvm::CachedHashStringRef, llvm::SmallVector<std::pair<uint64_t, const StateKey *>, 1>> byHead;
 };

@@ -17,46 +17,46 @@ namespace tenon::logs {
 /// A regular expression whose named groups are the fields of a record. Matching takes linear time.
 class LinePattern {
 public:
-  /// It fails if the text is no regular expression of RE2, or has no named group.
+  /// Compiles a pattern. Fails if the text is not an RE2 regular expression, or has no named group.
   static llvm::Expected<LinePattern> create(llvm::StringRef text);
 
   struct Match {
     llvm::json::Value record;
-    unsigned lines;        ///< It covers text in so many lines.
-    unsigned reachedLines; ///< These include the lines that it has run into only with blanks.
-    /// The words that it leaves before and behind its text, and its lines in which no group has matched.
+    unsigned lines; ///< The number of lines in which the match covers text.
+    unsigned reachedLines; ///< The number of lines including those in which it covers only blanks.
+    /// The unmatched words before and after the match, and its lines in which no group has matched.
     llvm::SmallVector<std::string, 0> unread = {};
-    std::vector<std::string> repeatedKeys = {}; ///< As in Record.
+    std::vector<std::string> repeatedKeys = {}; ///< See Record::repeatedKeys.
   };
-  /// The match has to begin in the first line. Groups with the same name give an array.
+  /// Matches the pattern, which must begin in the first line. Groups with the same name give an array.
   std::optional<Match> match(llvm::StringRef text) const;
 
-  unsigned lines = 1;   ///< The most that a record can have: one more for each `\n` in the expression.
+  unsigned lines = 1; ///< The most lines that a record can have: one more for each newline escape in the expression.
   std::string repeated; ///< The name of a group that `*`, `+` or a count repeats. Only its last match is kept.
-  /// For the name of each group, the expression as far as that group.
+  /// The prefix of the expression up to each named group, by the group's name.
   std::map<std::string, std::string> beginnings;
 
 private:
   std::string withoutNames(llvm::StringRef text);
 
   std::shared_ptr<const re2::RE2> expression;
-  std::vector<std::string> names; ///< There is one for each group that captures.
-  std::string looksAround;        ///< The opening of a group that looks ahead or behind, which RE2 cannot.
+  std::vector<std::string> names; ///< One name for each capturing group.
+  std::string looksAround; ///< The opening of a lookahead or lookbehind group, which RE2 does not support.
 };
 
-/// Whether a text has more than blanks and punctuation.
+/// Returns true if the text has more than blanks and punctuation.
 bool hasWord(llvm::StringRef text);
 
 /// Reads the groups or the cells of one record.
 class PartReader {
 public:
-  /// The text may be JSON or EDN if it begins with one of the `openers`. Numbers stay strings, which count as numbers
-  /// wherever the model has one.
+  /// Converts a text to a value, parsing it as JSON or EDN if it begins with one of the `openers`. Numbers stay
+  /// strings, which count as numbers wherever the model has one.
   llvm::json::Value valueOf(llvm::StringRef text, llvm::StringRef openers = "[{(\"#");
   /// Reads a part `values` that has all arguments of a call, as in `put(0, 3)`.
   llvm::json::Value valuesOfList(llvm::StringRef text);
 
-  std::vector<std::string> repeatedKeys; ///< As in Record.
+  std::vector<std::string> repeatedKeys; ///< See Record::repeatedKeys.
 
 private:
   std::optional<llvm::json::Value> parse(llvm::StringRef text, bool isEdn);

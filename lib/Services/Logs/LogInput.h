@@ -11,35 +11,35 @@
 
 namespace tenon::logs {
 
-/// Reads a file, a pipe or a text bit by bit. It unpacks gzip, and its text is valid UTF-8.
+/// Reads a file, a pipe or a string incrementally. Decompresses gzip, and always yields valid UTF-8.
 class LogInput {
 public:
-  /// The budget may be null. Otherwise it ends the reading, and also the waiting for a pipe.
+  /// `limits` may be null. Otherwise it ends both reading and waiting for a pipe.
   LogInput(const LogSource &log, const Budget *limits);
   ~LogInput();
   LogInput(const LogInput &) = delete;
   LogInput &operator=(const LogInput &) = delete;
 
-  /// What has arrived and has not been dropped. It is valid until more is read.
+  /// Returns the text that has been read and not dropped. Valid until more is read.
   llvm::StringRef text() const { return llvm::StringRef(buffer).substr(start); }
-  /// Reads until text() has this position, and says whether it has.
+  /// Reads until text() includes this position. Returns false if the input ends before.
   bool has(size_t position) {
     while (start + position >= buffer.size())
       if (!readMore())
         return false;
     return true;
   }
-  /// The position behind the line that this one lies in, including its end.
+  /// Returns the position after the end of the line that contains `position`.
   size_t endOfLine(size_t position);
   void drop(size_t count);
-  /// Whether a whole line that is not blank, or the end, can be read without waiting.
+  /// Returns true if a whole non-blank line, or the end of the input, can be read without blocking.
   bool isReady();
-  /// A pipe can go back to its start only during its first megabytes.
+  /// Returns true if rewind() is possible. A pipe allows it only during its first megabytes.
   bool canRewind() const { return !isPipe || hasBeginning; }
   void rewind();
 
   const bool isPipe;
-  uint64_t line = 1, column = 1; ///< Where text() begins.
+  uint64_t line = 1, column = 1; ///< The position where text() begins.
   /// Why the text ends early, if it does. A limit has the severity Undecided.
   std::optional<PlacedDiagnostic> failure;
 
@@ -60,11 +60,11 @@ private:
   const Budget *budget;
   llvm::sys::fs::file_t file = llvm::sys::fs::kInvalidFile;
   uint64_t bytesRead = 0;
-  std::string saved, unpacked, buffer; ///< The bytes pass through these in turn.
+  std::string saved, unpacked, buffer; ///< The stages that the bytes pass through, in order.
   size_t start = 0;
   std::unique_ptr<Gzip> gzip;
   TextDecoder decoder{Decoding::Lenient};
-  char lineEnd = 0; ///< It is 0 until a line has ended.
+  char lineEnd = 0; ///< The line-end character, or 0 until a line has ended.
   bool isAtEnd = false, hasBeginning = true;
 };
 

@@ -9,14 +9,14 @@
 
 namespace tenon::logs {
 
-/// Joins what the reader and the searches know, and passes it to Budget::progress() now and then. A log with sessions
-/// has a short search for each event, so no single search could tell.
+/// Combines the progress of the reader and of the searches, and periodically passes it to Budget::progress(). A log
+/// with sessions has a short search for each event, so no single search knows the overall progress.
 class LogProgress {
 public:
   explicit LogProgress(const Budget &listener) : budget(listener) {}
 
   void beginLog();
-  /// The name must live until the next log begins.
+  /// Records the current position. `name` must stay valid until the next log begins.
   void reach(llvm::StringRef name, uint64_t lineNumber);
   void addStates(uint64_t count);
 

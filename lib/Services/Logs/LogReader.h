@@ -12,7 +12,7 @@
 
 namespace tenon::logs {
 
-/// Reads the sources one after the other.
+/// Reads the events of several sources, one source after the other.
 class LogReader {
 public:
   /// Errors, notes and the count of ignored events go to `outcome`. The end of the budget counts as an error with the
@@ -20,18 +20,19 @@ public:
   LogReader(llvm::ArrayRef<LogSource> logs, EventParser &events, LogResult &outcome, const Budget *budget = nullptr,
             LogProgress *listener = nullptr);
 
-  /// There is none at the end, after an error, and where it would have to wait for a pipe although it may not.
+  /// Returns the next event. Returns nullopt at the end, after an error, or if a pipe would block and `mayWait` is
+  /// false.
   std::optional<Event> next(bool mayWait = true);
   bool isAtEnd() const { return current == inputs.size() || result.error; }
   bool hasFailed() const { return result.error.has_value(); }
   /// Reports an error in the event that was read last.
   void fail(const std::string &message);
   bool hasPipe() const { return llvm::any_of(inputs, std::mem_fn(&LogInput::isPipe)); }
-  /// Goes back to the first event and clears the outcome, unless a pipe has come too far for that.
+  /// Goes back to the first event and clears the outcome. Returns false if a pipe has been read too far for that.
   bool rewind();
 
   const llvm::ArrayRef<LogSource> sources;
-  Timeline timeline; ///< It has the times of merged logs once all have been read.
+  Timeline timeline; ///< The timestamps of merged logs, complete once all have been read.
 
 private:
   void note(const llvm::Twine &text);
@@ -47,14 +48,15 @@ private:
   size_t current = 0;
   std::optional<RecordReader> records;
   Record record;
-  std::vector<Element> elements; ///< Those of the record. Without a star in a path, the record is its only one.
+  /// The current record's elements. If no path has a star, the record is its only element.
+  std::vector<Element> elements;
   size_t nextElement = 0;
   PlacedDiagnostic::Position position;
   std::optional<bool> hasClocks;
   std::optional<LogTime> lastTime;
   bool sourceHasEvent = false;
   uint64_t ignoredBeforeSource = 0;
-  /// Each kind of note is made only for the first record that it fits.
+  /// The notes already made. Each kind is made only for the first record that it applies to.
   struct {
     bool timeGoesBack = false, brokenRecord = false, comment = false, title = false, shortRow = false;
     std::set<std::string> repeatedKeys;

@@ -9,50 +9,51 @@
 
 namespace tenon::logs {
 
-/// A state belongs to the layer of its first unexplained event. The search takes turns between a late layer, which
-/// finds a run soon, and the first, which lets it forget the past and finds the states that cover others.
+/// Searches for a run that explains a log. A state belongs to the Layer of its first unexplained event. The search
+/// alternates between a late layer, which finds a run soon, and the first, which lets it discard the past and finds the
+/// states that cover others.
 ///
-/// Once a layer is crowded, the search is guided. It drops or delays the states that Foresight finds doomed. It also
-/// delays a state by the number of those in its layer that have the same locations, and goes back to earlier layers as
-/// these delays grow. So it tries each set of pending calls before it tries all orders of one set. Neither changes the
-/// verdict, or the first event that no run explains.
+/// Once a layer is crowded, the search becomes guided. It drops or delays the states that `Foresight` finds doomed. It
+/// also delays a state by the number of those in its layer that have the same locations, and returns to earlier layers
+/// as these delays grow. So it tries each set of pending calls before it tries all orders of one set. Neither heuristic
+/// changes the verdict, or the first event that no run explains.
 class LogSearch {
 public:
   enum class Aim {
-    LastSteps, ///< It stops at a run, and remembers only its end.
+    LastSteps, ///< Stop at the first run, and remember only its end.
     WholeRun,
-    AllStates ///< It finds states after the last event from which unseen steps lead to all others.
+    AllStates ///< Find states after the last event from which unlogged steps lead to all others.
   };
   LogSearch(Subject &system, EventOrder &events, Aim wanted)
       : steps(system, events), subject(system), order(events), aim(wanted) {}
 
   void run(llvm::ArrayRef<Row> starts);
-  /// Goes on from the survivors() of a search of earlier events.
+  /// Continues from the survivors() of a search of earlier events.
   void resume(llvm::ArrayRef<NodeRef> starts);
-  /// Begins in all reachable states. It forgets nothing until it has found the last of them.
+  /// Starts from all reachable states. Discards no past until it has found the last of them.
   void runFromAnywhere();
-  /// With Aim::AllStates, the states after the last event. The runs to them are cut down to about `past` steps.
+  /// Returns the states after the last event, for Aim::AllStates. Their runs are truncated to about `past` steps.
   std::vector<NodeRef> survivors(size_t past = 12);
-  /// The states that have got furthest.
+  /// Returns the states that have got furthest in the log.
   llvm::ArrayRef<NodeRef> furthest() const { return layers.back().nodes; }
   uint64_t explainedIn(const Row &state) const;
 
-  /// So many events of a run are remembered at least.
+  /// The minimum number of events of a run that are remembered.
   static constexpr uint64_t Remembered = 128;
 
   NeededSteps steps;
   NodeRef end; ///< The last state of a run that explains the log and violates nothing.
   NodeRef violatingEnd;
-  bool isLogOver = false; ///< No event follows, so a state is an `end` only if endsWellInTurns() holds for it.
-  NodeRef doubtfulEnd;    ///< The first state for which it did not.
+  bool isLogOver = false; ///< True if no event follows, so a state is an `end` only if endsWellInTurns() holds for it.
+  NodeRef doubtfulEnd; ///< The first state for which endsWellInTurns() failed.
   NodeRef best;           ///< The first of the furthest states with the most events.
   Budget::Limit limit = Budget::Limit::None;
   uint64_t states = 0;
-  uint64_t mostStates = UINT64_MAX; ///< Beyond these, the search ends with Limit::States.
-  bool hasDropped = false;          ///< Some states were left out, which get no further than the others.
-  /// The log has named a variable late, so that states may have been merged which differ in it.
+  uint64_t mostStates = UINT64_MAX; ///< The state limit, beyond which the search ends with Limit::States.
+  bool hasDropped = false; ///< True if some states were pruned, which get no further than the others.
+  /// True if the log first named a variable late, so that states that differ in it may have been merged.
   bool isBlurred = false;
-  bool hasLeftPipe = false; ///< It has not waited for more events, since all runs violate something.
+  bool hasLeftPipe = false; ///< True if the search stopped waiting for a pipe, since all runs violate something.
 
 private:
   uint64_t rankOf(const Row &state);
@@ -78,18 +79,18 @@ private:
   Aim aim;
   std::deque<Layer> layers{1};
   uint64_t firstRank = 0;
-  uint64_t soundRank = 0;    ///< A run that violates nothing has come so far.
+  uint64_t soundRank = 0; ///< The furthest rank that a run without a violation has reached.
   std::deque<uint64_t> busy; ///< The ranks of layers that may have work, in ascending order.
   std::pair<uint64_t, uint64_t> bestProgress;
-  llvm::SmallVector<NodeRef, 4> oldest; ///< The runs to these will be cut off next.
-  /// These steps, with their parents, end violating runs with all events that a pipe has brought.
+  llvm::SmallVector<NodeRef, 4> oldest; ///< The nodes whose past will be discarded next.
+  /// The steps, with their parents, that end violating runs which explain all events that a pipe has delivered so far.
   std::vector<std::pair<NeededSteps::Successor, NodeRef>> parked;
   unsigned observedCount = 0;
   bool hasMerged = false, hasNamedLate = false;
   bool isGuided = false;
   int64_t credit = 1; ///< The first layer has its turn while this is positive.
   std::optional<Foresight> foresight;
-  std::optional<ReachableStates> reachable; ///< It is there while more starts are to come.
+  std::optional<ReachableStates> reachable; ///< Set while more start states are to come.
   Row row;                                  ///< The state that is being expanded.
   StateKey key;
 };

@@ -14,15 +14,15 @@ struct LogTime {
   static constexpr int64_t Billion = 1'000'000'000, SecondsInDay = 86400;
 
   int64_t whole = 0;
-  int64_t billionths = 0; ///< It is never negative. A leap second continues the second before it, from Billion on.
+  int64_t billionths = 0; ///< Never negative. A leap second continues the second before it, from Billion on.
 
   auto operator<=>(const LogTime &) const = default;
-  /// The sum stops at the greatest time.
+  /// Adds a duration, saturating at the greatest time.
   LogTime operator+(const LogTime &duration) const;
 };
 
 struct WrittenTime {
-  /// A number has a unit that only its author knows. The other forms count seconds.
+  /// The unit of a plain Number is unknown. The other forms count seconds.
   enum class Form { Number, Duration, TimeOfDay, Date };
   LogTime time;
   Form form = Form::Number;

@@ -1,9 +1,9 @@
 //===- NeededSteps.h - Only the steps that the next event needs -----------===//
 //
-// The successors of a state are those of a stubborn set that begins with an event which has yet to happen. A component
-// or a chain of events is held if all its next steps are in the set. Whoever could do something before that event which
-// conflicts with a step of the set is held, too. So the first step of the set in any run that explains the log can be
-// moved to the front, and all other unseen steps can wait.
+// This is a partial order reduction. The successors of a state are those of a stubborn set that is seeded with a future
+// event. A component or a chain of events is *held* if all its next steps are in the set. Any other that could take a
+// step before that event which conflicts with the set is held, too. So in any run that explains the log, the first step
+// from the set can be moved to the front, and all other unlogged steps can wait.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +15,9 @@
 
 namespace tenon::logs {
 
-/// A row of the search has two more kinds of slots. The first says which chain, from 1, has done the step of its event
-/// and waits for the `state` to fit. Each of the others counts the events of a chain that are explained.
+/// Computes the reduced successors of a search state. Such a state has two more kinds of slots than a model state. The
+/// first holds the chain, from 1, that has taken its event's step and waits for the logged `state` to be compared. Each
+/// of the others counts the explained events of one chain.
 class NeededSteps {
 public:
   NeededSteps(Subject &system, EventOrder &events);
@@ -27,20 +28,20 @@ public:
     Numbers message;
     const Event *event = nullptr;
   };
-  /// Finds the successors of a state that has events left. With `mayPutOff`, it may serve a later event than the
-  /// first, if that concerns nobody else. It returns whether it has.
+  /// Computes the successors of a state that has events left. With `mayPutOff`, it may work on a later event than the
+  /// first, if that affects no other component. Returns true if it did so.
   bool expand(const Row &state, bool mayPutOff);
   llvm::ArrayRef<Successor> successors() const { return llvm::ArrayRef(pool).take_front(found); }
 
   const Event *nextOf(const Row &state, size_t chain) { return order.at(chain, state[comparing + 1 + chain]); }
-  /// The chain whose next event has the least rank.
+  /// Returns the chain whose next event has the least rank.
   size_t firstChain(const Row &state);
-  /// A chain with an event that has to come before this one, preferably one that is held.
+  /// Returns a chain with an unexplained event that must precede `event`, preferably a held one.
   std::optional<size_t> awaited(const Row &state, const Event &event) const;
 
   const unsigned comparing;
-  /// Whether a component takes its private steps before anybody needs them. That saves their interleavings, but the
-  /// runs are harder to read.
+  /// If true, a component takes its private steps eagerly, before an event needs them. That saves their interleavings,
+  /// but makes the runs harder to read.
   bool hastens = false;
 
 private:
@@ -63,13 +64,14 @@ private:
   Subject &subject;
   const Rules &rules;
   EventOrder &order;
-  std::vector<StepAccess> reachOfChain; ///< What its events touch, and the unseen steps of those whom they move.
-  std::vector<int> chainOf;             ///< For each component, the chain whose events move it.
+  /// The slots that each chain's events access, or unlogged steps of their components.
+  std::vector<StepAccess> reachOfChain;
+  std::vector<int> chainOf; ///< The chain whose events move each component.
 
   const Row *row = nullptr;
-  StepAccess touched; ///< By the steps of the set.
+  StepAccess touched; ///< The slots that the steps of the set access.
   llvm::BitVector heldComponents, heldChains;
-  std::optional<unsigned> undecided; ///< An Open slot that a step of the set reads.
+  std::optional<unsigned> undecided; ///< A slot with the value `Open` that a step of the set reads.
   std::vector<Successor> pool;
   size_t found = 0;
 };

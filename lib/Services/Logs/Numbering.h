@@ -14,10 +14,10 @@
 
 namespace tenon::logs {
 
-/// The values that can stand in some place of an event.
+/// The range of values that one field of an event can take.
 struct NumberRange {
   int64_t low = INT64_MIN + 1, high = INT64_MAX;
-  std::string family = {}; ///< For the index of a prefix, this is the rest of that prefix.
+  std::string family = {}; ///< The rest of the prefix, if this is the range of a prefix's index.
 
   static NumberRange of(DataType scalar);
   static NumberRange of(const ProgramVariable &variable);
@@ -29,33 +29,33 @@ struct NumberRange {
 
 using ValuesByRange = std::map<NumberRange, std::set<int64_t>>;
 
-/// The constants that have a meaning of their own in each range, such as the 0 for "nobody". A variable of that range
-/// begins with one and may be read before it is written, gets one, or is compared with one; or an operation returns
-/// one.
+/// Returns the constants that have a special meaning in each range, such as 0 for "nobody". A constant is special if a
+/// variable of that range starts with it and may be read before it is written, is assigned it, or is compared with it,
+/// or if an operation returns it.
 ValuesByRange specialValuesOf(const ProgramSystem &system);
 
-/// The numbers that the names of one run have got. Ranges that differ only in special values at their ends share them.
-/// In other ranges, a name gets the same number where that is free.
+/// Assigns numbers to the names in one run. Ranges that differ only in special values at their ends share one
+/// numbering. In other ranges, a name gets the same number if that is free.
 class Numbering {
 public:
   explicit Numbering(const ValuesByRange &constants) : special(&constants) {}
 
-  /// The number for a value of the log, or none if the value has to be read as it is. An integer of the range stays
-  /// itself unless a name has taken it. With `isWanted`, any other value gets a free number. Without, only a string
-  /// does, and only in a range that has names. It fails if no number is free.
+  /// Returns the number for a logged value, or nullopt if the value must be read literally. An integer in the range
+  /// stands for itself unless a name has taken it. With `isWanted`, any other value gets a free number. Otherwise only
+  /// a string does, and only in a range that has names. Fails if no number is free.
   llvm::Expected<std::optional<int64_t>> numberOf(const llvm::json::Value &value, const NumberRange &range,
                                                   bool isWanted);
-  /// Splits a text into names that have numbers. A rest that is none becomes the last piece. It fails if there are
-  /// several ways.
+  /// Splits a text into names that have numbers. A remainder that is not such a name becomes the last piece. Fails if
+  /// the split is ambiguous.
   llvm::Expected<llvm::json::Array> split(llvm::StringRef text, const NumberRange &range);
-  /// Until endSurvey(), only the integers that stand for themselves are remembered, so that no name gets one of them.
+  /// Starts a first pass, which only records the integers that stand for themselves, so that no name gets one of them.
   void beginSurvey() { isSurveying = true; }
   void endSurvey() { isSurveying = false; }
-  /// What the numbers since the last call stand for, as in `2 is "Task-9"`.
+  /// Returns what the numbers used since the last call stand for, as in `2 is "Task-9"`.
   std::string takeOriginals();
-  /// The same for the first few names of each range.
+  /// Returns what the numbers of the first few names of each range stand for.
   std::vector<std::string> legend() const;
-  /// The ranges in which a new name would get another number than at the start of a log.
+  /// Returns the ranges in which a new name would get another number than at the start of a log.
   std::vector<NumberRange> rangesInUse() const;
 
 private:
@@ -63,8 +63,8 @@ private:
     llvm::StringMap<int64_t> numbers;
     std::map<int64_t, llvm::StringRef> names;
     std::set<int64_t> literals;
-    std::set<size_t> lengths; ///< Those of its names.
-    uint64_t tried[3] = {};   ///< For each degree of freeValue(), so many values are known to be unfit.
+    std::set<size_t> lengths; ///< The lengths of the names.
+    uint64_t tried[3] = {}; ///< The number of values known to be unusable, for each pass of freeValue().
 
     bool has(int64_t value) const { return names.contains(value) || literals.contains(value); }
   };

@@ -1,4 +1,4 @@
-//===- Outline.cpp - Where the parts of a record stand --------------------===//
+//===- Outline.cpp - The source positions of a record's parts -------------===//
 
 #include "Outline.h"
 

@@ -24,7 +24,7 @@ static bool hasStep(Subject &subject, const StepRule &rule, const Row &row) {
   return isEnabled;
 }
 
-/// The rules that have a due step, in the order of their leaders. No silent step may read an Open slot.
+/// Returns the rules that have a due step, in the order of their leaders. No silent step may read an `Open` slot.
 static std::vector<const StepRule *> dueRules(Subject &subject, const Row &row) {
   std::vector<const StepRule *> rules = rulesAt(subject.rules, row), due;
   for (const StepRule *rule : rules)
@@ -53,7 +53,7 @@ static bool isForbiddenDeadlock(Subject &subject, const Row &row) {
       [&](size_t leaf) { return rest.standing(leaf, *subject.network->components[leaf].lts, row[leaf]); });
 }
 
-/// Gives some value to each Open slot that a silent step reads.
+/// Gives some value to each `Open` slot that a silent step reads.
 static void fillOpenSlots(Subject &subject, Row &row) {
   for (const StepRule *rule : rulesAt(subject.rules, row))
     while (std::optional<unsigned> slot = rule->action ? std::nullopt : Stepper::firstOpen(rule->access.reads, row)) {

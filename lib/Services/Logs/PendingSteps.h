@@ -1,8 +1,8 @@
 //===- PendingSteps.h - What must happen after the last event -------------===//
 //
-// The search takes unseen steps only when an event needs them, so a failed assertion behind the last event would go
+// The search takes unlogged steps only when an event needs them, so a failed assertion after the last event would go
 // unnoticed. A silent step is *due* if none of its components could take part in an action instead, other than a crash.
-// A log ends well if the due steps can be taken without ERROR, a violation, or a deadlock that a goal forbids.
+// A log *ends well* if the due steps can be taken without ERROR, a violation, or a deadlock that a goal forbids.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,11 +13,12 @@
 
 namespace tenon::logs {
 
-/// Tries one round-robin schedule of the due steps, for a bounded number of steps. Another may end well if it fails.
+/// Returns true if one round-robin schedule of the due steps ends well, for a bounded number of steps. If not, another
+/// schedule still may.
 bool endsWellInTurns(Subject &subject, Row row);
 
-/// Tries all schedules from the states that fit a log. If none ends well, it returns false, and gives `result` its
-/// answer and explanation, but no place. `doubt` says why some states may be missing, or is null.
+/// Tries all schedules from the states that fit a log. If none ends well, returns false, and sets the answer and
+/// explanation of `result`, but no location. `doubt` says why some states may be missing, or is null.
 bool checkPendingSteps(Subject &subject, llvm::ArrayRef<NodeRef> states, const char *doubt, LogResult &result);
 
 } // namespace tenon::logs

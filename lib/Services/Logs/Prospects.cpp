@@ -1,4 +1,4 @@
-//===- Prospects.cpp - Whether a session is still open --------------------===//
+//===- Prospects.cpp - Which events can still follow in a session ---------===//
 
 #include "Prospects.h"
 

@@ -1,4 +1,4 @@
-//===- Prospects.h - Whether a session is still open ----------------------===//
+//===- Prospects.h - Which events can still follow in a session -----------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_PROSPECTS_H
 #define TENON_LIB_SERVICES_LOGS_PROSPECTS_H
@@ -9,27 +9,28 @@
 
 namespace tenon::logs {
 
-/// Tells which sets of states need not be stored, because the events that can follow them are known without them.
-/// Whether a session is finished is for Endings to say.
+/// Detects the sets of states that need not be stored, because the events that can follow them are known anyway.
+/// Endings decides whether a session is finished.
 class Prospects {
 public:
   enum Kind {
     Unknown,
     AsAtStart, ///< The same logs can follow as in the initial states.
-    Ended      ///< No event can follow, be it at a proper end or at a dead one.
+    Ended ///< No event can follow, after either termination or deadlock.
   };
   explicit Prospects(Subject &system);
 
-  /// It looks only at a few dozen states.
+  /// Classifies a set of states. Explores only a few dozen states.
   Kind of(llvm::ArrayRef<NodeRef> states);
-  /// The names of the actions that can be the next event, as far as a few dozen states show them.
+  /// Returns the names of the actions that can be the next event, as far as a few dozen states show.
   std::vector<std::string> nextActions(llvm::ArrayRef<NodeRef> states);
 
 private:
   using Keys = std::set<std::string>;
 
   std::string keyOf(const Row &row);
-  /// The states that unseen steps lead to and in which an event may happen, unless they are hard to find.
+  /// Returns the states that unlogged steps lead to and in which an event may happen, or nullopt if they are hard to
+  /// find.
   std::optional<Keys> readyStatesFrom(std::vector<Row> rows);
 
   Subject &subject;

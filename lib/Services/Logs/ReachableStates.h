@@ -11,13 +11,13 @@
 
 namespace tenon::logs {
 
-/// Lists the reachable states of a system breadth first, as far as they are asked for. There may be infinitely many.
+/// Enumerates the reachable states of a system lazily, breadth first. There may be infinitely many.
 class ReachableStates {
 public:
   explicit ReachableStates(Subject &system);
 
   bool isDone() const { return pending.empty(); }
-  /// The next state, with a run that leads there from an initial one.
+  /// Returns the next state, with a run to it from an initial state.
   NodeRef next();
   size_t size() const { return seen.size(); }
 

@@ -9,23 +9,23 @@
 
 namespace tenon::logs {
 
-/// An object of a log, or a line that has none.
+/// One object of a log, or a line that holds none.
 struct Record {
   llvm::json::Value value = nullptr;
-  std::string mistake;           ///< It is empty for an object.
+  std::string mistake; ///< The syntax error, or empty for a valid object.
   uint64_t line = 0, column = 0; ///< Where the object begins, or where the mistake is.
-  std::string skipped = {};      ///< The text of a line that is no record or has colors, or of a comment.
-  bool isBroken = false;         ///< It has a mistake, but begins like an object or is a row.
-  bool isCutOff = false;         ///< Its only mistake is that the log ends within it.
-  bool isFatal = false;          ///< Its mistake keeps the records behind it from being read.
-  bool isComment = false;        ///< It is a comment of EDN in a log of another form, so it may not be meant as one.
-  bool isTitle = false;          ///< It stands above the header of a table.
-  bool isShort = false;          ///< It is a row with fewer cells than the header.
-  bool hasOtherDecimals = false; ///< It is a row whose key is an integer with other decimals than in an earlier row.
-  bool isRest = false; ///< It is a line that the match of the last record has ended in, before any of its text.
-  llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of its lines that its pattern has left unread.
-  std::vector<std::string> repeatedKeys = {};       ///< Each stands more than once in one of its objects.
-  Outline outline = {};                             ///< It may be empty unless it was asked for.
+  std::string skipped = {}; ///< The text of a comment, or of a line that is not a record or has color codes.
+  bool isBroken = false; ///< True if the record has a mistake, but begins like an object or is a CSV row.
+  bool isCutOff = false; ///< True if the only mistake is that the log ends inside the record.
+  bool isFatal = false; ///< True if the mistake prevents reading the later records.
+  bool isComment = false; ///< True for an EDN comment in a log of another format, where it may not be meant as one.
+  bool isTitle = false; ///< True for a line above a CSV header.
+  bool isShort = false; ///< True for a row with fewer cells than the header.
+  bool hasOtherDecimals = false; ///< True if the row's key is an integer with other decimals than in an earlier row.
+  bool isRest = false; ///< True for a line in which the previous record's match ended, before any of the line's text.
+  llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of the record's lines that its pattern did not match.
+  std::vector<std::string> repeatedKeys = {}; ///< The keys that occur more than once in one of the record's objects.
+  Outline outline = {}; ///< May be empty unless RecordForms::needOutlines is set.
 };
 
 } // namespace tenon::logs

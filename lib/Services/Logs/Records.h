@@ -8,25 +8,25 @@
 
 namespace tenon::logs {
 
-/// What the options say of the records of a log.
+/// The record formats that the options allow.
 struct RecordForms {
   std::vector<LinePattern> patterns;
-  bool areArrays = false; ///< Each array is a record by itself.
+  bool areArrays = false; ///< If true, each array is a record by itself.
   bool needOutlines = false;
-  bool skipsOthers = false; ///< Lines that are no records are no errors.
-  bool mayBeTable = true;   ///< Even then, a pattern that matches the first row wins.
+  bool skipsOthers = false; ///< If true, lines that are not records are skipped without an error.
+  bool mayBeTable = true; ///< True if the log may be CSV. A pattern that matches the first row still wins.
   CsvColumns columns;
 };
 
-/// Finds the lines that a pattern matches, and the objects of JSON or EDN. These may take any number of lines, and may
-/// stand in an array. A log that begins with a header of CSV has rows instead. Only one record is in
-/// memory at a time.
+/// Splits a log into records: lines that a pattern matches, and JSON or EDN objects. Objects may span any number of
+/// lines, and may be in an array. A log that begins with a CSV header has rows instead. Only one record is in memory at
+/// a time.
 class RecordReader {
 public:
   RecordReader(LogInput &text, const RecordForms &expected) : input(text), forms(expected) {}
 
   std::optional<Record> next();
-  /// Whether an array of records has begun and not ended.
+  /// Returns true if an array of records has begun and not ended.
   bool isWithinArray() const { return isInArray; }
 
 private:
@@ -45,9 +45,9 @@ private:
   LogInput &input;
   const RecordForms &forms;
   std::optional<CsvReader> table;
-  uint64_t lastReachedLine = 0; ///< Where the last match of a pattern has ended.
+  uint64_t lastReachedLine = 0; ///< The line where the last match of a pattern ended.
   bool isInArray = false, hasBegun = false;
-  bool hasJson = false; ///< The last object was in JSON, which has no comments.
+  bool hasJson = false; ///< True if the last object was in JSON, which has no comments.
 };
 
 } // namespace tenon::logs

@@ -7,10 +7,11 @@
 
 namespace tenon::logs {
 
-/// Says which event a failed search is stuck at, what refuses it, what the model allows instead, and how it gets there.
+/// Records in `result` which event a failed search is stuck at, what blocks it, what the model allows instead, and a
+/// run that gets there.
 void explainRefusal(Subject &subject, LogSearch &search, llvm::ArrayRef<LogSource> sources, LogResult &result);
 
-/// If no event can follow these states, says what fails instead, or that they are stuck.
+/// If no event can follow these states, records in `result` what fails instead, or that they are deadlocked.
 void explainDeadEnd(Subject &subject, llvm::ArrayRef<NodeRef> states, LogResult &result);
 /// Names the statement of a step that leads from this state to ERROR, if there is one.
 void explainFailure(Subject &subject, const NodeRef &state, const Row &row, LogResult &result);

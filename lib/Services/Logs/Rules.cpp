@@ -1,4 +1,4 @@
-//===- Rules.cpp - Who can move together, and what that touches -----------===//
+//===- Rules.cpp - The synchronization rules and their accesses -----------===//
 
 #include "Rules.h"
 

@@ -1,4 +1,4 @@
-//===- Rules.h - Who can move together, and what that touches -------------===//
+//===- Rules.h - The synchronization rules and their accesses -------------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_RULES_H
 #define TENON_LIB_SERVICES_LOGS_RULES_H
@@ -12,9 +12,9 @@ namespace tenon::logs {
 using NameParts = std::vector<std::string>;
 NameParts partsOf(llvm::StringRef name);
 NameParts partsOfPath(LabelPath path);
-/// As the source writes a label: `c[3].put`.
+/// Formats a label as in the source: `c[3].put`.
 std::string writtenName(llvm::ArrayRef<std::string> parts);
-/// Whether the parts of `name` follow each other somewhere in the label.
+/// Returns true if the parts of `name` occur consecutively in the label.
 bool mentions(const NameParts &label, const NameParts &name);
 
 /// A visible action, channel or operation.
@@ -24,49 +24,51 @@ struct NamedAction {
   std::vector<uint32_t> rules = {};
 };
 
-/// What logs need to know of a SystemRule, whose number it has.
+/// The data that log validation needs about the SystemRule with the same index.
 struct StepRule {
   const ProgramTransition *transition = nullptr;
-  llvm::SmallVector<uint32_t, 2> partners; ///< The leader comes first.
+  llvm::SmallVector<uint32_t, 2> partners; ///< The components that take part, the leader first.
   std::optional<uint32_t> reader;
-  const NamedAction *action = nullptr; ///< It is null if no log can name the step.
-  bool isUnseen = true;                ///< It may happen between events.
-  bool isInput = false;                ///< The environment calls or sends.
+  const NamedAction *action = nullptr; ///< Null if no log can name the step.
+  bool isUnseen = true; ///< True if the step is not logged, so it may happen between events.
+  bool isInput = false; ///< True if the environment calls or sends.
   StepAccess access;
-  bool readsOnlyOwn = false; ///< It has no partner, and reads only what its leader owns.
-  bool isPrivate = false;    ///< It also writes nothing else.
+  bool readsOnlyOwn = false; ///< True if the step has no partner, and reads only slots that its leader owns.
+  bool isPrivate = false; ///< True if, in addition, the step writes only such slots.
 
   uint32_t leader() const { return partners.front(); }
 };
 
 void addAccess(StepAccess &sum, const StepAccess &part);
 
-/// The slots of a state are those of StepSlots, and then one for each watcher. A step writes that one if the watcher
-/// can notice it, so all such steps depend on each other.
+/// The steps of a system, and the state slots that they access. The slots are those of StepSlots, followed by one for
+/// each watcher (the monitor of a goal). A step writes a watcher's slot if the watcher can observe it, so all such
+/// steps depend on each other.
 class Rules {
 public:
   Rules(const ProgramSystem &programs, llvm::ArrayRef<Watcher> watchers, llvm::ArrayRef<std::string> unlogged);
 
   struct AtLocation {
     std::vector<uint32_t> led;                  ///< The rules that the component leads from here.
-    llvm::SmallVector<Location, 2> quietlyFrom; ///< Unseen steps come here from these locations.
-    StepAccess quiet;      ///< What the steps touch that it can lead before it takes part in an event.
-    llvm::BitVector live;  ///< Of its own variables, from its first one on.
-    bool isRetired = true; ///< It will take part in no more events.
-    bool hasEnded = false; ///< It has no transitions.
-    bool mayBeLed = false; ///< It may take part in an unseen step that another component leads.
-    /// All its transitions are unseen and private, and go to later locations, so that there is no cycle of such places.
+    llvm::SmallVector<Location, 2> quietlyFrom; ///< The locations from which unlogged steps lead here.
+    StepAccess quiet; ///< The accesses of the steps that the component can lead before it takes part in an event.
+    llvm::BitVector live; ///< The component's live variables, indexed from OfComponent::first.
+    bool isRetired = true; ///< True if the component will take part in no more events.
+    bool hasEnded = false; ///< True if the location has no transitions.
+    bool mayBeLed = false; ///< True if the component may take part in an unlogged step that another one leads.
+    /// True if all transitions are unlogged and private, and go to later locations, so that such locations form no
+    /// cycle.
     bool isPassage = false;
   };
   struct OfComponent {
     std::vector<AtLocation> at;
-    VariableId first = 0, end = 0; ///< Its variables.
+    VariableId first = 0, end = 0; ///< The range of the component's variables.
     bool alwaysAccepts = true;
-    llvm::BitVector owned; ///< Those of its slots that no step touches without it.
+    llvm::BitVector owned; ///< The component's slots that no step accesses without it.
   };
 
   StepAccess noAccess() const { return {llvm::BitVector(width), llvm::BitVector(width)}; }
-  /// The locations from which unseen steps can take a component to one of the marked ones.
+  /// Returns the locations from which unlogged steps can take a component to a `marked` one.
   llvm::BitVector leadingTo(uint32_t component, llvm::BitVector marked) const;
 
   const StepRule &of(const FlatStep &step) const { return all[step.rule]; }

@@ -10,11 +10,11 @@ namespace tenon::logs {
 struct SavedTest {
   struct Call {
     Input input;
-    std::string place; ///< Where the file has it, for messages.
+    std::string place; ///< The call's position in the file, for messages.
   };
   std::vector<Call> calls;
   bool endsInReset = false;
-  bool isCounterexample = false; ///< So an input may take the model to ERROR.
+  bool isCounterexample = false; ///< True if the test is a counterexample, so an input may lead to ERROR.
 };
 
 /// Reads the inputs of a log, or those of each run in a JSON report of `check`. If a report has no run of the system

@@ -8,13 +8,13 @@
 
 namespace tenon::logs {
 
-/// Follows each session of a log by itself. The first that fails gives `result` its answer and its explanation.
+/// Validates each session of a log separately. The first that fails gives `result` its answer and explanation.
 ///
-/// A session is the set of states that fit its events so far, and is dropped when it has ended or is back at its start.
-/// If that set grows large, or if the order of the events is partial, they are collected for one search at the end.
-/// Those that are left then are counted as unfinished, unless Endings says otherwise. Without `--by`, the log is one
-/// session without a name.
-/// It returns false, with the reader rewound, if the log has to be followed again.
+/// A session is stored as the set of states that fit its events so far, and is dropped when it has ended or is back at
+/// its start. If that set grows large, or if the events are only partially ordered, the events are collected for one
+/// search at the end. The sessions that remain at the end count as unfinished, unless Endings says otherwise. Without
+/// `--by`, the log is one unnamed session. Returns false, with the reader rewound, if the log has to be validated
+/// again.
 bool followSessions(Subject &subject, LogReader &reader, LogResult &result);
 
 } // namespace tenon::logs

@@ -10,46 +10,47 @@
 
 namespace tenon::logs {
 
-/// A number for each slot of the Rules. A search appends slots of its own.
+/// A state, with one number for each slot of the Rules. A search appends slots of its own.
 using Row = StateRow;
-/// The single values of a message.
+/// The scalar values of a message.
 using Numbers = llvm::SmallVector<int64_t, 4>;
-/// A value that a log leaves out, or an arbitrary initial value that no step has needed yet.
+/// The placeholder for a value that a log omits, or for an arbitrary initial value that no step has needed yet.
 constexpr int64_t Open = INT64_MIN;
 
-/// A step that is possible. It is valid while it is visited.
+/// An enabled step. Valid only during the call that visits it.
 struct Move {
   const FlatStep &step;
   const Numbers &message;
-  Row &next; ///< It means nothing if the step fails.
+  Row &next; ///< The successor state. Meaningless if the step fails.
 };
 
-/// Takes the steps of a rule with the values that a log gives, and tries those that it leaves out.
+/// Executes the steps of a rule with the values that a log gives, and enumerates the values that it omits.
 class Stepper {
 public:
   /// Where the environment has more than `maxWhole` messages, only values near the `numbers` are tried.
   Stepper(const Rules &table, llvm::ArrayRef<Rational> numbers, uint64_t maxWhole);
 
-  /// There are several only if the system has `initially`, and none if it begins in ERROR or with too long a number.
+  /// Returns the initial states. There are several only if the system has `initially`, and none if it begins in ERROR
+  /// or with too long a number.
   std::vector<Row> initialRows();
-  /// Visits the steps of a rule whose messages fit `wanted`, which may be too short. The leader must be at the rule,
-  /// which must read no Open slot. `visit` must not take steps.
+  /// Visits the steps of a rule whose messages match `wanted`, which may be a prefix. The leader must be at the rule's
+  /// location, and the rule must read no `Open` slot. `visit` must not take steps.
   void take(const StepRule &rule, const Row &row, llvm::ArrayRef<int64_t> wanted,
             llvm::function_ref<void(const Move &)> visit);
-  /// The values that an Open slot can have.
+  /// Returns the values that an `Open` slot can have.
   Numbers choicesAt(unsigned slot);
   bool admits(unsigned slot, int64_t value) const;
-  /// The first of these slots that is Open.
+  /// Returns the first of these slots that is `Open`.
   static std::optional<unsigned> firstOpen(const llvm::BitVector &slots, const Row &row);
   VariableId variableAt(unsigned slot) const;
   ValueRow valuesIn(const Row &row) const { return steps.valuesIn(row); }
-  /// An Open slot gets the value nearest to zero.
+  /// Converts a row to a concrete state, in which an `Open` slot gets the value nearest to zero.
   ConcreteState concrete(const Row &row) const { return steps.stateOf(row); }
 
   const Rules &rules;
   ExactSteps steps;
   RowEvaluator &evaluator = steps.evaluator;
-  /// It is set when a step is left out, and then says why.
+  /// The reason why a step was skipped, or null if none was.
   const char *omission = nullptr;
 
 private:
@@ -66,7 +67,7 @@ private:
   Row next;
 };
 
-/// The values of terms with these sorts, from their single numbers.
+/// Converts scalar numbers to values with the sorts of these terms.
 std::vector<DataValue> valuesOf(llvm::ArrayRef<Term> sorts, llvm::ArrayRef<int64_t> numbers);
 
 } // namespace tenon::logs

@@ -8,16 +8,17 @@
 
 namespace tenon::logs {
 
-/// Tells a log whose fields were overlooked from one that lacks them. An unread field looks like a part of an event if
-/// it is named so, or if it would do as that part in most of the first events that lack it. A field that also stands
-/// in an event with all its values, as times, counters and levels do, is no value or result. The memory is bounded.
+/// Distinguishes a log whose fields were overlooked from one that lacks them. An unread field looks like a part of an
+/// event if it has such a name, or if its value would fit that part in most of the first events that lack it. A field
+/// that also occurs in an event with all its values, as timestamps, counters and log levels do, is not a value or
+/// result. Uses bounded memory.
 class StrayFields {
 public:
   enum Part { Who, Values, Result, State, PartCount };
   using Lacks = std::array<bool, PartCount>;
   enum class Fit { No, ByValue, ByName };
 
-  /// Returns false if the field has been noted before.
+  /// Records an unread field of an event that `lacks` some parts. Returns false if the field has been recorded before.
   bool note(const UnreadField &field, const Lacks &lacks, llvm::function_ref<Fit(Part)> fitAs);
   FewNames lookingLike(Part part) const;
 
@@ -27,11 +28,11 @@ private:
     std::array<bool, PartCount> isNamed = {};
     bool isBesideAllValues = false;
   };
-  /// Words count apart from other values, since a field for results may have "ok" where there is no number to return.
+  /// Words are counted apart from other values, since a result field may have "ok" where there is no number to return.
   llvm::StringMap<std::array<Evidence, 2>> byPath;
 };
 
-/// Whether the value is one of the type, or of a member of that record.
+/// Returns true if the value has this type, or the type of one of its members if it is a record.
 bool isValueOrMemberOf(const DataType &type, const llvm::json::Value &value);
 
 } // namespace tenon::logs

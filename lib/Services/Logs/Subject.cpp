@@ -1,4 +1,4 @@
-//===- Subject.cpp - A system that is ready for logs ----------------------===//
+//===- Subject.cpp - A system prepared for log validation -----------------===//
 
 #include "Subject.h"
 

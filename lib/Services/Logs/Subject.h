@@ -1,4 +1,4 @@
-//===- Subject.h - A system that is ready for logs ------------------------===//
+//===- Subject.h - A system prepared for log validation -------------------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_SUBJECT_H
 #define TENON_LIB_SERVICES_LOGS_SUBJECT_H
@@ -12,14 +12,14 @@
 
 namespace tenon::logs {
 
-/// A system as programs. One of plain processes also has the network that they were made of.
+/// A system lowered to programs. A system of plain processes also keeps its original network.
 struct Translation {
   ProgramSystem programs;
   std::shared_ptr<const Network> network;
   std::vector<Watcher> watchers;
-  std::vector<Rational> numbers;      ///< Those that it computes with.
+  std::vector<Rational> numbers; ///< The numbers that the system computes with.
   std::vector<std::string> unwatched; ///< A sentence on each goal that a log could violate unnoticed.
-  bool watchesDeadlock = false;       ///< A goal forbids deadlocks, and no bound can cause one.
+  bool watchesDeadlock = false; ///< True if a goal forbids deadlocks, and no bound can cause one.
 };
 llvm::Expected<Translation> translate(llvm::StringRef system, Lowering &lowering, bool isOpen);
 
@@ -27,9 +27,9 @@ struct Follower::Subject : Translation {
   Subject(Translation translated, Lowering &source, FollowOptions wanted, bool open)
       : Translation(std::move(translated)), lowering(source), options(std::move(wanted)), isOpen(open) {}
 
-  /// The system as the reference interpreter needs it.
+  /// Returns the system in the form that the reference interpreter needs.
   std::optional<SystemModel> leaves() const;
-  /// Makes these slots tell states apart from now on. Returns whether some of them did not before.
+  /// Includes these slots in the state keys from now on. Returns true if any of them is new.
   bool keep(const llvm::BitVector &slots);
 
   static constexpr uint64_t MaxOpenValues = 1 << 16;
@@ -44,8 +44,8 @@ struct Follower::Subject : Translation {
   llvm::BitVector kept = rules.watched;
   KeyMaker keys{rules, kept, options.requiresEnd};
   LogProgress progress{lowering.theBudget()};
-  bool hasCovered = false;       ///< A search may have dropped a state because a Layer had a better one.
-  std::vector<BareRun> accepted; ///< They are kept for the coverage.
+  bool hasCovered = false; ///< True if a search may have dropped a state because another one in its Layer covered it.
+  std::vector<BareRun> accepted; ///< The runs of the accepted logs, kept for coverage.
 };
 using Subject = Follower::Subject;
 

@@ -7,8 +7,8 @@
 
 namespace tenon::logs {
 
-/// The model as a Mealy machine. Where it has a choice after an input, the plan takes one way. That can only make a
-/// test less useful, since the replies are judged by the model itself.
+/// The model as a Mealy machine. Where it is nondeterministic after an input, the plan picks one branch. That can only
+/// make a test less useful, since the replies are judged by the model itself.
 class TestPlan {
 public:
   /// The plan is empty if the machine has more than `maxTransitions`.
@@ -19,18 +19,19 @@ public:
     Input input;
     std::string output;
   };
-  /// A shortest way to a transition, with its input.
+  /// Returns a shortest input sequence that ends with this transition.
   Test wayThrough(const Edge &edge) const;
-  /// Short sequences of inputs, whose outputs together tell a state from the others, as far as a bounded search can.
+  /// Returns short input sequences whose outputs together distinguish a state from all others, as far as a bounded
+  /// search can find them.
   llvm::ArrayRef<Test> identifiers(uint32_t state);
   size_t stateCount() const { return states.size(); }
 
-  std::vector<Edge> edges; ///< They are in breadth-first order.
+  std::vector<Edge> edges; ///< In breadth-first order.
 
 private:
   struct State {
     NodeRef node;
-    size_t arrival; ///< The edge by which it was found.
+    size_t arrival; ///< The edge by which the state was found.
     std::map<Input, size_t> edges = {};
     std::optional<std::vector<Test>> identifiers = {};
   };

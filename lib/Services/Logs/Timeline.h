@@ -14,14 +14,14 @@ namespace tenon::logs {
 /// Makes written times comparable. Times of day start again at midnight, and a leap second delays all later times.
 class Timeline {
 public:
-  /// The times of each source have to come in the order of its lines.
+  /// Adds a timestamp. Those of each source must come in the order of its lines.
   void add(size_t source, const WrittenTime &written);
-  /// Decides whether the times of day pass midnight, in time n log n. It fails if they leave that in doubt.
+  /// Decides whether the times of day pass midnight, in O(n log n) time. Fails if that is ambiguous.
   llvm::Error finish();
-  /// Returns the place of a time that was added. Call it after finish().
+  /// Maps an added time to the common scale. Call it after finish().
   LogTime placeOf(LogTime time) const;
 
-  /// Says whether a time that is less than the one before it is likely to belong to the next day.
+  /// Returns true if a time that is less than its predecessor is likely to belong to the next day.
   static bool seemsToPassMidnight(LogTime before, const WrittenTime &after);
 
 private:
@@ -29,7 +29,7 @@ private:
 
   std::map<size_t, std::vector<int64_t>> secondsOfDay; ///< By source.
   std::set<int64_t> secondsBeforeLeaps;
-  std::optional<int64_t> firstSecond; ///< If the logs pass midnight, they begin at this time of day.
+  std::optional<int64_t> firstSecond; ///< The time of day at which the logs begin, if they pass midnight.
 };
 
 } // namespace tenon::logs

@@ -9,35 +9,35 @@
 
 namespace tenon::logs {
 
-/// Sends inputs, and keeps the states of the model that fit the replies.
+/// One test run. Sends inputs to the program, and tracks the states of the model that fit the replies.
 class Trial {
 public:
-  /// It resets the program.
+  /// Starts a test by resetting the program.
   Trial(Subject &system, Inputs &table, Adapter &program);
 
-  /// What may be sent now. It is empty after a failure.
+  /// Returns the inputs that may be sent now. Empty after a failure.
   llvm::ArrayRef<Input> offers();
-  /// Whether the model can take an input now, which need not be among the samples that are offered.
-  /// With `mayFail`, a step to ERROR counts.
+  /// Returns true if the model accepts this input now, even if it is not among the sampled offers(). With `mayFail`, a
+  /// step to ERROR counts.
   bool takes(Input input, bool mayFail);
   void send(Input input);
   /// Sends those inputs that are offered when their turn comes.
   void sendAll(llvm::ArrayRef<Input> test);
   /// Fails a test that has passed so far if the model is bound to fail after its last reply.
   void checkLastSteps();
-  /// Makes it a failure of this test that the reset at the start of the next has failed.
+  /// Makes this test fail because the reset at the start of the `next` one has failed.
   void takeBlameFor(const Trial &next);
   /// Ends a test that has passed so far with a reset.
   void reset();
-  /// Ends a test that has passed so far by closing the program's input. Returns false if the program stays.
+  /// Ends a test that has passed so far by closing the program's input. Returns false if the program does not exit.
   bool awaitExit();
   bool passes() const { return answer == DriveResult::Answer::Passed; }
 
   DriveResult::Answer answer = DriveResult::Answer::Passed;
-  std::string reason; ///< It is empty where the log itself is no run.
+  std::string reason; ///< Empty if the failure is that `log` is not a run of the model.
   Test sent;
   std::string log;
-  bool showsState = false; ///< The last reply has given all that tells the states of the model apart.
+  bool showsState = false; ///< True if the last reply has given all values that distinguish the model's states.
   bool endsInReset = false, endsInExit = false;
 
 private:

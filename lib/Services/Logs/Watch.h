@@ -7,18 +7,18 @@
 
 namespace tenon::logs {
 
-/// Does on rows what a Watcher does on concrete states. The slot of a watcher has the number of the set of locations
-/// that it can be in. Once one is violated, all slots have the complement of its position.
+/// Runs the monitors of the goals on rows, as Watcher does on concrete states. A watcher's slot holds the ID of the set
+/// of locations that it can be in. Once watcher `i` is violated, all their slots hold `~i`.
 class Watch {
 public:
   Watch(Stepper &machine, llvm::ArrayRef<Watcher> all)
       : stepper(machine), watchers(all), first(machine.rules.slots.size()) {}
 
   bool hasBegun(const Row &row) const { return watchers.empty() || row[first] != Open; }
-  /// No slot that is watched may be Open.
+  /// Starts the watchers in this state. No watched slot may be `Open`.
   void begin(Row &row);
   void follow(const Row &before, const Move &move);
-  /// The watcher that the way to this state has violated, or null.
+  /// Returns the watcher that the path to this state has violated, or null.
   const Watcher *broken(const Row &row) const {
     return !watchers.empty() && row[first] < 0 && row[first] != Open ? &watchers[~row[first]] : nullptr;
   }
@@ -33,7 +33,7 @@ private:
   std::vector<Place> sets;
   std::map<Place, int64_t> numbers;
   std::vector<ProgramVariable> twoRows;
-  std::unique_ptr<RowEvaluator> overSteps; ///< It reads `twoRows`, and is made for the first invariant with `old`.
+  std::unique_ptr<RowEvaluator> overSteps; ///< Evaluates `twoRows`. Created for the first invariant with `old`.
 };
 
 } // namespace tenon::logs

@@ -15,7 +15,7 @@ class Client {
 public:
   explicit Client(const llvm::json::Object *capabilities = nullptr);
 
-  /// The capabilities with which the server answers `initialize`.
+  /// Returns the capabilities with which the server answers `initialize`.
   llvm::json::Object serverCapabilities() const;
   llvm::json::Value fitHover(llvm::json::Value hover) const;
   llvm::json::Value fitCompletions(llvm::json::Value list) const;

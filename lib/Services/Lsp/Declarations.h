@@ -1,8 +1,8 @@
 //===- Declarations.h - What a text declares while it is typed ------------===//
 //
-// The parser leaves out a definition with a syntax error, and the one that is being typed nearly always has one. So the
-// declarations of data are read off the words, wherever they make sense. Their types are known only as far as members
-// and tags depend on them.
+// The parser drops a definition with a syntax error, and the one that is being typed nearly always has one. So the
+// declarations of data are recovered from the tokens (Words.h), wherever these make sense. Their types are known only
+// as far as members and tags depend on them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,9 +18,9 @@ namespace tenon::lsp {
 struct RoughType {
   enum class Kind { Other, Named, Array, List, Set, Option, Channel, Buffer, Component, Mutex, Cond, Thread };
   Kind kind = Kind::Other;
-  llvm::StringRef name = {};                   ///< Of a named type or a component.
-  std::shared_ptr<const RoughType> inner = {}; ///< That of the elements or messages.
-  llvm::StringRef tag = {};                    ///< A union is known to have it.
+  llvm::StringRef name = {}; ///< The name of a named type or a component.
+  std::shared_ptr<const RoughType> inner = {}; ///< The type of the elements or messages.
+  llvm::StringRef tag = {}; ///< The tag that a union is known to have.
 
   RoughType within(Kind outer) const { return {outer, {}, std::make_shared<RoughType>(*this)}; }
   RoughType element() const { return inner ? *inner : RoughType(); }
@@ -29,12 +29,12 @@ struct RoughType {
 struct Declared {
   enum class Kind {
     Variable,
-    Index, ///< Its type is that of the members of `domain`.
+    Index, ///< An index variable, whose type is that of the members of `domain`.
     Function,
     Channel,
     Component,
-    Prefix, ///< A composition puts it before a component.
-    Record, ///< Also a union.
+    Prefix, ///< A prefix that a composition puts before a component.
+    Record, ///< A record or a union.
     Enumeration,
     Alias, ///< A `typedef` or a range.
     Member,
@@ -43,19 +43,19 @@ struct Declared {
   };
   Kind kind = Kind::Variable;
   llvm::StringRef name;
-  size_t position = 0;        ///< That of its name among the words.
+  size_t position = 0; ///< The index of the name's token in Words.
   std::string text;           ///< The declaration without an initializer or a body.
-  RoughType type = {};        ///< Of a function, that of its result.
-  llvm::StringRef owner = {}; ///< Its type or its component, or the primitive that a function of the library is for.
-  llvm::StringRef tag = {};   ///< That of a member of a union, or the one that an index selects.
-  size_t domain = 0;          ///< The last word of what an index ranges over.
+  RoughType type = {}; ///< The declared type, or a function's result type.
+  llvm::StringRef owner = {}; ///< The enclosing type or component, or the primitive that a library function is for.
+  llvm::StringRef tag = {}; ///< The tag of a union's member, or the one that an index selects.
+  size_t domain = 0; ///< The last token of the expression that an index ranges over.
   size_t scopeBegin = 0, scopeEnd = SIZE_MAX;
 
   bool isType() const { return kind == Kind::Record || kind == Kind::Enumeration || kind == Kind::Alias; }
   bool isVisibleAt(size_t at) const { return scopeBegin <= at && at <= scopeEnd; }
 };
 
-/// Returns the declarations of types and components, and then all others, each in the order of the words.
+/// Returns the declarations of types and components, and then all others, each group in source order.
 std::vector<Declared> declarationsIn(const Words &words);
 
 } // namespace tenon::lsp

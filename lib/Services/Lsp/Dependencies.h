@@ -18,17 +18,17 @@ namespace tenon::lsp {
 /// Remembers the files that a text includes or imports, also the missing ones, to notice when they change on disk.
 class Dependencies {
 public:
-  /// Call this before the file is read. The disk does not matter for a file whose text comes from the editor.
+  /// Adds a file, which must not have been read yet. Changes on disk are ignored if its text comes from the editor.
   void add(llvm::StringRef path, bool isInEditor);
-  /// From now on the disk matters for the file with this identityOfFile().
+  /// Starts noticing changes on disk for the file with this identityOfFile().
   void watchOnDisk(const std::string &identity);
   bool empty() const { return stamps.empty(); }
-  /// The file is given by its identityOfFile().
+  /// Returns true if the file with this identityOfFile() is a dependency.
   bool contains(const std::string &identity) const { return identities.contains(identity); }
-  /// Says whether a file was written, replaced, created or removed since it was added. It reads no contents.
+  /// Returns true if a file was written, replaced, created or removed since it was added. Reads no contents.
   bool haveChanged() const;
 
-  /// A worker may read more files than the parse has, and sends them back in this form.
+  /// Serializes the files, so that a worker that has read more of them than the parser can send them back.
   llvm::json::Array toJson() const;
   /// Adds the files of toJson() that are not known yet, with the stamps that they had when they were read.
   void addAll(const llvm::json::Array &files);

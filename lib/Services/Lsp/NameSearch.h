@@ -1,8 +1,9 @@
 //===- NameSearch.h - A name in all files that share it -------------------===//
 //
-// A file can be part of several models, and can use names that only its includers define. So the uses of a name are a
-// closure: if one model reads a use as some symbol, all uses of that symbol belong to the name, and the other models
-// that contain those are asked in turn. References and renaming both use it, so they agree.
+// A file can be part of several models, and can use names that only its includers define. So the uses of a name are
+// found as a fixpoint: if one model resolves a use to some symbol, all uses of that symbol belong to the name, and the
+// other models that contain those are examined in turn. Both finding references and renaming use this search, so they
+// agree.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,9 +21,9 @@
 
 namespace tenon::lsp {
 
-/// What the editor has beside the document of a request.
+/// The editor's state beyond the document of a request: its open documents, folders and settings.
 struct Surroundings {
-  std::vector<const Document *> documents; ///< Of two that are the same file, the first counts.
+  std::vector<const Document *> documents; ///< The open documents. If two are the same file, the first counts.
   std::vector<std::string> folders;
   PositionEncoding encoding = PositionEncoding::Utf16;
   SemaOptions sema = {};
@@ -31,17 +32,17 @@ struct Surroundings {
 class NameSearch {
 public:
   struct File {
-    std::string path; ///< The first by which it was reached.
+    std::string path; ///< The first path by which the file was reached.
     const Document *open = nullptr;
-    std::optional<std::string> text;   ///< That of the editor, or else that on disk. None if it cannot be read.
-    std::vector<std::string> includes; ///< As they are written.
+    std::optional<std::string> text; ///< The editor's text, or else that on disk. Empty if the file cannot be read.
+    std::vector<std::string> includes; ///< The included paths, as written.
   };
   /// A file that is read as a model or a program of its own.
   struct Root {
     std::string path;
-    std::vector<size_t> files;          ///< Itself, and then all that it includes.
-    std::unique_ptr<ParsedText> parsed; ///< Null unless the name stands in one of the files.
-    std::set<SymbolId> symbols;         ///< What the name stands for here.
+    std::vector<size_t> files; ///< The root file, followed by all files that it includes.
+    std::unique_ptr<ParsedText> parsed; ///< Null unless the name occurs in one of the files.
+    std::set<SymbolId> symbols; ///< The symbols that the name resolves to in this root.
   };
   struct Spot {
     size_t file = 0, offset = 0;
@@ -56,9 +57,9 @@ public:
   /// parses only those that reach a file with the name.
   NameSearch(const Document &document, size_t offset, const Surroundings &surroundings);
 
-  /// Returns null if there is no name at the offset.
+  /// Returns the symbol at the offset, or null if there is no name.
   const Symbol *symbol() const { return wanted; }
-  /// Has no entries for the built-in library and for text that is translated from another format.
+  /// Returns the name's uses, except in the built-in library and in text that is translated from another format.
   const std::map<Spot, Use> &uses() const { return found; }
   llvm::ArrayRef<Root> roots() const { return allRoots; }
   const std::deque<File> &files() const { return allFiles; }

@@ -1,7 +1,7 @@
 //===- Publishing.cpp - The diagnostics that an editor is sent ------------===//
 //
-// Each message replaces all diagnostics of a file. So those of its text go together with the marks that the checks of
-// any document have put there.
+// Each message replaces all diagnostics of a file. So the diagnostics of its text are sent together with the marks
+// (FaultMarks.h) that the checks of any document have put there.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
-//===- Rename.cpp - Other names for the same ------------------------------===//
+//===- Rename.cpp - Renaming a symbol -------------------------------------===//
 //
-// A new name is tried on each model that has the old one. In the changed texts, the names in the same places must stand
-// for the same things, and there must be no new error.
+// A new name is tried on each model that has the old one. In the changed texts, every name must resolve to the same
+// symbol as before, and there must be no new error.
 //
 //===----------------------------------------------------------------------===//
 

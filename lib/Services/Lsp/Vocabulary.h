@@ -1,6 +1,6 @@
 //===- Vocabulary.h - The members, tags and built-in words at a place -----===//
 //
-// Completion offers these and hover explains them. All of it works on a text with errors.
+// Completion offers these words, and hover explains them. All of it works on a text with errors.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,43 +14,45 @@
 
 namespace tenon::lsp {
 
-/// Something that can be written, with what it means.
+/// A completion or hover entry: a word that can be written, with its meaning.
 struct Term {
   std::string name;
-  std::string kind; ///< As people call it: `member of Packet`.
+  std::string kind; ///< The user-visible kind, such as `member of Packet`.
   int64_t completionKind = 0;
   std::string usage, meaning;
-  /// It is set for what other languages write behind a dot, and models do not. It takes the place of the whole path.
+  /// The text that replaces the whole path, for a function that other languages write as a method: `f(x)` for `x.f`.
   std::string rewritten = {};
-  std::string filter = {}; ///< The word that the user may type for that.
-  bool isEffect = false;   ///< It is a member or an operator that no condition can use.
+  std::string filter = {}; ///< The word that the user may type to get `rewritten`.
+  bool isEffect = false; ///< True for a member or an operator with side effects, which no condition can use.
 };
 
 Term termOf(const BuiltinWord &word);
 
-/// A place is the position of a word among words(), and what is asked is about the words before it.
+/// Answers what can be written at a place. A place is an index into words(), and the answer depends on the tokens
+/// before it.
 class Vocabulary {
 public:
-  /// `tokens` are those of the document. It takes linear time in them and in the included files.
+  /// `tokens` are the document's. Takes time linear in them and in the included files.
   Vocabulary(const Document &document, const ParsedText &parsed, llvm::ArrayRef<TextToken> tokens);
 
   const Words &words() const { return all; }
-  /// The first word of the path that ends with this one, such as `nodes[i].log`.
+  /// Returns the first token of the path, such as `nodes[i].log`, that ends at `last`.
   size_t beginOfPath(size_t last) const;
-  /// Whether a word is within the braces of a component or a function.
+  /// Returns true if the token is within the braces of a component or a function.
   bool isInCode(size_t at) const;
 
-  /// What can follow the dot before a place. There is no answer if nothing is known of the path before that.
+  /// Returns what can follow the dot before `at`, or nullopt if nothing is known about the path before the dot.
   std::optional<std::vector<Term>> membersAt(size_t at) const;
-  /// The tags that fit behind `is`, `case`, a comparison, an assignment or a send, as far as the type is known there.
+  /// Returns the tags that fit after `is`, `case`, a comparison, an assignment or a send, as far as the type is known.
   std::vector<Term> expectedTagsAt(size_t at) const;
-  /// The declarations of these kinds that are in scope, the innermost first.
+  /// Returns the declarations of these kinds that are in scope, the innermost first.
   std::vector<Term> visibleAt(size_t at, llvm::ArrayRef<Declared::Kind> kinds) const;
-  /// The types and channels that the library has only for itself. Those for its users have a comment.
+  /// Returns the library's internal types and channels, which are those without a comment.
   std::vector<llvm::StringRef> internalNames() const;
-  /// Says what the word at a place is, if it is a name of data or built in. A part of a label is no tag or value.
+  /// Describes the token at `at`, if it names data or is built in. With `isInLabel`, it is not taken for a tag or
+  /// value.
   std::optional<Term> explain(size_t at, bool isInLabel) const;
-  /// Lists in Markdown the members and operations of the value that this word names. It is empty if there are none.
+  /// Returns a Markdown list of the members and operations of the value that this token names, or an empty string.
   std::string describeMembers(size_t at) const;
 
 private:
@@ -58,7 +60,7 @@ private:
   const Declared *findMember(const RoughType &whole, llvm::StringRef name) const;
   bool isMemberOf(const Declared &member, const RoughType &whole) const;
   RoughType withoutAliases(RoughType type) const;
-  /// The type of the path that ends with this word.
+  /// Returns the type of the path that ends at the token `last`.
   RoughType typeAt(size_t last, size_t depth = 0) const;
   RoughType typeOfName(size_t at, size_t depth) const;
   RoughType typeOfCall(size_t close, size_t depth) const;

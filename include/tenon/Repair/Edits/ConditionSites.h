@@ -1,4 +1,4 @@
-//===- tenon/Repair/Edits/ConditionSites.h - Where a condition could stand -===//
+//===- tenon/Repair/Edits/ConditionSites.h - Places where a condition can be changed or added -===//
 
 #ifndef TENON_REPAIR_EDITS_CONDITIONSITES_H
 #define TENON_REPAIR_EDITS_CONDITIONSITES_H
@@ -7,37 +7,37 @@
 
 namespace tenon {
 
-/// The names that a probe adds to a model begin with this.
+/// The prefix of all names that a probe (ConditionSite::probes) adds to a model.
 constexpr llvm::StringLiteral SiteProbe = "probe_";
-/// In the label of a probe, this part stands before each value.
+/// The label part that precedes each value in the label of a probe.
 constexpr llvm::StringLiteral SiteProbeGap = "probe_v";
 
-/// Something that a condition may look at.
+/// An expression that a synthesized condition may use as an operand.
 struct ConditionTerm {
   enum class Role { Variable, Parameter, Constant };
   std::string text; ///< `r.term`, `flag[1-Me]`, `count.get()`, `N`
   Role role = Role::Variable;
-  bool isTruth = false;                  ///< It is a condition by itself.
-  std::vector<std::string> members = {}; ///< Of an enumeration, whose values are their positions.
-  std::string opposite = {};             ///< Of a condition that a `!` in front would not negate, as `x in s`.
+  bool isTruth = false; ///< True if the term is a condition by itself.
+  std::vector<std::string> members = {}; ///< The members of the term's enumeration, whose values are their positions.
+  std::string opposite = {}; ///< The negation, if a leading `!` would not give it, as for `x in s`.
 };
 
-/// A condition, or a place that could get one.
+/// An existing condition, or a place where a guard or an `if` could be added.
 struct ConditionSite {
   enum class Form { Written, NewGuard, NewIf };
   Form form = Form::Written;
   llvm::StringRef definition, function;
-  /// The condition as it is written, what the guard would stand before, or the statements that the `if` would skip.
+  /// The source text of the condition, of the step that a new guard would precede, or of a new `if`'s body.
   llvm::StringRef text;
-  llvm::StringRef name;       ///< What a description calls the guarded step or operation.
-  bool hasOtherWay = false;   ///< Where the condition fails, something else happens. Otherwise the step waits.
-  bool isRun = false;         ///< NewIf: the text is several statements.
-  bool lacksBraces = false;   ///< NewIf: an `else` may follow the text.
-  bool handlesValues = false; ///< NewIf: the text stores, sends or receives.
+  llvm::StringRef name; ///< The name of the guarded step or operation, for descriptions.
+  bool hasOtherWay = false; ///< True if another branch runs when the condition is false. Otherwise the step blocks.
+  bool isRun = false; ///< NewIf: true if the text is a sequence of several statements.
+  bool lacksBraces = false; ///< NewIf: true if an `else` may follow the text.
+  bool handlesValues = false; ///< NewIf: true if the text stores, sends or receives.
   std::vector<ConditionTerm> terms;
 
-  /// Each of these changes makes the condition a free choice and reveals the terms. The first that compiles is the
-  /// most faithful. The list is empty if there is no way to do so.
+  /// Alternative instrumentations, each of which makes the condition a nondeterministic choice and exposes the values
+  /// of the terms. The first that compiles is the most faithful. Empty if the site cannot be instrumented.
   ///
   /// A process gets an action with the choice, the negation of the written condition and the terms, as in
   /// `probe_[1].probe_v[!(i>0)].probe_v[i]`. It comes right after the guarded action, or in the place of an `if`.
@@ -46,13 +46,14 @@ struct ConditionSite {
   std::vector<std::vector<SourceEdit>> probes;
 
   enum class Use { Alone, Narrowing, Widening };
-  /// The edit that puts a condition here, in the place of the written one or beside it. `file` is EditWords::text.
+  /// Returns the edit that replaces the written condition with `condition`, or combines the two. `file` is
+  /// EditWords::text.
   ModelEdit editWith(const std::string &condition, Use use, llvm::StringRef file) const;
 };
 
-/// The sites of the editable definitions that have something to look at: by form, the shorter of two new `if`s first,
-/// and then in the order of the text. An `assert`, and a way that leads straight to ERROR, are tests and have none.
-/// No new `if` spans two statements with calls. The time is linear in the text for each site.
+/// Returns the sites in the editable definitions that have at least one term. They are sorted by form, then with the
+/// shorter of two new `if`s first, then in source order. An `assert` and a branch that leads straight to ERROR are
+/// tests, and have no site. No new `if` spans two statements with calls. Takes time linear in the text for each site.
 std::vector<ConditionSite> conditionSitesOf(const EditWords &words);
 
 } // namespace tenon

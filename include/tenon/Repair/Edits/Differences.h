@@ -1,4 +1,4 @@
-//===- tenon/Repair/Edits/Differences.h - Where two lists of texts differ -===//
+//===- tenon/Repair/Edits/Differences.h - The diff of two lists of strings -===//
 
 #ifndef TENON_REPAIR_EDITS_DIFFERENCES_H
 #define TENON_REPAIR_EDITS_DIFFERENCES_H
@@ -10,14 +10,14 @@
 
 namespace tenon {
 
-/// So many items from a position on are `removed`, and so many are `added` in their place.
+/// One hunk of a diff: `removed` items at `oldPosition` are replaced by `added` items at `newPosition`.
 struct ListDifference {
   size_t oldPosition = 0, removed = 0;
   size_t newPosition = 0, added = 0;
 };
 
-/// Returns the differences in their order, with kept items between them. The time is linear in the items, times the
-/// number of those that have moved. If these are thousands, the result can have more differences than there need be.
+/// Returns the hunks in order, with unchanged items between them. Takes O(items × moved items) time. If thousands of
+/// items have moved, the diff may not be minimal.
 std::vector<ListDifference> differencesOf(llvm::ArrayRef<llvm::StringRef> before,
                                           llvm::ArrayRef<llvm::StringRef> after);
 

@@ -15,7 +15,7 @@ namespace tenon {
 /// Two versions of a file's text, in the form that readInput() gives it.
 struct FileChange {
   llvm::StringRef path, before, after;
-  std::optional<FileEncoding> encoding = {}; ///< By default, it is the one that readInput() has found.
+  std::optional<FileEncoding> encoding = {}; ///< Defaults to the encoding that readInput() detected.
 };
 
 /// Returns the unifiedDiff() of each file in a form that `patch -p0` and `git apply -p0` take. Both refuse links, `..`

@@ -1,7 +1,7 @@
-//===- tenon/Repair/Edits/Fillings.h - The texts for a hole ---------------===//
+//===- tenon/Repair/Edits/Fillings.h - Candidate fillings of a hole -------===//
 //
-// Expressions are built bottom-up, by size. One that has the same values as an earlier one, on a fixed sample of
-// valuations, is left out. That can lose a text, but it cannot make a wrong one pass.
+// Expressions are enumerated bottom-up, by size. An expression is skipped if it has the same values as an earlier one
+// on a fixed sample of valuations. This can miss a filling, but cannot make a wrong one pass.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,21 +15,21 @@
 
 namespace tenon {
 
-/// The size of a text is the number of its names, numbers and operators. The texts of a size are made when they are
-/// first asked for, and there are at most some thousands of each sort. Some of them do not compile.
+/// Enumerates the texts that could fill a hole. A text's size is the number of its names, numbers and operators. The
+/// texts of each size are generated on demand, at most a few thousand per sort. Some of them do not compile.
 class Fillings {
 public:
   static constexpr unsigned MaxSize = 7;
 
   struct Text {
     std::string text;
-    bool cutsCodeOff = false; ///< It is a jump, which may meet a goal by skipping code.
-    bool isIdle = false;      ///< It is a constant condition or the empty statement, which is never taken.
+    bool cutsCodeOff = false; ///< True if the text is a jump, which may meet a goal by skipping code.
+    bool isIdle = false; ///< True if the text is a constant condition or the empty statement. These are never chosen.
   };
 
   explicit Fillings(Hole hole);
 
-  /// The plainer texts come first. They stay where they are as long as this object lives.
+  /// Returns the texts of this size, the simpler ones first. The result is valid as long as this object.
   llvm::ArrayRef<Text> ofSize(unsigned size);
 
   const Hole hole;
@@ -38,8 +38,9 @@ private:
   struct Expression {
     std::string text;
     Tightness tightness;
-    HoleTerm::Role role;        ///< It is that of its least constant term.
-    std::vector<double> values; ///< It has one for each valuation, unless it is too large to be an operand.
+    HoleTerm::Role role; ///< The role of the expression's least constant term.
+    /// One value per sampled valuation. Empty if the expression is too large to be an operand.
+    std::vector<double> values;
 
     std::string within(Tightness outer) const { return tightness < outer ? "(" + text + ")" : text; }
   };
@@ -55,9 +56,10 @@ private:
   void addCalls(const std::string &head, llvm::ArrayRef<DataType> operands, unsigned rest, unsigned size);
   void addSteps(unsigned size);
 
-  std::vector<DataType> sorts; ///< These are the sorts of the terms, except for truth values.
-  std::map<std::pair<llvm::StringRef, unsigned>, std::vector<Expression>> built; ///< By the name of a sort, and size.
-  std::set<std::pair<llvm::StringRef, uint64_t>> seen; ///< It has a hash of the values of each expression.
+  std::vector<DataType> sorts; ///< The sorts of the terms, except for Booleans.
+  std::map<std::pair<llvm::StringRef, unsigned>, std::vector<Expression>> built; ///< Keyed by sort name and size.
+  /// The sort name and a hash of the values of each expression so far.
+  std::set<std::pair<llvm::StringRef, uint64_t>> seen;
   std::map<unsigned, std::vector<Text>> texts;
 };
 

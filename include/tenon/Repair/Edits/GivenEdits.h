@@ -1,6 +1,6 @@
-//===- tenon/Repair/Edits/GivenEdits.h - The edits that a person has made -===//
+//===- tenon/Repair/Edits/GivenEdits.h - The edits in a fix that the user supplies -===//
 //
-// Layout and comments make no difference to any of these functions.
+// All these functions ignore layout and comments.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,9 +11,9 @@
 
 namespace tenon {
 
-/// Some neighboring lines whose code has changed.
+/// A group of adjacent lines whose code has changed.
 struct ChangedLines {
-  llvm::StringRef before, after; ///< They point into the two texts, even if they are empty.
+  llvm::StringRef before, after; ///< Slices of the old and the new text. Even an empty slice points into its text.
   std::string description;
 };
 std::vector<ChangedLines> changedLinesOf(llvm::StringRef before, llvm::StringRef after);

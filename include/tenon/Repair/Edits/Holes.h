@@ -1,4 +1,4 @@
-//===- tenon/Repair/Edits/Holes.h - What a filling can be made of ---------===//
+//===- tenon/Repair/Edits/Holes.h - The terms and statements available at a hole -===//
 
 #ifndef TENON_REPAIR_EDITS_HOLES_H
 #define TENON_REPAIR_EDITS_HOLES_H
@@ -8,12 +8,12 @@
 
 namespace tenon {
 
-/// Values of one *sort* can stand for each other in a filling. All numbers have the sort `int`.
+/// Returns a type's *sort*. Values of one sort are interchangeable in a filling, and all numbers have the sort `int`.
 inline DataType fillingSortOf(DataType type) {
   return WrittenType{type}.isNumber() ? DataType() : type;
 }
 
-/// Something that has a value at a hole.
+/// A variable, constant or other operand that is available at a hole.
 struct HoleTerm {
   /// Only a variable can be assigned.
   enum class Role { Variable, Reading, Parameter, Constant, Literal };
@@ -21,31 +21,32 @@ struct HoleTerm {
   DataType type;
   Role role = Role::Variable;
   unsigned size = 1;
-  int64_t value = 0; ///< A constant or a literal has this number, or this position in its set.
+  int64_t value = 0; ///< The value of a constant or literal, or its position in its set.
 
   DataType sort() const { return fillingSortOf(type); }
 };
 
-/// A statement without its operands.
+/// A statement that could fill a hole, without its operands.
 struct HoleStep {
   enum class Form { Plain, Jump, Call, Channel, Member };
   Form form = Form::Plain;
   std::string name;
-  std::vector<DataType> operands = {}; ///< These are their sorts.
+  std::vector<DataType> operands = {}; ///< The sorts of the operands.
 
   bool operator==(const HoleStep &) const = default;
 };
 
-/// How tightly an expression holds together.
+/// The precedence of an expression's outermost operator, from lowest to highest.
 enum class Tightness { Or, And, Comparison, Sum, Product, Negation, Word };
 
 struct Hole : HoleSite {
-  Tightness tightness = Tightness::Or; ///< A looser text needs parentheses here.
-  std::vector<HoleTerm> terms = {};    ///< Those that are more likely to be meant come first.
+  Tightness tightness = Tightness::Or; ///< A filling of lower precedence needs parentheses here.
+  std::vector<HoleTerm> terms = {}; ///< The available operands, the most likely ones first.
   std::vector<HoleStep> steps = {};
 };
 
-/// Returns a hole with its words. `text` is that of the main file. The time is linear in the text.
+/// Returns the hole at `site` with the terms and statements that it can use. `text` is the main file's. Takes time
+/// linear in the text.
 Hole withWords(const HoleSite &site, const Meanings &meanings, const NamedValues &values, llvm::StringRef text);
 
 } // namespace tenon

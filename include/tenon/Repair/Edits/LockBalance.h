@@ -1,7 +1,7 @@
-//===- tenon/Repair/Edits/LockBalance.h - Locks that are used in pairs ----===//
+//===- tenon/Repair/Edits/LockBalance.h - A syntactic check that locks are released -===//
 //
-// Most edits of a thread with locks only put a `lock()` where the lock is held, or leave it held on some way out. The
-// syntax shows that, at a small part of the cost of compiling the edit and searching its states.
+// Most edits of a thread with locks merely acquire a lock that is already held, or leave one held on some path. The
+// syntax shows that at a fraction of the cost of compiling the edit and searching its states.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,25 +12,25 @@
 
 namespace tenon {
 
-/// Knows which locks each editable definition releases exactly as often as it takes them, on every way through its
-/// code. A lock is a mutex, a provider or primitive with such operations, or a pair of functions of which one waits
-/// and the other resets the same shared variable. A semaphore is none.
+/// Records which locks each editable definition releases exactly as often as it acquires them, on every path. A lock is
+/// a mutex, a provider or primitive with such operations, or a pair of functions of which one waits for a shared
+/// variable and the other resets it. A semaphore does not count as a lock.
 class LockBalance {
 public:
   LockBalance() = default;
-  /// The time is linear in the code for each lock.
+  /// Takes time linear in the code for each lock.
   explicit LockBalance(const EditWords &words);
 
-  /// Whether a new version of a definition no longer has that balance, or holds a lock more often at once than before.
+  /// Returns true if the edited definition unbalances a lock, or holds a lock more times at once than before.
   bool isUpsetBy(const ast::Definition &edited) const;
 
-  /// The calls of one lock, without white space.
+  /// The calls that acquire and release one lock, without white space.
   struct Lock {
     std::string take, release;
   };
 
 private:
-  /// For each definition, this has its locks that are in balance, and how often it holds each at once.
+  /// The balanced locks of each definition, each with the number of times that it is held at once.
   llvm::StringMap<std::vector<std::pair<Lock, int>>> balanced;
 };
 

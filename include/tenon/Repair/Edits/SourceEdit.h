@@ -10,24 +10,24 @@
 
 namespace tenon {
 
-/// `length` bytes of a text from `offset` on become `text`.
+/// Replaces the `length` bytes at `offset` with `text`.
 struct SourceEdit {
   size_t offset = 0;
   size_t length = 0;
   std::string text;
 };
 
-/// Edits must not overlap. Those at the same offset are done in their order.
+/// Returns `source` with the edits applied. They must not overlap. Edits at the same offset are applied in order.
 std::string applyEdits(llvm::StringRef source, std::vector<SourceEdit> edits);
 
-/// What `diff -u` prints, with three lines of context, so that `patch` applies it; empty if the texts are equal.
-/// O(lines × different lines).
+/// Returns what `diff -u` prints, with three lines of context, so that `patch` applies it. The result is empty if the
+/// texts are equal. Takes O(lines × different lines) time.
 std::string unifiedDiff(llvm::StringRef before, llvm::StringRef after, llvm::StringRef file);
 
-/// Edits of whole lines that make `before` into `after`, in the order of the text.
+/// Returns the edits of whole lines that turn `before` into `after`, in source order.
 std::vector<SourceEdit> lineEdits(llvm::StringRef before, llvm::StringRef after);
 
-/// The text with line ends as the original has them: CR and LF, if all of its lines end so.
+/// Returns `text` with CRLF line ends if all lines of `original` have them.
 std::string withLineEndsOf(llvm::StringRef original, std::string text);
 
 } // namespace tenon

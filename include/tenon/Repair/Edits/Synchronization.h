@@ -1,8 +1,8 @@
-//===- tenon/Repair/Edits/Synchronization.h - Who waits for whom ----------===//
+//===- tenon/Repair/Edits/Synchronization.h - Edits that add synchronization -===//
 //
-// These edits rule out interruptions and orders of threads, and leave what each thread computes as it is (Vechev, Yahav
-// and Yorsh, "Abstraction-Guided Synthesis of Synchronization", 2010; Cerny and others, "From Non-preemptive to
-// Preemptive Scheduling Using Synchronization Synthesis", 2015).
+// These edits rule out some interleavings of threads, and do not change what each thread computes (Vechev, Yahav and
+// Yorsh, "Abstraction-Guided Synthesis of Synchronization", 2010; Cerny and others, "From Non-preemptive to Preemptive
+// Scheduling Using Synchronization Synthesis", 2015).
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,11 +19,11 @@ namespace tenon {
 /// statements of each block.
 void addSynchronizations(std::vector<ModelEdit> &edits, const EditWords &words);
 
-/// The names of the operations with which the threads of a system wait for each other.
+/// The names of the operations with which the threads of a system synchronize.
 struct LockWords {
-  llvm::StringSet<> takes, releases; ///< These take or release a lock.
-  llvm::StringSet<> waits;           ///< These wait for something else.
-  llvm::StringSet<> all;             ///< These take or release a lock, wait or wake.
+  llvm::StringSet<> takes, releases; ///< The operations that acquire a lock, and those that release one.
+  llvm::StringSet<> waits; ///< The operations that wait for something other than a lock.
+  llvm::StringSet<> all; ///< All operations that acquire or release a lock, wait or wake.
 };
 LockWords lockWordsOf(const EditWords &words);
 

@@ -12,45 +12,46 @@ namespace tenon {
 
 /// The whole state space of one version of a model or of a C program. Its runs begin in state 0.
 struct EventGraph {
-  /// A statement of the text, whether or not it runs.
+  /// A source statement, whether or not it is reachable.
   struct Statement {
-    std::string code;     ///< It is equal in all versions that have the statement.
-    std::string text;     ///< A report shows this, as in "`n++` (line 4)".
-    bool isListed = true; ///< The steps that run it say so.
+    std::string code; ///< A key that is equal in all versions that have the statement.
+    std::string text; ///< The user-visible text, as in "`n++` (line 4)".
+    bool isListed = true; ///< True if the steps that execute the statement list it in Step::statements.
   };
 
-  /// What some edges do.
+  /// The effect of an edge. Several edges may share one step.
   struct Step {
     ThreadSet threads = 0;
     llvm::SmallVector<EventId, 4> events = {};
     llvm::SmallVector<uint32_t, 1> statements = {};
-    bool onlyPolls = false;  ///< It does no work that another thread or a goal could notice.
-    bool spawns = false;     ///< It starts a thread.
-    bool isOptional = false; ///< Its thread need not take it, as is true of a crash or a spurious wakeup.
-    bool isVariant = false;  ///< It stands for the same step as another edge of its state.
-    /// It ends with an access that has a data race. Another thread that comes between this step and the next one of its
-    /// own thread may cause damage that no goal notices.
+    bool onlyPolls = false; ///< True if the step does no work that another thread or a goal could observe.
+    bool spawns = false; ///< True if the step starts a thread.
+    bool isOptional = false; ///< True if the thread need not take the step, as for a crash or a spurious wakeup.
+    /// True if the edge stands for the same step as another edge of its state, so it is no separate choice.
+    bool isVariant = false;
+    /// True if the step ends with an access that has a data race. If another thread runs between this step and the same
+    /// thread's next one, it may cause damage that no goal detects.
     bool isRacy = false;
   };
 
   struct Edge {
-    StateId target = 0; ///< It is ErrorState if the step violates a goal.
+    StateId target = 0; ///< ErrorState if the step violates a goal.
     uint32_t step = 0;
   };
 
   struct State {
-    size_t firstEdge = 0;     ///< Its edges end where those of the next state begin.
-    ThreadSet resting = 0;    ///< These threads have ended or are idle.
-    bool isProperEnd = false; ///< It is no deadlock if the state has no edges.
+    size_t firstEdge = 0; ///< An index into `edges`. The state's edges end where those of the next state begin.
+    ThreadSet resting = 0; ///< The threads that have ended or are idle.
+    bool isProperEnd = false; ///< True if having no edges is termination rather than deadlock.
     bool isViolation = false;
-    bool isQuiescent = false; ///< Each thread rests, or stands where it began.
+    bool isQuiescent = false; ///< True if each thread is resting or at its initial location.
   };
 
   std::vector<State> states;
   std::vector<Edge> edges;
   std::vector<Step> steps;
   std::vector<Statement> statements;
-  ThreadSet fairThreads = 0; ///< An endless run must not starve these threads.
+  ThreadSet fairThreads = 0; ///< The threads that an infinite run must not starve.
 
   llvm::ArrayRef<Edge> edgesOf(StateId state) const {
     size_t first = states[state].firstEdge;
@@ -59,14 +60,14 @@ struct EventGraph {
   }
 };
 
-/// What a passing run needs besides having no violation.
+/// The conditions on how a passing run ends, besides having no violation.
 struct PassingEnd {
   bool mayDeadlock = false;
-  bool needsAllThreads = false; ///< On a cycle, each thread has to work or rest, even if it is never able to move.
+  bool needsAllThreads = false; ///< True if each thread must work or rest on a cycle, even one that is never enabled.
 };
 
-/// Returns the states from which a run can end properly, or go on for ever without starving a thread. The runs that
-/// stay among them are the *passing runs*. The time is O(edges + states log states).
+/// Returns the states from which a run can terminate properly, or continue forever without starving a thread. The runs
+/// that stay in these states are the *passing runs*. Takes O(edges + states log states) time.
 llvm::BitVector passingStatesOf(const EventGraph &graph, PassingEnd end);
 
 } // namespace tenon

@@ -27,20 +27,20 @@ namespace tenon {
 /// Compares versions of a program with the passing runs of the faulty one.
 class FixJudge {
 public:
-  /// There is one graph of the faulty program for each of its violated properties, and at least one. The events must
-  /// outlive the judge.
+  /// `faulty` has one graph of the faulty program for each violated property, and at least one. `events` must outlive
+  /// the judge.
   FixJudge(std::vector<EventGraph> faulty, PassingEnd end, RunEvents &events);
   ~FixJudge();
 
   bool hasPassingRuns() const;
 
   struct Scope {
-    /// The events for which this holds do not count as work.
+    /// Selects the events that do not count as work.
     llvm::function_ref<bool(const RunEvent &)> isIgnored = {};
-    uint64_t maxWork = 0; ///< One inclusion of runs may take so many steps.
+    uint64_t maxWork = 0; ///< The limit on the steps of one trace inclusion check.
   };
-  /// Finds the differences of a version whose goals hold. The time is about (threads + shared variables) × edges, plus
-  /// the subset constructions that `scope` limits. All of it is added to `work`.
+  /// Returns the differences of a version whose goals hold. Takes about (threads + shared variables) × edges steps,
+  /// plus the subset constructions that `scope` limits, and adds them to `work`.
   Comparison compare(const EventGraph &version, const Scope &scope, uint64_t &work);
 
 private:

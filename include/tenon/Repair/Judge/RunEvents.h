@@ -1,4 +1,4 @@
-//===- tenon/Repair/Judge/RunEvents.h - What is compared of a run ---------===//
+//===- tenon/Repair/Judge/RunEvents.h - The events by which runs are compared -===//
 
 #ifndef TENON_REPAIR_JUDGE_RUNEVENTS_H
 #define TENON_REPAIR_JUDGE_RUNEVENTS_H
@@ -12,57 +12,57 @@
 
 namespace tenon {
 
-/// An event has a label in the table of its RunEvents, so that transition systems can be made of events.
+/// An event's label in RunEvents::labels, so that transition systems can be built from events.
 using EventId = LabelId;
-/// A set of threads has a bit for each, as RunEvents::bitOf() gives them.
+/// A set of threads as a bit mask. RunEvents::bitOf() assigns the bits.
 using ThreadSet = uint64_t;
 
-/// One thing that a step of a model or of a C program does.
+/// One effect of a step of a model or C program.
 struct RunEvent {
   enum class Kind : uint8_t {
-    // These are work, and the claim compares their order.
+    // These kinds are *work*, whose order FixJudge compares.
     Action,    ///< An action, a message, its receipt, a crash or an output.
     Handshake, ///< A plain action that several threads do together, and that no goal names.
     Store,     ///< A store, or a call of an operation that changes data.
     Assertion, ///< An assertion holds.
     End,       ///< A thread ends.
     Silence,   ///< No further work follows. The judge adds this event itself.
-    // Of these, only the occurrence is compared.
+    // The remaining kinds are compared only by whether they occur.
     Read,
-    Synchronization, ///< It only decides who waits, as the use of a lock or a join does.
+    Synchronization, ///< An event that only affects who waits, such as a lock operation or a join.
   };
   Kind kind = Kind::Action;
-  std::string name; ///< It has the values. The kind, the name and the threads tell events apart.
+  std::string name; ///< Includes the values. An event is identified by its kind, name and threads.
   ThreadSet threads = 0;
   std::string topic = {}; ///< The action, variable, assertion or lock, without values and in the user's words.
-  std::string place = {}; ///< A store is to this element or member of its variable.
+  std::string place = {}; ///< The element or member of the variable that a store writes.
 
-  std::string text = {};   ///< A run shows this. It is empty if a neighboring event says all.
-  std::string target = {}; ///< A `reaches` goal for the event would have this target, if there is one.
-  std::string word = {};   ///< An action of a model ends in this word.
-  bool isOrdered = true;   ///< Its order among the events of other threads counts.
-  bool isAtomic = false;   ///< Its variable is made for threads to use at once, as a channel is.
-  bool isLocal = false;    ///< It concerns a variable that only its own thread uses.
-  /// A synchronization takes a lock or waits, or else releases a lock, or else has any other effect.
+  std::string text = {}; ///< The text that a printed run shows. Empty if a neighboring event already says it all.
+  std::string target = {}; ///< The target of a `reaches` goal for this event, if such a goal can be written.
+  std::string word = {}; ///< The last word of the label, if the event is an action of a model.
+  bool isOrdered = true; ///< True if the event's order relative to other threads' events matters.
+  bool isAtomic = false; ///< True if the variable is meant for concurrent use, as a channel is.
+  bool isLocal = false; ///< True if the variable is thread-local.
+  /// What a synchronization does: it acquires a lock or waits, releases a lock, or has any other effect.
   enum class Role : uint8_t { Takes, Releases, Signals } role = Role::Signals;
 
   bool isWork() const { return kind <= Kind::Silence; }
 };
 
-/// The events and the threads of a faulty program and of its versions. The first version to have an event says what it
-/// is like.
+/// Interns the events and threads of a faulty program and its edited versions. The first version that adds an event
+/// determines its attributes.
 class RunEvents {
 public:
   EventId add(RunEvent event);
   const RunEvent &operator[](EventId id) const { return events[id]; }
 
-  /// Returns the bit of the thread with this key. All threads from the 64th on have the same.
+  /// Returns the bit of the thread with this key. All threads from the 64th on share one bit.
   ThreadSet bitOf(llvm::StringRef key, llvm::StringRef shownName);
   bool tellsThreadsApart() const { return threadNames.size() <= 64; }
   /// Lists some threads, as in `Client[0] and Server`.
   std::string nameOf(ThreadSet threads) const;
 
-  /// Lists the events of a run after the names of their threads, and leaves out the middle of a long one.
+  /// Formats the events of a run, each after the names of its threads. Omits the middle of a long run.
   std::string describe(llvm::ArrayRef<EventId> run) const;
 
   const std::shared_ptr<LabelTable> labels = std::make_shared<LabelTable>();

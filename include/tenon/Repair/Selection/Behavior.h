@@ -1,4 +1,4 @@
-//===- tenon/Repair/Selection/Behavior.h - What a change of a system costs -===//
+//===- tenon/Repair/Selection/Behavior.h - Comparing behavior before and after an edit -===//
 
 #ifndef TENON_REPAIR_SELECTION_BEHAVIOR_H
 #define TENON_REPAIR_SELECTION_BEHAVIOR_H
@@ -11,36 +11,37 @@
 
 namespace tenon {
 
-/// What a system does, without the steps into ERROR.
+/// A summary of what a system can do, without the steps into ERROR.
 struct Behavior {
-  /// These count how often each action was seen: `possible` anywhere, `recurring` on a cycle or repeatedly within a
-  /// run, and `lasting` in every terminal set of states.
+  /// How often each action was seen: `possible` counts it anywhere, `recurring` on a cycle or repeatedly within a run,
+  /// and `lasting` in every terminal set of states.
   std::map<LabelId, uint64_t> possible, recurring, lasting;
   llvm::DenseMap<LabelId, unsigned> partners;
   std::optional<BadRun> deadlock;
   bool reachesError = false;
-  bool isComplete = true; ///< All states of the space were seen.
+  bool isComplete = true; ///< True if all states were visited.
   bool isSampled = false;
 
   using Names = std::set<std::string>;
-  Names spinning; ///< These threads can go on for ever by themselves, with nothing but calls and computing.
+  Names spinning; ///< The threads that can loop forever on their own, with only calls and computation.
   // The following are known only if the behavior is complete.
-  Names stuck;   ///< While others go on, these threads can get to where they neither rest nor change anything again.
-  Names varying; ///< These variables have several values.
+  /// The threads that can reach a point after which they neither rest nor change anything, while others continue.
+  Names stuck;
+  Names varying; ///< The variables that take more than one value.
 
-  size_t unvisited = 0; ///< So many places in the threads were not reached.
+  size_t unvisited = 0; ///< The number of thread locations that were not reached.
 };
 
-/// Summarizes a system's behavior by visiting all states, in linear time. If that takes more than `maxWork`
-/// (StateSpace::work) or the budget, it looks at the nearest ones and at a repeatable sample of long runs. Actions and
-/// labels that are `avoided` are not done.
+/// Summarizes a system's behavior by visiting all states, in linear time. If that exceeds `maxWork` (StateSpace::work)
+/// or the budget, uses the states nearest to the start and a deterministic sample of long runs. The `avoided` actions
+/// and labels are never taken.
 Behavior behaviorOf(StateSpace &space, uint64_t maxWork, const Budget &budget,
                     const llvm::DenseSet<LabelId> &avoided = {});
 
-/// This much work covers millions of states and takes a few seconds.
+/// A work limit that covers millions of states and takes a few seconds.
 constexpr uint64_t ThoroughWork = 30'000'000;
 
-/// This much covers some ten thousand states. A system that needs more is compared on a sample, or not at all.
+/// A work limit that covers some ten thousand states. A larger system is compared on a sample, or not at all.
 constexpr uint64_t WholeSystemWork = 3'000'000;
 
 /// Counts the visible runs up to some length that only the first system has (`lost`), that only the second has
@@ -60,19 +61,20 @@ struct RunDifference {
   std::vector<LabelId> steps;
 };
 
-/// Finds a shortest such run, by making both spaces deterministic on the way. There is none if they have the same runs,
-/// or if none shows within `maxWork`. The spaces must share one table of labels.
+/// Finds a shortest run that only one space has, by determinizing both on the fly. Returns nullopt if they have the
+/// same runs, or if none is found within `maxWork`. The spaces must share one label table.
 std::optional<RunDifference> shortestDifference(StateSpace &first, StateSpace &second, uint64_t maxWork);
 
 /// Lists the ways in which a change has made a system worse. Each action is in the first list that applies.
 struct BehaviorChange {
-  std::vector<LabelId> impossible; ///< It can no longer happen.
-  std::vector<LabelId> ceasing;    ///< It can no longer happen again and again.
-  std::vector<LabelId> abandoned;  ///< Fewer processes take part in it.
-  std::vector<LabelId> endangered; ///< It always stayed possible before, but some runs now lose it for good.
+  std::vector<LabelId> impossible; ///< The actions that can no longer happen.
+  std::vector<LabelId> ceasing; ///< The actions that can no longer happen repeatedly.
+  std::vector<LabelId> abandoned; ///< The actions in which fewer processes take part.
+  /// The actions that always remained reachable before, and that some runs now lose forever.
+  std::vector<LabelId> endangered;
   std::optional<BadRun> deadlock;  ///< A deadlock, if the system had none before.
-  bool reachesError = false;       ///< The system can now reach ERROR, and could not before.
-  bool isCertain = true;           ///< All states and values were compared.
+  bool reachesError = false; ///< True if the system can now reach ERROR, and could not before.
+  bool isCertain = true; ///< True if all states and values were compared.
 
   /// Returns a sentence for each finding except `isCertain`, such as `this can no longer happen: enter`.
   std::vector<std::string> describe(const LabelTable &labels) const;
@@ -80,7 +82,7 @@ struct BehaviorChange {
 
 BehaviorChange compare(const Behavior &before, const Behavior &after);
 
-/// Prints a run as `a, b, c`, leaving out the middle of a long one.
+/// Formats a run as `a, b, c`, omitting the middle of a long one.
 std::string describeRun(const BadRun &run, const LabelTable &labels);
 std::string describeSteps(std::vector<llvm::StringRef> steps);
 

@@ -1,7 +1,8 @@
-//===- tenon/Repair/Selection/BriefAnswers.h - Goals beside the one at hand -===//
+//===- tenon/Repair/Selection/BriefAnswers.h - Quick checks of the other goals -===//
 //
-// A bug often lets a counter run away. Its invariant is then violated at once, while a search for deadlock never ends.
-// The removal of traces is written whatever it does to other goals, so it need not wait for these.
+// A bug often lets a counter grow without bound. Its invariant is then violated at once, while a search for deadlock
+// never ends. Trace removal writes its repair whatever the effect on other goals, so it need not wait for their
+// answers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,11 +13,11 @@
 
 namespace tenon {
 
-/// Whether the method removes traces, and the question is about threads whose numbers seem to grow without end.
+/// Returns true if the repair method is trace removal, and the question is about threads whose values seem unbounded.
 bool isAskedBriefly(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings);
 
-/// This is answerOf(). For a question that isAskedBriefly(), the answer is unknown after half a second of processor
-/// time, and has only its verdict and its vacuity.
+/// Like answerOf(), but if isAskedBriefly() holds, gives up after half a second of processor time, and reports only the
+/// verdict and vacuity.
 std::optional<Answer> answerInPassing(const RepairQuestion &question, Lowering &lowering,
                                       const RepairSettings &settings);
 

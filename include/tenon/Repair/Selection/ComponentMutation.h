@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// The search for repairs with the edits of a level of mutation. A repair that does not count is left out unless the
-/// settings allow it.
+/// Searches for repairs with the edits of one mutation level. Omits repairs that make something worse, unless the
+/// settings allow trivial ones.
 llvm::Expected<RepairSearchResult> searchMutations(llvm::StringRef text, llvm::StringRef file,
                                                    const RepairQuestion &question, const RepairSettings &settings,
                                                    const MutationSearchOptions &options, const Budget &budget);

@@ -1,9 +1,10 @@
 //===- tenon/Repair/Selection/ConditionGame.h - Conditions that win a game -===//
 //
-// A condition is made a free choice, and a strategy for the safety game that results is a repair (Jobstmann, Griesmayer
-// and Bloem, "Program Repair as a Game", 2005). The strategy sees only the values of some terms and has no memory,
-// which makes the game NP-complete. So it is solved by counterexamples. Each lost play shows some valuations that must
-// not all be decided as they were. The next strategy is the shortest condition that agrees with none of these plays.
+// A condition is replaced by a nondeterministic choice, and a strategy for the resulting safety game is a repair
+// (Jobstmann, Griesmayer and Bloem, "Program Repair as a Game", 2005). The strategy is memoryless and observes only the
+// values of some terms, which makes the game NP-complete. So the solver is counterexample-guided. Each lost play yields
+// valuations of which at least one must be decided differently. The next strategy is the shortest condition that
+// excludes all lost plays so far.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,23 +16,24 @@
 namespace tenon {
 
 struct ComputedConditions {
-  /// The conditions that no other beats, those that leave most of the behavior as it is first. One beats another if it
-  /// is shorter or keeps more moves of the system, and is worse in neither way.
+  /// The Pareto-optimal conditions, those that preserve most behavior first. One condition dominates another if it is
+  /// shorter or keeps more moves of the system, and is worse in neither respect.
   std::vector<ModelEdit> edits;
-  /// Those that are beaten, in the same order. They are worth a proof only if none of `edits` is a repair.
+  /// The dominated conditions, in the same order. They are worth proving only if none of `edits` is a repair.
   std::vector<ModelEdit> beaten;
-  /// The first aim is a safety game, and it was solved for each written condition and each new guard, with all states.
+  /// True if the first aim is a safety game that was solved on all states, for each written condition and each new
+  /// guard.
   bool isComplete = false;
-  uint64_t work = 0; ///< As StateSpace::work.
+  uint64_t work = 0; ///< The work done, in the units of StateSpace::work.
 };
 
-/// Computes conditions of up to three comparisons that keep the system of the first aim, which is violated, from its
-/// failures. `aims` goes on with the other questions that should hold. The edits are proposals and need a proof,
-/// because a condition may change an alphabet, and other systems are not looked at. If no site can avoid all failures,
-/// each avoids those of one kind, so that several edits together may mend the system.
+/// Computes conditions of up to three comparisons that prevent the failures of `aims[0]`, which is violated. The other
+/// `aims` are questions that should hold too. The edits still need a proof, because a condition may change an alphabet,
+/// and other systems are not examined. If no site can prevent all failures, each prevents those of one kind, so that
+/// several edits together may repair the system.
 ///
-/// It understands deadlock, ERROR, properties, invariants and safety formulas over actions. For other aims, and for
-/// unbounded inputs, it proposes nothing. It stops soon after `maxWork`, or at the end of the budget.
+/// Supports deadlock, ERROR, properties, invariants and safety formulas over actions. Proposes nothing for other aims,
+/// or with unbounded inputs. Stops soon after `maxWork`, or when the budget is exhausted.
 ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, const EditWords &words,
                                      llvm::ArrayRef<RepairQuestion> aims, const RepairSettings &settings,
                                      const Budget &budget, uint64_t maxWork);

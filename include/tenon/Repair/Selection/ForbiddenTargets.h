@@ -7,12 +7,12 @@
 
 namespace tenon {
 
-/// Whether a question is a `reaches` that the model asks only with `expect violated`. In other goals these words mark a
-/// known fault, but here they say that no run should get to the target.
+/// Returns true if the question is a `reaches` goal that the model states only with `expect violated`. On other goals
+/// that clause marks a known fault, but here it means that no run should reach the target.
 bool hasForbiddenTarget(const RepairQuestion &question, const Model &model);
 
-/// Whether a repair for `asked` must not make the target of `other` reachable. Whoever asks to reach a forbidden target
-/// takes such goals for known faults, so then none is protected.
+/// Returns true if a repair for `asked` must not make the target of `other` reachable. If `asked` itself is about a
+/// forbidden target, the user regards such goals as known faults, so none is protected.
 bool mustAvoidTarget(const RepairQuestion &asked, const RepairQuestion &other, const Model &model);
 
 } // namespace tenon

@@ -8,42 +8,42 @@
 
 namespace tenon {
 
-/// The files of a model as one text that means the same, under the name of the main file. A repair edits only the text
-/// that it is given, so this is how it gets at included files. The built-in library and files in other formats stay
-/// included. Comments mark where each file begins, so the text can be taken apart after its definitions have changed.
-/// All operations are linear in the texts, apart from the diffs.
+/// The files of a model, joined into one equivalent text under the name of the main file. A repair edits only the text
+/// that it is given, so this lets it edit included files. The built-in library and files in other formats remain
+/// includes. Comments mark where each file begins, so the text can be split again after editing. All operations take
+/// linear time, apart from the diffs.
 class JoinedSource {
 public:
-  /// The front end has read one file without errors. If that includes no source, text() is its text.
+  /// Requires a front end that has read one file without errors. If that file includes no source, text() is its text.
   explicit JoinedSource(const Frontend &frontend);
 
   const std::string &text() const { return joined; }
   bool hasIncludes() const { return files.size() > 1; }
 
-  /// The main file, as it is in a version of text().
+  /// Returns the main file's part of `version`, which is an edited text().
   std::string mainOf(llvm::StringRef version) const { return split(version).back(); }
-  /// The paths of the included files that a version changes.
+  /// Returns the paths of the included files that `version` changes.
   std::vector<std::string> changedIncludes(llvm::StringRef version) const;
-  /// One diffOfFiles() for all files.
+  /// Returns one diffOfFiles() for all files.
   std::string diff(llvm::StringRef before, llvm::StringRef after) const;
-  /// The file and the line for which a line of a version stands.
+  /// Maps a line of `version` to its file and line.
   SourcePlace placeOfLine(size_t line, llvm::StringRef version) const;
-  /// Makes the result of repairing the version `before` speak of the files: its sources become those of the main file,
-  /// its diffs are about all files, and its numbers of lines count in the files. Its sentences are right already if
+  /// Translates the result of repairing the version `before` back to the separate files: its sources become the main
+  /// file's, its diffs cover all files, and its line numbers refer to the files. Its messages are already right if
   /// RepairSettings::joined was set.
   void separate(Answer &result, llvm::StringRef before) const;
 
 private:
   struct File {
     std::string path, text;
-    std::string mark; ///< It stands in front of the file.
-    /// The `include` and `import` statements that had to change, in their order: what stands for each, and what it was.
+    std::string mark; ///< The marker comment that precedes the file in the joined text.
+    /// The `include` and `import` statements that were rewritten, in order, as pairs of new and original text.
     std::vector<std::pair<std::string, std::string>> statements = {};
   };
 
   std::vector<std::string> split(llvm::StringRef version) const;
 
-  std::vector<File> files; ///< In the order in which their definitions count, so the main file comes last.
+  std::vector<File> files; ///< In the order in which their definitions take effect, so the main file comes last.
   std::string joined;
 };
 

@@ -8,15 +8,15 @@
 
 namespace tenon {
 
-/// What was found for a program, or for a component.
+/// The result of repairing a C program or a component by mutation.
 struct MutationReport {
   struct Repair {
     size_t size = 0, sameRuns = 0, runs = 0;
     std::string cut;
-    std::string source; ///< Of the first file.
-    std::string diff;   ///< Of all files.
+    std::string source; ///< The repaired text of the first file.
+    std::string diff; ///< The diff of all files.
     std::vector<std::string> places, costs;
-    /// A repair of synchronization says in words what it changes, and what has been checked.
+    /// What a synchronization repair changes and what has been checked, in words.
     std::vector<std::string> changes = {}, grounds = {};
   };
   struct Refuted {
@@ -27,25 +27,25 @@ struct MutationReport {
   std::vector<Refuted> refuted;
   std::vector<MutatedFile> files;
   Verdict verdict = Verdict::Unknown; ///< Holds if the input is correct as it is, or with the repairs.
-  std::string summary;                ///< It follows the number of repairs, if there are any.
-  std::vector<std::string> notes;     ///< They stand in front of the repairs.
+  std::string summary; ///< Printed after the number of repairs, if there are any.
+  std::vector<std::string> notes; ///< Printed before the repairs.
   std::vector<std::string> references;
   bool isComplete = false, isVacuous = false;
-  bool isSynchronization = false;     ///< The program has threads, so its statements were edited and no runs compared.
-  size_t tests = 0, failingTests = 0; ///< Where tests are the specification.
+  /// True if the program has threads, so that statements were edited and no runs compared.
+  bool isSynchronization = false;
+  size_t tests = 0, failingTests = 0; ///< Set if tests are the specification.
   size_t finishedSize = 0;
   MutationStatistics statistics;
   std::string system;
   std::string property, component; ///< Empty for a program.
-  size_t trivial = 0;              ///< Candidates that cost too much.
+  size_t trivial = 0; ///< The number of candidates that were rejected because they lose too much.
 
   bool isComponent() const { return !component.empty(); }
 };
 
 /// Adds `file:line` unless it is among the places.
 void addPlace(std::vector<std::string> &places, llvm::StringRef file, unsigned line);
-/// Says what is known of other repairs than those that were found. `limit` describes what ended the search, if
-/// anything.
+/// Describes what is known about repairs beyond those found. `limit` names the limit that ended the search, if any.
 std::string othersOf(const MutationReport &report, const MutationSearchOptions &options, const std::string &limit);
 
 /// Runs searchMutations on a model and builds its report, which refers to the text.

@@ -1,4 +1,4 @@
-//===- tenon/Repair/Selection/MutationSearch.h - What searches by mutation share -===//
+//===- tenon/Repair/Selection/MutationSearch.h - Options and statistics of mutation searches -===//
 
 #ifndef TENON_REPAIR_SELECTION_MUTATIONSEARCH_H
 #define TENON_REPAIR_SELECTION_MUTATIONSEARCH_H
@@ -19,8 +19,8 @@ struct MutationOptions {
 struct MutationSearchOptions {
   MutationOptions mutations;
   size_t maxSize = 2;    ///< The most changes in a repair; 0: no limit.
-  size_t maxRepairs = 0; ///< The search ends after so many; 0: all.
-  bool explain = false;  ///< Keep the places of which a repair must change one, for each refuted candidate.
+  size_t maxRepairs = 0; ///< The search ends after this many repairs; 0: no limit.
+  bool explain = false; ///< If true, each refuted candidate records the places of which a repair must change one.
 };
 
 struct MutationStatistics {
@@ -31,10 +31,10 @@ struct MutationStatistics {
   size_t refutedByRuns = 0; ///< Candidates that an earlier counterexample refuted.
   size_t solverCalls = 0;   ///< Calls of Z3 that check candidates.
   size_t constantCalls = 0; ///< Calls of Z3 that look for constants.
-  size_t undecided = 0;     ///< Candidates about which Z3 does not know.
-  size_t unwritten = 0;     ///< Repairs that cannot be written.
-  size_t artefacts = 0;     ///< Candidates that are right up to the bound, and fail or do not end beyond it.
-  size_t evasions = 0;      ///< Candidates after which no execution gets to some assertion.
+  size_t undecided = 0; ///< Candidates that Z3 could not decide.
+  size_t unwritten = 0; ///< Repairs that cannot be expressed in the source.
+  size_t artefacts = 0; ///< Candidates that are correct up to the bound, but fail or diverge beyond it.
+  size_t evasions = 0; ///< Candidates that make some assertion unreachable.
   double secondsToFirst = 0, seconds = 0;
 };
 

@@ -1,7 +1,7 @@
-//===- tenon/Repair/Selection/Preferences.h - Rules of thumb --------------===//
+//===- tenon/Repair/Selection/Preferences.h - Heuristics for ranking repairs -===//
 //
-// These are all the rules of thumb in the order of repairs. No order finds what an author meant, so a new one belongs
-// here only if it helps at least three models that it was not made for. test/bench/slips.py measures the result.
+// These are all the heuristics that rank repairs. No ranking always finds what the author meant, so add one only if it
+// helps at least three models that it was not designed for. test/bench/slips.py measures the result.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,26 +12,26 @@
 
 namespace tenon {
 
-/// Each member is what speaks against a repair. Revision::rank says where it enters the order.
+/// The penalties of a repair. Revision::rank defines their priority.
 struct Preferences {
-  /// So many actions cannot happen, lack their partner, or are missing although a violated goal waits for them.
+  /// The number of actions that cannot happen, lack their partner, or are missing although a violated goal needs them.
   uint32_t missingActions = 0;
-  /// It counts ERROR and a deadlock that are still there, whether or not a goal asks about them.
+  /// The number of remaining failures (ERROR and deadlock), whether or not a goal asks about them.
   uint32_t failures = 0;
-  /// It counts operations that are no longer called, cases of a violated invariant that are gone, and under a contract
-  /// a variable that never changes.
+  /// The number of operations that are no longer called, of cases of a violated invariant that are gone and, under a
+  /// contract, of variables that never change.
   uint32_t lostWork = 0;
-  /// It is more than one wrong operator, operation or keyword, or two neighbors in the wrong order. A typo bends the
-  /// passing runs too, so it is not measured by their steps.
+  /// True if the edit changes more than one operator, operation or keyword, or the order of two adjacent steps. A typo
+  /// distorts the passing runs too, so its fix is not measured by its distance from them.
   bool exceedsTypo = false;
-  /// It changes values, although the violated goal is there to judge them. Such an edit has the greatest weight.
+  /// True if the edit changes values although the violated goal checks values. Such an edit has the greatest weight.
   bool bendsValues = false;
-  /// It does not put in a step that the model counts on, such as the only receive of a channel. An edit that does is a
-  /// typo, and the first of its weight.
+  /// True unless the edit inserts a step that the model relies on, such as the only receive of a channel. An edit that
+  /// does so counts as fixing a typo, and ranks first among those of its weight.
   bool tiesNoLooseEnd = false;
-  /// So many steps usually stand on the other side of one that is put in.
+  /// The number of steps that elsewhere usually occur on the other side of the inserted step.
   uint32_t misplacedSteps = 0;
-  /// The system differs in so many short runs from what it should be like.
+  /// The number of short runs in which the system differs from the intended behavior.
   double changedRuns = 0;
 };
 

@@ -1,7 +1,7 @@
 //===- tenon/Repair/Selection/RepairSearch.h - The search for repairs -----===//
 //
-// The search for edits (EditSearch.h), with the goals of a model as its judge. An edit is ruled out if a known
-// counterexample is still one, if a short search finds another, or if something has become worse.
+// Runs the search for edits (EditSearch.h), with the goals of a model as its judge. An edit is rejected if a known
+// counterexample still applies, if a short search finds another, or if something has become worse.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,17 +13,17 @@
 
 namespace tenon {
 
-/// A question has this as its property to ask for the default progress test of a file that defines none. An empty
+/// The value of RepairQuestion::property that selects the default progress test of a file that defines none. An empty
 /// property asks that ERROR is unreachable.
 constexpr llvm::StringLiteral DefaultProgress = "progress";
 
 struct RepairSearchOptions {
-  bool editsOtherSide = false;       ///< In `A simulates B`, it is B that is edited.
+  bool editsOtherSide = false; ///< If true, B is edited in `A simulates B`.
   const Answer *asWritten = nullptr; ///< The answer to the question, if the caller has it already.
   unsigned alternatives = 1;         ///< How many repairs are wanted. One that behaves like a better one is left out.
-  unsigned guesses = 1;              ///< As in RepairSettings.
+  unsigned guesses = 1; ///< See RepairSettings::guesses.
   unsigned maxEdits = 3;
-  bool listsAll = false; ///< As in EditSearchOptions. Each repair is certified then, and not only the first.
+  bool listsAll = false; ///< See EditSearchOptions::listsAll. Also certifies every repair, not only the first.
   std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If it is empty, all are tried.
 };
 
@@ -33,9 +33,9 @@ struct RepairSearchResult : EditSearchResult {
   std::vector<std::string> editable; ///< The definitions that were tried.
 };
 
-/// Fails if the text or the question is wrong. The limits count work, so the result is the same on every machine,
-/// unless the budget ends or a proof about unbounded data takes seconds. At the end of the budget, the repairs that are
-/// proved by then are returned without a certificate.
+/// Searches for repairs of the question. Fails if the text or the question is invalid. The limits count work, so the
+/// result is the same on every machine, unless the budget ends or a proof about unbounded data takes seconds. If the
+/// budget ends, returns the repairs proved so far, without a certificate.
 llvm::Expected<RepairSearchResult> searchRepairs(llvm::StringRef text, llvm::StringRef file,
                                                  const RepairQuestion &question, const RepairSettings &settings,
                                                  const RepairSearchOptions &options, const Budget &budget);

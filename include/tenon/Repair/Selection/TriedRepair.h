@@ -1,4 +1,4 @@
-//===- tenon/Repair/Selection/TriedRepair.h - Judging a fix that a person has made -===//
+//===- tenon/Repair/Selection/TriedRepair.h - Judging a fix that the user supplies -===//
 
 #ifndef TENON_REPAIR_SELECTION_TRIEDREPAIR_H
 #define TENON_REPAIR_SELECTION_TRIEDREPAIR_H
@@ -10,7 +10,7 @@ namespace tenon {
 /// A whole new version of a model. It is read as if it stood in the model's place, so it includes the same files.
 struct TriedText {
   llvm::StringRef text;
-  llvm::StringRef name; ///< Its errors are reported under this name.
+  llvm::StringRef name; ///< The file name under which errors in the text are reported.
 };
 
 /// Judges a new version, and answers as repairSource() does. The verdict is Violated if the version is rejected, and

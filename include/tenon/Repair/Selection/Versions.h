@@ -1,4 +1,4 @@
-//===- tenon/Repair/Selection/Versions.h - A model with an edit -----------===//
+//===- tenon/Repair/Selection/Versions.h - Incremental compilation of an edited model -===//
 
 #ifndef TENON_REPAIR_SELECTION_VERSIONS_H
 #define TENON_REPAIR_SELECTION_VERSIONS_H
@@ -12,20 +12,20 @@
 
 namespace tenon {
 
-/// Which definitions of a model mention which.
+/// The dependency graph of a model's definitions: which ones mention which.
 class Mentions {
 public:
   explicit Mentions(const LoadedModel &loaded);
 
-  /// Returns the name and all definitions that it is built from, apart from those that are left out and their parts.
+  /// Returns `name` and its transitive dependencies, without descending into those that `isLeftOut` selects.
   llvm::StringSet<> partsOf(llvm::StringRef name, llvm::function_ref<bool(llvm::StringRef)> isLeftOut = {}) const;
-  /// Returns the name and all definitions that are built from it. Any definition may use a channel.
+  /// Returns `name` and all definitions that transitively depend on it. Any definition may use a channel.
   const llvm::StringSet<> &usersOf(llvm::StringRef name);
-  /// Returns the users of the definitions in which these changes lie.
+  /// Returns usersOf() all definitions that contain one of the changes.
   llvm::StringSet<> changedBy(LoadedModel &loaded, llvm::ArrayRef<SourceEdit> changes);
 
   size_t countTokens(const ast::Definition &definition) const { return tokenCounts.lookup(&definition); }
-  /// Numbers the words of the model in the order in which they first occur. Any other word comes last.
+  /// Returns the rank of a word by its first occurrence in the model. Words that do not occur come last.
   size_t positionOf(llvm::StringRef word) const;
 
 private:
@@ -38,23 +38,23 @@ private:
 /// them are compiled again.
 class ModelVersion {
 public:
-  /// Each search and composition in it ends after `maxStates`. `outer` must outlive the version. If it upsets the
-  /// balance of the `locks`, it is only parsed.
+  /// `maxStates` limits each search and composition in this version. `outer` must outlive it. If the changes unbalance
+  /// one of the `locks`, the version is only parsed.
   ModelVersion(LoadedModel &base, Mentions &mentions, llvm::ArrayRef<SourceEdit> changes,
                const RepairSettings &settings, const Budget &outer, uint64_t maxStates,
                const LockBalance *locks = nullptr);
 
-  /// Null if the text has an error, or upsets a lock.
+  /// Returns null if the text has an error or unbalances a lock.
   Lowering *lowering() { return lowerer && !diagnostics.hasErrors() ? &*lowerer : nullptr; }
-  /// Whether a component has begun to use shared variables in a step in which it communicates, calls or locks. The
-  /// language allows that, but a real thread has such a step only if its author says so.
+  /// Returns true if a component now uses shared variables in a step that also communicates, calls or locks. The
+  /// language allows that, but a real thread has such an atomic step only if its author says so.
   bool joinsSharedWithPartner(const Model &base) const;
-  /// The message of the first error, or nothing if there is none.
+  /// Returns the message of the first error, or an empty string.
   std::string firstError() const;
 
   llvm::StringSet<> changed;
   bool upsetsLock = false;
-  uint64_t work = 0; ///< As StateSpace::work.
+  uint64_t work = 0; ///< The work done, in the units of StateSpace::work.
 
 private:
   llvm::SourceMgr sources;

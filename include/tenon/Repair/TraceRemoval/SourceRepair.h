@@ -1,7 +1,7 @@
 //===- tenon/Repair/TraceRemoval/SourceRepair.h - Repairs as edits of the source -===//
 //
-// A repair is written into the user's own text. A constraint goes where it belongs and nothing else is touched; where
-// the text has no place for a change, the component is printed anew as an automaton.
+// A repair is written into the user's own text by inserting constraints, and nothing else is touched. If the text has
+// no place for a change, the whole component is printed again as an automaton.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,21 +15,20 @@
 
 namespace tenon {
 
-/// The text of one component.
+/// Maps the repairs of one lowered component to edits of its source text.
 class ComponentText {
 public:
   /// `program` is the component as it was lowered into a system; its positions must be in `buffer`.
   ComponentText(const Program &program, const ComponentModel &component, llvm::StringRef buffer);
 
-  /// Whether a constraint can be written where control is at this location. It can stand before a statement that is not
-  /// a loop or, in the automaton form, after each action that leads there.
+  /// Returns true if a constraint can be inserted at this control location: before a statement that is not a loop or,
+  /// in the automaton form, after each action that leads there.
   bool hasPlaceFor(Location location) const;
-  /// Whether a constraint can be written so that it guards only these actions, which begin at one location. It can
-  /// stand before a statement, including the first one of a `select` branch, or before the action in the automaton
-  /// form.
+  /// Returns true if a constraint can be inserted that guards only these actions, which start at one location. It can
+  /// precede a statement, including the first one of a `select` branch, or the action in the automaton form.
   bool hasPlaceBefore(llvm::ArrayRef<ProgramTransition> actions) const;
 
-  /// The edits that make the repair; nullopt if it needs more than constraints at such places.
+  /// Returns the edits that implement the repair, or nullopt if it needs more than constraints at such places.
   std::optional<std::vector<SourceEdit>> edits(const ComponentRepair &repair,
                                                llvm::ArrayRef<ProgramVariable> variables) const;
 

@@ -1,7 +1,7 @@
-//===- tenon/Repair/TraceRemoval/TraceRemoval.h - The paper's loop on a text -===//
+//===- tenon/Repair/TraceRemoval/TraceRemoval.h - Assume-guarantee repair of a source text -===//
 //
-// These functions lower a system of a model, run the loop of AssumeGuaranteeRepair.h on one of its components, and put
-// what comes of it into the user's words. They do not judge whether a repair is worth having.
+// These functions lower a system of a model, run the loop of the paper cited in AssumeGuaranteeRepair.h on one of its
+// components, and express the result in the source language. They do not judge whether a repair is useful.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +14,7 @@
 
 namespace tenon {
 
-/// A component cannot be repaired, and the cause may be that another file defines it.
+/// The error for a component that cannot be repaired, possibly because another file defines it.
 class NotInFileError : public llvm::ErrorInfo<NotInFileError, llvm::StringError> {
 public:
   static inline char ID = 0;
@@ -22,7 +22,8 @@ public:
       : ErrorInfo(text, std::make_error_code(std::errc::invalid_argument)) {}
 };
 
-/// Whose traces are removed, and for what. The model must have the system and the property.
+/// The component whose error traces are removed, and the property that defines them. The model must have the system and
+/// the property.
 struct RemovalQuestion {
   std::string system;
   /// A definition, or the name of one of its copies in the system. Empty: the first one that may be edited.
@@ -31,21 +32,21 @@ struct RemovalQuestion {
   ConstraintReading reading;
 };
 
-/// What the loop can work on in a system.
+/// The parts of a system that the repair loop can work on.
 struct RemovalScope {
   std::vector<std::string> editable; ///< The definitions of components that the text may change.
-  bool isAsInPaper = true;           ///< The system has neither priority nor constructs beyond the paper's programs.
+  bool isAsInPaper = true; ///< True if the system has neither priority nor constructs beyond the paper's programs.
 };
 
 /// Lowers the system. Fails if that fails, or if the question's component is unknown or may not be edited.
 llvm::Expected<RemovalScope> scopeOfRemoval(LoadedModel &loaded, const RemovalQuestion &question);
 
-/// What has been learned about a component.
+/// The outcome of learning an assumption about a component.
 struct LearnedProof {
-  std::string component; ///< The name of its definition.
-  uint64_t states = 0;   ///< The component has so many, with its repairs.
+  std::string component; ///< The name of the component's definition.
+  uint64_t states = 0; ///< The number of states of the component, including its repairs.
   uint64_t membershipQueries = 0, equivalenceQueries = 0;
-  std::optional<AssumptionReport> assumption; ///< There is none if the loop has not come to a proof by one.
+  std::optional<AssumptionReport> assumption; ///< Empty if the loop did not reach a proof with an assumption.
 };
 
 /// Learns an assumption about the question's component, and repairs nothing. Returns nullopt where scopeOfRemoval()
@@ -56,14 +57,14 @@ std::optional<LearnedProof> learnProof(LoadedModel &loaded, const RemovalQuestio
 /// A model in which a component was changed.
 struct RepairedText {
   std::string text;
-  std::vector<std::string> changes = {}; ///< In words.
-  bool rejects = false;                  ///< States that accepted do not any more.
+  std::vector<std::string> changes = {}; ///< Descriptions of the changes.
+  bool rejects = false; ///< True if some accepting states have become rejecting.
 };
 
 struct RemovalOptions {
-  AgrOptions loop; ///< The places that a text has for constraints are filled in.
+  AgrOptions loop; ///< removeTraces() fills in the places where the text can take constraints.
   SemaOptions sema;
-  bool allowTrivial = false; ///< A component that has nothing left to do is written, too.
+  bool allowTrivial = false; ///< If true, a repair is written even if it leaves the component nothing to do.
 };
 
 struct RemovalResult {
@@ -72,22 +73,22 @@ struct RemovalResult {
   LearnedProof proof;
   std::vector<RepairStepReport> steps;
   std::vector<std::string> details;    ///< A sentence for each step.
-  std::vector<std::string> cycle;      ///< The steps that error traces repeat, if there is no end to them.
+  std::vector<std::string> cycle; ///< The steps that the error traces repeat, if there are infinitely many.
   std::optional<RepairedText> written; ///< The repair, if there is one. The caller has to prove and certify it.
-  std::string unwritable;              ///< Why the definition has no words for the repair, if it has none.
+  std::string unwritable; ///< Why the repair cannot be expressed in the definition, if it cannot.
 };
 
-/// Takes error traces out of the question's component, and writes what remains into its definition. Several copies of
-/// a definition lose one trace in a round, and then the text is read again, at most 60 times. Reading and writing end
-/// with `budget`, and the loop ends with `limits`. Fails as scopeOfRemoval() does.
+/// Removes error traces from the question's component, and writes the result into its definition. If the definition has
+/// several copies, each iteration removes one trace and parses the text again, at most 60 times. `budget` limits
+/// parsing and writing, and `limits` the loop. Fails as scopeOfRemoval() does.
 ///
-/// In a system with constructs beyond the paper's, a component gets guards, and no assumption is learned. That lists
-/// the states of the whole, up to a million or the limit of the budget.
+/// In a system with constructs beyond the paper's, the component gets guards, and no assumption is learned. This
+/// enumerates the states of the whole system, up to a million or the limit of the budget.
 llvm::Expected<RemovalResult> removeTraces(llvm::StringRef text, llvm::StringRef file, const RemovalQuestion &question,
                                            const RemovalOptions &options, const Budget &budget, const Budget &limits);
 
-/// The conditions that abduction finds for a few error traces of the question's component, in its own names. There are
-/// none where the paper's loop does not apply.
+/// Returns the conditions that abduction finds for a few error traces of the question's component, in the component's
+/// own names. Returns none if the paper's loop does not apply.
 std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQuestion &question, const Budget &budget);
 
 } // namespace tenon

@@ -7,7 +7,8 @@
 
 namespace tenon::logs {
 
-/// The program under test. Its errors are clauses, such as "the program has exited with the code 3".
+/// The interface to the program under test. Its error messages are clauses, such as "the program has exited with the
+/// code 3".
 class Adapter {
 public:
   virtual ~Adapter() = default;
@@ -15,12 +16,12 @@ public:
   virtual llvm::Error restart() = 0;
   /// Sends a line and returns the reply. If none comes in time, the code of the error is `timed_out`.
   virtual llvm::Expected<std::string> exchange(llvm::StringRef line) = 0;
-  /// Closes the program's input, and says whether it has ended in time. It fails unless the exit code is 0.
+  /// Closes the program's input, and returns whether it exited in time. Fails unless the exit code is 0.
   virtual llvm::Expected<bool> finish() = 0;
 };
 
 struct DriveOptions {
-  uint64_t calls = 100'000; ///< No test begins after so many inputs.
+  uint64_t calls = 100'000; ///< No new test begins after this many inputs.
   uint64_t seed = 1;
   std::string repeat;            ///< A log or a JSON report of `check`, whose inputs are the only ones to send.
   std::string testName = "test"; ///< What messages call the log of a failing test.
@@ -32,8 +33,8 @@ struct DriveResult {
   std::string system;
   Answer answer = Answer::Passed;
   std::string reason;
-  uint64_t tests = 0, calls = 0; ///< Those that only shorten a test do not count.
-  /// The size of the model between inputs, or 0 if it is too large, and the transitions that got a test of their own.
+  uint64_t tests = 0, calls = 0; ///< The totals, without those made only to shrink a failing test.
+  /// The model's size between inputs (0 if it is too large), and the number of transitions that got their own test.
   uint64_t states = 0, transitions = 0, tested = 0;
   std::string test; ///< The failing test as a log. If it needs a reset at its end, that is its last line.
   std::vector<std::string> notes;
@@ -46,9 +47,10 @@ struct DriveResult {
   }
 };
 
-/// Runs tests until one fails, and shortens that. In a small model, each transition gets tests that go on with inputs
-/// which tell its target from the other states, as in the Wp-method. The other calls go to random runs. It fails if the
-/// model has no inputs, if the program cannot be started, or if the log to repeat does not fit.
+/// Runs tests until one fails, and shrinks that test. In a small model, each transition gets tests that continue with
+/// inputs that distinguish its target from the other states, as in the Wp-method. The remaining calls go to random
+/// runs. Fails if the model has no inputs, if the program cannot be started, or if the log to repeat does not fit the
+/// model.
 llvm::Expected<DriveResult> drive(Follower &follower, Adapter &adapter, const DriveOptions &options);
 
 } // namespace tenon::logs

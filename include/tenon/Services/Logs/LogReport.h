@@ -25,9 +25,9 @@ void writeLogText(const LogReport &report, const ReportOptions &options, llvm::r
 void writeLogJson(const LogReport &report, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                   llvm::raw_ostream &os);
 
-/// The line that tells of LogResult::error.
+/// Formats LogResult::error as one line.
 std::string errorText(const PlacedDiagnostic &error);
-/// A result in the form that the page and the library take. The log stands in the place of a property.
+/// Converts a result to an Answer, for the HTML page and the library API. The log takes the place of the property.
 Answer answerOf(const LogResult &result);
 
 } // namespace tenon::logs

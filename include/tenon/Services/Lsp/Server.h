@@ -3,10 +3,10 @@
 // The server answers an editor's questions about models and C programs while they are written, by the language server
 // protocol (version 3.17) on a pair of streams, or message by message.
 //
-// The server itself reads, parses and resolves names; that is linear. All that may take long or run out of memory, the
-// analysis among it, is done by workers (Support/Host/Worker.h), which are copies of the server with the text as it
-// was: they can be abandoned at any time, and if one breaks down the server goes on. An edit cancels the work on the
-// previous text. There are no threads.
+// The server itself only reads, parses and resolves names, which takes linear time. Whatever may take long or run out
+// of memory, including semantic analysis, runs in workers (Support/Host/Worker.h). A worker is a copy of the server
+// with a snapshot of the text. It can be abandoned at any time, and the server survives its crash. An edit cancels the
+// work on the previous text. There are no threads.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,8 +29,8 @@ namespace tenon::lsp {
 struct ServerOptions {
   WorkspaceOptions workspace;
   double checkSeconds = 60; ///< The time limit for a check or a repair that the user asked for.
-  double lookSeconds = 2;   ///< The time limit for information shown unasked: sizes and warnings of lowering.
-  double maxMemory = 4;     ///< GiB, of one worker.
+  double lookSeconds = 2; ///< The time limit for automatic information: sizes, and the warnings of lowering.
+  double maxMemory = 4; ///< The memory limit of one worker, in GiB.
   std::optional<uint64_t> searchStates; ///< The state limit for each search of a check.
 };
 
@@ -39,19 +39,19 @@ struct ServerOptions {
 bool serve(std::FILE *input, int output, const ServerOptions &options);
 
 class Session;
-/// Takes a message to the client. It returns false if nobody listens any more.
+/// Sends a message to the client. Returns false if the client no longer listens.
 using MessageSink = std::function<bool(const llvm::json::Value &)>;
 
-/// The same server for a host that must not wait, such as a browser.
+/// The language server with a non-blocking interface, for a host such as a browser.
 class Server {
 public:
   Server(const ServerOptions &options, MessageSink sink);
   ~Server();
 
-  /// Takes the JSON text of one message. It is answered by work().
+  /// Queues the JSON text of one message, which work() will answer.
   void receive(llvm::StringRef content);
-  /// Does all that is due. It has to be called again after a message, when a worker has said something, and at the
-  /// latest after the milliseconds that it returns, unless that is -1.
+  /// Does all pending work. Call it again after a message, after output from a worker, and at the latest after the
+  /// number of milliseconds that it returns, unless that is -1.
   int work();
 
 private:
