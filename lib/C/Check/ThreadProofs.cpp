@@ -1,4 +1,4 @@
-//===- ThreadProofs.cpp - The provers beside the direct search ------------===//
+//===- ThreadProofs.cpp - Running the provers alongside the thread search -===//
 
 #include "ThreadProofs.h"
 

@@ -1,4 +1,4 @@
-//===- ThreadProofs.h - The provers beside the direct search --------------===//
+//===- ThreadProofs.h - Running the provers alongside the thread search ---===//
 
 #ifndef TENON_LIB_C_CHECK_THREADPROOFS_H
 #define TENON_LIB_C_CHECK_THREADPROOFS_H
@@ -7,8 +7,8 @@
 
 namespace tenon::seq {
 
-/// Runs searchThreads(). The engines for data get `safety` if that leaves it unknown, and now and then during a long
-/// search, which may never end.
+/// Runs searchThreads(), and tries the provers on `safety` if the search leaves it unknown. They also get turns during
+/// a long search, which might never end.
 ProgramAnswers searchAndProve(const Program &program, const llvm::SourceMgr &sources, const ProgramOptions &options,
                               const ThreadOptions &searching, const Budget &budget);
 

@@ -17,8 +17,8 @@
 
 namespace tenon::seq::bitcode {
 
-/// Reads a module, in which any two accesses to one run of bit fields then overlap. `layouts` is what Clang has printed
-/// while it wrote `bitcode`. The time is linear, and the errors are those of LLVM's reader.
+/// Parses a module, and makes any two accesses to one run of bit fields overlap. `layouts` is what Clang printed while
+/// it wrote `bitcode`. Takes linear time, and fails only if LLVM's reader does.
 llvm::Expected<std::unique_ptr<llvm::Module>>
 parseWithBitFieldRuns(llvm::MemoryBufferRef bitcode, llvm::StringRef layouts, llvm::LLVMContext &context);
 

@@ -11,29 +11,31 @@
 
 namespace tenon::seq::bitcode {
 
-/// A module depends on a library of this name if NDEBUG would have turned some of its assertions off.
+/// A dependent-library name that marks a module in which NDEBUG would have disabled some assertions.
 constexpr llvm::StringLiteral MarkOfNdebug = "tenon-ndebug";
 
-/// What Clang has made of one file.
+/// Clang's output for one file.
 struct Compilation {
-  std::unique_ptr<llvm::MemoryBuffer> bitcode = nullptr; ///< It is null after errors.
+  std::unique_ptr<llvm::MemoryBuffer> bitcode = nullptr; ///< The bitcode, or null after errors.
   std::string messages;
-  std::vector<std::string> ownFiles = {}; ///< The file and those of its headers that are not of the system.
+  std::vector<std::string> ownFiles = {}; ///< The file and its headers, except system headers.
   std::string layouts = {};               ///< Clang's description of the structs in the bitcode.
 };
 
-/// Runs Clang, which answers through pipes. So a full disk cannot pass for an error in the program.
+/// Runs Clang and reads its output through pipes, so a full disk cannot be mistaken for an error in the program.
 class ClangProcess {
 public:
-  /// With `isRelease`, NDEBUG turns assertions off.
+  /// If `isRelease` is true, NDEBUG disables assertions.
   ClangProcess(const ClangInstallation &clang, const Budget &budget, bool isRelease = false);
 
-  /// `texts` are read instead of the files with these paths. The error is about the process, and not about the text.
+  /// Compiles a unit, reading `texts` in place of the files with those paths. Returns an error only if the process
+  /// itself fails.
   llvm::Expected<Compilation> compile(const TranslationUnit &unit, const std::map<std::string, std::string> &texts);
-  /// The preprocessed unit with its definitions and line markers, as far as Clang comes. Errors are left to compile().
+  /// Returns the preprocessed unit with its macro definitions and line markers, as far as Clang gets. Errors in the
+  /// source are left to compile().
   llvm::Expected<std::string> listDefinitions(const TranslationUnit &unit,
                                               const std::map<std::string, std::string> &texts);
-  /// The text is read with the flags of the unit, but not in its folder.
+  /// Preprocesses a text with the flags of the unit, but outside the unit's folder.
   llvm::Expected<PreprocessedText> preprocess(TranslationUnit unit, llvm::StringRef text);
 
 private:
@@ -44,7 +46,7 @@ private:
   const ClangInstallation &clang;
   const Budget &budget;
   const bool isRelease;
-  TemporaryFolder folder; ///< It has Tenon's headers, and the texts that Clang reads instead of files.
+  TemporaryFolder folder; ///< Holds Tenon's headers, and the texts that Clang reads in place of files.
 };
 
 } // namespace tenon::seq::bitcode

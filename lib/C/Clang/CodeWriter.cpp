@@ -1,4 +1,4 @@
-//===- CodeWriter.cpp - The instructions of one function ------------------===//
+//===- CodeWriter.cpp - Emitting the bytecode of one function -------------===//
 
 #include "CodeWriter.h"
 

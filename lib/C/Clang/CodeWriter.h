@@ -1,4 +1,4 @@
-//===- CodeWriter.h - The instructions of one function --------------------===//
+//===- CodeWriter.h - Emitting the bytecode of one function ---------------===//
 
 #ifndef TENON_LIB_C_CLANG_CODEWRITER_H
 #define TENON_LIB_C_CLANG_CODEWRITER_H
@@ -14,19 +14,19 @@ namespace tenon::seq::bitcode {
 using bytecode::Code;
 using bytecode::Register;
 
-/// A register, with the type as which it holds its value.
+/// A register, with the type of the value that it holds.
 struct Operand {
   Register in = None;
   ScalarType type;
 };
 
-/// Appends the bytecode of a function. Only one may be at work at a time.
+/// Appends the bytecode of one function. Only one CodeWriter may be active at a time.
 class CodeWriter {
 public:
   using Label = uint32_t;
 
   CodeWriter(ProgramTranslator &whole, FunctionId function);
-  /// Gives the jumps their targets, and the function its routine.
+  /// Resolves the labels of all jumps, and records the function's routine.
   void finish();
 
   Register newRegister() { return registers++; }
@@ -35,9 +35,9 @@ public:
   bool isPlaced(Label label) const { return labels[label] != None; }
   bytecode::Address here() const { return static_cast<bytecode::Address>(whole.code.instructions.size()); }
 
-  /// The target of the instruction is a label.
+  /// Appends an instruction, whose `target` is a Label.
   void emit(bytecode::Instruction instruction);
-  /// The same with a new register for the result.
+  /// Appends an instruction, and returns a new register with its result.
   Register produce(bytecode::Instruction instruction);
   Register give(bytecode::Value value);
   Register constant(int64_t number) { return give({number}); }
@@ -45,28 +45,30 @@ public:
   void jumpUnless(Register condition, Label target) {
     emit({.code = Code::Branch, .target = target, .from = {condition}});
   }
-  /// No run goes on from here, because what is described so is not modelled.
+  /// Emits an instruction that cuts off every run, because the described feature is not modelled.
   void cutOff(const llvm::Twine &description);
 
-  /// Arithmetic wraps around. A comparison gives a truth value, and all other operators the type of their operands.
+  /// Emits an operator, with wrapping arithmetic. A comparison gives a truth value, and any other operator its
+  /// operands' type.
   Register compute(Op op, ScalarType type, llvm::ArrayRef<Register> operands);
   Register convert(Operand value, ScalarType to, bytecode::Narrowing narrowing = bytecode::Narrowing::Rounds);
   Register choose(Register condition, Register ifTrue, Register ifFalse);
-  /// The result may reach all of its object, and need not lie within it.
+  /// Emits an unchecked pointer offset. The result may access its whole object, and need not lie within it.
   Register moved(Register pointer, int64_t bytes);
-  /// Which of the bytes that are loaded need a value.
+  /// Which of the loaded bytes must be initialized.
   enum class Needs : uint8_t { All, Some, None };
   Register load(Register pointer, Part part, Needs needs = Needs::All);
   void store(Register pointer, Part part, Register value);
   Register primitive(ThreadPrimitive which, bytecode::MemoryOrder order = bytecode::MemoryOrder::Sequential);
 
-  /// Converts the arguments to the types of the parameters. Further ones are left out, and missing ones are 0.
+  /// Emits a call, converting the arguments to the parameter types. Extra arguments are dropped, and missing ones are
+  /// 0.
   Operand call(const LibraryLinker::Callee &callee, llvm::ArrayRef<Operand> arguments, bool isUsed);
-  /// The library has to have this function.
+  /// Emits a call of a library function, which must exist.
   Operand callLibrary(llvm::StringRef name, llvm::ArrayRef<Operand> arguments, bool isUsed = true);
 
-  llvm::SMRange range;     ///< Of the instructions that follow,
-  StmtId statement = None; ///< and the statement that they are a part of.
+  llvm::SMRange range; ///< The source range of the instructions emitted next.
+  StmtId statement = None; ///< The statement that those instructions belong to.
 
 private:
   ProgramTranslator &whole;

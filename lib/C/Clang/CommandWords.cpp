@@ -1,4 +1,4 @@
-//===- CommandWords.cpp - The words of a compiler's command ---------------===//
+//===- CommandWords.cpp - Splitting a compile command into arguments ------===//
 
 #include "tenon/C/Clang/ClangReader.h"
 

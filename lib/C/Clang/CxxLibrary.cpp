@@ -1,7 +1,7 @@
-//===- CxxLibrary.cpp - What libstdc++ does not have in its headers -------===//
+//===- CxxLibrary.cpp - Models of the compiled part of libstdc++ ----------===//
 //
-// Nearly all of the library of C++ is templates, which Clang compiles with the program. These texts stand for the rest,
-// and are written as those of SystemLibrary.cpp are. They see an object as a row of pointers.
+// Nearly all of the C++ library is templates, which Clang compiles with the program. These models replace the rest, and
+// follow the conventions of SystemLibrary.cpp. They treat an object as an array of pointers.
 //
 //===----------------------------------------------------------------------===//
 

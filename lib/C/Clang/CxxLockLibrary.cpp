@@ -1,8 +1,8 @@
 //===- CxxLockLibrary.cpp - The rules of C++ for its locks ----------------===//
 //
-// POSIX lets a thread try a mutex that it holds, and take a lock for reading twice. In C++ a thread that owns a mutex
-// in any mode must not ask for it again, unless the mutex is recursive. So where the headers of libstdc++ call the
-// function `f` of pthreads, they get `__cxx_f` if there is one. The texts are written as those of CxxLibrary.cpp are.
+// POSIX lets a thread try a mutex that it holds, and take a read lock twice. In C++, a thread that owns a mutex in any
+// mode must not request it again, unless the mutex is recursive. So where the headers of libstdc++ call the pthreads
+// function `f`, they get `__cxx_f` if there is one. The models follow the conventions of CxxLibrary.cpp.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
 //===- DebugModeLibrary.cpp - The debug mode of libstdc++ -----------------===//
 //
-// With _GLIBCXX_DEBUG, the headers test each use of an iterator. These texts stand for the compiled part of that mode,
-// and are written as those of CxxLibrary.cpp are.
+// With _GLIBCXX_DEBUG, the headers check each use of an iterator. These models replace the compiled part of that mode,
+// and follow the conventions of CxxLibrary.cpp.
 //
 // libstdc++ keeps the iterators of a container in lists, under a lock. Threads that only read a container would then
 // depend on each other, and states would differ in the order of the lists. So here an iterator only holds a mark, which

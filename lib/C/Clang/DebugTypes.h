@@ -1,6 +1,7 @@
 //===- DebugTypes.h - The types of the source, from debug information -----===//
 //
-// The machine needs no types to run a program. Reports name a byte by them, as in `queue.head` or `heap1.next`.
+// The machine runs a program without types. They serve only to name bytes in reports, as in `queue.head` or
+// `heap1.next`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,22 +20,22 @@ class DebugTypes {
 public:
   DebugTypes(Program &program, SourceMap &sources);
 
-  /// The layout of a type, which has at least one byte. A union is taken for its largest member, and the members of
-  /// classes of the system have no names.
+  /// Returns the layout of a type, with at least one byte. A union is treated as its largest member, and the members of
+  /// system classes are unnamed.
   TypeId layoutOf(const llvm::DIType *type);
-  /// A row of so many bytes, at least one.
+  /// Returns the type of an array of `count` bytes, with at least one.
   TypeId bytes(int64_t count) { return arrayOf(character, std::max<int64_t>(count, 1)); }
-  /// The machine does not look at what a pointer points to, so all have this type.
+  /// Returns the one type of all pointers, since the machine ignores pointee types.
   ScalarType pointer() const { return ScalarType::pointer(character); }
 
-  /// The number or pointer that begins at a byte of a row of this type. It is null if that is not certain.
+  /// Returns the scalar type that begins at a byte offset in an array of `type`, or null if that is uncertain.
   static const llvm::DIType *scalarAt(const llvm::DIType *type, int64_t byte);
-  /// It is null unless the type is a pointer or a reference to something with a size.
+  /// Returns the target type of a pointer or reference, or null if there is none or it has no size.
   static const llvm::DIType *pointeeOf(const llvm::DIType *type);
-  /// Whether a class has a member or a virtual table, be it in a base class.
+  /// Returns true if a class or one of its bases has a data member or a vtable.
   static bool holdsData(const llvm::DICompositeType &record);
-  /// Where the parts of a class begin that are declared after the member or the base at a byte. If several lie there,
-  /// the last one counts. All bytes of the class from there on belong to such parts.
+  /// Returns the offset of the members and bases that are declared after the one at `byte` (the last one, if several
+  /// start there). All bytes of the class from that offset on belong to such later parts.
   static std::optional<int64_t> startOfLaterParts(const llvm::DICompositeType &record, int64_t byte, bool isMember);
 
 private:

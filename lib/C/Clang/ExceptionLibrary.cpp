@@ -1,9 +1,9 @@
-//===- ExceptionLibrary.cpp - Exceptions, and the standard classes of them ===//
+//===- ExceptionLibrary.cpp - Models of the C++ exception runtime ---------===//
 //
-// The texts are written as those of SystemLibrary.cpp are. An exception has a header with its type, its destructor and
-// the number of its owners. These are the flight, each handler at work and each `std::exception_ptr`, and they point to
-// the header. That is a block of its own, so that no index of the program reaches it. Clang looks for a thrown pointer
-// 32 bytes behind what a landing pad gets, so the header keeps it there.
+// The models follow the conventions of SystemLibrary.cpp. An exception has a header with its type, its destructor and a
+// reference count. The throw in progress, each active handler and each `std::exception_ptr` hold a reference, and point
+// to the header. The header is a separate block, so that no index of the program reaches it. Clang looks for a thrown
+// pointer 32 bytes after what a landing pad receives, so the header stores it there.
 //
 //===----------------------------------------------------------------------===//
 

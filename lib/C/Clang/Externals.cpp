@@ -1,4 +1,4 @@
-//===- Externals.cpp - What stands for a function without a body ----------===//
+//===- Externals.cpp - Models of external functions -----------------------===//
 
 #include "Externals.h"
 

@@ -1,7 +1,7 @@
 //===- FileLibrary.cpp - Pipes and event counters -------------------------===//
 //
-// Threads use these two kinds of files to wake each other. The texts are written as those of SystemLibrary.cpp are. A
-// descriptor leads to a channel, which has its bytes or its count, and the number of its open ends.
+// Threads use these two kinds of files to wake each other. The models follow the conventions of SystemLibrary.cpp. A
+// descriptor refers to a channel, which holds its bytes or its count, and the number of its open ends.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- FunctionTranslator.cpp - Values and control ------------------------===//
+//===- FunctionTranslator.cpp - Translating values and control flow -------===//
 
 #include "FunctionTranslator.h"
 

@@ -1,7 +1,7 @@
-//===- FunctionTranslator.h - A function of LLVM to bytecode --------------===//
+//===- FunctionTranslator.h - Translating an LLVM function to bytecode ----===//
 //
-// The bitcode is not optimized, so each access of the source is still there. A local variable whose address is never
-// taken becomes a register, and each other one an object for as long as Clang says that it lives.
+// The bitcode is not optimized, so it has every access of the source. A local variable whose address is never taken
+// becomes a register. Any other becomes an object, with the lifetime that Clang gives it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +15,7 @@
 
 namespace tenon::seq::bitcode {
 
-/// It is null for what the compiler has made.
+/// Returns the debug information of a global, or null if the compiler generated it.
 const llvm::DIGlobalVariable *debugInfoOf(const llvm::GlobalVariable &global);
 
 class FunctionTranslator {
@@ -28,14 +28,15 @@ private:
   using Label = CodeWriter::Label;
   struct Local {
     VarId variable = None;
-    Register in = None; ///< It holds the value if that needs no object, and else a pointer to the object.
+    Register in = None; ///< Holds the value if `isInRegister`, and otherwise a pointer to the object.
     const llvm::DIType *type = nullptr;
     bool isInRegister = false;
-    bool hasMarks = false; ///< Its life lies between two intrinsics, and is not that of the call.
-    /// Clang marks no compound literal, and no variable that a jump may pass by. Such a one dies with this block.
+    bool hasMarks = false; ///< True if `llvm.lifetime` intrinsics delimit its lifetime, instead of the call.
+    /// The block with which the local dies if Clang gives it no lifetime intrinsics, as for a compound literal or a
+    /// variable that a jump may bypass.
     const llvm::DIScope *block = nullptr;
   };
-  /// What a pointer leads to, as far as the declarations tell.
+  /// What a pointer points to, as far as the declarations tell.
   struct Target {
     const llvm::DIType *type = nullptr;
     int64_t byte = 0;
@@ -145,17 +146,17 @@ private:
   llvm::Function &source;
   const FunctionId id;
   const bool isOwn;
-  /// It is `main`, and the program ends when it returns.
+  /// True for `main`, if the program ends when it returns.
   const bool endsProgram;
-  bytecode::Address startOfBlock = 0; ///< Of the block that is being translated.
+  bytecode::Address startOfBlock = 0; ///< The address of the basic block that is being translated.
   CodeWriter writer;
   llvm::DenseMap<llvm::Value *, Registers> values;
-  llvm::DenseSet<llvm::Value *> partial; ///< These hold bit fields, of which some may have no value.
+  llvm::DenseSet<llvm::Value *> partial; ///< The values that hold bit fields, some of which may be uninitialized.
   llvm::MapVector<llvm::Value *, Local> locals;
   llvm::DenseMap<llvm::BasicBlock *, Label> labels;
-  llvm::DenseMap<const char *, StmtId> statements; ///< By where they begin.
-  const llvm::DIScope *scope = nullptr;            ///< Of the last instruction in this basic block that has one.
-  Register variadic = None;                        ///< It points to the arguments behind the named ones.
+  llvm::DenseMap<const char *, StmtId> statements; ///< Keyed by their start in the source.
+  const llvm::DIScope *scope = nullptr; ///< The scope of the last instruction in this basic block that has one.
+  Register variadic = None; ///< Points to the variadic arguments.
 };
 
 } // namespace tenon::seq::bitcode

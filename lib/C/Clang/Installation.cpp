@@ -1,4 +1,4 @@
-//===- Installation.cpp - Which Clang there is, and what it defines -------===//
+//===- Installation.cpp - Finding Clang and querying compilers ------------===//
 
 #include "ClangProcess.h"
 

@@ -1,4 +1,4 @@
-//===- Intrinsics.cpp - The functions that LLVM itself has ----------------===//
+//===- Intrinsics.cpp - Translating LLVM intrinsics -----------------------===//
 
 #include "Externals.h"
 #include "FunctionTranslator.h"

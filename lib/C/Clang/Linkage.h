@@ -13,22 +13,23 @@ namespace tenon::seq::bitcode {
 /// Resolves names among modules as a linker does, but leaves the modules as they are.
 class Linkage {
 public:
-  /// Two definitions of one name, neither of which gives way to the other.
+  /// Two conflicting definitions of one name, neither of which overrides the other.
   using Clash = std::pair<const llvm::GlobalValue *, const llvm::GlobalValue *>;
 
-  /// Returns the first clash with an earlier module, if any.
+  /// Adds a module, and returns its first clash with an earlier one, if any.
   std::optional<Clash> add(std::unique_ptr<llvm::Module> module);
-  /// It is null if no module defines the name for others.
+  /// Returns the externally visible definition of a name, or null.
   llvm::GlobalValue *definitionOf(llvm::StringRef name) const { return definitions.lookup(name); }
-  /// What a name of some module stands for. That is no alias, and it is a declaration only if there is no definition.
+  /// Resolves a symbol of any module. The result is never an alias, and is a declaration only if there is no
+  /// definition.
   llvm::GlobalValue *resolve(llvm::GlobalValue *named) const;
-  /// The function that a call names, or null if it goes through a pointer.
+  /// Returns the function that a call names, or null for an indirect call.
   llvm::Function *calleeOf(const llvm::CallBase &call) const;
 
-  /// The functions that run before `main`, or else after it, in the order in which they do.
+  /// Return the functions that run before `main` and after it, in execution order.
   std::vector<llvm::Function *> constructors() const { return listedIn("llvm.global_ctors"); }
   std::vector<llvm::Function *> destructors() const { return listedIn("llvm.global_dtors"); }
-  /// All that these and `main` refer to, directly or not, resolved.
+  /// Returns all resolved symbols that are reachable from `main`, the constructors and the destructors.
   llvm::SetVector<llvm::GlobalValue *> reached() const;
 
   llvm::ArrayRef<std::unique_ptr<llvm::Module>> modules() const { return all; }
@@ -40,12 +41,13 @@ private:
   llvm::StringMap<llvm::GlobalValue *> definitions;
 };
 
-/// A definition gives way to one of a higher rank. From low to high, it is a copy, weak, tentative or proper.
+/// Returns the strength of a definition, where a higher rank overrides a lower one. From low to high: a copy, weak,
+/// tentative, regular.
 int rankOf(const llvm::GlobalValue &value);
-/// The name of a symbol as C++ spells it, with its scopes, and perhaps with the types of its parameters.
+/// Returns the qualified C++ name of a symbol, optionally with its parameter types.
 std::string demangledName(llvm::StringRef symbol, bool withParameters = false);
 bool isConstructorOrDestructor(llvm::StringRef symbol);
-/// The identifier that its definition has in the text.
+/// Returns the identifier by which the source defines a symbol.
 std::string identifierOf(llvm::StringRef symbol);
 
 } // namespace tenon::seq::bitcode

@@ -1,4 +1,4 @@
-//===- Locals.cpp - The variables of a call -------------------------------===//
+//===- Locals.cpp - Local variables and their lifetimes -------------------===//
 
 #include "FunctionTranslator.h"
 

@@ -1,4 +1,4 @@
-//===- Parts.cpp - The registers that a value of LLVM takes ---------------===//
+//===- Parts.cpp - Splitting LLVM values into registers -------------------===//
 
 #include "Parts.h"
 

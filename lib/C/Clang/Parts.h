@@ -1,7 +1,7 @@
-//===- Parts.h - The registers that a value of LLVM takes -----------------===//
+//===- Parts.h - Splitting LLVM values into registers ---------------------===//
 //
-// A register has a number of at most 64 bits, or a pointer. An integer of LLVM has no sign, and its register holds it
-// with one. A struct, a vector or an integer of 128 bits takes several registers.
+// A register holds a pointer or a number of at most 64 bits. LLVM's integers have no sign, and registers hold them
+// sign-extended. A struct, a vector or a 128-bit integer takes several registers, one for each *part*.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,19 +19,19 @@ class ProgramTranslator;
 
 struct Part {
   ScalarType type;
-  int64_t offset = 0; ///< In bytes, where the whole is in memory.
+  int64_t offset = 0; ///< The byte offset within the whole value in memory.
   unsigned size() const { return std::min(type.bytes(), bytecode::WidestValue); }
 };
 using Parts = llvm::SmallVector<Part, 2>;
 
-/// No value has more parts.
+/// The maximum number of parts in a value.
 constexpr size_t MostParts = 8;
 
-/// There are no parts for `void`, and there is no result for a type that the machine cannot hold.
+/// Returns the parts of a type, which are empty for `void`. Returns nothing if the machine cannot hold the type.
 std::optional<Parts> partsOf(llvm::Type *type, const ProgramTranslator &translator);
-/// One constant for each part.
+/// Splits a constant into one scalar for each part.
 llvm::SmallVector<llvm::Constant *, 2> scalarsOf(llvm::Constant *constant);
-/// The offset in bytes of an element of a struct, an array or a vector.
+/// Returns the byte offset of an element of a struct, an array or a vector.
 int64_t offsetOfElement(llvm::Type *whole, unsigned position, const llvm::DataLayout &layout);
 
 } // namespace tenon::seq::bitcode

@@ -1,7 +1,8 @@
 //===- Phrases.h - The simple statements and conditions of a text ---------===//
 //
-// Debug information has only the point at which an instruction stands, and a trace quotes whole statements. So a text
-// of C or C++ is cut at its semicolons, braces and keywords, without parsing it. A mistake here changes only a quote.
+// Debug information gives only a point for each instruction, but a trace quotes whole statements. So the source is
+// split into *phrases* (simple statements and conditions) at its semicolons, braces and keywords, without parsing it. A
+// mistake here affects only the quoted text.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,16 +17,16 @@ namespace tenon::seq::bitcode {
 
 struct Phrase {
   llvm::StringRef text;
-  bool isInHead = false; ///< It stands in the parentheses of an `if`, a loop or a `switch`.
+  bool isInHead = false; ///< True if it is in the parentheses of an `if`, a loop or a `switch`.
 };
 
 class Phrases {
 public:
-  /// The text has to outlive it. The time is linear, times the depth of initializers.
+  /// Splits a text, which must outlive this object. The time is linear, times the nesting depth of initializers.
   explicit Phrases(llvm::StringRef text);
 
-  /// The phrase that has this point of the text, or else the next one. A closing brace is a phrase, since destructors
-  /// run there.
+  /// Returns the phrase that contains `point`, or else the next one. A closing brace is a phrase, since destructors run
+  /// there.
   Phrase around(const char *point) const;
 
 private:

@@ -1,4 +1,4 @@
-//===- ProgramTranslator.cpp - Modules to one program ---------------------===//
+//===- ProgramTranslator.cpp - Translating LLVM modules to a Program ------===//
 
 #include "ProgramTranslator.h"
 

@@ -1,4 +1,4 @@
-//===- ProgramTranslator.h - Modules to one program -----------------------===//
+//===- ProgramTranslator.h - Translating LLVM modules to a Program --------===//
 
 #ifndef TENON_LIB_C_CLANG_PROGRAMTRANSLATOR_H
 #define TENON_LIB_C_CLANG_PROGRAMTRANSLATOR_H
@@ -11,31 +11,32 @@
 
 namespace tenon::seq::bitcode {
 
-/// How many parameters of the type `std::memory_order` a function has at the end of its list.
+/// Returns the number of trailing `std::memory_order` parameters of a function.
 size_t countMemoryOrders(const llvm::Function &function);
 
-/// Keeps what the functions of a program share: their numbers, the global variables and the library. Each is added when
-/// it is first named, so what `main` cannot reach costs nothing.
+/// Holds what all functions of a program share: function IDs, global variables and the library. Each is added on first
+/// use, so code that `main` cannot reach costs nothing.
 class ProgramTranslator {
 public:
-  /// `diagnostics` know the comments of the program, and have to outlive it. Those of the library stay empty.
+  /// `diagnostics` knows the program's `allow` comments, and must outlive the program. `ofLibrary` stays empty.
   ProgramTranslator(const Linkage &linkage, SourceMap &sources, const DiagnosticEngine &diagnostics,
                     DiagnosticEngine &ofLibrary);
 
-  /// The modules have to define `main`, which gets these arguments. It can be called once.
+  /// Translates the program. Call it only once. The modules must define `main`, which gets these arguments.
   std::unique_ptr<Program> run(llvm::ArrayRef<std::string> arguments);
 
-  /// The function has to be a definition.
+  /// Returns the ID of a function, which must be a definition.
   FunctionId functionFor(llvm::Function *function);
-  /// The value of a number or an address. It is open if the platform or a missing file decides it.
+  /// Returns the value of a constant number or address. It is of Kind::Open if it depends on the platform or a missing
+  /// file.
   bytecode::Value valueOf(llvm::Constant *constant);
-  /// Adds a variable that reports do not show unless it has a name. `type` may be null.
+  /// Adds a variable, which reports show only if it has a name. `type` may be null.
   VarId addVariable(llvm::StringRef name, const llvm::DIType *type, int64_t bytes, int64_t alignment);
-  /// The `constant` of an Unsupported instruction for what is described so.
+  /// Records an unmodelled feature, and returns the `constant` for its Unsupported instruction.
   int64_t lacks(const llvm::Twine &description);
-  /// A function that does nothing but unwind the stack.
+  /// Returns a function that only unwinds the stack.
   FunctionId unwinder() const { return unwinding; }
-  /// Whether `pthread_exit` could skip a destructor if this function called it.
+  /// Returns true if calling `pthread_exit` from this function could skip a destructor.
   bool mayHaveCleanups(llvm::Function *function) const;
 
 private:
@@ -49,8 +50,8 @@ public:
   bytecode::Bytecode code;
   DebugTypes types;
   LibraryLinker library;
-  const bool replacesSystem; ///< The program defines a function that Tenon would otherwise model.
-  bool checksStatus = false; ///< An exit status other than 0 is a failure.
+  const bool replacesSystem; ///< True if the program defines a function that Tenon would otherwise model.
+  bool checksStatus = false; ///< True if a nonzero exit status is a failure.
 
 private:
   FunctionId addressedFunction(llvm::Function *function);

@@ -1,8 +1,8 @@
 //===- Redefinitions.h - How -D overrides a #define -----------------------===//
 //
-// For a compiler, a `#define` replaces a macro of the command line, and for Tenon it is the other way round. Clang's
-// preprocessor lists the definitions that it reaches. Those that are overridden get another name, one at a time, since
-// each can change which branches are taken behind it.
+// In a compiler, a `#define` overrides a `-D` option. In Tenon, the option wins. To get that from Clang, its
+// preprocessor lists the definitions that it reaches, and the overridden ones are renamed. This happens one at a time,
+// since each can change which later `#if` branches are taken.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,17 +19,17 @@ namespace tenon::seq::bitcode {
 
 struct Redefinition {
   std::string path, name;
-  unsigned line = 0; ///< That of the name, counted from 1.
-  /// It has got another name, but is reached once more behind an `#undef`, where it would have to count.
+  unsigned line = 0; ///< The line of the macro's name, counted from 1.
+  /// True if it was renamed, but is reached again after an `#undef`, where it would have to take effect.
   bool isNeeded = false;
 };
 
-/// The first definition in the output of `-E -dD` that is not yet as it has to be: it defines one of these macros, and
-/// no `#undef` of that has come before.
+/// Returns the first definition of one of these macros in the output of `-E -dD` that needs attention. It either must
+/// be renamed, since no `#undef` precedes it, or was renamed although one does.
 std::optional<Redefinition> firstRedefinition(llvm::StringRef preprocessed,
                                               const std::map<std::string, std::string> &macros);
 
-/// Makes it define a name that nothing uses. The result is false if that cannot be done, as after a `#line`.
+/// Renames the defined macro in `text` to an unused name. Returns false if that is impossible, as after a `#line`.
 bool renameDefinition(const Redefinition &definition, std::string &text);
 
 } // namespace tenon::seq::bitcode

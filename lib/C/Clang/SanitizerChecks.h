@@ -18,19 +18,19 @@
 
 namespace tenon::seq::bitcode {
 
-/// (pointer, alignment, whether it must not be null, whether it is accessed)
+/// Checks a pointer. Arguments: pointer, alignment, whether it must not be null, whether it is accessed.
 constexpr llvm::StringLiteral ExpectObject = "__ubsan_expect_object";
-/// (pointer, the hash of the type as which it is called)
+/// Checks an indirect call. Arguments: pointer, the hash of the type that it is called as.
 constexpr llvm::StringLiteral ExpectFunction = "__ubsan_expect_function";
-/// (pointer, the `type_info` of the class that it is cast down to) The library has this function.
+/// The library function that checks a downcast. Arguments: pointer, the `type_info` of the target class.
 constexpr llvm::StringLiteral ExpectClass = "__ubsan_expect_class";
-/// The same for any other use of an object with a virtual table. Only the user's own code is checked.
+/// Like ExpectClass, for any other use of an object with a vtable. Only the user's own code is checked.
 constexpr llvm::StringLiteral ExpectUse = "__ubsan_expect_use";
 
 /// Rewrites all checks of a module, in linear time.
 void simplifySanitizerChecks(llvm::Module &module);
 
-/// The hash that Clang gives the type of a function, or 0 if it has given none.
+/// Returns Clang's hash of a function's type, or 0 if there is none.
 int64_t typeHashOf(const llvm::Function &function);
 
 } // namespace tenon::seq::bitcode

@@ -16,36 +16,36 @@ class DILocation;
 
 namespace tenon::seq::bitcode {
 
-/// The absolute path of a file of the debug information.
+/// Returns the absolute path of a file in the debug information.
 std::string pathOf(const llvm::DIFile &file);
 
-/// Knows the program's own files. All ranges are invalid in other files, such as the headers of the system.
+/// Maps debug locations to ranges in the program's own files. Other files, such as system headers, give invalid ranges.
 class SourceMap {
 public:
   explicit SourceMap(llvm::SourceMgr &sources) : sources(sources) {}
 
-  /// Adds a file, unless it is known under some name. Reports show it with a path that is relative to the working
-  /// folder if it lies below that.
+  /// Adds a file, unless it is already known under any name. Reports show its path relative to the working directory if
+  /// it lies below that.
   void add(llvm::StringRef path, llvm::StringRef text);
   bool has(const llvm::DIFile *file) { return fileOf(file) != nullptr; }
 
-  /// Lines and columns count from 1. A column of 0 stands for the first word of the line.
+  /// Returns a location. Lines and columns count from 1, and column 0 means the first word of the line.
   llvm::SMLoc at(llvm::StringRef path, unsigned line, unsigned column);
-  /// An empty range at the first word of a line, which is all that is known of a declaration.
+  /// Returns an empty range at the first word of a line, since the debug information has no column for a declaration.
   llvm::SMRange lineAt(const llvm::DIFile *file, unsigned line);
 
   struct Spot {
-    llvm::SMRange phrase; ///< The simple statement or the condition around it.
-    llvm::SMRange rest;   ///< The part of that from the exact place on.
+    llvm::SMRange phrase; ///< The enclosing simple statement or condition.
+    llvm::SMRange rest; ///< The part of `phrase` from the exact location on.
   };
   Spot spotOf(const llvm::DILocation *location);
-  /// Whether such a phrase stands in the parentheses of an `if` or of a loop.
+  /// Returns true if a phrase from spotOf() is in the parentheses of an `if` or a loop.
   bool isCondition(llvm::SMRange phrase) const { return conditions.contains(phrase.Start.getPointer()); }
 
 private:
   struct File {
     unsigned buffer = 0;
-    std::optional<Phrases> phrases = {}; ///< They are found when they are first needed.
+    std::optional<Phrases> phrases = {}; ///< Computed on first use.
   };
 
   static std::string keyOf(llvm::StringRef path);

@@ -1,7 +1,7 @@
 //===- SurroundingsLibrary.cpp - Calendar, environment and scheduler ------===//
 //
-// The texts are written as those of SystemLibrary.cpp are. A search leaves a time or the number of processors open for
-// as long as no branch and no index depends on it. So these functions compute with such numbers, but test them only
+// The models follow the conventions of SystemLibrary.cpp. A search keeps a time or the number of processors symbolic
+// for as long as no branch or index depends on it. So these functions compute with such numbers, but test them only
 // where their intervals decide the test.
 //
 //===----------------------------------------------------------------------===//

@@ -1,9 +1,9 @@
-//===- SystemLibrary.cpp - What the real headers lead to ------------------===//
+//===- SystemLibrary.cpp - Models of what glibc's headers call ------------===//
 //
-// The texts are written as those of lib/C/Read/CLibrary.cpp and CThreadLibrary.cpp are, and may call them. A program
-// that calls `f` gets `__system_f` if there is one, because glibc's types or macros need another version. An intrinsic
-// such as `llvm.ctpop` is `__llvm_ctpop`, whose numbers are extended with their signs from `bits` bits. If there is a
-// function `__before_f`, it gets the arguments of `f` first.
+// The models are written in C like those of lib/C/Read/CLibrary.cpp and CThreadLibrary.cpp, and may call them. A
+// program that calls `f` gets `__system_f` if there is one, because glibc's types or macros need another version. An
+// intrinsic such as `llvm.ctpop` is `__llvm_ctpop`, whose operands are sign-extended from `bits` bits. If there is a
+// function `__before_f`, it is called first with the arguments of `f`.
 //
 //===----------------------------------------------------------------------===//
 

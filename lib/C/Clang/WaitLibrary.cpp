@@ -1,9 +1,9 @@
-//===- WaitLibrary.cpp - The waits of C++ ---------------------------------===//
+//===- WaitLibrary.cpp - Models of the blocking functions of C++ ----------===//
 //
-// The texts are written as those of SystemLibrary.cpp are. Most of them replace functions that the headers of libstdc++
-// do define, because these spin, compare clocks, or hash an address or the identity of a thread. The replacements block
-// instead, and any of them can time out, since any thread can be delayed until its deadline has passed. A wait on a
-// clock of the program's own is not replaced.
+// The models follow the conventions of SystemLibrary.cpp. Most of them replace functions that the headers of libstdc++
+// do define, because these spin, compare clocks, or hash an address or a thread ID. The replacements block instead, and
+// any of them can time out, since any thread can be delayed until its deadline has passed. A wait on a user-defined
+// clock is not replaced.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,8 @@
-//===- Findings.h - What one translation leaves to the next ---------------===//
+//===- Findings.h - The facts that the translation iterates to a fixpoint -===//
 //
-// The translation is its own analysis. It begins with the best case: no loop changes anything, no pointer has a target,
-// no index varies and no thread meets another. It notes where the program is otherwise, and is repeated until it has
-// nothing to add. Findings only grow, and only the last translation counts.
+// The translation is its own static analysis. It starts from the best case: no loop changes anything, no pointer has a
+// target, no index varies and threads share nothing. It records where the program contradicts that, and is repeated
+// until a fixpoint is reached. The facts only grow, and only the last translation is used.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,7 +18,7 @@
 
 namespace tenon::seq::lowering {
 
-/// The numbers of the objects into which a value may point.
+/// A points-to set: the numbers of the objects that a value may point into.
 using Targets = std::set<int64_t>;
 
 struct Value {
@@ -26,21 +26,22 @@ struct Value {
   Targets targets = {};
 };
 
-/// Stands for a row of calls, and of rounds of the loops that are written out. The entry function has 0.
+/// Identifies a stack of calls and of iterations of unrolled loops. The entry function has context 0.
 using Context = uint32_t;
 
-/// A number, a flag or an array of these. It becomes a variable of the IR unless constants can stand for all its reads.
+/// Storage for a number, a flag or an array of these. It becomes an IR variable unless constants can replace all its
+/// reads.
 struct Slot {
   std::string name;
   llvm::StringRef function = {};
   DataType type = {};
-  /// The first values of a slot that is in use from the start. The others are 0.
+  /// The initial values of a slot that is live from the start. The remaining elements are 0.
   std::optional<std::vector<Rational>> initial = {};
   Targets targets = {};
   bool isRead = false;
-  bool isArbitrary = false; ///< It starts with any values.
-  bool isShared = false;    ///< Several threads use it.
-  bool isContested = false; ///< One of them may write it while another one uses it.
+  bool isArbitrary = false; ///< True if it starts with arbitrary values.
+  bool isShared = false; ///< True if several threads use it.
+  bool isContested = false; ///< True if one thread may write it while another uses it.
 };
 
 struct Loop {
@@ -51,23 +52,23 @@ struct Loop {
 
 /// A variable or an allocation, in one context.
 struct Object {
-  /// The values of some cells, and whether they have any.
+  /// The values of some cells, and whether they are initialized.
   struct Contents {
     Slot value, isSet;
   };
 
   int64_t address = 0;
-  const Variable *variable = nullptr; ///< It is null on the heap.
-  TypeId layout = None;               ///< It is None for a scalar variable.
+  const Variable *variable = nullptr; ///< The variable, or null on the heap.
+  TypeId layout = None; ///< The type, or None for a scalar variable.
   bool isStatic = false;
-  std::vector<Loop *> loops; ///< It is made anew in each round of these, of which the last is the innermost.
-  int64_t capacity = 1;      ///< It never has more cells.
-  Slot extent;               ///< The number of its cells while it lives, and else -1.
+  std::vector<Loop *> loops; ///< The loops that create it anew in each iteration, innermost last.
+  int64_t capacity = 1; ///< An upper bound on its number of cells.
+  Slot extent; ///< Its number of cells while it is live, and otherwise -1.
 
-  bool isIndexed = false;            ///< Some access is to a cell that is not constant.
-  std::map<int64_t, Contents> cells; ///< Unless it is indexed, these are the cells that are used.
-  std::optional<Contents> row;       ///< Otherwise it has arrays.
-  Slot filled;                       ///< So many cells at the start of the row have values, whatever their flags say.
+  bool isIndexed = false; ///< True if some access has a non-constant cell index.
+  std::map<int64_t, Contents> cells; ///< The cells that are used, unless `isIndexed`.
+  std::optional<Contents> row; ///< All cells as arrays, if `isIndexed`.
+  Slot filled; ///< The length of a prefix of `row` that is initialized, whatever its flags say.
 };
 
 struct Findings {
@@ -75,19 +76,19 @@ struct Findings {
   template <typename Member> void note(std::set<Member> &set, std::type_identity_t<Member> member) {
     hasGrown |= set.insert(member).second;
   }
-  /// The context of a call, whose round is 0, or of a round of a loop, from 1.
+  /// Returns the context of a call (`round` is 0) or of a loop iteration (counted from 1) within `outer`.
   Context within(Context outer, uint32_t site, uint32_t round = 0) {
     return contexts.try_emplace({outer, site, round}, contexts.size() + 1).first->second;
   }
 
   bool hasGrown = false;
-  std::set<StmtId> writtenOut; ///< These loops need a copy for each round.
+  std::set<StmtId> writtenOut; ///< The loops that must be unrolled.
   std::map<std::tuple<Context, uint32_t, uint32_t>, Context> contexts;
   std::map<std::pair<Context, StmtId>, Loop> loops;
   std::map<std::pair<Context, VarId>, int64_t> objectNumbers;
   std::map<int64_t, Object> objects;
-  std::map<int64_t, Slot> restingPlaces; ///< By thread: the condition variable at which it waits, or 0.
-  std::map<int64_t, int64_t> mutexes;    ///< By the address of a condition variable.
+  std::map<int64_t, Slot> restingPlaces; ///< The condition variable that each thread waits on, or 0.
+  std::map<int64_t, int64_t> mutexes; ///< The mutex of each condition variable, by address.
 };
 
 } // namespace tenon::seq::lowering

@@ -1,7 +1,7 @@
 //===- Formulas.h - Expressions that cannot fail --------------------------===//
 //
-// The translation tests for errors in statements of their own. So an operand may be dropped wherever a constant
-// decides, and these functions do that.
+// The translation checks for errors in separate statements. So these builders can simplify freely, and drop an operand
+// whenever a constant decides the result.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,7 +17,7 @@ using ir::choiceOf;
 using ir::ExprRef;
 using ir::number;
 
-/// The expression without its failure. Its value means nothing where it would have failed.
+/// Returns a version of the expression that cannot fail. Its value is unspecified where the original would fail.
 ExprRef unfailing(const ExprRef &e);
 ExprRef compute(ir::Op op, const ExprRef &a, const ExprRef &b);
 ExprRef sumOf(const ExprRef &a, const ExprRef &b);
@@ -33,13 +33,13 @@ ExprRef notOf(const ExprRef &condition);
 ExprRef andOf(const ExprRef &a, const ExprRef &b);
 ExprRef orOf(const ExprRef &a, const ExprRef &b);
 
-/// All values of C are numbers here. These two undo each other.
+/// Convert between conditions and numbers, which represent all C values here. Each undoes the other.
 ExprRef asNumber(const ExprRef &condition);
 ExprRef asCondition(const ExprRef &value);
 
-/// The value of a constant that fits into 64 bits.
+/// Returns the value of a constant that fits into 64 bits.
 std::optional<int64_t> knownValueOf(const ExprRef &e);
-/// Either may be null.
+/// Returns true if both are the same constant. Either may be null.
 bool areSameConstant(const ExprRef &a, const ExprRef &b);
 
 } // namespace tenon::seq::lowering

@@ -1,7 +1,8 @@
 //===- Integers.h - The integers of C as mathematical ones ----------------===//
 //
-// A value is the number that it stands for, and lies within its type. Sums and comparisons thus stay linear, which
-// suits the provers far better than words do. C/Read/SequentialArithmetic.h defines what the operators compute.
+// A C integer is represented by its mathematical value, which lies in the range of its type. So sums and comparisons
+// stay linear, which suits the provers far better than bit vectors. C/Read/SequentialArithmetic.h defines the
+// operators.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,7 +13,7 @@
 
 namespace tenon::seq::lowering {
 
-/// The values of a type on the machine.
+/// Returns the range of a machine integer type.
 ir::Interval rangeOf(ScalarType type);
 
 class Integers {
@@ -20,18 +21,18 @@ public:
   Integers(const Program &program, StepWriter &writer, const Slots &slots)
       : program(program), writer(writer), slots(slots) {}
 
-  /// A value as the program's tables have it.
+  /// Returns the constant for a bit pattern from the program's tables.
   ExprRef constant(ScalarType type, int64_t bits) const;
   ExprRef input(InputId id, ScalarType type);
   /// Tells the provers that a value lies within its type.
   void assumeWithin(const ExprRef &value, ScalarType type);
   ExprRef convert(const ExprRef &value, ScalarType from, ScalarType to);
   ExprRef complement(const ExprRef &value, ScalarType type) const;
-  /// An operator from Add to ShiftRight, or Negate as `0 - b`.
+  /// Applies an operator from Add to ShiftRight, or Negate as `0 - b`.
   ExprRef apply(const Expr &node, const ExprRef &a, const ExprRef &b);
 
 private:
-  /// A number with what is known of it.
+  /// An expression with bounds on its value.
   struct Bounded {
     ExprRef expr;
     Integer low, high;

@@ -7,28 +7,28 @@
 
 namespace tenon::seq::lowering {
 
-/// What a cell holds.
+/// The value of a cell, and whether it is initialized.
 struct Held {
   Value value = {};
   ExprRef isSet = ir::truth(true);
 };
 
-/// Lays objects out in slots. A cell holds a value of its own type. The caller sees to it that the cells exist.
+/// Stores the cells of objects in slots. A cell holds a value of its own type. The caller must ensure that cells exist.
 class Objects {
 public:
   Objects(const Program &program, Findings &findings, StepWriter &writer, Slots &slots, Integers &integers)
       : program(program), findings(findings), writer(writer), slots(slots), integers(integers) {}
 
-  /// The global variable v has the number v + 1.
+  /// Returns the object with this number. The global variable v has the number v + 1.
   Object &numbered(int64_t id);
   Object &local(Context context, VarId variable);
   Object &allocation(Context context, TypeId layout);
 
   ScalarType typeAt(const Object &object, int64_t cell) const;
-  /// The type of its elements if these are structs, and else null.
+  /// Returns the object's element type if that is a struct, and otherwise null.
   const ObjectType *structOf(const Object &object) const;
 
-  /// Begins the life of an object, whose cells have no values.
+  /// Begins the lifetime of an object, with uninitialized cells.
   void create(Object &object, const ExprRef &count);
   void destroy(Object &object);
   Held get(Object &object, const ExprRef &cell);
@@ -43,9 +43,9 @@ private:
   Object describe(int64_t id, const Variable *variable, TypeId layout) const;
   Object::Contents contentsFor(const Object &object, std::optional<int64_t> cell) const;
   Object::Contents &rowOf(Object &object);
-  /// Where a cell is kept, and its index there if that is a row.
+  /// Returns the storage of a cell, and its index there if the storage is an array.
   std::pair<Object::Contents &, ExprRef> locate(Object &object, const ExprRef &cell);
-  /// Whether the cells of a row are expected to get their first values in order.
+  /// Returns true if the cells of an array are expected to be initialized in ascending order.
   bool fillsUpwards(const Object &object) const { return writer.options.isOptimistic && !structOf(object); }
   void markSet(Object &object, const ExprRef &index, const ExprRef &isSet);
   void noteTargets(const Object &holder, Slot &slot, const Targets &targets);

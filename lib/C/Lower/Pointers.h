@@ -1,7 +1,7 @@
 //===- Pointers.h - Accesses through pointers -----------------------------===//
 //
-// A pointer is a number, as in C/Read/SequentialProgram.h. An access has a case for each object into which it may
-// point.
+// A pointer is encoded as a number, as in C/Read/SequentialProgram.h. An access is a case split over the objects that
+// the pointer may point into.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,7 +16,7 @@ inline Value addressOf(const Object &object) {
   return {number(object.address), {objectOf(object.address)}};
 }
 
-/// A pointer that is moved without any check.
+/// Returns a pointer moved by `cells`, without any check.
 inline Value movedBy(const Value &pointer, const ExprRef &cells) {
   return {sumOf(pointer.expr, cells), pointer.targets};
 }
@@ -26,7 +26,8 @@ public:
   Pointers(const Program &program, StepWriter &writer, Slots &slots, Integers &integers, Objects &objects)
       : program(program), writer(writer), slots(slots), integers(integers), objects(objects) {}
 
-  /// After a cast, an access that finds no cell here may still be valid.
+  /// Returns true if an access that matches no cell leads to ERROR. After a cast, such an access may be valid C, which
+  /// only the machine can run.
   bool checksBounds() const {
     return program.hasBytesBesideCells() || writer.options.checkBounds || writer.options.checkUndefined;
   }
@@ -35,19 +36,19 @@ public:
   void store(const Value &pointer, ScalarType type, const Held &held);
   Value offset(const Value &pointer, const ExprRef &index, const Expr &node);
   ExprRef distance(const Value &a, const Value &b);
-  /// Checks that two pointers are equal or not wherever their objects lie.
+  /// Checks that the equality of two pointers does not depend on where their objects are placed.
   void checkComparable(const Value &a, const Value &b);
-  /// Checks that the cells from a pointer up or down to that so many cells further on are a row of such elements.
+  /// Checks that the cells between `pointer` and `pointer + cells` form an array of `element`. `cells` may be negative.
   void checkRow(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep = false);
 
-  // These are the primitives of the same names.
+  // These implement the seq::Primitives of the same names.
   Value allocate(Object &object, const ExprRef &count);
   void free(const Value &pointer);
   ExprRef extent(const Value &pointer);
 
   /// Checks that a Fill or a Copy stays within an object, and within one member if it has a scalar type.
   void checkSpan(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite);
-  /// Does a Fill in the runs in which it covers a whole object with equal values, and returns their flow.
+  /// Performs a Fill on the paths where it sets a whole object to equal values, and returns their flow.
   Flow fillWhole(const Value &pointer, int64_t byte, const ExprRef &count);
 
 private:
@@ -55,7 +56,7 @@ private:
   struct Place {
     Object *object;
     ExprRef cell;
-    ScalarType type; ///< That of the cell, which may differ in its sign from that of the access.
+    ScalarType type; ///< The cell's type, whose signedness may differ from that of the access.
     ExprRef condition;
   };
 
@@ -64,7 +65,8 @@ private:
   void checkOrdered(const Value &low, const Value &high);
   ExprRef isInMember(TypeId layout, const ExprRef &cell, ScalarType type, const ExprRef &count) const;
   std::vector<Place> placesOf(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite);
-  /// Expects that some place is meant. The last one then needs no condition, which is the result.
+  /// Calls StepWriter::expect() on the condition that some place applies. Returns true if that is now certain, so that
+  /// the last place needs no condition.
   bool expectAny(llvm::ArrayRef<Place> places, bool isRequired);
 
   const Program &program;

@@ -9,24 +9,24 @@
 
 namespace tenon::seq::lowering {
 
-/// Puts constants in the place of reads, leaves out needless stores, and notes which loops and threads use a slot.
+/// Reads and writes slots. Propagates constants, omits needless stores, and records which loops and threads use a slot.
 class Slots {
 public:
   Slots(Findings &findings, StepWriter &writer) : findings(findings), writer(writer) {}
 
-  /// An array needs an index.
+  /// Returns the value of a slot. An array needs an index.
   ExprRef read(Slot &slot, const ExprRef &index = nullptr);
-  /// Without an index, all elements of an array get the value.
+  /// Writes a slot. Without an index, all elements of an array get the value.
   void write(Slot &slot, const ExprRef &value, const ExprRef &index = nullptr);
   ir::VariableRef variableOf(const Slot &slot);
 
-  std::vector<Loop *> loops;       ///< Those around the present point, unless they are written out.
-  std::vector<uint32_t> ancestors; ///< The units that have started the present one, directly or not.
+  std::vector<Loop *> loops; ///< The enclosing loops, except unrolled ones.
+  std::vector<uint32_t> ancestors; ///< The units that started the current one, directly or not.
 
 private:
   struct Uses {
     ir::VariableRef variable;
-    std::map<uint32_t, bool> units; ///< Says for each unit so far whether it has written.
+    std::map<uint32_t, bool> units; ///< The units that have used the slot so far, each with whether it wrote.
   };
 
   void noteUse(Slot &slot, bool isWrite);

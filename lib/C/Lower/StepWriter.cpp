@@ -1,4 +1,4 @@
-//===- StepWriter.cpp - Statements into the steps of an automaton ---------===//
+//===- StepWriter.cpp - Grouping statements into automaton steps ----------===//
 
 #include "StepWriter.h"
 

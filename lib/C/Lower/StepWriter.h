@@ -1,7 +1,7 @@
-//===- StepWriter.h - Statements into the steps of an automaton -----------===//
+//===- StepWriter.h - Grouping statements into automaton steps ------------===//
 //
-// Steps are as long as they can be, because each state costs the provers an invariant. One ends at the head of a loop,
-// before its second input, before its second access that another thread could notice, and where branches multiply.
+// Steps are as long as possible, because the provers need an invariant for each state. A step ends at a loop head,
+// before its second input, before its second access that another thread could observe, and where paths become too many.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,22 +14,22 @@
 
 namespace tenon::seq::lowering {
 
-/// The steps that have begun and lead to one point of the program. There are none if no run gets there.
+/// The unfinished steps that lead to one program point, one for each path. There are none if it is unreachable.
 struct Flow {
   struct Way {
     uint32_t from = 0;
     std::vector<ir::StmtRef> statements = {};
   };
 
-  /// The constant that a slot has here, or null.
+  /// Returns the constant value that a slot has here, or null.
   ExprRef constantIn(const Slot &slot) const;
   void join(Flow other);
 
   std::vector<Way> ways;
-  llvm::DenseMap<const Slot *, ExprRef> constants{}; ///< A slot that is not listed is as at the start.
+  llvm::DenseMap<const Slot *, ExprRef> constants{}; ///< A slot that is not listed still has its initial value.
   bool hasInput = false, hasAccess = false;
-  unsigned atomicDepth = 0;    ///< So many atomic sections are open.
-  bool hasMixedDepths = false; ///< The ways do not agree on that.
+  unsigned atomicDepth = 0; ///< The number of open atomic sections.
+  bool hasMixedDepths = false; ///< True if the paths disagree on `atomicDepth`.
 };
 
 class StepWriter {
@@ -37,48 +37,49 @@ public:
   StepWriter(const TranslationOptions &options, Translation &result) : options(options), result(result) {}
 
   bool isReached() const { return !flow.ways.empty() && !result.obstacle; }
-  /// Whether a thread may have been started by now.
+  /// Returns true if a thread may have been started by now.
   bool hasThreads() const { return result.units.size() > 1; }
-  /// Gives the translation up because of something at `place`.
+  /// Abandons the translation because of the construct at `place`.
   void decline(llvm::StringRef what);
 
-  /// Begins a unit at its first state, with the constants of the present flow.
+  /// Begins a unit at its initial state, with the constants of the current flow.
   void beginUnit(std::string name);
   void finishUnit();
 
   void store(const ExprRef &target, const ExprRef &value);
-  /// A variable for an intermediate result. It becomes a part of the state only if another step reads it.
+  /// Returns a new variable for an intermediate result. It becomes part of the state only if another step reads it.
   ExprRef newTemporary(DataType type = {});
-  /// An expression that keeps the present value of this one.
+  /// Returns an expression that keeps the current value of `value` across later stores.
   ExprRef keep(const ExprRef &value);
   Value keep(const Value &value) { return {keep(value.expr), value.targets}; }
-  /// An expression for the same value that is cheap to repeat.
+  /// Returns an equal expression that is cheap to duplicate.
   ExprRef abbreviate(const ExprRef &value) { return value->operands.empty() ? value : keep(value); }
   ExprRef receive(Intake intake);
 
-  /// The step goes to ERROR unless the condition holds.
+  /// Makes the step go to ERROR unless the condition holds.
   void check(const ExprRef &condition);
-  /// Checks what only an optimistic translation takes for granted.
+  /// Checks a condition that only an optimistic translation relies on, and records that it did.
   void relyOn(const ExprRef &condition);
-  /// Checks the condition if `isRequired` or if the translation is optimistic. Returns what is still open of it.
+  /// Checks the condition if `isRequired` or if the translation is optimistic, and then returns true. Otherwise returns
+  /// the condition.
   ExprRef expect(const ExprRef &condition, bool isRequired = false);
-  /// The step is possible only if the condition holds.
+  /// Enables the step only if the condition holds.
   void assume(const ExprRef &condition);
 
-  /// Goes on where the condition holds, and returns the flow in which it does not.
+  /// Continues on the paths where the condition holds, and returns the flow in which it does not.
   Flow branch(const ExprRef &condition);
   Flow takeFlow() { return std::exchange(flow, {}); }
-  /// Ends the steps in a new state, and goes on from there.
+  /// Ends the unfinished steps in a new state, continues from there, and returns that state.
   uint32_t cut(llvm::SMRange loop = {});
   void jumpTo(uint32_t state);
-  /// The thread does nothing more in this flow.
+  /// Ends the thread on the paths of this flow.
   void halt(Flow ended);
 
   void beginAtomic();
   void endAtomic();
-  /// What follows is one access, however many slots it uses.
+  /// Treats what follows as one access, however many slots it uses.
   void beginAccess() { isAccessNew = true; }
-  /// That access uses a contested slot.
+  /// Notes that the current access uses a contested slot.
   void noteContest();
 
   const TranslationOptions &options;

@@ -1,8 +1,8 @@
 //===- Threads.cpp - Threads and atomic sections --------------------------===//
 //
-// Each thread that may start is a unit, which waits for a shared flag. Joins, mutexes and the rest are text of the
-// library, whose atomic sections become single steps. Its tables fall apart into a few variables, because the number of
-// each thread is a constant that no other thread ever has.
+// Each thread that may start is an IR unit, which waits for a shared flag. Joins, mutexes and the rest are library
+// code, whose atomic sections become single steps. The library's tables split into a few variables, because each
+// thread's number is a constant that no other thread ever has.
 //
 //===----------------------------------------------------------------------===//
 

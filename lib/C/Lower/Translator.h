@@ -1,7 +1,7 @@
-//===- Translator.h - One walk through a C program ------------------------===//
+//===- Translator.h - One pass of the translation from C to the IR --------===//
 //
-// It follows the machine (C/Machine/Machine.h), with expressions in the place of values. Each call gets
-// its own copy of the function, so that constants and the targets of pointers are known apart for each.
+// The translator mirrors the machine (C/Machine/Machine.h), with symbolic expressions in place of values. Each call is
+// inlined, so that constants and points-to sets are tracked separately for each call.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,38 +17,38 @@ public:
   Translator(const Program &program, const TranslationOptions &options, Findings &findings);
 
   Translation run();
-  /// How many statements and expressions it has translated.
+  /// Returns the number of statements and expressions translated so far.
   uint64_t size() const { return nodes; }
 
 private:
   /// Where a `break`, `continue`, `return` or `goto` leads.
   struct Exit {
-    size_t living = 0; ///< So many local objects are left there.
+    size_t living = 0; ///< The number of local objects that are still live there.
     Flow flow = {};
   };
   /// What the caller does with the result of a function. An Optional one is 0 if it is missing.
   enum class Result { Dropped, Optional, Required };
-  /// One call.
+  /// An inlined call.
   struct Frame {
     FunctionId function = None;
     const Frame *caller = nullptr;
     Result result = Result::Dropped;
     std::map<VarId, Object *> locals = {};
-    std::map<VarId, Value> arguments = {}; ///< Those of the parameters that are never assigned.
-    std::map<StmtId, Exit> labels = {};    ///< Those that lie ahead in the blocks around the present point.
+    std::map<VarId, Value> arguments = {}; ///< The values of the parameters that are never assigned.
+    std::map<StmtId, Exit> labels = {}; ///< The labels that lie ahead in the enclosing blocks.
     Exit returned = {};
     Exit *broken = nullptr, *continued = nullptr;
   };
 
   struct Thread {
     int64_t number = 1;
-    Context context = 0; ///< Its thread-local variables belong to this one.
+    Context context = 0; ///< The context of the thread's thread-local variables.
     std::map<VarId, Object *> locals = {};
-    bool isNamed = false; ///< Its unit has got the name of its start routine.
+    bool isNamed = false; ///< True once its unit is named after its start routine.
   };
 
   // Translator.cpp
-  /// Counts a node, and says whether it is to be translated.
+  /// Counts a node, and returns true if it should be translated.
   bool visit();
   Object &objectFor(VarId variable);
   Value openResult(ScalarType type);
@@ -61,17 +61,17 @@ private:
   void executeIf(const Stmt &statement);
   void executeLoop(StmtId id);
   void executeRound(const Stmt &loop, Exit &broken);
-  /// Makes a loop of the steps that `round` writes.
+  /// Builds a loop whose body is the steps that `round` writes.
   void repeat(Loop &loop, llvm::function_ref<void()> round);
   void declare(const Stmt &statement);
   void release(size_t remaining);
   void leaveBy(Exit &exit);
 
   // Expressions.cpp
-  /// The expression of the result is good until the next store.
+  /// Translates an expression. The result is valid until the next store.
   Value value(ExprId id, bool isUsed = true);
   ExprRef condition(ExprId id) { return asCondition(value(id).expr); }
-  /// Goes on where a condition holds, and returns the flow in which it does not.
+  /// Continues on the paths where a condition holds, and returns the flow in which it does not.
   Flow test(ExprId id);
   bool hasEffects(ExprId id);
   std::vector<Value> values(llvm::ArrayRef<ExprId> ids);
@@ -100,9 +100,10 @@ private:
   void takeString(const Stmt &statement);
 
   // Threads.cpp
-  /// Asks for a copy of each round of the loops around this point.
+  /// Requests that all enclosing loops be unrolled.
   void writeOutLoops();
-  /// The identity of a thread has a table of the library as its target, so that any computation with it is seen.
+  /// Returns the ID of a thread. It is tainted with a library table as its target, so that any arithmetic on it is
+  /// detected.
   Value identityOf(int64_t number);
   bool isIdentity(const Value &given) const { return given.targets.contains(markOfIdentities); }
   Value callThrough(const Expr &node, llvm::ArrayRef<Value> operands);
@@ -127,11 +128,11 @@ private:
   Thread thread;
   Frame *frame = nullptr;
   Context context = 0;
-  std::vector<Object *> living; ///< The local objects to which there may be pointers, the youngest last.
-  std::vector<bool> isAssigned; ///< By variable.
+  std::vector<Object *> living; ///< The live local objects that pointers may refer to, newest last.
+  std::vector<bool> isAssigned; ///< Indexed by variable.
   llvm::DenseMap<ExprId, bool> effects;
-  std::map<ExprId, Value> evaluated; ///< The operands of the compound assignment at work.
-  Value lastRead;                    ///< What the latest read of a variable or a cell has given.
+  std::map<ExprId, Value> evaluated; ///< The operands of the compound assignment being translated.
+  Value lastRead; ///< The result of the latest read of a variable or a cell.
   uint64_t nodes = 0;
   int64_t markOfIdentities = 0;
 };

@@ -1,4 +1,4 @@
-//===- Accesses.cpp - Pointers, and what they reach -----------------------===//
+//===- Accesses.cpp - Pointer arithmetic and memory accesses --------------===//
 
 #include "tenon/C/Machine/Machine.h"
 

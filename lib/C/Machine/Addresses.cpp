@@ -1,4 +1,4 @@
-//===- Addresses.cpp - Operators on addresses and identities --------------===//
+//===- Addresses.cpp - Operators on addresses and thread IDs --------------===//
 
 #include "tenon/C/Machine/Machine.h"
 

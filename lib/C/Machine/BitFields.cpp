@@ -1,8 +1,8 @@
-//===- BitFields.cpp - Bytes of which only some bits have a value ---------===//
+//===- BitFields.cpp - Partially initialized bytes ------------------------===//
 //
-// A compiler stores a bit field by loading the bytes around it, masking them and storing them again. The neighbors need
-// not have a value then, and must not get one by that. So these operators also keep track of the bits that have none.
-// A compare-exchange of a struct meets such bits in its padding.
+// A compiler stores a bit field by loading the bytes around it, masking them and storing them again. The neighboring
+// bits may be uninitialized, and must stay so. So these operators track which bits are uninitialized. A
+// compare-exchange of a struct meets such bits in its padding.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- Compiler.cpp - Trees to instructions -------------------------------===//
+//===- Compiler.cpp - Compiling a Program to bytecode ---------------------===//
 
 #include "tenon/C/Machine/Bytecode.h"
 

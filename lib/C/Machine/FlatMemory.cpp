@@ -1,4 +1,4 @@
-//===- FlatMemory.cpp - The bytes of a single run -------------------------===//
+//===- FlatMemory.cpp - The memory of a single run ------------------------===//
 
 #include "FlatMemory.h"
 

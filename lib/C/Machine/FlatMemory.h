@@ -1,7 +1,8 @@
-//===- FlatMemory.h - The bytes of a single run ---------------------------===//
+//===- FlatMemory.h - The memory of a single run --------------------------===//
 //
-// An object has pages, which come into being when they are first used. So making, clearing and forgetting it take time
-// only for what has been accessed. Numbers and plain pointers stand in the bytes themselves, and a table has the rest.
+// An object consists of pages that are allocated on first use. So creating, clearing and destroying it take time only
+// for what was accessed. Numbers and plain pointers are stored in the bytes themselves, and other values in a side
+// table.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,21 +20,21 @@ class FlatMemory {
 public:
   static constexpr int NoByte = -1;
 
-  /// `onLack` is called if the budget allows no further growth. The access at hand is then completed, unless it is a
-  /// fill or a copy.
+  /// `onLack` is called if the budget allows no further growth. The current access still completes, unless it is a fill
+  /// or a copy.
   FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces, const Budget &budget,
              std::function<void()> onLack);
 
-  /// Leaves the global variables, as they are at the start.
+  /// Removes all objects except the global variables, and restores their initial values.
   void reset();
-  /// A new object, all of whose bytes have a value or else NoByte. Its number is never used again.
+  /// Creates an object filled with `byte`, or uninitialized for NoByte. Object IDs are never reused.
   Value create(ObjectFacts facts, int byte);
   void destroy(ObjectId id);
   ObjectFacts factsOf(ObjectId id) const { return objects[id].facts; }
-  /// A run that goes astray must not take all the memory of the machine.
+  /// Returns true if a limit is reached that keeps a runaway program from using all of the host's memory.
   bool isExhausted() const { return isOverBudget || objects.size() > (1U << 21) || pageBytes > (size_t(1) << 30); }
 
-  // The bytes have to be within a living object.
+  // The accessed bytes must lie within a live object.
   Value read(Value pointer, unsigned size);
   void write(Value pointer, unsigned size, Value value);
   void fill(Value to, int byte, int64_t count);
@@ -41,7 +42,7 @@ public:
 
 private:
   static constexpr int64_t PageSize = 1024;
-  /// What a byte is a part of. The position within that value is added to the last two.
+  /// The kind of value that a byte belongs to. The byte's position in that value is added to PointerTag and OtherTag.
   enum Tag : uint8_t { UnsetTag, NumberTag, PointerTag = WidestValue, OtherTag = 2 * WidestValue };
 
   struct Object {
@@ -52,7 +53,7 @@ private:
     llvm::SmallVector<std::unique_ptr<uint8_t[]>, 1> pages = {};
     int64_t pageSize() const { return std::min(facts.bytes, PageSize); }
   };
-  /// Where a byte and its tag are, and how many more follow in their page.
+  /// The addresses of a byte and its tag, and the room that is left in their page.
   struct Span {
     uint8_t *bytes, *tags;
     int64_t room;
@@ -75,12 +76,13 @@ private:
   PieceTable &pieces;
   const Budget &budget;
   std::function<void()> onLack;
-  size_t unaskedBytes = 0; ///< The growth since the budget was last asked.
+  size_t unaskedBytes = 0; ///< The growth since the budget was last checked.
   bool isOverBudget = false;
   llvm::SmallVector<Object, 0> objects;
   size_t globals = 0, pageBytes = 0;
   std::vector<ObjectId> usedGlobals;
-  llvm::DenseMap<uint64_t, Stored> others; ///< By the bits of a pointer to their first byte, which has OtherTag.
+  /// The side table, keyed by the bits of a pointer to a value's first byte, which has OtherTag.
+  llvm::DenseMap<uint64_t, Stored> others;
   std::vector<uint8_t> copiedBytes, copiedTags;
 };
 

@@ -1,4 +1,4 @@
-//===- Gap.cpp - Why some runs are not followed ---------------------------===//
+//===- Gap.cpp - Reasons why a search may have missed runs ----------------===//
 
 #include "tenon/C/Machine/Gap.h"
 

@@ -1,6 +1,6 @@
-//===- LongDouble.cpp - The 80 bits of x86-64 -----------------------------===//
+//===- LongDouble.cpp - The 80-bit long double of x86-64 ------------------===//
 //
-// The arithmetic and the functions of math.h are those of the machine that Tenon runs on, as they are for `double`.
+// The arithmetic and the functions of math.h are those of the host, as they are for `double`.
 //
 //===----------------------------------------------------------------------===//
 

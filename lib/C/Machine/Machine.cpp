@@ -1,4 +1,4 @@
-//===- Machine.cpp - The control of a thread ------------------------------===//
+//===- Machine.cpp - The interpreter loop, calls and returns --------------===//
 
 #include "tenon/C/Machine/Machine.h"
 

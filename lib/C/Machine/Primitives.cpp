@@ -1,4 +1,4 @@
-//===- Primitives.cpp - What the library of C is built from ---------------===//
+//===- Primitives.cpp - Executing the primitives of the C library ---------===//
 
 #include "tenon/C/Machine/Machine.h"
 

@@ -9,8 +9,9 @@
 
 namespace tenon::seq {
 
-/// Guesses the functions and global variables that a text of C or C++ defines, in linear time. It rather lists too
-/// many, since only Clang's result counts, and this merely saves compiling a whole project. An operator is `operator`.
+/// Guesses the functions and global variables that a C or C++ text defines, in linear time. It errs toward listing too
+/// many, since Clang has the last word and this only avoids compiling a whole project. Any operator is listed as
+/// `operator`.
 std::vector<llvm::StringRef> namesDefinedIn(llvm::StringRef text);
 
 } // namespace tenon::seq

@@ -1,4 +1,4 @@
-//===- Doubts.cpp - Where the flags of a reading differ from the user's ---===//
+//===- Doubts.cpp - Doubts about compiler flags ---------------------------===//
 
 #include "Doubts.h"
 

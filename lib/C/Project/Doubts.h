@@ -1,4 +1,4 @@
-//===- Doubts.h - Where the flags of a reading differ from the user's -----===//
+//===- Doubts.h - Doubts about compiler flags -----------------------------===//
 
 #ifndef TENON_LIB_C_PROJECT_DOUBTS_H
 #define TENON_LIB_C_PROJECT_DOUBTS_H
@@ -10,8 +10,8 @@
 
 namespace tenon::seq {
 
-/// Adds a doubt for each flag that a unit has dropped, and for a standard that may not be the user's. What only defines
-/// macros counts if one of the program's own texts names them. `clang` is the version that has read the unit, or 0.
+/// Adds a Doubt for each dropped flag of a unit, and for a language standard that may not be the user's. A flag that
+/// only defines macros counts if the program's own files mention them. `clang` is the version that read the unit, or 0.
 void addDoubtsOnFlags(const TranslationUnit &unit, unsigned clang, const llvm::SourceMgr &sources, Program &program);
 
 } // namespace tenon::seq

@@ -1,4 +1,4 @@
-//===- FileChoice.cpp - The files that a database gives a program ---------===//
+//===- FileChoice.cpp - Choosing a program's files from a database --------===//
 
 #include "FileChoice.h"
 

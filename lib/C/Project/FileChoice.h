@@ -1,6 +1,7 @@
-//===- FileChoice.h - The files that a database gives a program -----------===//
+//===- FileChoice.h - Choosing a program's files from a database ----------===//
 //
-// A database does not say which files are linked together. So the choice is a guess, of which the user has to be told.
+// A compilation database does not say which files are linked together. So the choice is a guess, which the user must be
+// told about.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,12 +18,13 @@ public:
   FileChoice(CompilationDatabase database, std::function<TranslationUnit(TranslationUnit)> complete)
       : database(std::move(database)), complete(std::move(complete)) {}
 
-  /// Gives a request the units of its named files, and lets it ask for more. This object has to outlive that use.
+  /// Adds the units of the named files to a request, and installs callbacks to find more. This object must outlive the
+  /// request's use.
   void serve(ClangRequest &request);
-  /// What has been chosen, as clauses that each begin with a semicolon.
+  /// Describes the choice, as clauses that each begin with a semicolon.
   std::string describe() const;
 
-  std::vector<std::string> doubts; ///< Each is a sentence on a file that may be wrong or missing.
+  std::vector<std::string> doubts; ///< One sentence for each file that may be wrong or missing.
 
 private:
   void addNamedFile(const std::string &file, std::vector<TranslationUnit> &units);

@@ -1,4 +1,4 @@
-//===- OtherBranches.cpp - Where a compiler reads other code --------------===//
+//===- OtherBranches.cpp - Where a compiler takes other #if branches ------===//
 
 #include "OtherBranches.h"
 

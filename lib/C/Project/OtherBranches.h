@@ -1,4 +1,4 @@
-//===- OtherBranches.h - Where a compiler reads other code ----------------===//
+//===- OtherBranches.h - Where a compiler takes other #if branches --------===//
 
 #ifndef TENON_LIB_C_PROJECT_OTHERBRANCHES_H
 #define TENON_LIB_C_PROJECT_OTHERBRANCHES_H
@@ -8,20 +8,20 @@
 
 namespace tenon::seq {
 
-/// Whether a condition tests a name, or a standard header comes behind a definition. Otherwise the macros of a compiler
-/// cannot change which code there is.
+/// Returns true if a condition tests a name, or a standard header follows a definition. Otherwise a compiler's macros
+/// cannot change which code is read.
 bool dependsOnCompiler(const FollowedDirectives &directives);
 
-/// Has Clang follow the same directives with the flags of the unit. The result is the first name that it
-/// defines in another way where that can change the code, or null. An error means that Clang has given no answer.
+/// Has Clang replay the directives with the unit's flags. Returns the first name that Clang defines differently where
+/// that can change the code, or null. Returns an error if Clang gave no answer.
 llvm::Expected<const MacroName *> findOtherBranch(const TranslationUnit &unit, const FollowedDirectives &directives,
                                                   const Budget &budget);
 
-/// Where no compiler has answered, this is the first name that is tested and never defined, or null. With
-/// `onlyReserved`, it has to be one that C leaves to compilers.
+/// A fallback for findOtherBranch() without a compiler. Returns the first name that is tested and never defined, or
+/// null. With `onlyReserved`, it must be a name that C reserves for compilers.
 const MacroName *guessOtherBranch(llvm::ArrayRef<FollowedDirectives> files, bool onlyReserved);
 
-/// The first name that a condition tests, and that Tenon defines in place of a compiler. It is null if there is none.
+/// Returns the first name that a condition tests and that Tenon defines in place of a compiler, or null.
 const MacroName *firstStandardMacro(llvm::ArrayRef<FollowedDirectives> files);
 
 } // namespace tenon::seq

@@ -1,4 +1,4 @@
-//===- ProgramReader.cpp - Which reader reads a program -------------------===//
+//===- ProgramReader.cpp - Choosing between Clang and the built-in reader -===//
 
 #include "tenon/C/Project/ProgramReader.h"
 

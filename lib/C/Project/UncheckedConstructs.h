@@ -7,11 +7,13 @@
 
 namespace tenon::seq {
 
-/// The first construct that the built-in reader has read in another way than a compiler, unless the user allows that.
+/// Returns the first construct that the built-in reader interprets differently from a compiler, unless the user allows
+/// it.
 std::optional<Doubt> findIgnoredConstruct(CFrontend &frontend);
 
-/// The first such construct, or else one in which the built-in reader would miss a fault that Clang's reading shows,
-/// unless the user allows that. The time is linear in the program, times the depth of its expressions and calls.
+/// Returns the result of findIgnoredConstruct(), or else the first construct in which the built-in reader would miss a
+/// fault that Clang's reading shows, unless the user allows it. The time is linear in the program, times the depth of
+/// its expressions and calls.
 std::optional<Doubt> findUncheckedConstruct(CFrontend &frontend);
 
 } // namespace tenon::seq

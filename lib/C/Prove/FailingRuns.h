@@ -11,8 +11,8 @@ namespace tenon::seq {
 std::optional<Answer> violationOn(const Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
                                   const InputValues &inputs, const Budget &budget);
 
-/// Tries a fixed sample of inputs, the small ones first, for a fraction of a second. That finds many errors which take
-/// more rounds than a solver can follow.
+/// Tests a fixed sample of inputs, smallest first, for a fraction of a second, and returns one that fails. This finds
+/// many errors that need more iterations than a solver can unroll.
 std::optional<InputValues> sampleFailingInputs(const Program &program, const BoundedOptions &options,
                                                const Budget &budget);
 

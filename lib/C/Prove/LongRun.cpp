@@ -1,4 +1,4 @@
-//===- LongRun.cpp - The only run of a program ----------------------------===//
+//===- LongRun.cpp - Deciding a program without inputs by running it ------===//
 
 #include "LongRun.h"
 

@@ -1,4 +1,4 @@
-//===- LongRun.h - The only run of a program ------------------------------===//
+//===- LongRun.h - Deciding a program without inputs by running it --------===//
 
 #ifndef TENON_LIB_C_PROVE_LONGRUN_H
 #define TENON_LIB_C_PROVE_LONGRUN_H
@@ -7,8 +7,8 @@
 
 namespace tenon::seq {
 
-/// Runs a program that has no inputs for up to a few seconds, which is far longer than checkBounded() does. There is no
-/// answer unless the run ends by then. The trace of a violation has only its beginning.
+/// Runs a program without inputs for up to a few seconds, far longer than checkBounded() does. Returns nothing unless
+/// the run ends by then. The trace of a violation contains only its beginning.
 std::optional<Answer> decideByLongRun(const Program &program, const llvm::SourceMgr &sources,
                                       const BoundedOptions &options, const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- LoopInvariants.cpp - A proof in the terms of C ---------------------===//
+//===- LoopInvariants.cpp - Printing an invariant in terms of the C source -===//
 
 #include "LoopInvariants.h"
 

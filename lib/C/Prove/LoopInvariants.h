@@ -1,4 +1,4 @@
-//===- LoopInvariants.h - A proof in the terms of C -----------------------===//
+//===- LoopInvariants.h - Printing an invariant in terms of the C source --===//
 
 #ifndef TENON_LIB_C_PROVE_LOOPINVARIANTS_H
 #define TENON_LIB_C_PROVE_LOOPINVARIANTS_H
@@ -9,8 +9,8 @@
 
 namespace tenon::seq {
 
-/// A line for the head of each loop at which the invariant says something: `(sum.c:4:3): i <= n, s == 2 * i`. With
-/// threads, there is one for each combination of their places in which some are at such a head.
+/// Returns a line for each loop head with a nontrivial invariant, such as `(sum.c:4:3): i <= n, s == 2 * i`. With
+/// threads, there is a line for each combination of their locations that includes such a head.
 std::vector<std::string> describeLoopInvariants(const ProgramSystem &system, const ProgramInvariant &invariant,
                                                 const llvm::SourceMgr &sources);
 

@@ -1,4 +1,4 @@
-//===- ProofSearch.cpp - The engines for data on a C program --------------===//
+//===- ProofSearch.cpp - Unbounded proofs of C programs -------------------===//
 
 #include "tenon/C/Prove/ProofSearch.h"
 

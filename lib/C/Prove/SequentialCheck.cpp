@@ -1,4 +1,4 @@
-//===- SequentialCheck.cpp - C without a bound ----------------------------===//
+//===- SequentialCheck.cpp - Checking C programs without threads ----------===//
 
 #include "tenon/C/Prove/SequentialCheck.h"
 

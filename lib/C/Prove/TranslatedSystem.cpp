@@ -1,4 +1,4 @@
-//===- TranslatedSystem.cpp - C for the engines ---------------------------===//
+//===- TranslatedSystem.cpp - A C program as a ProgramSystem --------------===//
 
 #include "tenon/C/Prove/TranslatedSystem.h"
 

@@ -1,4 +1,4 @@
-//===- CElaborator.cpp - The AST of C to a sequential program -------------===//
+//===- CElaborator.cpp - Semantic analysis of C, from AST to Program ------===//
 
 #include "CElaborator.h"
 

@@ -1,4 +1,4 @@
-//===- CElaborator.h - The AST of C to a sequential program ---------------===//
+//===- CElaborator.h - Semantic analysis of C, from AST to Program --------===//
 
 #ifndef TENON_LIB_C_READ_CELABORATOR_H
 #define TENON_LIB_C_READ_CELABORATOR_H
@@ -33,9 +33,9 @@ private:
   /// What a name stands for.
   struct Symbol {
     enum class Kind { Variable, Function, Constant, Bad } kind = Kind::Bad;
-    uint32_t id = 0; ///< Of the variable, or the position in `callables`.
+    uint32_t id = 0; ///< The variable's ID, or an index into `callables`.
     int64_t value = 0;
-    ScalarType type; ///< Of a constant.
+    ScalarType type; ///< The type of a constant.
     bool isConst = false;
     llvm::SMRange range;
   };
@@ -49,7 +49,7 @@ private:
     llvm::DenseMap<const ast::CStmt *, ExprId> nodes;
     std::set<int64_t> seen;
   };
-  /// What a text of the library is made for; see CLibrary.cpp.
+  /// The parameters for which a generic library function is instantiated (see CLibrary.cpp).
   struct Instance {
     TypeId element = None;
     uint32_t comparison = None;
@@ -57,33 +57,33 @@ private:
     std::vector<std::string> targets; ///< The names of the inputs that it takes, in order.
     friend auto operator<=>(const Instance &, const Instance &) = default;
   };
-  /// A function as it is declared; defined if it has a body.
-  /// A declaration of a function, which only the later code of its file sees.
+  /// A declaration of a function, which is visible only to later code in its file.
   struct Prototype {
     ast::CFunction declaration;
-    size_t file = 0, position = 0; ///< The position counts the declarations of all functions.
+    size_t file = 0, position = 0; ///< `position` counts the declarations of all functions.
   };
   struct Callable {
     ast::CFunction declaration;
-    std::vector<Prototype> prototypes; ///< The definition is among them.
-    seq::FunctionId id = seq::None;    ///< Of the definition.
+    std::vector<Prototype> prototypes; ///< All declarations, including the definition.
+    seq::FunctionId id = seq::None; ///< The function's ID, once it is defined.
     size_t file = 0;
     bool isDefined = false, isLibrary = false;
     llvm::SmallVector<llvm::SMRange, 1> declared;
-    bool isCalled = false; ///< By another function.
+    bool isCalled = false; ///< True if another function calls it.
     TypeId result = None;
     std::vector<TypeId> parameters;
     Instance instance;
   };
-  /// A variable, an element of one (`index`), or what `address` points to.
+  /// An lvalue: a variable, an element of one (`index`), or what `address` points to.
   struct Place {
     TypeId type = None;
     VarId variable = None;
     ExprId index = None, address = None;
   };
 
-  // Types (CObjects.cpp). Where an error was reported, they are None.
-  /// Lengths that are not constant are computed by statements in `items`; without it they are errors.
+  // Types (CObjects.cpp). These functions return None after reporting an error.
+  /// Resolves a type. Appends statements that compute variable lengths to `items`. If it is null, such lengths are
+  /// errors.
   TypeId resolve(const ast::CType &type, std::vector<StmtId> *items = nullptr);
   TypeId resolvePlain(const ast::CType &type, std::vector<StmtId> *items);
   TypeId resolveArray(const ast::CType &type, std::vector<StmtId> *items);
@@ -111,7 +111,7 @@ private:
 
   // Places and pointers (CObjects.cpp).
   static bool isPlace(const ast::CExpr *expr);
-  /// `mayBeEnd`: only its address is asked for, so it may lie just behind its array.
+  /// Elaborates an lvalue. With `mayBeEnd`, only its address is needed, so it may lie one past the end of its array.
   std::optional<Place> place(const ast::CExpr *expr, bool mayBeEnd = false);
   std::optional<Place> element(const ast::CExpr *expr, bool mayBeEnd);
   std::optional<Place> member(const ast::CExpr *expr);
@@ -134,7 +134,7 @@ private:
     int64_t cell;
     TypeId type;
     ast::CExpr value;
-    int64_t end = 0; ///< Neither this part nor an earlier one has a cell from here on.
+    int64_t end = 0; ///< One past the last cell of this part and all earlier ones.
   };
   using Initializers = llvm::ArrayRef<const ast::CInitializer *>;
   void addPart(InitialPart part, std::vector<InitialPart> &parts) const;
@@ -205,7 +205,7 @@ private:
   ExprId condition(const ast::CExpr *expr, seq::UnitKind kind, bool isFixed = false);
 
   // Expressions.
-  /// The value, which may be a truth value; None if an error was reported.
+  /// Elaborates an expression, whose result may be a truth value. Returns None after reporting an error.
   ExprId value(const ast::CExpr *expr);
   ExprId name(const ast::CExpr *expr);
   ExprId cast(const ast::CExpr *expr);
@@ -231,17 +231,17 @@ private:
   ExprId functionCall(const ast::CExpr *expr, uint32_t callable);
   bool isProvided(llvm::StringRef name);
   // What a compiler knows of other files and of later code (CPrototypes.cpp).
-  /// Whether one type may stand for the other in all code. It is stricter than isCompatible().
+  /// Returns true if the types are interchangeable in all code. This is stricter than isCompatible().
   bool isSameInAllFiles(TypeId a, TypeId b) const;
   const ast::CFunction *visiblePrototype(const Callable &callee, const ast::CExpr *call) const;
   bool passesArguments(const ast::CExpr *call, const Callable &callee, const ast::CFunction *visible);
   TypeId declaredResult(const ast::CFunction *visible);
-  /// These take a call that has been made for the definition. They give it the result that a compiler would expect, or
-  /// report that the types do not agree.
+  /// Adapt a call that was built for the definition to the result type that a compiler would expect, or report that the
+  /// types disagree.
   ExprId asDeclared(const ast::CExpr *call, ExprId made, uint32_t callee);
   ExprId asDeclaredOfLibrary(const ast::CExpr *call, ExprId made);
   // Calls of the library (CLibraryCalls.cpp).
-  /// `wanted` is the type that the result is to point to. Nullopt: the library has no such function.
+  /// Elaborates a library call, or returns nothing if there is no such function. `wanted` is the result's pointee type.
   std::optional<ExprId> libraryCall(const ast::CExpr *expr, TypeId wanted = None);
   std::optional<ExprId> intrinsicCall(const ast::CExpr *expr);
   std::optional<ExprId> mathCall(const ast::CExpr *expr);
@@ -265,7 +265,7 @@ private:
   ExprId running(StmtId statement, const ast::CExpr *expr);
   StmtId keepValue(const ast::CStmt *last);
 
-  // Threads and the surroundings of a program (CThreadConstructs.cpp).
+  // Threads and the program's environment (CThreadConstructs.cpp).
   TypeId withAtomic(TypeId type, bool isAtomic);
   std::optional<ExprId> threadCall(const ast::CExpr *expr);
   void noteWeakOrders(const ast::CExpr *call, const ast::CFunction &declared);
@@ -280,7 +280,7 @@ private:
     return id;
   }
   ExprId convert(ExprId id, seq::ScalarType type, bool isImplicit = true);
-  ExprId integer(ExprId id); ///< A truth value as int.
+  ExprId integer(ExprId id); ///< Converts a truth value to `int`.
   ExprId truth(ExprId id);
   ExprId promoted(ExprId id);
   seq::ScalarType common(ExprId left, ExprId right) const;
@@ -290,7 +290,7 @@ private:
   static bool hasEffect(const ast::CExpr *expr);
 
   seq::UnitId newUnit(seq::UnitKind kind, llvm::SMRange range, bool isFixed = false);
-  /// While it exists, nodes belong to this unit.
+  /// Assigns new nodes to a repair unit for the duration of a scope.
   class UnitScope {
   public:
     UnitScope(CElaborator &owner, seq::UnitId unit) : owner(owner), outer(owner.unit) { owner.unit = unit; }
@@ -303,7 +303,7 @@ private:
     seq::UnitId outer;
   };
 
-  /// The nodes that are made while it exists are no sites: they go again.
+  /// Discards the nodes that are created during a scope, so that they do not become mutation sites.
   class Trial {
   public:
     explicit Trial(Program &program)
@@ -333,45 +333,46 @@ private:
   seq::Program &program;
   DiagnosticEngine &diagnostics;
   Scope globals;
-  std::vector<Scope> statics; ///< Of each file: what no other file knows.
-  std::vector<Scope> scopes;  ///< Of the function at work, innermost last.
+  std::vector<Scope> statics; ///< The internal-linkage names of each file.
+  std::vector<Scope> scopes; ///< The scopes of the current function, innermost last.
   std::deque<Callable> callables;
-  llvm::StringSet<> undeclared; ///< Reported once in a function.
+  llvm::StringSet<> undeclared; ///< The undeclared names already reported in this function.
   size_t file = 0;
   size_t prototypeCount = 0;
-  std::vector<llvm::StringSet<>> standardHeaders; ///< Those that each file includes.
-  uint32_t caller = seq::None;                    ///< The callable at work.
+  std::vector<llvm::StringSet<>> standardHeaders; ///< The standard headers that each file includes.
+  uint32_t caller = seq::None; ///< The callable being elaborated.
   seq::FunctionId function = seq::None;
   seq::UnitId unit = seq::None;
   unsigned loopDepth = 0;
   bool isLibrary = false, inClaim = false;
-  const ast::CExpr nowhere;                     ///< The text of nodes that have none.
-  llvm::DenseSet<const ast::CExpr *> discarded; ///< Nothing uses their values.
-  llvm::DenseSet<const ast::CExpr *> accessed;  ///< None of these addresses may be the end of its row.
+  const ast::CExpr nowhere; ///< A placeholder source for nodes that have none.
+  llvm::DenseSet<const ast::CExpr *> discarded; ///< The expressions whose values are unused.
+  llvm::DenseSet<const ast::CExpr *> accessed; ///< The addresses that are dereferenced, and so may not be past the end.
   llvm::DenseMap<const ast::CStruct *, TypeId> structs;
   llvm::DenseSet<const ast::CStruct *> definedStructs;
-  llvm::DenseSet<TypeId> refusedStructs; ///< Their uses are not reported again.
+  llvm::DenseSet<TypeId> refusedStructs; ///< The structs with errors, whose uses are not reported again.
   std::map<const ast::CEnum *, Enumeration> enumerations;
   llvm::DenseMap<const ast::CType *, TypeId> aliases;
-  Cases cases; ///< Of the innermost `switch`.
+  Cases cases; ///< The cases of the innermost `switch`.
   llvm::DenseMap<const ast::CStmt *, StmtId> labels;
-  llvm::StringMap<StmtId> labelsAhead; ///< Where a `goto` can go from here.
+  llvm::StringMap<StmtId> labelsAhead; ///< The labels that a `goto` can reach from here.
   StmtId switchEnd = None;             ///< Where a `break` goes, unless it leaves a loop.
-  std::vector<StmtId> temporaries;     ///< Declarations for the start of the function at work.
+  std::vector<StmtId> temporaries; ///< Declarations for the start of the current function.
   std::vector<StmtId> literals;        ///< Declarations for the start of the innermost block.
   std::map<VarId, bool> isDefinedGlobal;
   Scope libraryGlobals;
   const LibraryExtension *extension = nullptr;
   std::map<std::pair<std::string, Instance>, uint32_t> instances;
-  Instance instance; ///< Of the function at work.
+  Instance instance; ///< The instantiation of the current function.
   bool isOutputSeen = false;
   llvm::ArrayRef<std::string> programArguments;
-  const ast::CStmt *valued = nullptr; ///< The last statement of `({ … })`, whose value is wanted,
-  VarId keptValue = None;             ///< and the variable that has got it.
+  const ast::CStmt *valued = nullptr; ///< The last statement of `({ … })`, whose value is needed.
+  VarId keptValue = None; ///< The variable that holds the value of `valued`.
   llvm::DenseSet<StmtId> passedLabels;
-  std::vector<std::pair<FunctionId, ast::CName>> callsWithoutBody; ///< With the function that they stand in.
-  llvm::SMRange readsStrings;                                      ///< Where a parameter like `argv` is looked into.
-  unsigned hidden = 0;                                             ///< Variables made so far.
+  /// Calls of undefined functions, each with its caller.
+  std::vector<std::pair<FunctionId, ast::CName>> callsWithoutBody;
+  llvm::SMRange readsStrings; ///< The first access through a parameter like `argv`.
+  unsigned hidden = 0; ///< The number of generated variables so far.
 };
 
 } // namespace tenon::seq

@@ -1,6 +1,7 @@
 //===- CEnumerations.cpp - The values and types of enumerations of C ------===//
 //
-// C11 leaves the type of an enumeration open, and has no constants beyond `int`. Both are as in GCC 12 for x86-64.
+// C11 leaves the type of an enumeration to the implementation, and has no constants beyond `int`. Tenon follows GCC 12
+// for x86-64 in both.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
 //===- CExpandedHeaders.cpp - System headers in preprocessed files --------===//
 //
-// The headers of a system are full of unions, assembler and attributes that a program never uses. They are sorted out
-// by their tokens, before any of that is reported.
+// System headers are full of unions, assembler and attributes that a program never uses. These are filtered out at the
+// token level, before any of them is reported as unsupported.
 //
 //===----------------------------------------------------------------------===//
 

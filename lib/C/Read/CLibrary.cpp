@@ -1,7 +1,7 @@
 //===- CLibrary.cpp - The functions of C that Tenon provides --------------===//
 //
-// The library is written in C, so the machine and the formula need to know nothing of it. Its texts have some words
-// of their own:
+// The library is written in C, so the machine and the bounded model checker need no special knowledge of it. Its source
+// uses some extensions:
 //   - `struct T` is the type that the caller's first argument points to, or that the result of `malloc` is to point to.
 //     It is `char` if that type is not known. `__compare` is the function that was given to `qsort`.
 //   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.

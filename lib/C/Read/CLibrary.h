@@ -7,43 +7,45 @@
 
 namespace tenon {
 
-/// The text of a function of the standard library that can be used; empty if it cannot.
+/// Returns the source of a standard library function, or an empty string if it is unsupported.
 std::string libraryText(llvm::StringRef name);
 
-/// The declaration of a variable or a constant of the library, or null. A program gets only those that it needs.
+/// Returns the declaration of a library variable or constant, or null. A program gets only those that it needs.
 const ast::CDeclaration *libraryDeclaration(llvm::StringRef name);
 
-/// The declarations in a text without functions, by the names of their variables and constants.
+/// Returns the declarations in a text without functions, by the names of their variables and constants.
 llvm::StringMap<const ast::CDeclaration *> declarationsIn(llvm::StringRef text);
 
-/// Each text is parsed once in a process, because a repair reads thousands of versions of a program.
+/// Parses library code. The result is cached for the process, because a repair reads thousands of versions of a
+/// program.
 llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text);
 
-/// What a call has behind its format: a number of so many bits, or a pointer to one. Anything else has 0 bits.
+/// An argument after a format: a number with `bits` bits, or a pointer to one. Anything else has 0 bits.
 struct FormatArgument {
   unsigned bits = 0;
   bool isFloat = false, isPointer = false;
 };
-/// A function of the family of `printf` or `scanf`, made for one format.
+/// A function of the `printf` or `scanf` family, specialized for one format.
 struct FormatFunction {
   std::string text;
-  std::vector<FormatArgument> wanted; ///< The numbers that the conversions are for.
-  std::string refused;                ///< A conversion that the library does not have.
+  std::vector<FormatArgument> wanted; ///< The arguments that the conversions expect.
+  std::string refused; ///< A conversion that the library does not support, if any.
   bool hasFloat = false;
 };
-/// `eprintf` is `fprintf` to the standard error, which nobody sees. With `mayTruncate`, an integer that is wider than
-/// its conversion is no fault. A function that `isForSearch` may call the texts of lib/C/Clang.
+/// Generates a function of the `printf` family. `eprintf` is `fprintf` to the standard error, which is discarded. With
+/// `mayTruncate`, an integer that is wider than its conversion is not a fault. With `isForSearch`, the function may
+/// call the library code in lib/C/Clang.
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
                              bool isMath, bool mayTruncate, bool isForSearch = false);
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
 
-/// Why a function cannot be used: `files are`; empty if it is unknown. The names of POSIX count unless the program
-/// `mayOwnName`.
+/// Returns the start of a message on why a function is unsupported, such as `files are`, or an empty string for an
+/// unknown name. POSIX names count only if `mayOwnName` is false.
 llvm::StringRef refusedLibrary(llvm::StringRef name, bool mayOwnName);
 
-/// The functions in a text, by their names. Each begins at the start of a line.
+/// Splits a text into its functions, by name. Each must begin at the start of a line.
 llvm::StringMap<std::string> functionsOf(llvm::StringRef source);
-/// As libraryText(), for threads, atomics and the surroundings of a program (CThreadLibrary.cpp).
+/// Like libraryText(), for threads, atomics and the program's environment (CThreadLibrary.cpp).
 std::string threadLibraryText(llvm::StringRef name);
 std::string threadLibraryVariables();
 

@@ -1,4 +1,4 @@
-//===- CLines.cpp - A text of C as the lexer has to see it ----------------===//
+//===- CLines.cpp - Preparing C source for the lexer ----------------------===//
 
 #include "CLines.h"
 

@@ -1,6 +1,6 @@
-//===- CLines.h - A text of C as the lexer has to see it ------------------===//
+//===- CLines.h - Preparing C source for the lexer ------------------------===//
 //
-// The lexer knows nothing of lines. These functions replace single bytes, so that each token keeps its place.
+// The lexer is unaware of lines. These functions replace single bytes, so that each token keeps its position.
 //
 //===----------------------------------------------------------------------===//
 

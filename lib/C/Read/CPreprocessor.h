@@ -1,7 +1,7 @@
 //===- CPreprocessor.h - Directives and macros of C -----------------------===//
 //
-// The preprocessor of C11, section 6.10. A token keeps where it stands in the text and, out of a macro, where it is
-// spelled.
+// The preprocessor of C11, section 6.10. A token keeps its location in the text and, if it comes from a macro, its
+// spelling location.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,17 +14,16 @@
 
 namespace tenon {
 
-/// Appends the tokens of a file and its headers. False if some are missing because of an error, which is reported.
-/// `headers` gets the names of the standard headers that are included.
+/// Appends the tokens of a file and its headers. Returns false if a reported error has left some out. `headers`
+/// receives the names of the included standard headers.
 bool preprocess(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
                 DiagnosticEngine &diagnostics, std::deque<CToken> &tokens, llvm::StringSet<> &headers);
 
-/// Whether the expression of an `#if` is true, whose macros are in place. Errors are reported, at `where` if it ends
-/// early.
+/// Evaluates the macro-expanded expression of an `#if`. Reports errors, at `where` if the expression ends early.
 bool isTrueCondition(llvm::ArrayRef<CToken> tokens, llvm::SMRange where, DiagnosticEngine &diagnostics);
 
-/// The macros of a standard header, each as it would stand behind `#define`; null if it is none. Those of the header
-/// with the empty name are always defined.
+/// Returns the macros of a standard header, each as the text after `#define`, or null for an unknown header. The empty
+/// name gives the predefined macros.
 const std::vector<std::string> *standardMacros(llvm::StringRef header);
 
 } // namespace tenon

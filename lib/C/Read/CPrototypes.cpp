@@ -1,7 +1,7 @@
 //===- CPrototypes.cpp - What a compiler knows of a callee ----------------===//
 //
-// The reader converts the arguments of a call for the definition, wherever that stands. A compiler only has the
-// declarations before the call. If these lead to other types, the call is undefined (C11 6.5.2.2).
+// The reader converts a call's arguments according to the callee's definition, wherever that is. A compiler sees only
+// the declarations before the call. If these lead to other types, the call is undefined (C11 6.5.2.2).
 //
 //===----------------------------------------------------------------------===//
 

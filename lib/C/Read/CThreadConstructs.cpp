@@ -1,4 +1,4 @@
-//===- CThreadConstructs.cpp - Threads and a program's surroundings -------===//
+//===- CThreadConstructs.cpp - Threads and a program's environment --------===//
 
 #include "CElaborator.h"
 #include "CLibrary.h"

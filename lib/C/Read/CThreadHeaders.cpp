@@ -1,7 +1,7 @@
 //===- CThreadHeaders.cpp - The headers that threads need -----------------===//
 //
-// Numbers are those of Linux, and the kind of a mutex stands where glibc has it. The library sees a struct with the
-// member `__opaque` as an array of `int`.
+// Constants have their Linux values, and the kind of a mutex is at the same offset as in glibc. The library sees a
+// struct with the member `__opaque` as an array of `int`.
 //
 //===----------------------------------------------------------------------===//
 

@@ -9,22 +9,23 @@
 
 namespace tenon {
 
-/// What a header has beyond standardMacros().
+/// The contents of a header, in addition to standardMacros().
 struct ThreadHeader {
   llvm::StringRef name;
-  llvm::StringRef includes = ""; ///< Other headers, with blanks between them.
-  llvm::StringRef macros = "";   ///< Each has a line, as it would stand behind `#define`.
+  llvm::StringRef includes = ""; ///< The headers that it includes, separated by blanks.
+  llvm::StringRef macros = ""; ///< One macro per line, as the text after `#define`.
   llvm::StringRef declarations = "";
 };
 const ThreadHeader *findThreadHeader(llvm::StringRef name);
 
-/// Whether a file includes a header of threads or atomics, or uses one of their words without it.
+/// Returns true if a file includes a header for threads or atomics, or uses one of their names without it.
 bool speaksOfThreads(const llvm::StringSet<> &headers, llvm::ArrayRef<CToken *> tokens);
-/// The text that declares the types of these headers.
+/// Returns the source that declares the types of these headers.
 std::string headerDeclarations(const llvm::StringSet<> &headers);
 
-/// If a file declares `pthread_t` itself, it has been preprocessed. This then takes out the declarations that it does
-/// not use or that Tenon provides, and adds the headers that stand in for them. The time is linear in the tokens.
+/// Undoes the header expansion in a preprocessed file, which is recognized by its own declaration of `pthread_t`.
+/// Removes the declarations that are unused or that Tenon provides, and adds Tenon's headers for them. Takes linear
+/// time.
 void dropExpandedHeaders(std::vector<CToken *> &tokens, llvm::StringSet<> &headers);
 
 } // namespace tenon

@@ -1,8 +1,8 @@
 //===- CThreadLibrary.cpp - Threads, locks and atomics --------------------===//
 //
-// The texts have the words of CLibrary.cpp, and the ThreadPrimitives as `__begin`, `__await` and so on. Functions named
-// `__thread_…` are private. A parameter whose name ends in `order` is a memory order. `__loosely(call)` accepts a
-// function that returns nothing, or another type, as many start routines do. The result is then open.
+// This code uses the extensions of CLibrary.cpp, and the ThreadPrimitives as `__begin`, `__await` and so on. Functions
+// named `__thread_…` are private. A parameter whose name ends in `order` is a memory order. `__loosely(call)` accepts a
+// function that returns nothing or another type, as many start routines do. The result is then platform-dependent.
 //
 //===----------------------------------------------------------------------===//
 

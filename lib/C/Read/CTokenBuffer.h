@@ -43,11 +43,11 @@ public:
 
 class CTokenBuffer final : public TokenList<CToken> {
 public:
-  /// `context` keeps the texts that stand in no file, such as words that go over the end of a line.
+  /// `context` owns the token texts that appear in no file, such as words that span a line continuation.
   CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
                DiagnosticEngine &diagnostics);
 
-  bool hasErrors() const { return isIncomplete; } ///< Tokens were left out.
+  bool hasErrors() const { return isIncomplete; } ///< True if tokens were left out.
 
   bool hasThreads() const { return usesThreads; }
   const llvm::StringSet<> &standardHeaders() const { return headers; }

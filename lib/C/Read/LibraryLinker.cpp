@@ -1,4 +1,4 @@
-//===- LibraryLinker.cpp - The library for another reader -----------------===//
+//===- LibraryLinker.cpp - Linking Tenon's C library into a program -------===//
 
 #include "tenon/C/Read/LibraryLinker.h"
 

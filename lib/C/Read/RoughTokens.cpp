@@ -1,4 +1,4 @@
-//===- RoughTokens.cpp - The words of any C or C++ ------------------------===//
+//===- RoughTokens.cpp - A tolerant tokenizer for C and C++ ---------------===//
 
 #include "tenon/C/Read/RoughTokens.h"
 

@@ -1,4 +1,4 @@
-//===- SequentialProgram.cpp - A C program, checked -----------------------===//
+//===- SequentialProgram.cpp - A C program after semantic analysis --------===//
 
 #include "tenon/C/Read/SequentialProgram.h"
 

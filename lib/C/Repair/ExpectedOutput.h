@@ -7,8 +7,8 @@
 
 namespace tenon::seq {
 
-/// Compares output while it is written. Unless it is exact, blanks at the ends of lines and empty lines at the end do
-/// not count.
+/// Compares output with the expected text while it is printed. Unless `isExact`, trailing blanks and trailing empty
+/// lines are ignored.
 struct OutputMatcher {
   llvm::StringRef rest;
   bool isExact;
@@ -17,20 +17,20 @@ struct OutputMatcher {
   bool operator()(char c);
 };
 
-/// Keeps what a run prints.
+/// Returns an output callback that appends to `output`.
 std::function<bool(char)> appendingTo(std::string &output);
 
-/// Splits a text into decimal numbers, other runs of letters and digits, and single signs and blanks.
+/// Splits a text into decimal numbers, other runs of letters and digits, and single symbols and blanks.
 std::vector<llvm::StringRef> splitWords(llvm::StringRef text);
 
-/// Whether two outputs differ at most by the rounding of their decimal fractions: by one in the last digit, or in
-/// digits that a `float` does not have.
+/// Returns true if two outputs differ only in the rounding of decimal fractions: by one in the last digit, or in digits
+/// beyond the precision of a `float`.
 bool isSameButRounding(llvm::StringRef got, llvm::StringRef wanted);
 
 /// Shows the first place at which two outputs differ, and says so if they differ only in white space.
 std::string describeDifference(llvm::StringRef got, const ProgramTest &test, bool isExact);
 
-/// The name of a test, or the input of one that has none.
+/// Returns the name of a test, or its input if it has no name.
 std::string nameOfTest(const ProgramTest &test);
 
 } // namespace tenon::seq

@@ -1,4 +1,4 @@
-//===- Oddities.cpp - Code that nobody writes on purpose ------------------===//
+//===- Oddities.cpp - Suspicious code that compilers warn about -----------===//
 
 #include "Oddities.h"
 

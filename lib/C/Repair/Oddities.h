@@ -1,4 +1,4 @@
-//===- Oddities.h - Code that nobody writes on purpose --------------------===//
+//===- Oddities.h - Suspicious code that compilers warn about -------------===//
 
 #ifndef TENON_LIB_C_REPAIR_ODDITIES_H
 #define TENON_LIB_C_REPAIR_ODDITIES_H
@@ -7,9 +7,9 @@
 
 namespace tenon::seq {
 
-/// Counts the places of an analyzed program that C allows, but compilers warn of: a truth value that is used as a
-/// number, an operation on two equal operands, a comparison of constants, an assignment as a condition, a statement
-/// without effect, and an argument that does not fit its format. An edit that adds one is right by accident at best.
+/// Counts the constructs that C allows but compilers warn about: a truth value used as a number, an operation on two
+/// equal operands, a comparison of constants, an assignment as a condition, a statement without effect, and an argument
+/// that does not fit its format. An edit that adds one is right by accident at best.
 size_t countOddities(CFrontend &frontend);
 
 } // namespace tenon::seq

@@ -1,4 +1,4 @@
-//===- SlipEdits.cpp - Edits that undo slips in the text of a C program ---===//
+//===- SlipEdits.cpp - Edits that undo common mistakes in C programs ------===//
 
 #include "SlipEdits.h"
 

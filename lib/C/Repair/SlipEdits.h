@@ -1,4 +1,4 @@
-//===- SlipEdits.h - Edits that undo slips in the text of a C program -----===//
+//===- SlipEdits.h - Edits that undo common mistakes in C programs --------===//
 
 #ifndef TENON_LIB_C_REPAIR_SLIPEDITS_H
 #define TENON_LIB_C_REPAIR_SLIPEDITS_H
@@ -8,20 +8,20 @@
 
 namespace tenon::seq {
 
-/// Where an `if` or a loop begins, and the value of its condition.
+/// The start of an `if` or a loop, and the value of its condition.
 using TakenBranch = std::pair<const char *, unsigned>;
 
-/// It need not leave a valid program.
+/// An edit that undoes a possible slip of the programmer. The result need not be a valid program.
 struct SlipEdit {
-  /// How seldom the slip is. Each level has two more of these.
+  /// How rare the slip is. Each mutation level enables two more of these.
   enum Rarity : unsigned { Typical = 1, Common, Occasional, Rare, Invented, SpecialCase };
   Rarity rarity;
   size_t file;
   std::vector<SourceEdit> parts;
-  TakenBranch branch; ///< A run that does not take it stays as it is. It is null if there is none.
+  TakenBranch branch; ///< The edit affects only runs that take this branch. Null if there is none.
 };
 
-/// All edits of the level, by their rarity. The tests that fail suggest numbers and words.
+/// Returns all edits of the mutation level, sorted by rarity. The failing tests suggest numbers and words.
 std::vector<SlipEdit> slipEdits(const CFrontend &frontend, llvm::ArrayRef<const ProgramTest *> failing,
                                 const MutationOptions &options);
 

@@ -1,8 +1,8 @@
-//===- VariedTests.cpp - More tests from a right program ------------------===//
+//===- VariedTests.cpp - Generating tests from a reference solution -------===//
 //
-// Nobody describes the inputs of a task, but a right program shows their shape by how it reads them. Words that the
-// same place of it reads are of one kind, and are varied alike. They are changed blindly, and an input is kept if the
-// program reads it like a test, and each word has only traits that its kind has in the tests.
+// An exercise has no description of its inputs, but a correct program shows their format by how it reads them. Words
+// that the same statement reads are of one kind, and are varied alike. They are mutated blindly. An input is kept if
+// the program reads it like a test, and each word has only traits that its kind has in the tests.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- VariedTests.h - More tests from a right program --------------------===//
+//===- VariedTests.h - Generating tests from a reference solution ---------===//
 
 #ifndef TENON_LIB_C_REPAIR_VARIEDTESTS_H
 #define TENON_LIB_C_REPAIR_VARIEDTESTS_H
@@ -8,14 +8,14 @@
 namespace tenon::seq {
 
 struct VariationOptions {
-  size_t count; ///< So many tests are wanted. The steps of all runs together are bounded in proportion.
+  size_t count; ///< The number of tests wanted. The total steps of all runs are bounded in proportion.
   bool checkUndefined;
   uint64_t seed = 1;
-  bool isWide = false; ///< Numbers and words may leave the range and the order that they have in the tests.
+  bool isWide = false; ///< If true, numbers and words may leave the range and order that they have in the tests.
 };
 
-/// Varies the inputs of tests that the program passes, and takes the outputs from it. Inputs on which it
-/// fails or takes too long are left out. The shortest come first.
+/// Generates tests by varying the inputs of tests that the program passes, and takes the expected outputs from the
+/// program. Drops inputs on which it fails or takes too long. The shortest come first.
 std::vector<ProgramTest> varyTests(const Program &program, llvm::ArrayRef<ProgramTest> tests,
                                    const VariationOptions &options, const Budget &budget);
 

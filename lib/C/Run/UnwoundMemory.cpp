@@ -1,4 +1,4 @@
-//===- UnwoundMemory.cpp - The objects of an unwound program --------------===//
+//===- UnwoundMemory.cpp - The memory model of the bounded model checker --===//
 
 #include "UnwoundMemory.h"
 

@@ -1,8 +1,8 @@
-//===- UnwoundMemory.h - The objects of an unwound program ----------------===//
+//===- UnwoundMemory.h - The memory model of the bounded model checker ----===//
 //
-// The content of an object is a *version*: the last write, which refers to the version before it. A version is a term,
-// the number of that write or a choice between versions, so paths meet for objects as they do for scalars, and an
-// object costs nothing for the cells that are never read. Versions do not reach the solver: a read resolves them.
+// The content of an object is a *version*: the last write, which refers to the previous version. A version is a term,
+// either the number of that write or a choice between versions. So paths merge for objects as they do for scalars, and
+// cells that are never read cost nothing. Versions never reach the solver, because each read resolves them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +15,8 @@
 
 namespace tenon::seq {
 
-/// What changes while a program is unwound. Time advances with each change, and earlier values are kept, so that an
-/// expression can be translated again later, as a mutant.
+/// The values that change while a program is unwound, with their history. Time advances with each change, so that a
+/// mutant of an expression can be translated later in the state that the original saw.
 class TimedSlots {
 public:
   using Time = uint32_t;
@@ -34,7 +34,7 @@ private:
 class UnwoundMemory {
 public:
   using Time = TimedSlots::Time;
-  /// Both parts are of the type `int`.
+  /// A pointer split into two terms of type `int`.
   struct Pointer {
     Term object, cell;
   };
@@ -42,37 +42,39 @@ public:
     Term value, isSet;
   };
 
-  /// Once `isOver` is true, what is read means nothing.
+  /// Once `isOver` returns true, the results of reads are meaningless.
   UnwoundMemory(const Program &program, const ScalarTerms &scalars, TimedSlots &slots, std::function<bool()> isOver);
 
-  /// A new object of a local variable, or else one of the heap with elements of a type. Counts are of the type `int`.
+  /// Creates an object for a local variable, or else a heap block with elements of `type`. Counts have the type `int`.
   Term create(VarId variable, TypeId type, Term count, bool isSet, Term isReached);
-  /// The next block is that of `realloc`, which may have the address of one that still lives.
+  /// Notes that the next block comes from `realloc`, so it may have the address of a block that is still live.
   void expectResized() { isNextResized = true; }
   size_t mark() const { return locals.size(); }
-  /// Ends the life of the local objects that were made after the mark.
+  /// Ends the lifetime of the local objects that were created after the mark.
   void release(size_t mark);
-  /// Gives whether that was allowed.
+  /// Frees a block, and returns the condition under which that is allowed.
   Term free(Pointer pointer, Term guard);
 
   Pointer split(Term pointer);
   Term joined(Pointer pointer);
   Term number(int64_t value) const { return scalars.constant(ScalarType::integer(), value); }
-  /// The count of the object; -1 if it does not live.
+  /// Returns the object's number of cells, or -1 if it is not live.
   Term extent(Pointer pointer, Time when);
-  /// Whether so many cells are there. Those of a scalar `type` must have it and be in one member.
+  /// Returns the condition that `count` cells exist. If a scalar `type` is given, they must have it and lie in one
+  /// member.
   Term isValid(Pointer pointer, std::optional<ScalarType> type, Term count, bool isWrite, Time when);
-  /// Whether so many cells are whole elements like this one, in one row. Only then are they the bytes that the machine
-  /// has there.
+  /// Returns the condition that `count` cells are whole elements of this type in one array. Only then do they match the
+  /// machine's bytes.
   Term isRowOf(Pointer pointer, TypeId element, Term count, Time when);
-  /// Whether a step over so many cells leaves a member of a struct. Only an array has a cell for its end.
+  /// Returns the condition that moving by `count` cells leaves a struct member. Only an array has a past-the-end cell.
   Term leavesMember(Pointer pointer, TypeId element, Term count, Time when);
-  /// Whether a pointer is at such a cell, which may have the address of the next one.
+  /// Returns the condition that a pointer is at the past-the-end cell of a member array, which may share the next
+  /// cell's address.
   Term isBehindArray(Pointer pointer, Time when);
-  /// Whether the platform decides if two pointers are equal: one is dangling or at the end of its object, or both are
-  /// into literals that end alike.
+  /// Returns the condition that the equality of two pointers is platform-dependent: one is dangling or at the end of
+  /// its object, or both point into literals with a common suffix.
   Term mayCoincide(Pointer a, Pointer b, Time when);
-  /// It is 0 where there is no such cell.
+  /// Reads a cell. The value is 0 if there is no such cell.
   Cell read(Pointer pointer, ScalarType type, Time when);
   void store(Pointer pointer, ScalarType type, Term value, Term guard);
   void fill(Pointer pointer, Term byte, Term count, Term guard);
@@ -81,23 +83,23 @@ public:
 private:
   struct Object {
     VarId variable = None;
-    TypeId type = None; ///< It is None if all cells have the type of the variable.
+    TypeId type = None; ///< None if all cells have the type of the variable.
     Term count = nullptr;
-    size_t slot = 0; ///< Of its version. On the heap, the next one says whether it lives.
+    size_t slot = 0; ///< The slot of its version. On the heap, the next slot says whether it is live.
     Time begin = 0, end = ~Time(0);
     bool isResized = false;
-    Term isReached = nullptr; ///< Whether a run comes to its begin. It is null for a global.
+    Term isReached = nullptr; ///< The condition that a run creates it, or null for a global.
   };
   struct Write {
     enum class Kind : uint8_t { Initial, Unset, Store, Fill, Copy } kind;
     Term before = nullptr, cell = nullptr, count = nullptr;
-    Term value = nullptr; ///< Or the byte, or the first cell of `source`.
+    Term value = nullptr; ///< The stored value, the fill byte, or the first cell of `source`.
     Term source = nullptr;
     ScalarType type = {};
-    VarId variable = None; ///< It has the initial values.
+    VarId variable = None; ///< The variable that provides the initial values.
     uint32_t row = None;
   };
-  /// Stores to constant cells that follow each other, so that a read need not pass them one by one.
+  /// A sequence of consecutive stores to constant cells, indexed so that a read need not visit them one by one.
   struct Row {
     Term before, last;
     llvm::DenseMap<Term, llvm::SmallVector<uint32_t, 1>> stores;

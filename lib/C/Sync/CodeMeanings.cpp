@@ -1,4 +1,4 @@
-//===- CodeMeanings.cpp - What written statements do ----------------------===//
+//===- CodeMeanings.cpp - The roles and effects of source statements ------===//
 
 #include "CodeOutline.h"
 

@@ -1,4 +1,4 @@
-//===- CodeOutline.cpp - Statements, as they are written ------------------===//
+//===- CodeOutline.cpp - Source statements with their effects -------------===//
 
 #include "CodeOutline.h"
 

@@ -1,7 +1,7 @@
-//===- CodeOutline.h - Statements, as they are written --------------------===//
+//===- CodeOutline.h - Source statements with their effects ---------------===//
 //
-// An edit needs both the text of a statement, which the syntax tree has, and its meaning, which the Program has. The
-// outline joins them by their places. The use of a macro is one statement, whatever it stands for.
+// An edit needs both the text of a statement, from the syntax tree, and its meaning, from the Program. The outline
+// joins the two by source location. A macro use is one statement, whatever it expands to.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +15,7 @@
 
 namespace tenon::seq::sync {
 
-/// What a function of the library does for synchronization. Sets of roles are masks.
+/// What a library function does for synchronization. Sets of roles are bit masks.
 enum Role : unsigned {
   Locks = 1 << 0,
   Unlocks = 1 << 1,
@@ -30,7 +30,7 @@ enum Role : unsigned {
   Initializes = 1 << 10,
   EndsThread = 1 << 11,
   IsAtomic = 1 << 12,
-  Exchanges = 1 << 13, ///< It is a compare-exchange, which can fail.
+  Exchanges = 1 << 13, ///< A compare-exchange, which can fail.
   Takes = Locks | CountsDown,
   Gives = Unlocks | CountsUp,
   Wakes = Signals | Broadcasts,
@@ -40,27 +40,27 @@ enum Role : unsigned {
 /// A call that only synchronizes, directly or through a wrapper or a macro.
 struct Operation {
   unsigned role = 0;
-  llvm::StringRef primitive = {}; ///< The function of the library.
-  std::string object = {};        ///< It is equal for first arguments of primitives that are computed in the same way.
+  llvm::StringRef primitive = {}; ///< The library function.
+  std::string object = {}; ///< A key for the primitive's first argument, equal if that is computed in the same way.
   llvm::StringRef call = {};
   llvm::StringRef argument = {}; ///< The part of `call` that gives the object, if there is one.
 
   std::string statement() const { return call.str() + ";"; }
-  /// The statement for another object. There must be an `argument`.
+  /// Returns the same statement for another object. Requires an `argument`.
   std::string statementFor(llvm::StringRef other) const;
 };
 
-/// What a statement may do, with its parts and the functions that it calls.
+/// What a statement may do, including its substatements and callees.
 enum Effect : unsigned {
-  UsesMemory = 1 << 0, ///< Memory is all but the local variables whose address is never taken.
+  UsesMemory = 1 << 0, ///< Memory means everything except local variables whose address is never taken.
   WritesMemory = 1 << 1,
   Assigns = 1 << 2,
   Asserts = 1 << 3,
   CallsOwn = 1 << 4,
   Repeats = 1 << 5,
-  Sleeps = 1 << 6,       ///< It only lets time pass, or lets other threads run.
-  SeesShared = 1 << 7,   ///< It uses a global variable, or what a pointer points to.
-  CallsLibrary = 1 << 8, ///< It calls a function of the library that neither synchronizes nor sleeps.
+  Sleeps = 1 << 6, ///< Only lets time pass, or yields to other threads.
+  SeesShared = 1 << 7, ///< Uses a global variable, or dereferences a pointer.
+  CallsLibrary = 1 << 8, ///< Calls a library function that neither synchronizes nor sleeps.
 };
 
 using Form = ast::CStmt::Kind;
@@ -74,12 +74,12 @@ struct Node {
   std::vector<Node *> children;
   Form form = Form::Expression;
   llvm::StringRef text;
-  bool isElseIf = false; ///< Its text begins at the condition, so nothing can be put around it.
+  bool isElseIf = false; ///< True for an `else if`. Its text begins at the condition, so it cannot be wrapped.
   unsigned roles = 0, effects = 0;
   Operation operation;
-  bool fails = false;        ///< It always ends the program with an error.
-  Names mentioned, assigned; ///< Variables and members, with those of its parts.
-  // These leave out what belongs to its children.
+  bool fails = false; ///< True if it always ends the program with an error.
+  Names mentioned, assigned; ///< Variables and members, including those of its substatements.
+  // These lists exclude what belongs to the node's children.
   std::vector<const ast::CExpr *> expressions;
   std::vector<ExprId> calls;
   std::vector<StmtId> statements;
@@ -88,16 +88,16 @@ struct Node {
   bool is(unsigned role, llvm::StringRef object) const { return is(role) && operation.object == object; }
   bool isLoop() const { return form == Form::While || form == Form::DoWhile || form == Form::For; }
   bool isJump() const;
-  /// Whether it is a single call that sleeps, and does nothing else.
+  /// Returns true if the statement is a single call that only sleeps.
   bool onlySleeps() const;
-  /// Whether nothing but a failure can follow.
+  /// Returns true if only a failure can follow the statement.
   bool isDoomed() const;
-  /// The innermost loop around it, or null.
+  /// Returns the innermost enclosing loop, or null.
   const Node *loop() const;
-  /// Itself and all statements within, in the order of the text.
+  /// Returns this statement and all statements within it, in source order.
   std::vector<const Node *> all() const;
   llvm::StringRef condition() const;
-  /// Whether it comes before another statement in the text of their function.
+  /// Returns true if this statement comes before another one of the same function.
   bool precedes(const Node &other) const { return text.begin() < other.text.begin(); }
 };
 
@@ -111,12 +111,12 @@ inline llvm::StringRef between(const char *start, const char *end) {
 inline bool encloses(llvm::StringRef outer, llvm::StringRef inner) {
   return outer.begin() <= inner.begin() && inner.end() <= outer.end();
 }
-/// The text with another in the place of one of its parts.
+/// Returns `whole` with its substring `part` replaced by `other`.
 std::string withPart(llvm::StringRef whole, llvm::StringRef part, llvm::StringRef other);
-/// The variables and members in an expression.
+/// Returns the variables and members in an expression.
 Names namesIn(const ast::CExpr *expr);
 bool haveCommonName(const Names &a, const Names &b);
-/// The first line of a text, in backquotes and without a final `;` or `{`.
+/// Returns the first line of a text, in backticks and without a final `;` or `{`.
 std::string quote(llvm::StringRef text);
 
 class CodeOutline {
@@ -124,26 +124,26 @@ public:
   explicit CodeOutline(const CFrontend &frontend);
   CodeOutline(const CodeOutline &) = delete;
 
-  /// The innermost statement at a place, or null.
+  /// Returns the innermost statement at a location, or null.
   const Node *nodeAt(llvm::SMLoc place) const { return find(place); }
-  /// It is null for a function of the library.
+  /// Returns the body of a function, or null for a library function.
   const Node *bodyOf(FunctionId function) const;
-  /// The variables and members that a statement or the functions that it calls mention.
+  /// Returns the variables and members that a statement or its callees mention.
   Names namesWithCallees(const Node &node) const;
-  /// The statements at these places, without those of the library.
+  /// Returns the statements at these locations, except those in the library.
   std::vector<const Node *> nodesAt(llvm::ArrayRef<llvm::SMRange> places) const;
-  /// The file that has this text as a part, or null.
+  /// Returns the file that contains this text, or null.
   const SourceFile *fileOf(llvm::StringRef text) const;
 
   const CFrontend &frontend;
   const Program &program;
   const std::vector<SourceFile> files;
-  std::deque<Node> nodes; ///< Those of a function are in the order of its text.
+  std::deque<Node> nodes; ///< All statements. Those of one function are in source order.
   std::vector<Node *> bodies;
 
 private:
   Node *find(llvm::SMLoc place) const;
-  /// The bodies of the functions that these statements call without their parts, themselves or through others.
+  /// Returns the bodies of the functions that these statements call, directly or not. Their substatements are ignored.
   std::vector<const Node *> calleesOf(const std::vector<const Node *> &statements) const;
   Node *add(const ast::CStmt *syntax, const ast::CFunction &function, Node *parent);
 

@@ -1,4 +1,4 @@
-//===- CounterpartEdits.cpp - Missing and surplus halves ------------------===//
+//===- CounterpartEdits.cpp - Missing and duplicate unlocks, signals, joins -===//
 
 #include "Proposals.h"
 

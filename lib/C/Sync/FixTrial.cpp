@@ -1,4 +1,4 @@
-//===- FixTrial.cpp - Judging a fix that a person has made ----------------===//
+//===- FixTrial.cpp - Judging a fix that the user provides ----------------===//
 
 #include "tenon/C/Sync/FixTrial.h"
 

@@ -1,4 +1,4 @@
-//===- LockStyles.cpp - How a program writes its locks --------------------===//
+//===- LockStyles.cpp - The locking idioms of a program -------------------===//
 
 #include "LockStyles.h"
 

@@ -1,4 +1,4 @@
-//===- OrderEdits.cpp - Synchronization in another order ------------------===//
+//===- OrderEdits.cpp - Edits that reorder synchronization ----------------===//
 
 #include "Proposals.h"
 

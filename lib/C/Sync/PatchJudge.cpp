@@ -1,4 +1,4 @@
-//===- PatchJudge.cpp - What is true of a new text ------------------------===//
+//===- PatchJudge.cpp - Checking and rating a candidate patch -------------===//
 
 #include "PatchJudge.h"
 

@@ -1,4 +1,4 @@
-//===- PatchJudge.h - What is true of a new text --------------------------===//
+//===- PatchJudge.h - Checking and rating a candidate patch ---------------===//
 
 #ifndef TENON_LIB_C_SYNC_PATCHJUDGE_H
 #define TENON_LIB_C_SYNC_PATCHJUDGE_H
@@ -8,29 +8,29 @@
 
 namespace tenon::seq::sync {
 
-/// The texts of all files after some edits.
+/// A candidate patch: the texts of all files after some edits.
 struct Draft {
   std::vector<std::string> texts;
   std::vector<std::string> changes = {};
   unsigned price = 0;
 };
 
-/// Symptoms in a form that stays when other statements change: the goal, the function and the code.
+/// Symptoms in a form that survives edits of other statements: the goal, the function and the code.
 using Complaints = std::set<std::tuple<CheckKind, std::string, std::string>>;
 Complaints complaintsOf(const CodeOutline &outline, const ThreadSurvey &survey);
-/// One sentence for each goal that is violated.
+/// Returns one sentence for each violated goal.
 std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const llvm::SourceMgr &sources);
 
 struct Judgement {
   enum class Standing {
     Repaired,
-    Unproved, ///< Nothing wrong was found, but not all runs were followed.
+    Unproved, ///< No fault was found, but not all runs were explored.
     Partial,  ///< Races and deadlocks are gone, and a fault of the original remains.
     Faulty,
     Unreadable,
   };
   Standing standing = Standing::Unreadable;
-  bool isTrivial = false; ///< It gets that standing by doing less or by doing harm.
+  bool isTrivial = false; ///< True if it reaches its standing only by doing less or by doing harm.
   bool isVerified = false;
   unsigned surcharge = 0;
   std::vector<std::string> grounds, costs;
@@ -44,7 +44,8 @@ class PatchJudge {
 public:
   PatchJudge(const CodeOutline &original, const ThreadSurvey &before, const SyncOptions &options, const Budget &budget);
 
-  /// Reads the draft and searches it within the budget, but only for so long after a violation.
+  /// Parses and checks the draft within the budget. After a violation, the search continues for at most
+  /// `workAfterFinding`.
   Judgement judge(const Draft &draft, Work workAfterFinding, const Budget &budget);
 
 private:

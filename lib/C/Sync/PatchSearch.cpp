@@ -1,4 +1,4 @@
-//===- PatchSearch.cpp - Combining edits ----------------------------------===//
+//===- PatchSearch.cpp - Best-first search over combinations of edits -----===//
 
 #include "PatchSearch.h"
 

@@ -1,7 +1,7 @@
-//===- PatchSearch.h - Combining edits ------------------------------------===//
+//===- PatchSearch.h - Best-first search over combinations of edits -------===//
 //
-// Drafts are tried from the cheapest. One that is still faulty gets edits of its own, for what is wrong with it then.
-// These come early if it has fewer symptoms than the draft that it was made from, and late otherwise.
+// Drafts (candidate patches) are tried cheapest first. A draft that is still faulty is extended with edits for its
+// remaining faults. These are tried early if it has fewer symptoms than its parent, and late otherwise.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,14 +31,14 @@ public:
   std::vector<Found> run();
 
   MutationStatistics statistics;
-  std::string refusal;     ///< This is why the first trivial patch was left out, if one was.
-  bool hasGivenUp = false; ///< Drafts were left that a time limit would have let it try.
+  std::string refusal; ///< Why the first trivial patch was rejected, if one was.
+  bool hasGivenUp = false; ///< True if drafts remain that the search would have tried under a time limit.
 
 private:
   struct Base {
     Draft draft;
     Complaints complaints;
-    unsigned detours = 0; ///< So many of its edits have not lessened the symptoms.
+    unsigned detours = 0; ///< The number of its edits that did not reduce the symptoms.
   };
 
   void extend(Base base, std::vector<Proposal> proposals);
@@ -53,8 +53,8 @@ private:
   PatchJudge judge;
   std::deque<Base> bases;
   std::multimap<unsigned, std::pair<const Base *, Proposal>> open;
-  llvm::DenseSet<uint64_t> tried; ///< The hashes of texts.
-  std::vector<Found> found;       ///< By rank.
+  llvm::DenseSet<uint64_t> tried; ///< The hashes of the texts tried so far.
+  std::vector<Found> found; ///< Sorted by rank.
   Work spent = 0, lastWork;
 };
 

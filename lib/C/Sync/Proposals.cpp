@@ -1,4 +1,4 @@
-//===- Proposals.cpp - The grammar of edits -------------------------------===//
+//===- Proposals.cpp - Candidate edits and their costs --------------------===//
 
 #include "Proposals.h"
 

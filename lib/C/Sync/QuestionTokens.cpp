@@ -1,4 +1,4 @@
-//===- QuestionTokens.cpp - What the text of a program asks ---------------===//
+//===- QuestionTokens.cpp - Detecting fixes that change the specification -===//
 
 #include "QuestionTokens.h"
 

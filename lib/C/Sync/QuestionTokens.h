@@ -1,7 +1,7 @@
-//===- QuestionTokens.h - What the text of a program asks -----------------===//
+//===- QuestionTokens.h - Detecting fixes that change the specification ---===//
 //
-// A fix may change the program, but not the question: its assertions, constants, assumptions and marks. These are found
-// among the tokens, so that any C or C++ will do. What escapes that is left to the comparison of runs.
+// A fix may change the program, but not the *question*: its assertions, constants, assumptions and `allow` comments.
+// These are found among the tokens, so any C or C++ is supported. The comparison of runs has to catch what this misses.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,19 +25,19 @@ struct NamedConstant {
   llvm::StringRef name, literal;
   uint64_t value = 0;
 
-  /// The edit that makes it larger by one.
+  /// Returns the edit that increments the constant.
   Replacement raised() const;
 };
 std::vector<NamedConstant> namedConstantsIn(llvm::ArrayRef<SourceFile> files);
 
-/// The first assertion of the old files that the new ones do not have with the same tokens. It is empty if there is
-/// none, or if a new assertion takes the place of each, which is a QuestionChange.
+/// Returns the first assertion of the old files that the new ones lack, token for token. Returns an empty string if
+/// there is none, or if each was replaced by a new assertion, which is a QuestionChange.
 llvm::StringRef findLostAssertion(llvm::ArrayRef<SourceFile> old, llvm::ArrayRef<SourceFile> now);
 
 struct QuestionChange {
   std::string sentence;
-  std::vector<Replacement> undoing = {}; ///< These edit the new files.
-  bool isRaise = false;                  ///< A constant is larger, which a real fix may need for a buffer.
+  std::vector<Replacement> undoing = {}; ///< The edits of the new files that undo the change.
+  bool isRaise = false; ///< True if a constant was increased, which a real fix may need for a buffer.
   bool isOfAssertion = false;
 };
 /// Finds the changed constants, the new assumptions and conditional directives, and the lines that a `// tenon: allow`

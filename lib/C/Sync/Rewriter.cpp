@@ -1,4 +1,4 @@
-//===- Rewriter.cpp - Edits in the layout of a file -----------------------===//
+//===- Rewriter.cpp - Edits that follow the layout of a file --------------===//
 
 #include "Rewriter.h"
 

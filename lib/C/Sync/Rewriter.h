@@ -1,4 +1,4 @@
-//===- Rewriter.h - Edits in the layout of a file -------------------------===//
+//===- Rewriter.h - Edits that follow the layout of a file ----------------===//
 
 #ifndef TENON_LIB_C_SYNC_REWRITER_H
 #define TENON_LIB_C_SYNC_REWRITER_H
@@ -26,20 +26,20 @@ public:
   void replace(const Node &node, std::string code);
   /// Replaces any part of a file.
   void replaceText(llvm::StringRef part, std::string text) { splices.push_back({part, std::move(text)}); }
-  /// Puts lines at the top level before a function, and behind the last of the variables that is declared before it.
+  /// Inserts top-level code before a function, and after the last of `variables` that is declared before that function.
   void declare(const ast::CFunction &function, llvm::ArrayRef<VarId> variables, const std::string &code);
-  /// Includes a standard header before a function, unless its file does so.
+  /// Includes a standard header before a function, unless its file already does.
   void include(const ast::CFunction &function, llvm::StringRef header);
 
-  /// The statement as new code, with the comment at the end of its line.
+  /// Returns the statement's text for use as new code, with its trailing comment.
   std::string codeOf(const Node &node) const;
-  /// The code, one level deeper in the way of the function that has this statement.
+  /// Indents code by one level, in the style of the function that contains `near`.
   std::string indented(llvm::StringRef code, const Node &near) const;
   llvm::StringRef indentationAt(const char *place) const;
-  /// A name like this that the program does not have.
+  /// Returns a variant of `wanted` that the program does not use.
   std::string freshName(const std::string &wanted) const;
 
-  /// There is no result if changes overlap, or lie in no file.
+  /// Returns the edits, or nothing if changes overlap or lie outside all files.
   std::optional<FileEdits> finish();
 
 private:
@@ -50,7 +50,7 @@ private:
   struct Splice {
     llvm::StringRef part;
     std::string text;
-    int order = 0; ///< It decides among insertions at one place.
+    int order = 0; ///< Orders the insertions at one position.
   };
 
   llvm::StringRef lineBefore(const char *place) const;

@@ -1,7 +1,7 @@
 //===- Sections.h - Critical sections in the text -------------------------===//
 //
-// All of this reads the text of one function, and takes locks for equal if they are written alike. That is only a
-// guess, which the search of the edited program confirms or refutes.
+// These functions look at the text of a single function, and treat locks as equal if they are written alike. That is
+// only a heuristic, which checking the edited program confirms or refutes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,47 +13,48 @@
 namespace tenon::seq::sync {
 
 struct Lock {
-  std::string name;        ///< For people, in backquotes.
-  std::string take, give;  ///< Statements.
-  std::string object = {}; ///< As in an Operation. It is empty if the program does not use the lock yet.
+  std::string name; ///< The user-visible name, in backticks.
+  std::string take, give; ///< The statements that acquire and release the lock.
+  std::string object = {}; ///< As Operation::object, or empty if the program does not use the lock yet.
   std::string takeToRead = {};
 };
 
-/// One statement, or neighbors in a block.
+/// One statement, or consecutive statements of a block.
 struct Region {
   const Node *first = nullptr, *last = nullptr;
 
   llvm::StringRef text() const { return between(first->text.begin(), last->text.end()); }
-  /// With the statements within them, in the order of the text.
+  /// Returns the region's statements and all statements within them, in source order.
   std::vector<const Node *> all() const;
   unsigned roles() const;
   unsigned effects() const;
-  /// Whether a statement within jumps out of it.
+  /// Returns true if `jump`, which lies in the region, leaves it.
   bool isLeftBy(const Node &jump) const;
 };
 
-/// The smallest region with two statements of one function, or with one if both are the same.
+/// Returns the smallest region that contains two statements of one function. They may be the same.
 Region hull(const Node &a, const Node &b);
-/// The statement that has taken a lock which is still held before this one, or null.
+/// Returns the statement that acquired the lock `object`, if that is still held before `node`. Otherwise returns null.
 const Node *takerOf(const Node &node, llvm::StringRef object);
-/// The later statement of the same block that gives this lock back, or null.
+/// Returns the later statement of the same block that releases the lock that `taker` acquires, or null.
 const Node *giverOf(const Node &taker);
 
-/// Gives a lock back before a jump, and before a sleep in front of it. A value that is returned is computed before
-/// that.
+/// Releases a lock before a jump, and before a sleep that precedes the jump. A returned value is computed before the
+/// release.
 void giveBefore(const Node &jump, const std::string &give, Rewriter &rewriter);
-/// Grows a region until no section of the lock lies partly in it.
+/// Grows a region until no critical section of the lock overlaps it only partly.
 Region withWholeSections(Region region, const Lock &lock);
-/// Whether a section has been written, and what it leaves out so that no thread waits with the lock.
+/// Whether a critical section was inserted, and what it excludes so that no thread waits while holding the lock.
 struct Enclosure {
   bool isWritten = false;
   bool movesSleep = false;
   bool pausesLoop = false;
 };
-/// Makes such a region one critical section, into which those within it merge. With `widens`, a section of the lock
-/// that ends or begins right beside it takes it in.
+/// Makes a region from withWholeSections() one critical section, merging the sections within it. With `widens`, an
+/// adjacent section of the lock is extended over the region.
 Enclosure enclose(Region region, const Lock &lock, bool widens, const CodeOutline &outline, Rewriter &rewriter);
-/// Makes a section of each round of a `while` with a block, from the test up to an item `last`, which may be null.
+/// Makes a critical section of each iteration of a `while` with a block, from the test to the item `last`, which may be
+/// null.
 Enclosure encloseRounds(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter);
 
 } // namespace tenon::seq::sync

@@ -1,4 +1,4 @@
-//===- SurveyDifferences.cpp - What a fix makes worse although goals hold -===//
+//===- SurveyDifferences.cpp - Regressions of a fix whose goals hold ------===//
 
 #include "SurveyDifferences.h"
 

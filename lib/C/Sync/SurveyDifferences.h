@@ -1,7 +1,7 @@
-//===- SurveyDifferences.h - What a fix makes worse although goals hold ---===//
+//===- SurveyDifferences.h - Regressions of a fix whose goals hold --------===//
 //
-// These facts need only the surveys of two versions, so they also serve programs that are too large for a graph. Places
-// are matched by their code, so they serve both readers.
+// These comparisons need only the surveys of two versions, so they also work for programs that are too large for an
+// event graph. Locations are matched by their code, so they work with both readers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,11 +19,11 @@ struct SurveyedProgram {
   const ThreadSurvey &survey;
 };
 
-/// Adds the threads that newly get stuck or are abandoned, a program that can no longer end, and the callbacks and
-/// waits that newly come under a lock. The program's test seldom shows what the last ones cost, since its callbacks are
-/// short and take no locks.
+/// Adds these regressions: threads that newly get stuck or are abandoned, a program that can no longer end, and
+/// callbacks and waits that newly happen under a lock. The program's test seldom shows the cost of the last kind, since
+/// its callbacks are short and take no locks.
 void addHarms(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison);
-/// Adds the statements that have run, and that are still there but certainly never run.
+/// Adds the statements that used to run, and are still there but certainly never run.
 void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &version, Comparison &comparison);
 /// Adds the global variables that had a race, and that can still end with different values.
 void addVaryingResults(const SurveyedProgram &faulty, const SurveyedProgram &version, Comparison &comparison);

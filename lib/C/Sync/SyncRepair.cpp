@@ -1,4 +1,4 @@
-//===- SyncRepair.cpp - Patches for threads -------------------------------===//
+//===- SyncRepair.cpp - Repairing synchronization in C --------------------===//
 
 #include "PatchSearch.h"
 

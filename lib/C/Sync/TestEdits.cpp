@@ -1,4 +1,4 @@
-//===- TestEdits.cpp - Tests that go stale --------------------------------===//
+//===- TestEdits.cpp - Edits that recheck stale conditions ----------------===//
 
 #include "Proposals.h"
 

@@ -1,4 +1,4 @@
-//===- VersionJudge.cpp - How a version of a program differs in its runs --===//
+//===- VersionJudge.cpp - Comparing the runs of program versions ----------===//
 
 #include "VersionJudge.h"
 

@@ -1,4 +1,4 @@
-//===- VersionJudge.h - How a version of a program differs in its runs ----===//
+//===- VersionJudge.h - Comparing the runs of program versions ------------===//
 
 #ifndef TENON_LIB_C_SYNC_VERSIONJUDGE_H
 #define TENON_LIB_C_SYNC_VERSIONJUDGE_H
@@ -10,21 +10,22 @@
 
 namespace tenon::seq::sync {
 
-/// Surveys a version for long enough to find all of its symptoms, as a rule.
+/// Surveys a version for long enough to find all of its symptoms in most cases.
 ThreadSurvey surveyVersion(const Program &program, const llvm::SourceMgr &sources, ThreadOptions options,
                            const Budget &budget);
 
-/// Gathers the facts about versions of a faulty program, for the search of patches and for a fix that is given. One
-/// reader must have read all of them.
+/// Compares versions of a faulty program with the original, both for the patch search and for a fix from the user. The
+/// same reader must have read all of them.
 class VersionJudge {
 public:
-  /// Each graph may take `workOfGraph`. That of the faulty program is made when it is first needed, within the budget.
+  /// `workOfGraph` limits the work for each event graph. The faulty program's graph is built on first use, within
+  /// `budget`.
   VersionJudge(SurveyedProgram faulty, const ThreadOptions &options, Work workOfGraph, const Budget &budget)
       : faulty(faulty), options(options), workOfGraph(workOfGraph), budgetOfFaulty(budget) {}
 
   /// Finds all differences of a version whose goals hold.
   Comparison compare(const SurveyedProgram &version, const Budget &budget);
-  /// Finds only those that need no graphs.
+  /// Finds only the differences that need no event graphs.
   Comparison compareSurveys(const SurveyedProgram &version) const;
 
 private:
@@ -39,7 +40,8 @@ private:
   const Budget &budgetOfFaulty;
   ProgramEvents events;
   std::optional<FixJudge> judge;
-  std::set<std::string> ghosts; ///< The faulty program reads these only to update them, and in assertions.
+  /// Ghost variables, which the faulty program reads only in assertions and to update them.
+  std::set<std::string> ghosts;
 };
 
 } // namespace tenon::seq::sync

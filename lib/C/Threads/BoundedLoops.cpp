@@ -1,4 +1,4 @@
-//===- BoundedLoops.cpp - Loops that must end -----------------------------===//
+//===- BoundedLoops.cpp - Termination analysis of loops -------------------===//
 
 #include "BoundedLoops.h"
 

@@ -1,8 +1,8 @@
-//===- BoundedLoops.h - Loops that must end -------------------------------===//
+//===- BoundedLoops.h - Termination analysis of loops ---------------------===//
 //
-// A variable that moves only in one direction within a cycle of the control flow, and that cannot wrap around, changes
-// finitely often there. So the instructions that change it lie on no endless path, and the analysis goes on without
-// them. This finds lexicographic ranking functions whose parts are single variables in registers.
+// A variable that moves in only one direction within a cycle of the control flow graph, and cannot wrap around, changes
+// only finitely often there. So the instructions that change it lie on no infinite path, and the analysis repeats
+// without them. This finds lexicographic ranking functions whose components are single variables in registers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,14 +15,15 @@
 
 namespace tenon::seq::threads {
 
-/// A loop is unbounded if it is not known to end. Both sets are by address.
+/// The loops that are not known to terminate. Both sets are indexed by address.
 struct UnboundedLoops {
-  llvm::BitVector jumps; ///< A call that never ends takes one of these jumps back infinitely often, or its callee does.
-  llvm::BitVector interior; ///< These instructions lie within such a loop. A call runs the others finitely often.
+  /// Their back jumps. A call that never returns takes one infinitely often, or its callee does.
+  llvm::BitVector jumps;
+  llvm::BitVector interior; ///< The instructions within these loops. A call runs all others finitely often.
 };
 
-/// With `checksOverflow`, a signed overflow counts as the end of a run. The time is linear in the instructions of the
-/// loops, times their variables and their depth.
+/// Finds the loops that may not terminate. With `checksOverflow`, a signed overflow ends a run. The time is linear in
+/// the loops' instructions, times their variables and their nesting depth.
 UnboundedLoops findUnboundedLoops(const bytecode::Bytecode &code, const Program &program, bool checksOverflow);
 
 } // namespace tenon::seq::threads

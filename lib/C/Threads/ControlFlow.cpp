@@ -1,4 +1,4 @@
-//===- ControlFlow.cpp - The paths through a function ---------------------===//
+//===- ControlFlow.cpp - Control flow and definitions in bytecode ---------===//
 
 #include "ControlFlow.h"
 

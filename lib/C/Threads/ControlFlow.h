@@ -1,4 +1,4 @@
-//===- ControlFlow.h - The paths through a function -----------------------===//
+//===- ControlFlow.h - Control flow and definitions in bytecode -----------===//
 
 #ifndef TENON_LIB_C_THREADS_CONTROLFLOW_H
 #define TENON_LIB_C_THREADS_CONTROLFLOW_H
@@ -7,11 +7,11 @@
 
 namespace tenon::seq::threads {
 
-/// The instructions of the same function that can run after this one. The target of a jump comes first.
+/// Returns the successors of an instruction within its function. The target of a jump comes first.
 llvm::SmallVector<bytecode::Address, 2> successorsOf(const bytecode::Bytecode &code, bytecode::Address at);
 
-/// The instruction that has computed an operand. Only that of `?:`, `&&` or `||` has several, which are moves. So is
-/// the result if no instruction before the user has computed it, as with a parameter.
+/// Returns the last instruction before `user` that defines an operand. Only the value of `?:`, `&&` or `||` has several
+/// definitions, all of them moves. Returns a dummy Move if there is none, as for a parameter.
 const bytecode::Instruction &sourceOf(const bytecode::Bytecode &code, const bytecode::Instruction &user,
                                       size_t position);
 

@@ -1,4 +1,4 @@
-//===- Futures.cpp - Which threads need not move yet ----------------------===//
+//===- Futures.cpp - Partial-order reduction by stubborn sets -------------===//
 
 #include "Futures.h"
 

@@ -1,20 +1,22 @@
-//===- Futures.h - Which threads need not move yet ------------------------===//
+//===- Futures.h - Partial-order reduction by stubborn sets ---------------===//
 //
 // The search takes only the steps of a stubborn set of threads (Valmari, "Stubborn sets for reduced state space
-// generation", 1991): nothing that the others can do in the future conflicts with these steps. With pointers, the text
-// says little about that future. So it is learned from the steps that the search has seen, for each point of each
-// thread.
+// generation", 1991): nothing that the other threads can do in the future conflicts with these steps. With pointers, a
+// static analysis says little about future accesses. So they are learned from the steps that the search has seen, for
+// each program point of each thread.
 //
-// Threads that a search exchanges share what is learned. It then speaks of the roles of their places, and of whether a
-// thread uses its own or that of another.
+// Symmetric threads share what is learned. It is then expressed by the roles of their places (Place::role), and by
+// whether a thread uses its own place or that of another.
 //
-// A proof with equal threads knows three more rules. While a thread of the set holds a lock, the others get no further
-// than to their next wait for that lock. A post of a semaphore can come before any number of waits and posts, and so
-// can most signals (StepSleepers.cpp). And no thread reads through an argument before `main` has started one with it.
+// A proof with symmetric threads uses three more rules:
+// - While a thread of the set holds a lock, the others get no further than their next wait for that lock.
+// - A post of a semaphore can be moved before any number of waits and posts, and so can most signals
+//   (StepSleepers.cpp).
+// - No thread reads through an argument before `main` has started a thread with it.
 //
-// A search that learns nothing new has missed nothing. For take a shortest run, from one of its states, that ends with
-// an unknown use. All steps before that one are known, and so they commute with the stubborn steps. The search ignores
-// no thread for ever, so it gets to a state with a shorter such run.
+// A search that learns nothing new has missed nothing. Proof: take a shortest run from one of its states that ends with
+// an unknown access. All earlier steps are known, so they commute with the stubborn steps. The search ignores no thread
+// forever, so it reaches a state with a shorter such run.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,42 +35,44 @@ public:
   explicit Futures(StepMachine &machine) : machine(machine) {}
 
   void clear();
-  /// Adds what the steps do, and returns whether any of it is new.
+  /// Records the accesses of the steps, and returns true if any of them is new.
   bool learn(const Outlook &outlook);
   bool learn(const Step &step, bool isAlone = false);
-  /// Whether the others have nothing to do with the steps at a position, except that they wait for the same semaphore
-  /// or post it. learn() must have seen this outlook last.
+  /// Returns true if no other thread can conflict with the steps of the thread at `position`, except by waiting for or
+  /// posting the same semaphore. `outlook` must be the last one passed to learn().
   bool isOnlyCounting(const Outlook &outlook, size_t position) const;
-  /// Whether a thread of the last outlook may ever copy, initialize or overwrite the lock that this step takes.
+  /// Returns true if a thread of the last learned state may ever copy, initialize or overwrite the lock that this step
+  /// takes.
   bool mayRaceForLock(const Step &step) const;
-  /// Whether these are a stubborn set by themselves. They are all steps that the thread at a position has after it has
-  /// gone on alone from the outlook, which learn() must have seen last. That has left out some of its `twins`.
+  /// Returns true if `steps` are a stubborn set by themselves. They are all steps of the thread at `position` after it
+  /// has run alone from the state of `outlook`, which must be the last one passed to learn(). `twins` identifies the
+  /// symmetric threads that `outlook` omits.
   bool needsNoOther(const Outlook &outlook, llvm::ArrayRef<uint32_t> twins, size_t position,
                     llvm::ArrayRef<Step> steps) const;
 
   struct Stubborn {
-    llvm::BitVector threads;   ///< By their positions in the outlook.
-    std::optional<size_t> key; ///< This one is sure to move. There is none if the set has all threads that can.
+    llvm::BitVector threads; ///< The members, by their positions in the Outlook.
+    std::optional<size_t> key; ///< A member that is sure to be enabled, or none if the set has all enabled threads.
   };
-  /// A set with the fewest threads that can move. learn() must have seen this outlook last.
-  /// Among equal ones it takes that of the outlook's first thread, which makes runs easy to read. With `byNumber` it
-  /// takes that of the least thread, so that runs which have parted come together again.
+  /// Returns a stubborn set with the fewest enabled threads. `outlook` must be the last one passed to learn(). Ties go
+  /// to the set of its first thread, which makes runs easy to read. With `byNumber`, they go to the lowest thread
+  /// number, so that runs which have diverged meet again.
   Stubborn choose(const Outlook &outlook, bool byNumber);
 
 private:
-  /// A role has one bit for each of these.
+  /// The kinds of access. Each role of a place has one bit for each.
   enum Bit : uint8_t { AnyUse, Write, OtherThanCounting, PlainUseOfHidden, ReadThroughArgument, BitsOfRole };
   struct Future {
     llvm::BitVector future;
     llvm::SmallVector<uint32_t, 2> predecessors;
     bool has(size_t bit) const { return bit < future.size() && future[bit]; }
   };
-  /// What the threads can do without getting a certain lock, if any.
+  /// The future accesses of each program point, assuming that the thread never acquires `lock` (unless that is None).
   struct View {
     PlaceId lock = None;
     std::vector<Future> points = {};
     llvm::DenseSet<std::pair<Point, Point>> edges = {};
-    /// Adds a use to the future of a point and of all that lead to it. Returns whether it is new.
+    /// Adds an access to the future of a point and of all its predecessors. Returns true if it is new.
     bool spread(uint32_t point, size_t bit) {
       bool isNew = !points[point].has(bit);
       if (isNew)
@@ -90,7 +94,7 @@ private:
   StepMachine &machine;
   std::vector<View> views = {View()};
   llvm::DenseMap<Point, uint32_t> pointIds;
-  std::vector<uint32_t> present; ///< The points of the last outlook.
+  std::vector<uint32_t> present; ///< The threads' program points in the last learned state.
   Word presentState = 0;
 };
 

@@ -1,4 +1,4 @@
-//===- IgnoredNumbers.cpp - Numbers that no state has to keep -------------===//
+//===- IgnoredNumbers.cpp - Abstracting irrelevant numbers from states ----===//
 
 #include "IgnoredNumbers.h"
 

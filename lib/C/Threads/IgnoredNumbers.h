@@ -1,9 +1,10 @@
-//===- IgnoredNumbers.h - Numbers that no state has to keep ---------------===//
+//===- IgnoredNumbers.h - Abstracting irrelevant numbers from states ------===//
 //
-// Many numbers of a program are only copied, added up and printed. A state has only the origin of such a number, and
-// this table has an interval for each origin, which covers its values in all states. Where an interval cannot decide a
-// test, or cannot rule out a failure, the origin has to be kept, and the search starts again. This is the refinement of
-// Clarke, Grumberg, Jha, Lu and Veith, "Counterexample-guided abstraction refinement", 2000, on instructions.
+// Many numbers of a program are only copied, added up and printed. A state stores only the *origin* of such a number,
+// and this table has an interval for each origin that covers its values in all states. If an interval cannot decide a
+// test or rule out a failure, the origin's values are *kept* concrete, and the search restarts. This is the refinement
+// of Clarke, Grumberg, Jha, Lu and Veith, "Counterexample-guided abstraction refinement", 2000, applied to
+// instructions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +15,7 @@
 
 namespace tenon::seq::threads {
 
-/// An instruction whose results are ignored, or else a start routine whose arguments are.
+/// The source of ignored numbers: an instruction for its results, or a start routine for its arguments.
 using Origin = uint32_t;
 
 class IgnoredNumbers {
@@ -25,30 +26,31 @@ public:
 
   Origin argumentsOf(FunctionId routine) const { return static_cast<Origin>(code.instructions.size()) + routine; }
   bool isKept(Origin origin) const { return kept[origin]; }
-  /// From now on, an origin and all that it is computed from give plain values.
+  /// Makes an origin, and all origins that it is computed from, yield concrete values from now on.
   void keep(Origin origin);
-  /// Whether keep() has been called since the last time. All states are then void.
+  /// Returns true if keep() was called since the last call of this function. All states are then invalid.
   bool takeRefinement() { return std::exchange(hasRefined, false); }
 
-  /// An origin without operands gives these values, of this type.
+  /// Records that an origin without operands yields these values, of this type.
   void noteValues(Origin origin, ScalarType type, const Interval &values);
-  /// The Compute instruction `at` gets an operand with these values, or from that origin.
+  /// Record that an operand of the Compute instruction `at` has these values, or comes from the origin `source`.
   void noteOperand(Origin at, size_t position, const Interval &values);
   void noteOperand(Origin at, size_t position, Origin source);
 
-  /// Whether all values that an origin can ever give are those of this type too.
+  /// Returns true if all values that an origin can ever yield also fit this type.
   bool fits(Origin origin, ScalarType type) const;
-  /// Whether its values so far are all true or all false. If that ends, it is kept.
+  /// Returns the truth value that all of an origin's values so far have, if any. If that changes later, the origin is
+  /// kept.
   std::optional<bool> relyOnTruth(Origin origin);
-  /// An assertion claims that its values are true.
+  /// Records that an assertion requires the origin's values to be true.
   void noteClaim(Origin origin);
 
-  /// Whether an operator or a claim may fail on ignored numbers.
+  /// Returns true if an operator or an assertion may fail on ignored numbers. Such a possible failure is a *doubt*.
   bool hasDoubts() const { return !doubtful.empty(); }
-  /// Keeps what may fail, now and from now on.
+  /// Keeps the origins that may fail, now and in the future.
   void keepDoubts();
-  /// A doubt may stem from an origin that is kept by now. A search that begins again finds the others anew, together
-  /// with all intervals.
+  /// Clears the doubts, since they may stem from origins that are kept by now. The restarted search finds the remaining
+  /// ones again, together with all intervals.
   void forgetDoubts();
 
 private:

@@ -1,4 +1,4 @@
-//===- InterleavingSearch.cpp - All runs of the threads -------------------===//
+//===- InterleavingSearch.cpp - The search of all interleavings -----------===//
 
 #include "InterleavingSearch.h"
 

@@ -1,9 +1,9 @@
-//===- InterleavingSearch.h - All runs of the threads ---------------------===//
+//===- InterleavingSearch.h - The search of all interleavings -------------===//
 //
-// States are taken in the order of how often the scheduler has departed from running one thread after the other (Emmi,
-// Qadeer and Rakamaric, "Delay-bounded scheduling", 2011). So the search gets to the end of a program at once, and a
-// counterexample has few changes of thread. Random walks take a part of the work of a long search. A proof that prefers
-// sleepers goes breadth first after its first run.
+// States are explored in order of their *delays*: how often the scheduler has deviated from running one thread after
+// the other (Emmi, Qadeer and Rakamaric, "Delay-bounded scheduling", 2011). So the search reaches the end of a program
+// at once, and a counterexample has few context switches. A long search spends some of its work on random walks. A
+// proof that prefers sleepers (StepSleepers.cpp) goes breadth first after its first run.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,15 +22,15 @@
 
 namespace tenon::seq::threads {
 
-/// Is told what a search sees. It may run the machine meanwhile.
+/// An observer of a search. Its callbacks may run the machine.
 class SearchWatcher {
 public:
   virtual ~SearchWatcher() = default;
-  /// The races are those that the user has not marked as intended.
+  /// Called for each examined state, with the races that the user has not marked as intended.
   virtual void examined(Word state, Outlook &outlook, llvm::ArrayRef<Outlook::Race> races) = 0;
-  /// These threads can never go on. Those that wait have a step in the outlook.
+  /// Called when threads can never make progress. Those that wait have a step in `outlook`.
   virtual void trapped(Word state, const Outlook &outlook, const Trap &trap) = 0;
-  /// The program can end here, and it would get into this trap if it did not.
+  /// Called when the program can end in this state, but would enter this trap if it did not.
   virtual void abandoned(Word state, const Outlook &outlook, const Trap &trap) = 0;
 };
 
@@ -38,37 +38,37 @@ class InterleavingSearch {
 public:
   InterleavingSearch(StepMachine &machine, const llvm::SourceMgr &sources, const Budget &budget);
 
-  /// Goes on for about so much work, or until the search is over.
+  /// Continues the search for about this much work, or until it is over.
   void advance(Work work);
-  /// It is also over when it has violated all goals that are wanted. One that is not exact ends at a gap.
+  /// Returns true if the search has ended, or has violated all wanted goals. An inexact search ends at a Gap.
   bool isOver() const;
 
-  /// Has a search that is complete begin again, after its machine has been told to keep more numbers.
+  /// Restarts a complete search, after its machine was told to keep more numbers concrete.
   void reopen();
-  /// Whether the search is complete, and would have found a thread that is stuck.
+  /// Returns true if the search is complete, and would have found any stuck thread.
   bool knowsStuck() const { return isComplete && hasExactGraph() && !machine.gap; }
-  /// Whether the search is complete, and shows that the program has no trap although its graph is not exact.
+  /// Returns true if the search is complete, and shows that the program has no trap although its graph is not exact.
   bool excludesTraps() const;
-  /// So many have been examined since the machine has last changed.
+  /// Returns the number of states examined since the machine was last refined.
   uint64_t statesSoFar() const { return examinedStates; }
-  /// The share of them that have had equal living threads.
+  /// Returns the fraction of those states that had identical live threads.
   double shareOfTwins() const { return double(statesWithTwins) / double(std::max<uint64_t>(examinedStates, 1)); }
 
   bool wantsFault = true, wantsRace = true, wantsDeadlock = true, wantsStuck = false;
-  /// Whether random walks, which reduce nothing, teach it the futures before it starts again.
+  /// True if unreduced random walks train the stubborn sets before the search restarts.
   bool learnsByWalks;
-  /// Only an exact machine gives them runs.
+  /// The violations found. They include runs only if the machine is exact.
   std::optional<Finding> fault, race, deadlock;
-  /// It is looked for now and then, and when the search is complete, unless there is a deadlock.
+  /// A stuck thread. The search looks for one periodically and at completion, unless there is a deadlock.
   std::optional<Finding> stuck;
-  std::optional<Address> busyLoop; ///< A complete search finds this, which is as in a Trap.
-  bool hasNoRun = false;           ///< It may also find that all runs meet a false assumption.
+  std::optional<Address> busyLoop; ///< As Trap::busyLoop. Only a complete search sets it.
+  bool hasNoRun = false; ///< True if a complete search found that all runs end at a false assumption.
   RaceList races;
-  bool isCutOff = false;       ///< Some run stops at a fault.
-  bool mayEnd = false;         ///< Some run ends the program.
-  bool hasEndlessRuns = false; ///< After some state, all runs are. This is found out together with `stuck`.
-  bool isComplete = false;     ///< All runs have been followed, except for the gap of the machine.
-  Budget::Limit limit = Budget::Limit::None; ///< Of the budget.
+  bool isCutOff = false; ///< True if some run stops at a fault.
+  bool mayEnd = false; ///< True if some run ends the program.
+  bool hasEndlessRuns = false; ///< True if all runs from some state are infinite. Computed together with `stuck`.
+  bool isComplete = false; ///< True if all runs have been explored, except for the machine's Gap.
+  Budget::Limit limit = Budget::Limit::None; ///< The budget limit that ended the search.
   SearchStatistics statistics;
   SearchWatcher *watcher = nullptr;
 
@@ -76,12 +76,12 @@ private:
   struct Node {
     Word state;
     uint32_t parent, depth;
-    /// Stubborn steps lead from here to this node. A node that names itself is open, or has all its successors.
+    /// A node that stubborn steps lead to from here. A node that names itself is unexpanded or fully expanded.
     uint32_t escape;
     Turn turn;
   };
 
-  /// What the steps have done that the search takes at once.
+  /// A summary of the consecutive steps that the search merges into one transition.
   struct Trail {
     bool hasEffect = false;
     Step::Repeats repeats = 0;
@@ -118,18 +118,20 @@ private:
   Futures futures;
   ThreadSorter sorter;
   SleepiestStates sleepiest;
-  std::vector<uint64_t> kinds; ///< This and the twins are those of the state in the outlook.
+  /// The threads' hashes (ThreadSorter::kindsIn). These and `twins` describe the state in `outlook`.
+  std::vector<uint64_t> kinds;
   std::vector<uint32_t> twins;
-  std::vector<uint32_t> twinsAhead;            ///< Those of them that the steps since then have left alone.
-  std::array<std::vector<Step>, 8> stepsAhead; ///< A thread takes at most so many further steps at once.
+  std::vector<uint32_t> twinsAhead; ///< The `twins` that the steps since that state have not changed.
+  /// One buffer for each further step that a thread may take in one transition.
+  std::array<std::vector<Step>, 8> stepsAhead;
   uint64_t examinedStates = 0, statesWithTwins = 0;
   TransitionGraph graph;
   std::deque<Node> nodes;
   llvm::DenseMap<Word, uint32_t, RowKey> nodeOfState;
-  std::deque<std::vector<uint32_t>> open;      ///< By their delays, from the least that any has.
-  bool hasLearned = false, isOutdated = false; ///< Since the last restart.
+  std::deque<std::vector<uint32_t>> open; ///< The unexpanded nodes, by number of delays, from the lowest.
+  bool hasLearned = false, isOutdated = false; ///< Both are reset at each restart.
   bool isFirstRun = true;
-  static constexpr size_t FirstRestart = 1024; ///< With so many states, if they have taught the search something.
+  static constexpr size_t FirstRestart = 1024; ///< The number of states at the first restart, if anything was learned.
   size_t restartAt = FirstRestart, mostStates = 0;
   Work walked = 0, pauseAt = 0;
   Work looksForTrapsAt = 20 * WorkPerMillisecond;

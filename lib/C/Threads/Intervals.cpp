@@ -1,4 +1,4 @@
-//===- Intervals.cpp - Operators on intervals -----------------------------===//
+//===- Intervals.cpp - Interval arithmetic --------------------------------===//
 
 #include "Intervals.h"
 

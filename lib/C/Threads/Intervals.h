@@ -1,4 +1,4 @@
-//===- Intervals.h - Operators on intervals -------------------------------===//
+//===- Intervals.h - Interval arithmetic ----------------------------------===//
 
 #ifndef TENON_LIB_C_THREADS_INTERVALS_H
 #define TENON_LIB_C_THREADS_INTERVALS_H
@@ -9,28 +9,28 @@
 
 namespace tenon::seq::threads {
 
-/// Some integers, or the floating point numbers between two integers. It is empty at first.
+/// A range of integers, or of floating-point numbers between two integers. It is empty by default.
 struct Interval {
   llvm::DynamicAPInt low{1}, high{0};
 
   static Interval ofType(ScalarType type, bool isMath);
-  /// The number of a register.
+  /// Returns the interval for the number in a register.
   static Interval ofNumber(int64_t bits, ScalarType type, bool isMath);
   bool isEmpty() const { return low > high; }
   bool contains(const Interval &other) const { return other.isEmpty() || (low <= other.low && other.high <= high); }
   bool hasZero() const { return low <= 0 && high >= 0; }
-  /// Whether its numbers are all 0, or all other than 0.
+  /// Returns false if all its numbers are 0, true if none is, and otherwise nothing.
   std::optional<bool> truth() const;
-  /// Widens it to contain another, and returns whether that has changed it.
+  /// Extends the interval to contain another, and returns true if it changed.
   bool include(const Interval &other);
 };
 
 struct Results {
   Interval values;
-  bool mayFail = false; ///< The operator is undefined for some operands.
+  bool mayFail = false; ///< True if the operator is undefined for some operands.
 };
 
-/// What a Compute instruction can give. One with a single operand takes it twice.
+/// Returns the possible results of a Compute instruction. For a unary operator, pass the operand twice.
 Results computeOnIntervals(const bytecode::Instruction &now, Interval a, Interval b, bool isMath);
 
 } // namespace tenon::seq::threads

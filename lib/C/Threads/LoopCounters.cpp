@@ -1,4 +1,4 @@
-//===- LoopCounters.cpp - Variables that count the rounds of a loop -------===//
+//===- LoopCounters.cpp - Finding the counters of loops -------------------===//
 
 #include "LoopCounters.h"
 

@@ -1,4 +1,4 @@
-//===- LoopCounters.h - Variables that count the rounds of a loop ---------===//
+//===- LoopCounters.h - Finding the counters of loops ---------------------===//
 
 #ifndef TENON_LIB_C_THREADS_LOOPCOUNTERS_H
 #define TENON_LIB_C_THREADS_LOOPCOUNTERS_H
@@ -7,16 +7,16 @@
 
 namespace tenon::seq::threads {
 
-/// A variable in a register that gets only constants, apart from one instruction that adds 1 to it or subtracts 1.
+/// A register variable that is assigned only constants, except by one instruction that increments or decrements it.
 struct LoopCounter {
   bytecode::Register variable;
-  bytecode::Address test; ///< It compares the variable with something, and so decides whether the loop goes on.
-  bytecode::Address step; ///< It computes the next value within that loop.
-  int64_t stride;         ///< It is 1 or -1.
+  bytecode::Address test; ///< The comparison of the variable that decides whether the loop continues.
+  bytecode::Address step; ///< The instruction in that loop that computes the next value.
+  int64_t stride; ///< Either 1 or -1.
 };
 
-/// The counters of the program's own loops in which a thread may synchronize. The time is linear in the instructions,
-/// times the loops of a function and the depth of calls.
+/// Returns the counters of the user's loops in which a thread may synchronize. The time is linear in the instructions,
+/// times the loops of a function and the call depth.
 std::vector<LoopCounter> findLoopCounters(const bytecode::Bytecode &code, const Program &program);
 
 } // namespace tenon::seq::threads

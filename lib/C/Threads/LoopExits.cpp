@@ -1,4 +1,4 @@
-//===- LoopExits.cpp - The ways out of loops ------------------------------===//
+//===- LoopExits.cpp - Whether loops have exits ---------------------------===//
 
 #include "LoopExits.h"
 

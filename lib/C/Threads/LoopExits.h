@@ -1,6 +1,6 @@
-//===- LoopExits.h - The ways out of loops --------------------------------===//
+//===- LoopExits.h - Whether loops have exits -----------------------------===//
 //
-// A loop without an exit is meant to go on for ever, as that of a server is. To fail is no exit.
+// A loop without an exit is meant to run forever, like that of a server. A failure does not count as an exit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,9 +19,9 @@ public:
   enum class Exit : uint8_t {
     None,
     InCallee, ///< The loop may throw, or call a function of the program that ends the thread or the program.
-    Own,      ///< The loop itself jumps out, returns, or has the library end the thread or the program.
+    Own, ///< The loop itself jumps out, returns, or calls the library to end the thread or the program.
   };
-  /// The loop is named by one of its jumps back.
+  /// Returns the kind of exit of the loop that has a back jump at this address.
   Exit exitOf(bytecode::Address round) const;
 
 private:
@@ -33,9 +33,9 @@ private:
 
   const bytecode::Bytecode &code;
   const Program &program;
-  std::vector<bool> leaves; ///< By function: a call of it may not return, although nothing fails.
+  std::vector<bool> leaves; ///< For each function, true if a call may not return even though nothing fails.
   bool someCallbackLeaves = false;
-  bool hasHandler = false; ///< The program catches some exception.
+  bool hasHandler = false; ///< True if the program catches some exception.
 };
 
 } // namespace tenon::seq::threads

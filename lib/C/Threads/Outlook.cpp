@@ -1,4 +1,4 @@
-//===- Outlook.cpp - All that can happen next in a state ------------------===//
+//===- Outlook.cpp - The next steps of all threads in one state -----------===//
 
 #include "Outlook.h"
 

@@ -1,4 +1,4 @@
-//===- Outlook.h - All that can happen next in a state --------------------===//
+//===- Outlook.h - The next steps of all threads in one state -------------===//
 
 #ifndef TENON_LIB_C_THREADS_OUTLOOK_H
 #define TENON_LIB_C_THREADS_OUTLOOK_H
@@ -17,27 +17,27 @@ public:
 
   explicit Outlook(StepMachine &machine) : machine(machine), cache(machine) {}
 
-  /// Runs all steps of all threads, in turn from the thread `first` on.
-  /// Of threads that are `twins`, only the first two are looked at, since all others do as the second does.
+  /// Computes the steps of all threads, starting with the thread `first`. Of identical threads (`twins`), only the
+  /// first two are run, since all others behave like the second.
   void look(Word state, ThreadId first, llvm::ArrayRef<uint32_t> twins = {});
-  /// This has to be called when the machine would run some step differently.
+  /// Clears the cached steps. Call it whenever the machine would run some step differently.
   void forget() { cache.clear(); }
   auto steps() const { return llvm::make_pointee_range(all); }
   Word state() const { return cache.state(); }
   bool isMainAlone() const { return threadCount() == 1 && machine.isMainAlone(cache.state()); }
   size_t stepsRun() const { return freshCount; }
   size_t threadCount() const { return byThread.size(); }
-  /// The steps of the thread at a position in that order. There is at least one.
+  /// Returns the steps of the thread at a position in the order of look(). There is at least one.
   llvm::ArrayRef<Step> stepsOf(size_t position) const { return byThread[position]; }
 
-  /// Marks each place for which two steps race, and returns whether one of them is new. Without races, the time is
-  /// linear in the uses.
+  /// Marks each place that two steps race for, and returns true if one of them is new. Without races, the time is
+  /// linear in the accesses.
   bool markRaces();
-  /// After markRaces() has found no new place, these are the races that the program is to blame for.
+  /// Returns the races that the program is to blame for. Requires that markRaces() has found no new place.
   llvm::SmallVector<Race> races() const;
-  /// Threads of which each waits for the next, and the last for the first. It is empty if there are none.
+  /// Returns a cycle of threads that each wait for the next, or an empty list.
   std::vector<ThreadId> waitCycle() const;
-  /// Whether all threads block, or some in a cycle.
+  /// Returns true if all threads block, or some block in a cycle.
   bool isDeadlock();
 
 private:
@@ -47,7 +47,7 @@ private:
   std::vector<const Step *> all;
   size_t freshCount = 0;
   bool hasRaces = false;
-  std::vector<uint8_t> modesSoFar; ///< By place. It is all zeros between calls.
+  std::vector<uint8_t> modesSoFar; ///< Scratch space, indexed by place, which is all zeros between calls.
 };
 
 } // namespace tenon::seq::threads

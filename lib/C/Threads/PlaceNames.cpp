@@ -1,4 +1,4 @@
-//===- PlaceNames.cpp - Names of memory that hold in all versions ---------===//
+//===- PlaceNames.cpp - Names of memory that survive edits ----------------===//
 
 #include "PlaceNames.h"
 

@@ -1,7 +1,7 @@
-//===- PlaceNames.h - Names of memory that hold in all versions -----------===//
+//===- PlaceNames.h - Names of memory that survive edits ------------------===//
 //
-// The numbers of objects and the offsets of members change when a program is edited. Names made of variables, types and
-// members do not, and neither do they when a variable becomes atomic.
+// Object IDs and member offsets change when a program is edited. Names built from variables, types and members do not,
+// even when a variable becomes atomic.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,24 +17,24 @@
 namespace tenon::seq::threads {
 
 struct PlaceName {
-  std::string topic; ///< The variable or the type of the block, with members but without indices, as in `queue.items`.
-  std::string shown; ///< It has the indices too.
-  std::string key;   ///< It also tells the blocks of one type apart, and the locals of different threads.
+  std::string topic; ///< The variable or the heap block's type, with members but without indices, as in `queue.items`.
+  std::string shown; ///< The topic with its indices.
+  std::string key; ///< A name that also distinguishes blocks of one type, and locals of different threads.
   ScalarType type = ScalarType::wide();
   Object::Kind storage = Object::Kind::Global;
-  bool isDeclared = false; ///< It is the user's, and the faulty version has its variable and its members.
+  bool isDeclared = false; ///< True if it is the user's, and the faulty version has its variable and members.
 };
 
-/// The names of the variables, types and members of a program.
+/// Returns the names of the variables, types and members of a program.
 llvm::StringSet<> declaredNamesOf(const Program &program);
 
 class PlaceNames {
 public:
   PlaceNames(StepMachine &machine, const llvm::StringSet<> &declared) : machine(machine), declared(declared) {}
 
-  /// The name of the scalar or the lock at a pointer. The result lasts as long as this object.
+  /// Returns the name of the scalar or lock at a pointer. The result lives as long as this object.
   const PlaceName &at(Value pointer);
-  /// A value of memory with so many bytes, as C writes it. There is no result for one that depends on an input.
+  /// Formats a memory value of `size` bytes in C syntax. Returns nothing if it depends on an input.
   std::optional<std::string> textOf(Value value, ScalarType type, unsigned size);
 
 private:
@@ -43,7 +43,7 @@ private:
 
   StepMachine &machine;
   const llvm::StringSet<> &declared;
-  std::unordered_map<int64_t, PlaceName> known; ///< By the bits of a pointer.
+  std::unordered_map<int64_t, PlaceName> known; ///< A cache, keyed by the bits of a pointer.
 };
 
 } // namespace tenon::seq::threads

@@ -1,4 +1,4 @@
-//===- Places.cpp - The names of objects and their bytes ------------------===//
+//===- Places.cpp - Objects and memory locations of a search --------------===//
 
 #include "Places.h"
 

@@ -1,11 +1,11 @@
-//===- Places.h - The names of objects and their bytes --------------------===//
+//===- Places.h - Objects and memory locations of a search ----------------===//
 //
-// An object is named by who has made it and where, and not by when. So threads that allocate in either order get to the
-// same state. The names are the same in all states, and only those that some run has used exist.
+// An object is identified by which thread created it and where, not when. So threads that allocate in either order
+// reach the same state. The IDs are the same in all states, and are created on first use.
 //
-// A place has the bytes that the first access to them has had. Later ones may cover several places, or read a part of
-// one. Only a write to a part needs smaller places, for which the search starts again. So two accesses of which one is
-// a write share a place exactly if they share a byte.
+// A *place* is a location that a state maps to a value. It covers the bytes of the first access to them. Later accesses
+// may cover several places, or read a part of one. Only a write to a part needs smaller places, and then the search
+// restarts. So a write and another access share a place exactly if they share a byte.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,19 +25,19 @@ struct Object {
   Kind kind = Kind::Global;
   ThreadId thread = 0;
   VarId variable = None;
-  uint32_t family = 0; ///< Objects of one variable, or blocks of one type, are divided into places alike.
-  uint32_t number = 0; ///< The depth of the call, or which of the blocks of that family and thread it is.
+  uint32_t family = 0; ///< The objects of one variable, or blocks of one type, which are all divided into places alike.
+  uint32_t number = 0; ///< The call depth of a local, or the index of a block within its family and thread.
   TypeId layout = None;
-  int64_t alignment = 1;   ///< Of a block.
-  bool isOrdered = false;  ///< Its address has been compared with that of another.
-  bool hasEscaped = false; ///< In a search with symmetry, a pointer to it has left the registers of one thread.
+  int64_t alignment = 1; ///< The alignment of a heap block.
+  bool isOrdered = false; ///< True if its address has been compared with that of another object.
+  bool hasEscaped = false; ///< With symmetry reduction, true if a pointer to it has left the registers of one thread.
   std::vector<PlaceId> places = {};
-  /// Unless it is global, each access reads this place, and its death writes it. It holds a Shape while an object on
-  /// the stack or the heap lives.
+  /// The place that tracks a non-global object's lifetime: each access reads it, and its destruction writes it. It
+  /// holds a Shape while a stack or heap object is live.
   PlaceId life = None;
 };
 
-/// The size of a living object, and what its bytes hold until they are written.
+/// The size of a live object, and what its bytes hold until they are written.
 struct Shape {
   int64_t bytes = 0, byte = NoByte;
   int64_t form = 0; ///< As in ObjectFacts.
@@ -46,25 +46,25 @@ struct Shape {
   Value value() const { return {bytes << 12 | form << 9 | byte}; }
 };
 
-/// What the machine keeps for each thread.
+/// The places that the machine keeps for each thread.
 enum class Own : uint8_t {
-  Frames,    ///< Its calls and registers. It is Unset from its end until it is joined.
-  Rest,      ///< A pointer to the object at which it sleeps, or else a seq::Rest.
-  RestMutex, ///< The mutex with which it does so.
-  Inside,    ///< Where it has slept, until it has left that wait, if the machine follows waiters.
-  Locks,     ///< How many it holds, if somebody asks.
-  // Only a search with symmetry has the rest.
+  Frames, ///< The thread's calls and registers. Unset from its end until it is joined.
+  Rest, ///< A pointer to the object that the thread sleeps on, or else a seq::Rest.
+  RestMutex, ///< The mutex that the thread sleeps with.
+  Inside, ///< The object it slept on, until it leaves that wait. Only if the machine tracks waiters.
+  Locks, ///< The number of locks it holds, if an observer needs that.
+  // The remaining places exist only with symmetry reduction.
   Routine, ///< Its start routine, plus 1.
   HasEnded,
   IsDetached,
-  Unjoined, ///< A bit for each routine of whose threads it has joined some, but not all.
+  Unjoined, ///< A bit for each start routine of whose threads it has joined some, but not all.
 };
 constexpr size_t OwnPlaces = static_cast<size_t>(Own::Unjoined) + 1;
 
-/// What the machine keeps once. The first two only make steps depend on each other.
+/// The places that the machine keeps once for all threads. The first two only make steps depend on each other.
 enum class Shared : uint8_t { Threads, Heap, AddressOrder, Clock, FirstArguments, Rounds };
 
-/// One of the pointers with which the equal threads of a routine are started.
+/// One of the pointers that the symmetric threads of a routine are started with.
 struct HiddenArgument {
   FunctionId routine = None;
   Word pointer = 0;
@@ -73,19 +73,21 @@ struct HiddenArgument {
 
 struct Place {
   static constexpr int64_t Life = -1, FirstFree = -2;
-  ObjectId object = 0; ///< It is 0 for what the machine keeps.
-  int64_t offset = 0; ///< The first block of a family also has FirstFree, which is the least number that is not in use.
+  ObjectId object = 0; ///< The object, or 0 for the machine's own bookkeeping.
+  /// The byte offset, or Life, or FirstFree: a place in a family's first block that holds the lowest unused block
+  /// number.
+  int64_t offset = 0;
   unsigned size = 0;
-  bool isRacy = false;          ///< Two threads have raced for it, so that each access ends a step.
-  bool isHidden = false;        ///< It is a part of a lock or the like, or a variable of the library.
-  bool isVisited = false;       ///< A thread has used it that does not own it.
-  bool countsSleepers = false;  ///< A proof that prefers sleepers has seen one at this condition variable.
-  ThreadId owner = 0;           ///< It is a part of this thread, and goes with it when threads are exchanged.
-  uint32_t role = 0;            ///< The places of different owners have one role if they correspond to each other.
-  Value initial = {};           ///< What it holds at the start, in a global or thread-local variable.
-  HiddenArgument argument = {}; ///< The first through which it has been read.
+  bool isRacy = false; ///< True if two threads have raced for it, so that each access ends a step.
+  bool isHidden = false; ///< True for a part of a lock or similar object, or a library variable.
+  bool isVisited = false; ///< True if a thread other than its owner has used it.
+  bool countsSleepers = false; ///< True if a proof that prefers sleepers has seen one at this condition variable.
+  ThreadId owner = 0; ///< The thread that it belongs to, and moves with when threads are permuted.
+  uint32_t role = 0; ///< Corresponding places of different owners have the same role.
+  Value initial = {}; ///< Its initial value, in a global or thread-local variable.
+  HiddenArgument argument = {}; ///< The first thread argument through which it was read.
 
-  /// Whether it says where a thread sleeps, or with which mutex.
+  /// Returns true if the place records where a thread sleeps, or with which mutex.
   bool isAboutSleep() const {
     return !object && (offset == static_cast<int64_t>(Own::Rest) || offset == static_cast<int64_t>(Own::RestMutex));
   }
@@ -95,17 +97,17 @@ class Places {
 public:
   Places(const Program &program, const Bytecode &code, PieceTable &pieces);
 
-  /// The object of a variable, for a thread whose calls have this depth.
+  /// Returns the object of a variable, for a thread at this call depth.
   ObjectId variable(VarId id, ThreadId thread, size_t depth);
-  /// The family of blocks. Those that have no type but `char` are told apart by their size, and by the instruction of
-  /// the program that allocates them.
+  /// Returns the family of a heap block. Blocks with no type but `char` are distinguished by their size and by the
+  /// user's instruction that allocates them.
   uint32_t familyOfBlocks(TypeId element, int64_t bytes, int64_t alignment, Address site);
   ObjectId block(ThreadId thread, uint32_t family, uint32_t number);
   Object &object(ObjectId id) { return objects[id]; }
   const Object &object(ObjectId id) const { return objects[id]; }
   llvm::ArrayRef<ObjectId> localsOf(ThreadId thread) const { return threads[thread].locals; }
 
-  /// The place that has the byte at a pointer. If there is none yet, a new one begins there, with at most so many
+  /// Returns the place that contains the byte at a pointer. If there is none, creates one there with at most `most`
   /// bytes.
   PlaceId covering(Value pointer, int64_t most) {
     Recent &recent = recents[static_cast<uint64_t>(pointer.bits) * 0x9e3779b97f4a7c15U >> (64 - RecentBits)];
@@ -113,9 +115,11 @@ public:
       recent = {pointer.bits, findOrAdd(pointer, most)};
     return recent.place;
   }
-  /// Where the place of a byte begins and ends, or else the scalar that the object's type has there, if any.
+  /// Returns the start and end of the place that contains a byte, or else of the scalar that the object's type has
+  /// there, if any.
   std::optional<std::pair<int64_t, int64_t>> extentAround(Value pointer) const;
-  /// Forgets the places of a family, and sees to it that no new one reaches over this offset. All states are then void.
+  /// Discards the places of the object's family, and ensures that no new one spans this offset. All states are then
+  /// invalid.
   void divide(ObjectId id, int64_t offset);
 
   PlaceId firstFree(ObjectId firstBlock);
@@ -124,18 +128,18 @@ public:
                                                                                   : addOwn(thread, which);
   }
   PlaceId frames(ThreadId thread) { return own(thread, Own::Frames); }
-  /// FirstArguments has a place for each routine, and Rounds for each loop.
+  /// Returns a bookkeeping place. FirstArguments has one for each routine, and Rounds for each loop.
   PlaceId shared(Shared which, uint32_t number = 0);
 
   llvm::ArrayRef<PlaceId> ownedBy(ThreadId thread) const { return threads[thread].owned; }
-  /// The place of another thread that has the role of this one, or None if its object is divided differently.
+  /// Returns the corresponding place of another thread, or None if its object is divided differently.
   PlaceId counterpart(PlaceId id, ThreadId thread);
   ObjectId counterpartOfObject(ObjectId id, ThreadId thread);
 
   Place &operator[](PlaceId id) { return all[id]; }
   const Place &operator[](PlaceId id) const { return all[id]; }
   size_t size() const { return all.size(); }
-  /// No state has a thread with a larger number.
+  /// Returns the largest thread number in any state.
   ThreadId lastThread() const { return static_cast<ThreadId>(threads.size() - 1); }
 
 private:
@@ -148,13 +152,13 @@ private:
   struct Family {
     TypeId layout = None;
     int64_t alignment = 1;
-    int64_t grain = WidestValue; ///< No place reaches over a multiple of this.
+    int64_t grain = WidestValue; ///< No place spans a multiple of this offset.
   };
 
-  /// Nearly all accesses of a search go to the same few bytes, whose places are kept at hand.
+  /// The size of a cache of recent places, in index bits. Nearly all accesses of a search go to the same few bytes.
   static constexpr unsigned RecentBits = 9;
   struct Recent {
-    int64_t byte = 0; ///< The bits of a pointer to it.
+    int64_t byte = 0; ///< The bits of a pointer to the byte.
     PlaceId place = None;
   };
 
@@ -172,10 +176,10 @@ private:
   std::deque<Object> objects;
   std::vector<Place> all;
   std::vector<Thread> threads = std::vector<Thread>(1);
-  std::vector<Family> families; ///< Those of the variables come first.
+  std::vector<Family> families; ///< The families of the variables come first.
   llvm::DenseMap<std::tuple<TypeId, int64_t, int64_t, Address>, uint32_t> familyIds;
   llvm::DenseMap<std::tuple<ThreadId, uint32_t, uint32_t>, ObjectId> objectIds;
-  /// By the bits of a pointer to their first byte. The hash of a signed key would leave out the object.
+  /// Keyed by the bits of a pointer to their first byte. The hash of a signed key would ignore the object.
   llvm::DenseMap<uint64_t, PlaceId> placeIds;
   std::vector<Recent> recents = std::vector<Recent>(1 << RecentBits);
   llvm::DenseMap<std::pair<unsigned, uint32_t>, PlaceId> sharedIds;

@@ -1,4 +1,4 @@
-//===- PollingLoops.cpp - Where a thread waits actively -------------------===//
+//===- PollingLoops.cpp - Detecting busy waiting --------------------------===//
 
 #include "PollingLoops.h"
 

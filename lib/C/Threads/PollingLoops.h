@@ -1,7 +1,7 @@
-//===- PollingLoops.h - Where a thread waits actively ---------------------===//
+//===- PollingLoops.h - Detecting busy waiting ----------------------------===//
 //
-// A thread polls if it goes round in circles while all others stand still, whatever it chooses. That depends on what
-// its loop does, and not on how the loop is written.
+// A thread polls if, while all others stand still, it cycles forever whatever it chooses. This depends on what its loop
+// does, not on how the loop is written.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,26 +16,26 @@ namespace tenon::seq::threads {
 
 struct Poll {
   Word state = 0;
-  Step step;          ///< It leaves that state, and repeats the outermost loop of the cycles.
-  unsigned locks = 0; ///< The thread keeps so many all the time. Only a machine with `onExposure` counts them.
+  Step step; ///< A step from `state` that repeats the outermost loop of the cycles.
+  unsigned locks = 0; ///< The locks that the thread holds throughout. Only a machine with `onExposure` counts them.
 };
 
 class PollFinder {
 public:
   explicit PollFinder(StepMachine &machine) : machine(machine) {}
 
-  /// Remembers where a step of the search leads, if it repeats a loop.
+  /// Records the target of a step of the search, if the step repeats a loop.
   void note(const Step &step);
-  /// Runs each thread on alone from there, and finds the sets of states that it cannot leave. That takes a step for
-  /// each state and thread, so the program needs finitely many states. There is no result if the budget runs out.
+  /// Runs each thread alone from the recorded states, and finds the sets of states that it cannot leave. This takes a
+  /// step for each state and thread, so the program must be finite-state. Returns nothing if the budget runs out.
   std::optional<std::vector<Poll>> findAll(const Budget &budget);
 
 private:
-  /// A state of the thread's own runs.
+  /// A state that the thread reaches when it runs alone.
   struct Node {
     Poll poll;
     llvm::SmallVector<uint32_t, 1> targets = {};
-    bool leadsOut = false; ///< Some step ends, blocks, or leads to the runs from an earlier start.
+    bool leadsOut = false; ///< True if some step ends, blocks, or reaches a state of an earlier start.
   };
 
   std::vector<Node> runAlone(Word start, ThreadId thread, const Budget &budget);
@@ -44,7 +44,7 @@ private:
   StepMachine &machine;
   std::vector<std::pair<Word, ThreadId>> starts;
   llvm::DenseSet<std::pair<Word, ThreadId>> seen;
-  size_t refinements = 0; ///< Those of the machine, for which `starts` are valid.
+  size_t refinements = 0; ///< The machine's count of refinements for which `starts` is valid.
 };
 
 } // namespace tenon::seq::threads

@@ -13,7 +13,7 @@ class ProgramStatements {
 public:
   ProgramStatements(const Program &program, const bytecode::Bytecode &code);
 
-  /// The position of the statement that an instruction is a part of, or None.
+  /// Returns the index in `all` of the statement that contains an instruction, or None.
   uint32_t around(const bytecode::Instruction &instruction) const {
     return instruction.within == None ? None : positions[instruction.within];
   }
@@ -21,12 +21,12 @@ public:
   std::vector<ProgramStatement> all;
 
 private:
-  std::vector<uint32_t> positions; ///< By the id of a statement.
+  std::vector<uint32_t> positions; ///< Indexed by statement ID.
 };
 
-/// The name of the function of the library that an instruction outside of the library calls. Otherwise it is empty.
+/// Returns the name of the library function that a non-library instruction calls, or an empty string.
 llvm::StringRef libraryCallOf(const bytecode::Instruction &instruction, const Program &program);
-/// Whether the function of the library with this name writes to a stream.
+/// Returns true if the named library function writes to a stream.
 bool isOutputFunction(llvm::StringRef name);
 
 } // namespace tenon::seq::threads

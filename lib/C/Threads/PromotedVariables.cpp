@@ -1,4 +1,4 @@
-//===- PromotedVariables.cpp - Numbers in memory that have no alias -------===//
+//===- PromotedVariables.cpp - Promoting unaliased variables to registers -===//
 
 #include "PromotedVariables.h"
 

@@ -15,14 +15,15 @@ class RaceList {
 public:
   RaceList(const StepMachine &machine, const llvm::SourceMgr &sources) : machine(machine), sources(sources) {}
 
-  /// Whether a comment `tenon: allow data-race` covers one of the accesses, or the declaration of what they access.
+  /// Returns true if a comment `tenon: allow data-race` covers one of the accesses, or the declaration of what they
+  /// access.
   bool isIntended(const Outlook::Race &race);
-  /// Whether a race has a line that no earlier one for the same variable or member has had. It counts from now on.
+  /// Records a race. Returns true if it involves a line that no earlier race on the same variable or member did.
   bool add(const Outlook::Race &race);
-  std::set<std::string> intendedObjects; ///< What the races have been for that were intended, as people call it.
+  std::set<std::string> intendedObjects; ///< The user-visible names of the objects with intended races.
 
 private:
-  /// The declarations of a place's variable, and of the members that lead to it.
+  /// Returns the declarations of a place's variable, and of the members that lead to it.
   std::vector<llvm::SMLoc> declarationsOf(PlaceId id, unsigned byteOfPlace = 0, bool onlyCertain = false) const;
 
   const StepMachine &machine;

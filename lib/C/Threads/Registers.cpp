@@ -1,4 +1,4 @@
-//===- Registers.cpp - Which registers matter -----------------------------===//
+//===- Registers.cpp - Liveness analysis of registers ---------------------===//
 
 #include "Registers.h"
 

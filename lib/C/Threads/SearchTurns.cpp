@@ -1,4 +1,4 @@
-//===- SearchTurns.cpp - The exact search, and two with fewer numbers -----===//
+//===- SearchTurns.cpp - Alternating exact and abstract searches ----------===//
 
 #include "SearchTurns.h"
 

@@ -1,8 +1,8 @@
-//===- SearchTurns.h - The exact search, and two with fewer numbers -------===//
+//===- SearchTurns.h - Alternating exact and abstract searches ------------===//
 //
-// Most numbers of a program, such as its sums and the rounds of its loops, multiply its states and have no part in
-// races or deadlocks. So a long search takes turns with two that ignore them (see Precision), and that take
-// equal threads as one for as long as that pays. These can only prove goals.
+// Most numbers of a program, such as sums and loop counters, multiply its states but play no part in races or
+// deadlocks. So a long exact search takes turns with two abstract searches that ignore them (see Precision), and that
+// use symmetry reduction for as long as it pays. The abstract searches can only prove goals.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,17 +17,17 @@ struct Proof {
   SearchStatistics statistics;
   bool isSymmetric = false;
   llvm::SMRange weakOrder = {}; ///< As StepMachine::firstWeakOrder.
-  /// The search has at least the runs of the program, unless it has cut some off at a fault. These are by statement.
+  /// The statements reached, by ID. They include all that the program reaches, unless runs were cut off at a fault.
   llvm::BitVector reached = {};
   bool mayEnd = true;
   bool hasFailedAttempt = false;
 };
-/// The statements that a machine has run.
+/// Returns the statements that a machine has run.
 llvm::BitVector reachedStatements(const StepMachine &machine);
-/// The goals that a search with fewer numbers has proved.
+/// The goals that an abstract search has proved.
 using Proofs = std::map<CheckKind, Proof>;
 
-/// Advances an exact search until its goals are decided in one way or the other, or a limit is reached.
+/// Advances an exact search, in turns with the abstract ones, until its goals are decided or a limit is reached.
 Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, const llvm::SourceMgr &sources,
                      const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- SleepiestStates.cpp - States that stand for others -----------------===//
+//===- SleepiestStates.cpp - Subsumption of states by those with more sleepers -===//
 
 #include "SleepiestStates.h"
 

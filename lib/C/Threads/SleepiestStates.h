@@ -1,6 +1,6 @@
-//===- SleepiestStates.h - States that stand for others -------------------===//
+//===- SleepiestStates.h - Subsumption of states by those with more sleepers -===//
 //
-// Of the states that differ only in who sleeps, a proof needs just those to which no other adds a sleeper
+// Among states that differ only in which threads sleep, a proof needs only those with a maximal set of sleepers
 // (StepSleepers.cpp).
 //
 //===----------------------------------------------------------------------===//
@@ -17,10 +17,10 @@ public:
   explicit SleepiestStates(StepMachine &machine) : machine(machine) {}
 
   void clear();
-  /// Returns a node that stands for this state. That is the given one unless an earlier one has more sleepers. States
-  /// that differ only in their sleepers have to come with the same `key`.
+  /// Adds a state, and returns a node that subsumes it: `node` itself, unless an earlier one has more sleepers. States
+  /// that differ only in their sleepers must have the same `key`.
   uint32_t add(uint32_t node, Word state, uint64_t key);
-  /// A node that has been added later than this one and stands for it, or None.
+  /// Returns a node that was added later and subsumes this one, or None.
   uint32_t replacementOf(uint32_t node) const { return node < replacements.size() ? replacements[node] : None; }
 
 private:
@@ -30,7 +30,7 @@ private:
   };
 
   StepMachine &machine;
-  llvm::DenseMap<uint64_t, llvm::SmallVector<Member, 2>> members; ///< By their keys.
+  llvm::DenseMap<uint64_t, llvm::SmallVector<Member, 2>> members; ///< Grouped by key.
   std::vector<uint32_t> replacements;
 };
 

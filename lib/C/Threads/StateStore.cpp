@@ -1,7 +1,7 @@
 //===- StateStore.cpp - States as shared trees ----------------------------===//
 //
-// Places are numbered as a search finds them. The root therefore has a tree for the first 8, a higher one for the next
-// 64, and so on, and a state keeps its word when more places become known.
+// Places are numbered as a search finds them. The root therefore has a subtree for the first 8, a deeper one for the
+// next 64, and so on, and a state keeps its word when more places become known.
 //
 //===----------------------------------------------------------------------===//
 

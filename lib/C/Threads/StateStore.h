@@ -1,8 +1,9 @@
 //===- StateStore.h - States as shared trees ------------------------------===//
 //
-// A state maps places to values. It is a tree of rows, and equal rows are stored once, as in the tree compression of
-// Laarman, van de Pol and Weber, "Parallel recursive state compression for free", 2011. So a state is one word, and a
-// step takes time and room only for what it changes, however large the program's arrays are.
+// A state maps places (Places.h) to values. It is a tree whose nodes, called *rows*, are hash-consed arrays of words,
+// as in the tree compression of Laarman, van de Pol and Weber, "Parallel recursive state compression for free", 2011.
+// So a state is one word, and a step takes time and space only for what it changes, however large the program's arrays
+// are.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,24 +21,23 @@ namespace tenon::seq::threads {
 
 using namespace bytecode;
 
-using ThreadId = uint32_t; ///< It is 1 for `main`.
-using PlaceId = uint32_t;  ///< The number of something that a state gives a value to.
+using ThreadId = uint32_t; ///< A thread's number, which is 1 for `main`.
+using PlaceId = uint32_t; ///< A location that a state maps to a value.
 
-/// A value in 32 bits. 0 is both Value::Kind::Initial and the empty row.
+/// A value encoded in 32 bits. 0 is both Value::Kind::Initial and the empty row.
 using Word = uint32_t;
 
-/// For a DenseMap of rows. Those that are made one after the other lie side by side in it, where the processor expects
-/// them.
+/// A DenseMap hash for rows. It keeps consecutively created rows adjacent, for cache locality.
 struct RowKey : llvm::DenseMapInfo<Word> {
   static unsigned getHashValue(Word row) { return row >> 4; }
 };
 
 class StateStore {
 public:
-  /// Each row knows roughly which pointers and inputs it has, so that a search for one skips most rows.
+  /// A bit mask that approximates the pointers and inputs in a row, so that a scan for one can skip most rows.
   using Traits = uint32_t;
   static constexpr Traits InputTrait = 1U << 31, DanglingTrait = 1U << 30;
-  /// The identity of a thread has this one, and so has a pointer into an object of a thread that `main` has started.
+  /// The trait of thread IDs, and of pointers into the objects of threads that `main` has started.
   static constexpr Traits ThreadTrait = 1U << 29;
   static Traits traitOfObject(ObjectId object) { return 1U << object % 29; }
 
@@ -56,42 +56,43 @@ public:
     return word & BoxTag ? boxes[word >> 2] : Value{word, word ? Value::Kind::Row : Value::Kind::Initial};
   }
 
-  /// Zeros at the end of a row are left out.
+  /// Interns a row, without its trailing zeros.
   Word row(llvm::ArrayRef<Word> items);
-  /// The result lasts until the next row is made.
+  /// Returns the items of a row. The result is valid until the next row is created.
   llvm::ArrayRef<Word> itemsOf(Word word) const {
     return {cells.data() + (word >> 2) + HeaderSize, cells[(word >> 2) + Length]};
   }
 
-  /// This and with() take time logarithmic in the number of each place, unless the state has the focus.
+  /// Returns the value of a place. Like with(), this takes time logarithmic in the place's ID, unless the state has the
+  /// focus.
   Word at(Word state, PlaceId place) const {
     if (state != focused)
       return lookUp(state, place);
     return place < focusedValues.size() ? focusedValues[place] : 0;
   }
-  /// Takes time for the places in which the state differs from the last one that has had the focus.
+  /// Caches the values of a state for at(). Takes time for the places in which it differs from the previous focus.
   void focusOn(Word state);
   using Change = std::pair<PlaceId, Word>;
-  /// The changes are sorted by their places.
+  /// Returns the state with these changes, which must be sorted by place.
   Word with(Word state, llvm::ArrayRef<Change> changes);
   /// Visits the places in which two states differ, with the values that they have there.
   using Difference = llvm::function_ref<void(PlaceId, Word, Word)>;
   void compare(Word a, Word b, Difference visit) const;
-  /// Replaces each value that has one of the traits, and perhaps others.
+  /// Applies `replacement` to each value that has one of the traits, and perhaps to others.
   Word rewrite(Word word, Traits traits, llvm::function_ref<Value(Value)> replacement);
-  /// The same for a state, but one place stays as it is.
+  /// Like rewrite() for a state, but leaves the place `kept` unchanged.
   Word rewriteExcept(Word state, PlaceId kept, Traits traits, llvm::function_ref<Value(Value)> replacement);
 
-  /// Words can name only so many rows. A search has to end when this says so.
+  /// Returns true if the store is about to run out of row IDs. A search must then stop.
   bool isFull() const { return cells.size() > (size_t(7) << 27); }
-  /// The bytes that the next growth of a table may take.
+  /// Returns the bytes that the next growth of a table may take.
   size_t nextGrowth() const { return cells.size() * sizeof(Word); }
 
 private:
   static constexpr Word NumberTag = 1, BoxTag = 2;
   static constexpr unsigned FanBits = 3, Fan = 1U << FanBits;
-  /// The cells before the items of a row. FirstParent is the first row that has been made with this one as its
-  /// youngest.
+  /// The cells that precede the items of a row. FirstParent is the first row that was created with this one as its
+  /// newest child.
   enum Header : uint8_t { Length, RowTraits, FirstParent, HeaderSize };
   struct Slot {
     uint32_t hash = 0;
@@ -118,7 +119,7 @@ private:
   LargeTable<Slot> slots = LargeTable<Slot>(1024);
   size_t usedSlots = 0;
   Word focused = 0;
-  std::vector<Word> focusedValues; ///< By place.
+  std::vector<Word> focusedValues; ///< Indexed by place.
   std::vector<Value> boxes;
   std::vector<Traits> traitsOfBoxes;
   llvm::DenseMap<std::pair<uint64_t, uint64_t>, Word> boxed;

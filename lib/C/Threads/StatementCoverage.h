@@ -7,7 +7,7 @@
 
 namespace tenon::seq::threads {
 
-/// Lists the functions and statements of which the machine has run nothing so far.
+/// Lists the functions and statements that the machine has not run so far.
 std::vector<Coverage::Gap> statementsNeverRun(const StepMachine &machine, const llvm::SourceMgr &sources);
 
 } // namespace tenon::seq::threads

@@ -1,9 +1,9 @@
 //===- Step.h - What a thread does without interruption -------------------===//
 //
-// A step runs up to and including the next synchronization: an atomic section, or an access to a racy place. Other
-// accesses need no step of their own. If a program has a race, then some state has two such steps that conflict (Xiao,
-// Jiang, Liang and Feng, "Non-preemptive semantics for data-race-free programs", 2018). The search then marks the place
-// as racy, and starts again.
+// A step runs up to and including the next synchronization: an atomic section, or an access to a racy place (a memory
+// location, see Places.h). Other accesses need no step of their own. If a program has a race, then some state has two
+// such steps that conflict (Xiao, Jiang, Liang and Feng, "Non-preemptive semantics for data-race-free programs", 2018).
+// The search then marks the place as racy, and restarts.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,21 +17,21 @@
 
 namespace tenon::seq::threads {
 
-/// How a step uses a place. Each bit for a write follows that for the read.
+/// How a step accesses a place. Each write bit directly follows the matching read bit.
 enum Mode : uint8_t {
   PlainRead = 1,
   PlainWrite = 2,
   AtomicRead = 4,
   AtomicWrite = 8,
-  /// The machine's own bookkeeping makes steps depend on each other, but it is no race.
+  /// Quiet accesses are the machine's own bookkeeping. They make steps dependent, but never race.
   QuietRead = 16,
   QuietWrite = 32,
-  Commutes = 64, ///< It changes the place, but depends on others only as a read does.
-  Peeks = 128,   ///< It reads the place, but another one of its uses has all the dependence.
+  Commutes = 64, ///< Changes the place, but depends on other steps only as a read does.
+  Peeks = 128, ///< Reads the place, but another access of the step already implies the dependence.
   Writes = PlainWrite | AtomicWrite | QuietWrite,
 };
 
-/// Whether two threads race if they use one place in these ways.
+/// Returns true if two threads race when they access one place in these modes.
 constexpr bool areRacing(unsigned a, unsigned b) {
   auto isDisturbed = [](unsigned plain, unsigned other) {
     return (plain & PlainWrite && other & (QuietRead - 1)) || (plain & PlainRead && other & (PlainWrite | AtomicWrite));
@@ -42,7 +42,7 @@ constexpr bool areRacing(unsigned a, unsigned b) {
 struct Use {
   PlaceId place = 0;
   uint8_t modes = 0;
-  bool isThroughArgument = false; ///< The step only reads it, through its Place::argument.
+  bool isThroughArgument = false; ///< True if the step only reads the place, through its Place::argument.
   Value value = {};               ///< What the place holds after the step.
 };
 
@@ -50,7 +50,7 @@ struct Use {
 struct RacyAccess {
   PlaceId place = None;
   Mode mode = PlainRead;
-  Address site = None; ///< The instruction of the program that makes it.
+  Address site = None; ///< The user's instruction that makes the access.
   friend bool operator==(const RacyAccess &, const RacyAccess &) = default;
 };
 
@@ -61,53 +61,55 @@ struct Failure {
   llvm::SMRange range;
 };
 
-/// The row of the addresses in a thread's calls, and above it the number of that thread. Threads that a search
-/// exchanges have the number 0 here.
+/// A program point: the row of the addresses on a thread's call stack, with the thread's number in the upper bits.
+/// Symmetric threads have the number 0 here.
 using Point = uint64_t;
 
 struct Step {
-  /// Only a step that moves has a successor. A thread stops before it would end the program or the run, so that the
-  /// others get to do all that they could have done before.
+  /// How a step ends. Only a step that Moves has a successor. A thread Stops just before it would end the program or
+  /// the run, so that the others can still do all that they could have done before.
   enum class End : uint8_t { Moves, Blocks, Stops };
   End end = End::Moves;
   ThreadId thread = 0;
-  uint32_t variant = 0; ///< Its position among the steps of that thread.
+  uint32_t variant = 0; ///< The step's index among the steps of its thread.
   bool isSpurious = false;
-  bool seesAll = false;               ///< It has gone through the whole state, and so depends on more than its givens.
-  bool isRepeated = false;            ///< An earlier outlook has had the same step.
-  ThreadId holder = 0;                ///< If it blocks and only one thread can help, this is that thread.
+  bool seesAll = false; ///< True if it scanned the whole state, and so depends on more than `givens`.
+  bool isRepeated = false; ///< True if the step was already computed for an earlier state.
+  ThreadId holder = 0; ///< The only thread that can unblock it, if there is one.
   Obstacle obstacle = Obstacle::Lock; ///< What it waits for, if it blocks.
   Stop stop = Stop::Exit;             ///< Why it stops, if it does.
-  bool joinsAny = false;              ///< It joins any one of some equal threads, or waits to do so.
-  bool hasEffect = false;             ///< It changes data that other threads can see, or lets one of them go on.
-  bool isGuessed = false;             ///< It may be no step of the program.
-  /// Only a machine that is not exact tells these bits. A thread has finitely many steps with the first. An endless run
-  /// has infinitely many with the second, which repeat an unbounded loop (BoundedLoops.h) or start a thread.
+  bool joinsAny = false; ///< True if it joins any one of several symmetric threads, or waits to do so.
+  bool hasEffect = false; ///< True if it changes data that other threads can see, or unblocks one of them.
+  bool isGuessed = false; ///< True if it may be an artifact of the abstraction.
+  /// Flags that only an inexact machine computes. A thread takes finitely many steps with Finitely. An infinite run has
+  /// infinitely many with WithoutBound, which repeat an unbounded loop (BoundedLoops.h) or start a thread.
   using Repeats = uint8_t;
   static constexpr Repeats Finitely = 1, WithoutBound = 2;
   Repeats repeats = 0;
-  /// It blocks while another thread holds this lock, after so many of its uses.
+  /// The step blocks after its first `usesBeforeLock` uses while another thread holds this lock.
   PlaceId awaitedLock = None;
   size_t usesBeforeLock = 0;
-  /// This is the value of a semaphore, or the count of sleepers of a condition variable. The step does only one thing
-  /// with it. A post and an early signal can come before any other such steps.
+  /// The place with a semaphore's value or a condition variable's count of sleepers, if the step does only the one
+  /// thing with it that `counting` says. A post or an early signal can be moved before any other such step.
   PlaceId counter = None;
   enum class Counting : uint8_t { Waits, Posts, SleepsOrWakes, SignalsEarly } counting = Counting::Waits;
-  /// The outermost loop of the program that it repeats, and the depth of that call.
+  /// The back jump of the user's outermost loop that the step repeats, and the call depth of that loop.
   Address round = None;
   uint32_t depthOfRound = 0;
-  Word base = 0; ///< The state before, without the pointers and the values of inputs that the step rules out.
+  Word base = 0; ///< The source state, without the pointers and input values that the step rules out.
   std::vector<Use> uses;
-  std::vector<StateStore::Change> givens; ///< All that it has taken from that state, unless it sees all.
+  std::vector<StateStore::Change> givens; ///< Everything that the step read from that state, unless `seesAll`.
   llvm::SmallVector<RacyAccess, 1> racyAccesses;
   std::optional<Failure> fault;
-  /// The step leaves a point, and leads to the next of its own thread and to the first of each that it starts.
+  /// The step's source point. `nextPoints` has the next point of its thread, and the first of each thread that it
+  /// starts.
   Point point = 0;
   llvm::SmallVector<Point, 2> nextPoints;
 
-  /// A false assumption says that there is no such run, and not that the program ends.
+  /// Returns true if the step hits a false assumption, which discards the run instead of ending the program.
   bool isRefuted() const { return end == End::Stops && stop == Stop::Assumption; }
-  /// The assumption may be about what other threads write. Programs for verifiers wait in that way.
+  /// Returns true if that assumption may concern what other threads write. Programs written for verifiers wait in this
+  /// way.
   bool mayWaitByAssumption() const {
     return isRefuted() &&
            (!racyAccesses.empty() || llvm::any_of(uses, [](const Use &used) { return used.modes & AtomicRead; }));

@@ -1,4 +1,4 @@
-//===- StepCache.cpp - Steps that need not run again ----------------------===//
+//===- StepCache.cpp - A cache of recently computed steps -----------------===//
 
 #include "StepCache.h"
 

@@ -1,7 +1,7 @@
-//===- StepCache.h - Steps that need not run again ------------------------===//
+//===- StepCache.h - A cache of recently computed steps -------------------===//
 //
-// A step depends only on the few values that it takes from its state. Most steps, such as those that take a lock or
-// wait for it, get the same values in state after state. So each thread keeps some of its recent steps.
+// A step depends only on the few values that it reads from its state. Most steps, such as those that take a lock or
+// wait for it, read the same values in state after state. So each thread caches some of its recent steps.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,29 +16,31 @@ class StepCache {
 public:
   explicit StepCache(StepMachine &machine) : machine(machine) {}
 
-  /// Takes time for the places in which the state differs from the last one.
+  /// Sets the current state. Takes time for the places in which it differs from the previous one.
   void moveTo(Word next);
   Word state() const { return current; }
-  /// All steps of a thread in that state, which are none unless it lives. They last until the next call of moveTo().
+  /// Returns the steps of a thread in the current state, or none if it is not live. They are valid until the next
+  /// moveTo().
   llvm::ArrayRef<Step> stepsOf(ThreadId thread);
-  /// This has to be called when the machine would run some step differently.
+  /// Clears the cache. Call it whenever the machine would run some step differently.
   void clear() { threads.clear(); }
 
 private:
-  /// The steps of a thread in one state. Those beyond the count only keep their memory for later ones.
+  /// The steps of a thread in one state. The elements of `pool` beyond `count` are kept only to reuse their memory.
   struct Entry {
     std::vector<Step> pool;
     uint32_t count = 0;
-    Word frames = 0;        ///< It is 0 if the steps are of no use in another state.
-    size_t discoveries = 0; ///< Of the machine, before they have run.
+    Word frames = 0; ///< The thread's frames, or 0 if the steps cannot be reused in another state.
+    size_t discoveries = 0; ///< StepMachine::discoveries() before the steps ran.
     uint64_t lastMove = 0;
     llvm::MutableArrayRef<Step> steps() { return {pool.data(), count}; }
   };
-  /// The frames of a thread choose a set, and new steps replace those in it that have lain unused for longest.
+  /// The cache is set-associative. A thread's frames select the set, in which the least recently used entry is
+  /// replaced.
   static constexpr unsigned SetBits = 4, Ways = 4;
   struct Thread {
     std::vector<Entry> entries = std::vector<Entry>(Ways << SetBits);
-    Entry *large = nullptr; ///< Only one may take much memory.
+    Entry *large = nullptr; ///< The only entry that may use much memory.
   };
 
   Word valueAt(PlaceId place) const { return machine.store.at(current, place); }

@@ -1,9 +1,9 @@
-//===- StepDeferral.cpp - Locks that are taken later ----------------------===//
+//===- StepDeferral.cpp - Deferred lock acquisition -----------------------===//
 //
-// In `lock(m); while (full) wait(c, m);` a thread that has been woken has the same future as one that has not begun:
-// it takes the mutex, and then tests. To give both one state, a thread runs on without its mutex as long as it only
-// touches its registers, and then pauses with a call on its stack that takes the mutex. For n equal threads, that
-// leaves n + 1 ways to wait instead of about half the square of that.
+// In `lock(m); while (full) wait(c, m);` a woken thread has the same future as one that has not begun: it takes the
+// mutex, and then tests. To give both the same state, a thread continues without its mutex for as long as it touches
+// only its registers, and then pauses with a call on its stack that takes the mutex. For n symmetric threads, that
+// leaves n + 1 waiting states instead of about half the square of that.
 //
 //===----------------------------------------------------------------------===//
 

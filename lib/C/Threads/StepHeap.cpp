@@ -1,8 +1,8 @@
-//===- StepHeap.cpp - The heap, and where objects lie ---------------------===//
+//===- StepHeap.cpp - The heap and the order of addresses -----------------===//
 //
-// The order of the addresses of two objects is chosen when the program first compares them, and the state keeps it. A
-// freed block is not used again until the program is seen to compare a pointer to one. From then on, the name of a
-// block stands for its address, and `malloc` may give any name that is free.
+// The order of two objects' addresses is chosen when the program first compares them, and is stored in the state. A
+// freed block is not reused until the program is seen to compare a pointer to one. From then on, a block's ID stands
+// for its address, and `malloc` may return any free ID.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,8 @@
-//===- StepInputs.cpp - Arbitrary values, chosen late ---------------------===//
+//===- StepInputs.cpp - Choosing the values of inputs lazily --------------===//
 //
-// An input stays an interval while the program only copies it. A comparison with a number divides the interval, in all
-// copies at once. Any other operator needs a value. Then all are tried if they are few, and else some, which is a Gap.
+// An input stays an interval while the program only copies it. A comparison with a number splits the interval, in all
+// copies at once. Any other operator needs a concrete value. All values are then tried if there are few, and otherwise
+// only some, which is a Gap.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- StepMachine.cpp - The control of a step ----------------------------===//
+//===- StepMachine.cpp - Starting, suspending and ending a step -----------===//
 
 #include "StepMachine.h"
 

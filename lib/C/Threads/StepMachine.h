@@ -16,28 +16,28 @@
 
 namespace tenon::seq::threads {
 
-/// The values that an input can still have. Those of 64 bits without a sign are taken as signed.
+/// The values that an input can still have. Unsigned 64-bit values are treated as signed.
 struct InputRange {
-  uint32_t identity = 0; ///< It tells the inputs of one state apart.
+  uint32_t identity = 0; ///< Distinguishes the inputs of one state.
   int64_t low = 0, high = 0;
-  /// An exact search tells the readings of a clock from other inputs. A Fraction is the part of a time below a second.
+  /// An exact search distinguishes clock readings from other inputs. A Fraction is the sub-second part of a time.
   enum class Source : uint8_t { Other, Time, Fraction } source = Source::Other;
-  /// The distance between two of the values. What is computed from a reading has the identity of that reading, and the
-  /// n-th value of the one belongs to the n-th value of the other.
+  /// The distance between consecutive values. A number computed from a clock reading shares its `identity`, and their
+  /// nth values correspond to each other.
   int64_t stride = 1;
   friend auto operator<=>(const InputRange &, const InputRange &) = default;
 };
 
-/// Watches a step that is run again for a report, or else all steps of a machine.
+/// An observer of a step that is replayed for a report, or of all steps of a machine.
 class StepObserver {
 public:
   virtual ~StepObserver() = default;
-  /// Whether the step is to end before an instruction. This is asked only outside of atomic sections.
+  /// Returns true if the step should end before this instruction. Called only outside of atomic sections.
   virtual bool pausesBefore(const Instruction & /*next*/) { return false; }
-  /// The instruction is about to run.
+  /// Called just before an instruction runs.
   virtual void runs(const Instruction & /*instruction*/) {}
   virtual void accessed(PlaceId /*place*/, Mode /*mode*/) {}
-  /// Memory has given or taken a value of so many bytes.
+  /// Called when a value of `size` bytes is loaded or stored.
   virtual void passed(Value /*pointer*/, unsigned /*size*/, Value /*value*/, bool /*isWrite*/) {}
   virtual void decided(bool /*isTrue*/) {}
   virtual void narrowed(InputRange /*range*/, bool /*isNew*/) {}
@@ -45,17 +45,17 @@ public:
   virtual void ended(const Step & /*step*/) {}
 };
 
-/// Which numbers a machine keeps. It begins by ignoring all that it may (IgnoredNumbers.h), and learns the instructions
-/// whose results it has to keep. With fewer numbers it has all the runs of the program, and perhaps more.
+/// Which numbers a machine keeps concrete. It starts by ignoring all that it may (IgnoredNumbers.h), and learns which
+/// instructions' results it must keep. With fewer numbers, it over-approximates the runs of the program.
 enum class Precision {
-  Needed, ///< Of the results of arithmetic, those that are indices or that the library tests. Other tests go both ways.
-  Tested, ///< Of those and of what is stored, the ones that decide a branch.
+  Needed, ///< The results of arithmetic that are indices or that the library tests. Other tests take both branches.
+  Tested, ///< The results of arithmetic and the stored numbers that decide a branch.
   Exact,  ///< All but the inputs and times that make no difference.
 };
 
 class StepMachine final : public Machine {
 public:
-  /// With `isSymmetric`, threads that have one start routine are taken to be equal (StepSymmetry.cpp).
+  /// With `isSymmetric`, threads with the same start routine are treated as interchangeable (StepSymmetry.cpp).
   StepMachine(const Program &program, const ThreadOptions &options, Precision precision = Precision::Exact,
               bool isSymmetric = false);
 
@@ -64,69 +64,70 @@ public:
   bool isAlive(Word state, ThreadId thread) {
     return store.decode(store.at(state, places.frames(thread))).kind == Value::Kind::Row;
   }
-  /// Whether all threads that `main` or others have started have been joined.
+  /// Returns true if all threads other than `main` have been joined.
   bool isMainAlone(Word state);
-  /// Runs the first step that a living thread has.
+  /// Runs the first of a live thread's possible steps.
   void runFirst(Word state, ThreadId thread, Step &result);
-  /// Whether that thread has another step, with other choices. runNext() then runs it.
+  /// Returns true if that thread has another step, with other choices. runNext() then runs it.
   bool hasNext();
   void runNext(Step &result);
   /// Runs a step again, for an observer.
   void replay(Word state, ThreadId thread, uint32_t variant, StepObserver &watching, Step &result);
-  /// Shows all steps to an observer, and keeps for it the registers that only the output depends on. This has to come
-  /// before the first state, and rules out replay().
+  /// Shows all steps to an observer, and keeps the registers that only the output depends on. Call it before the first
+  /// state is created. It rules out replay().
   void observeAll(StepObserver &watching);
   Word successor(const Step &taken);
 
   // States with more sleepers (StepSleepers.cpp).
-  /// Whether a state may stand for those that have fewer sleepers, and are otherwise the same.
+  /// Returns true if a state may subsume those that differ from it only by having fewer sleepers.
   bool prefersSleepers() const { return mayPreferSleepers; }
-  /// From now on it may not. Returns whether that changes anything.
+  /// Turns that subsumption off. Returns true if it was on.
   bool stopPreferringSleepers() { return std::exchange(mayPreferSleepers, false); }
-  /// Whether the first state is the second, except that some threads sleep which are about to take a mutex there.
+  /// Returns true if `more` equals `fewer`, except that some threads sleep which in `fewer` are about to take a mutex.
   bool addsSleepers(Word more, Word fewer);
-  /// A search has to tell the kinds of the threads (ThreadSorter.h) in each state that it expands. Returns whether the
-  /// sleepers of some condition variable have turned out to differ, so that the steps so far are void.
+  /// Records the kinds of the threads (ThreadSorter.h). A search must call it for each state that it expands. Returns
+  /// true if the sleepers of some condition variable turn out to differ, which invalidates the steps so far.
   bool noteKinds(Word state, llvm::ArrayRef<uint64_t> kinds);
   void forgetKinds() { kindOfSleepers.clear(); }
 
-  /// Whether some thread has been started with this pointer on the way to a state (StepSymmetry.cpp).
+  /// Returns true if some thread was started with this pointer on the path to a state (StepSymmetry.cpp).
   bool hasBeenGiven(HiddenArgument argument, Word state);
 
   InputRange rangeOf(Value input) const { return ranges[input.bits]; }
   PieceTable &pieceTable() { return pieces; }
-  /// Whether ignored numbers or an overflow of an input could hide a fault.
+  /// Returns true if ignored numbers or an overflow of an input could hide a fault.
   bool mayHideFault() const { return hasUncheckedInput || ignored.hasDoubts(); }
-  /// From now on, numbers are kept if they could hide a fault.
+  /// Keeps numbers concrete from now on if they could hide a fault.
   void keepDoubts();
-  /// From now on, each thread counts its own rounds (StepRounds.cpp). Returns whether that changes anything.
+  /// Makes each thread count its own loop iterations from now on (StepRounds.cpp). Returns true if that is a change.
   bool stopSharingRounds();
-  /// Forgets what has been found out about the last search, which is void.
+  /// Discards what was recorded about the last search, which is no longer valid.
   void restart();
-  /// How many places and resting objects are known. A step that goes through all of them may differ when this grows.
+  /// Returns the number of known places and objects that threads have slept on. A step that scans them all may differ
+  /// when this grows.
   size_t discoveries() const { return places.size() + restingObjects.size(); }
-  /// The largest number of threads with one start routine that have existed at once, as far as their numbers tell.
+  /// Returns the largest number of threads with one start routine that have existed at once, judging by their numbers.
   size_t mostEqualThreads() const;
 
   const ThreadOptions &options;
   const Precision precision;
   const bool isSymmetric;
-  bool hasIgnored = false; ///< Some state lacks a number, or some input has not been tried.
-  bool hasRefined = false; ///< The machine runs steps differently from now on, so all states are void.
+  bool hasIgnored = false; ///< True if some state lacks a number, or some input was not tried.
+  bool hasRefined = false; ///< True if the machine now runs steps differently, so all states are invalid.
   size_t refinements = 0;
-  bool hasGuessed = false; ///< Some step may be none of the program.
+  bool hasGuessed = false; ///< True if some step may be an artifact of the abstraction.
   bool mayHideDeadlock = false;
-  bool startsWithoutBound = false; ///< A thread has been started by an instruction that may run infinitely often.
+  bool startsWithoutBound = false; ///< True if a thread was started by an instruction that may run infinitely often.
   StateStore store;
   Places places;
   bool allowsSpurious = false, couldBeSpurious = false;
-  std::optional<Gap> gap;        ///< The first one.
-  llvm::SMRange firstWeakOrder;  ///< Of the atomic accesses that have run.
+  std::optional<Gap> gap; ///< The first reason why runs were missed, if any.
+  llvm::SMRange firstWeakOrder; ///< The first executed atomic access with a weak memory order.
   bool hasFailedAttempt = false; ///< See ThreadPrimitive::AttemptFails.
   uint64_t instructionsRun = 0;
-  /// For each thread, how many threads directly before it are just like it. A signal wakes only the first of these.
+  /// For each thread, the number of identical threads directly before it. A signal wakes only the first of these.
   llvm::ArrayRef<uint32_t> twins;
-  /// If this is set, it is told of each call through a pointer and each pause, with the number of the thread's locks.
+  /// Optional. Called for each indirect call and each pause, with the number of locks that the thread holds.
   std::function<void(bool isPause, unsigned locks)> onExposure;
 
 private:
@@ -135,7 +136,8 @@ private:
   };
   struct SharedLoop {
     LoopCounter counter;
-    int64_t first = 0, rounds = 0;  ///< Of each thread. There are no rounds until a thread has got there.
+    /// The counter's first value and each thread's iterations, which are 0 until a thread reaches the loop.
+    int64_t first = 0, rounds = 0;
     std::set<size_t> variants = {}; ///< Hashes of the registers with which threads have counted.
   };
 
@@ -164,7 +166,7 @@ private:
   void stop(Stop why) override;
 
   // Memory (StepMemory.cpp).
-  /// A step reads the state only through this, or else notes that it sees all.
+  /// Reads a place of the source state, and records that. A step that reads the state otherwise must set `seesAll`.
   Word fetch(PlaceId place) { return step->givens.emplace_back(place, store.at(step->base, place)).second; }
   Use *findUse(PlaceId place) {
     size_t position = place < useOfPlace.size() ? useOfPlace[place] : None;
@@ -172,7 +174,7 @@ private:
   }
   Use &addUse(PlaceId place);
   Value peek(PlaceId place);
-  /// The result lasts until the next call.
+  /// Records an access, and returns its Use, which is valid until the next call.
   Use &useOf(PlaceId place, Mode mode) {
     Use *known = findUse(place), &used = known ? *known : addUse(place);
     used.isThroughArgument = followedArgument && used.isThroughArgument && isReachedByArgument(place);
@@ -201,7 +203,7 @@ private:
   void destroyAbove(size_t calls) override;
   Value readUnset(Value pointer, ScalarType type, const std::string &name) override;
 
-  // The heap, and where objects lie (StepHeap.cpp).
+  // The heap and the order of addresses (StepHeap.cpp).
   ObjectId nextBlock(uint32_t family);
   ObjectId anyBlock(uint32_t family);
   void releaseBlock(const Object &block);
@@ -263,7 +265,7 @@ private:
   void noteWeakOrder();
   Value performThread(const Instruction &now);
 
-  // Equal threads (StepSymmetry.cpp).
+  // Symmetric threads (StepSymmetry.cpp).
   llvm::SmallVector<ThreadId> membersOf(FunctionId routine);
   Value hideArgument(FunctionId routine, Value argument);
   Value startMember(ThreadId thread, FunctionId routine);
@@ -281,7 +283,7 @@ private:
   bool runOnArgument(const Instruction &now);
   Value loadThroughArgument(const Instruction &now, Value argument);
 
-  // Locks that are taken later (StepDeferral.cpp).
+  // Deferred lock acquisition (StepDeferral.cpp).
   FunctionId findAcquisition() const;
   bool defer(const Instruction &now);
   bool mayPassLock(const Instruction &next) const;
@@ -295,15 +297,15 @@ private:
   void noteWaking(Value object, Waking waking);
   void noteChangeOfOthers();
 
-  // Rounds that equal threads share (StepRounds.cpp).
+  // Loop iterations that symmetric threads share (StepRounds.cpp).
   void findSharedLoops();
   void enterSharedLoop(SharedLoop &loop, const Instruction &test);
   std::optional<Value> countSharedRound(SharedLoop &loop);
 
-  std::vector<LiveRegisters> live;     ///< By address.
-  UnboundedLoops unbounded;            ///< An exact machine needs none.
-  std::vector<int64_t> frameBytes;     ///< By function, these are the least bytes that a call takes on the stack.
-  int64_t stackOfThreads = UsualStack; ///< The least that some thread has been started with.
+  std::vector<LiveRegisters> live; ///< Indexed by address.
+  UnboundedLoops unbounded; ///< Not needed by an exact machine.
+  std::vector<int64_t> frameBytes; ///< A lower bound on the stack frame size of each function.
+  int64_t stackOfThreads = UsualStack; ///< The smallest stack size that a thread has been started with.
   IgnoredNumbers ignored;
   StepObserver *observer = nullptr;
   Word before = 0;
@@ -312,41 +314,43 @@ private:
   std::vector<Choice> choices;
   size_t choicesMade = 0;
   Step *step = nullptr;
-  std::vector<uint32_t> useOfPlace; ///< A position in Step::uses, which counts only if that use is of this place.
+  std::vector<uint32_t> useOfPlace; ///< Indices into Step::uses, each valid only if that use is of this place.
   unsigned atomicDepth = 0, rounds = 0;
-  unsigned quietDepth = 0; ///< So many of the atomic sections are quiet ones.
+  unsigned quietDepth = 0; ///< The number of open atomic sections that are quiet.
   bool isForgotten = false, isNextDetached = false;
-  bool isAtHead = false; ///< The step has begun its thread or a round, and no section since.
+  bool isAtHead = false; ///< True if the step began its thread or a loop iteration, and no atomic section since.
   bool isPausedAtHead = false;
   const FunctionId acquisition;      ///< The function that takes a deferred lock, or None if none is deferred.
-  std::optional<Value> deferredLock; ///< The thread has gone on without it in this step.
-  // These two are by the bits of the address of a condition variable.
+  std::optional<Value> deferredLock; ///< The lock that the thread has deferred taking in this step.
+  // These two maps are keyed by the bits of a condition variable's address.
   llvm::DenseMap<uint64_t, Value> mutexOfSleepers;
-  llvm::DenseMap<uint64_t, uint64_t> kindOfSleepers; ///< It is 0 if they have differed.
+  llvm::DenseMap<uint64_t, uint64_t> kindOfSleepers; ///< 0 if the sleepers have differed.
   bool mayPreferSleepers = false;
-  bool changesOthers = false; ///< A thread has changed what another one owns, without having its name.
-  ObjectId newest = 0;        ///< This step has just made it, and has not written to it.
+  bool changesOthers = false; ///< True if a thread has changed what another one owns, without having that thread's ID.
+  ObjectId newest = 0; ///< The object that this step has just created, and has not yet written.
   std::vector<InputRange> ranges;
   std::map<InputRange, int64_t> rangeIds;
   std::map<Address, std::set<std::pair<int64_t, int64_t>>> widenedInputs;
   bool hasUncheckedInput = false;
   std::vector<SharedLoop> sharedLoops;
-  std::vector<uint32_t> sharedLoopAt; ///< By the address of its test and its step. It is empty if there is none.
+  /// Indexed by the address of a loop's test or increment. Empty if there is no such loop.
+  std::vector<uint32_t> sharedLoopAt;
 
-  std::optional<HiddenArgument> followedArgument; ///< The running instruction reads through it.
+  std::optional<HiddenArgument> followedArgument; ///< The thread argument that the current instruction reads through.
 
-  // The machine learns what the program does, and pays for nothing else.
+  // Features that the machine turns on once it sees the program use them, so that they cost nothing otherwise.
   bool comparesFreed = false, detaches = false, followsWaiters = false, needsClock = false, hasHiddenPointers = false;
   struct Routine {
     std::set<ThreadId> threads = {};
     std::optional<Value> result = {};
-    bool hasDistinctEnds = false; ///< Threads that have ended may differ in their results, or be named in the state.
+    /// True if finished threads may differ in their results, or be referred to in the state.
+    bool hasDistinctEnds = false;
     bool freesArguments = false;
-    bool sharesArguments = false; ///< Some argument may not be the only pointer to a block of the heap.
-    bool isFound[2] = {};         ///< By its own identity, and by a handle.
+    bool sharesArguments = false; ///< True if some argument may not be the only pointer to a heap block.
+    bool isFound[2] = {}; ///< Whether a thread was looked up by its own ID, and by a handle.
   };
   std::map<FunctionId, Routine> routines;
-  std::set<std::pair<ObjectId, int64_t>> restingObjects; ///< Some thread has slept at these offsets.
+  std::set<std::pair<ObjectId, int64_t>> restingObjects; ///< The objects and offsets that some thread has slept on.
 };
 
 } // namespace tenon::seq::threads

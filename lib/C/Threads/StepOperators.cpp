@@ -1,4 +1,4 @@
-//===- StepOperators.cpp - Numbers that a search leaves open --------------===//
+//===- StepOperators.cpp - Operators on abstract numbers ------------------===//
 
 #include "StepMachine.h"
 

@@ -1,4 +1,4 @@
-//===- StepRecorder.cpp - The events of the steps of a machine ------------===//
+//===- StepRecorder.cpp - Recording the events of steps for an event graph -===//
 
 #include "StepRecorder.h"
 

@@ -1,4 +1,4 @@
-//===- StepRecorder.h - The events of the steps of a machine --------------===//
+//===- StepRecorder.h - Recording the events of steps for an event graph --===//
 
 #ifndef TENON_LIB_C_THREADS_STEPRECORDER_H
 #define TENON_LIB_C_THREADS_STEPRECORDER_H
@@ -12,27 +12,29 @@
 
 namespace tenon::seq::threads {
 
-/// Threads are told apart by their numbers, so a thread that starts after another has been joined continues that one.
+/// Returns a thread's bit. Threads are identified by number, so one that starts after another was joined continues that
+/// one.
 inline ThreadSet bitOfThread(ThreadId thread) {
   return ThreadSet(1) << std::min<ThreadId>(thread - 1, 63);
 }
 
-/// Watches all steps of a machine, and ends each after its first ordered event. It serves one attempt to explore a
-/// program, and touches the common table of events only when that has succeeded.
+/// Observes all steps of a machine, and ends each after its first ordered event. It serves one attempt to explore a
+/// program, and updates the shared event table only if that attempt succeeds.
 class StepRecorder final : public StepObserver {
 public:
   StepRecorder(StepMachine &machine, const ProgramStatements &statements, ProgramEvents &common);
 
-  /// The numbers in the graph of a step that the machine has just run. All of them lead to the same state.
+  /// The graph's step numbers for a step that the machine has just run. All of them lead to the same state.
   using Numbers = llvm::SmallVector<uint32_t, 2>;
   Numbers numbersOf(const Step &step) const { return latest.lookup({step.thread, step.variant}); }
-  /// The number of the same step for a thread that keeps its turn afterwards in runs without a race.
+  /// Returns the number of the same step with EventGraph::Step::isRacy set.
   uint32_t racyVariantOf(uint32_t number);
-  /// Gives a graph its steps and statements.
+  /// Moves the recorded steps and statements into a graph.
   void finish(ProgramGraph &graph, const llvm::SourceMgr &sources, bool hasRaces);
 
-  bool isOutdated = false; ///< A topic has turned out to be shared, so the steps so far are too long.
-  bool isInexact = false;  ///< Some work has a value that depends on an input, or that is not recorded.
+  /// True if a topic (PlaceName::topic) turned out to be shared, so the steps so far are too long.
+  bool isOutdated = false;
+  bool isInexact = false; ///< True if some event has a value that depends on an input, or that is not recorded.
 
 private:
   bool pausesBefore(const Instruction &next) override;
@@ -45,9 +47,9 @@ private:
   struct Draft {
     EventGraph::Step step;
     bool hasOrderedEvent = false, synchronizes = false;
-    std::optional<std::pair<EventId, uint32_t>> signal; ///< It comes with its statement.
-    uint32_t assertion = None;                          ///< The thread is within this statement,
-    size_t depthOfAssertion = 0;                        ///< in a call of this depth.
+    std::optional<std::pair<EventId, uint32_t>> signal; ///< A signal event, with its statement.
+    uint32_t assertion = None; ///< The assertion that the thread is executing, if any.
+    size_t depthOfAssertion = 0; ///< The call depth of that assertion.
   };
 
   EventId numberOf(RunEvent event);
@@ -71,9 +73,9 @@ private:
   const ProgramStatements &statements;
   ProgramEvents &common;
   PlaceNames names;
-  llvm::DenseSet<VarId> assertedRegisters; ///< Assertions read these variables,
-  llvm::StringSet<> assertedNames;         ///< and have these tokens.
-  llvm::StringSet<> localNames;            ///< The user's functions have variables with these names.
+  llvm::DenseSet<VarId> assertedRegisters; ///< The register variables that assertions read.
+  llvm::StringSet<> assertedNames; ///< The tokens of the assertions.
+  llvm::StringSet<> localNames; ///< The names of the local variables in the user's functions.
 
   Draft draft;
   std::vector<RunEvent> events; ///< The steps refer to these until finish() is called.
@@ -81,10 +83,10 @@ private:
   std::vector<EventGraph::Step> steps;
   std::map<std::tuple<ThreadSet, unsigned, llvm::SmallVector<EventId, 4>, llvm::SmallVector<uint32_t, 1>>, uint32_t>
       stepNumbers;
-  llvm::DenseMap<std::pair<ThreadId, uint32_t>, Numbers> latest; ///< By thread and variant.
+  llvm::DenseMap<std::pair<ThreadId, uint32_t>, Numbers> latest; ///< Keyed by thread and variant.
   llvm::DenseMap<PlaceId, ThreadId> firstUsers;
-  llvm::DenseMap<Address, std::bitset<2>> outcomes;             ///< The values that the user's branches have seen.
-  llvm::DenseMap<ThreadId, llvm::StringRef> routines;           ///< The first of the user's functions that each runs.
+  llvm::DenseMap<Address, std::bitset<2>> outcomes; ///< The outcomes that each of the user's branches has had.
+  llvm::DenseMap<ThreadId, llvm::StringRef> routines; ///< The first user function that each thread runs.
   std::set<std::string> asserted;                               ///< As in ProgramGraph.
   std::set<std::pair<llvm::StringRef, uint32_t>> reads, stores; ///< Topics, with the statements that access them.
 };

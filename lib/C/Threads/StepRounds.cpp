@@ -1,8 +1,9 @@
-//===- StepRounds.cpp - Rounds that equal threads share -------------------===//
+//===- StepRounds.cpp - Loop iterations shared by symmetric threads -------===//
 //
-// Ten threads that each go round a loop five times can be spread over its rounds in 3,003 ways. So the machine ignores
-// their counters, and keeps only how many rounds are left for all of them together. A thread may go on if any are left,
-// and may stop if the others can do the rest. That has all runs of the program, and the same total of rounds.
+// Ten threads that each run a loop five times can be spread over its iterations in 3,003 ways. So the machine ignores
+// their counters, and keeps only the total number of iterations left. A thread may continue if any are left, and may
+// stop if the others can do the rest. This includes all runs of the program, and preserves the total number of
+// iterations.
 //
 // In the program, a counter concerns only its thread. So a reduction may treat these steps as independent of others,
 // provided that they lie on no cycle. That holds because a run enters a loop at most once for each thread.

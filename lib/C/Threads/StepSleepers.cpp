@@ -1,20 +1,21 @@
 //===- StepSleepers.cpp - States with more sleepers -----------------------===//
 //
-// A thread that sleeps before its deferred lock (StepDeferral.cpp) can do all that one can do which is awake there,
-// since a wait may end without a signal. It may also use up a signal, but it could have woken before. So a search that
-// has the state with the sleeper needs no other.
+// A thread that sleeps before its deferred lock (StepDeferral.cpp) can do all that an awake thread at that point can,
+// since a wait may wake spuriously. It may also consume a signal, but it could have woken earlier. So the state with
+// the sleeper subsumes the other, and a search that exploits this *prefers sleepers*.
 //
-// For that reason a broadcast may come before the waits and signals of other threads. All whom it wakes then would
-// also be awake after a later one, and those who fall asleep in between are only more sleepers.
+// For that reason, a broadcast may be moved before the waits and signals of other threads. All threads that it wakes
+// would also be awake after a later one, and those that fall asleep in between are only additional sleepers.
 //
-// A signal that comes early may wake another thread than a later one would. That makes no difference if all threads
-// that ever sleep there are equal, because then only their number counts. The search checks this, and starts again if
-// it is not so. Their equality has to last while they wait, so no thread may change another.
+// An early signal may wake a different thread than a later one would. That makes no difference if all threads that ever
+// sleep there are identical, because then only their number counts. The search checks this, and restarts if it is not
+// so. They must stay identical while they wait, so no thread may change another.
 //
-// A misuse can tell a sleeper from a thread that is awake. So all this is only for the usual way to wait: a condition
-// variable has one mutex, neither of the two moves with a thread, and nobody destroys or overwrites them meanwhile. The
-// search starts again without it at the first sign of anything else, and at the first fault. To overwrite or free a
-// condition variable beside other threads is such a fault here (mindWaiters).
+// A misuse of a condition variable can distinguish a sleeper from an awake thread. So all this applies only to the
+// usual pattern: a condition variable has one mutex, neither of them belongs to a thread, and nobody destroys or
+// overwrites them meanwhile. The search restarts without the reduction at the first sign of anything else, and at the
+// first fault. Overwriting or freeing a condition variable while other threads exist is such a fault here
+// (mindWaiters).
 //
 //===----------------------------------------------------------------------===//
 

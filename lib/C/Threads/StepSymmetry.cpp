@@ -1,17 +1,18 @@
-//===- StepSymmetry.cpp - Steps that do not tell equal threads apart ------===//
+//===- StepSymmetry.cpp - Abstraction that makes threads symmetric --------===//
 //
-// Equal threads are seldom equal in a state: each has got another argument, and `main` has their identities in an
-// array. So this machine forgets both, which only adds runs. It can prove goals, but what it finds need not be real.
+// Threads with the same routine are seldom identical in a state: each has a different argument, and `main` has their
+// IDs in an array. So this machine abstracts from both, which only adds runs. It can prove goals, but its
+// counterexamples need not be real.
 //
-// An argument that is a number is ignored. One that is a pointer stands for those of all threads with that routine, and
-// can only be read through. If more is needed, the routine's arguments are kept from then on.
-// A thread may also free its argument if that is a block to which nothing else points. The block then stays as it is,
-// and only that thread's pointers to it are no longer of use.
+// A numeric argument is ignored. A pointer argument stands for those of all threads with that routine, and can only be
+// read through. If more is needed, the routine's arguments are kept concrete from then on. A thread may also free its
+// argument if that is a block to which nothing else points. The block then stays as it is, and only that thread's
+// pointers to it become invalid.
 //
-// A handle stands for any thread of its routine, and a join takes one that has ended. That would hide a deadlock if the
-// joining thread went on to do something else while others of that routine are left, so the machine notes if it does.
-// Only `main` may use handles, because two threads would compete for the one that has ended. It may not within an
-// atomic section of the program, where the step would do more than to join.
+// A thread ID becomes a *handle*, which stands for any thread of its routine, and a join takes one that has ended. That
+// would hide a deadlock if the joining thread then did something else while others of that routine are left, so the
+// machine notes if it does. Only `main` may use handles, because two threads would compete for the one that has ended.
+// It may not do so within an atomic section of the program, where the step would do more than join.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- StepThreads.cpp - What the library of threads is built from --------===//
+//===- StepThreads.cpp - Executing the primitives of the thread library ---===//
 
 #include "StepMachine.h"
 

@@ -1,4 +1,4 @@
-//===- ThreadCheck.cpp - Searching C programs -----------------------------===//
+//===- ThreadCheck.cpp - Explicit-state search of C programs --------------===//
 
 #include "LoopExits.h"
 #include "SearchTurns.h"

@@ -1,4 +1,4 @@
-//===- ThreadRuns.cpp - Runs in the terms of C ----------------------------===//
+//===- ThreadRuns.cpp - Describing counterexamples in terms of the source -===//
 
 #include "TraceRecorder.h"
 

@@ -1,4 +1,4 @@
-//===- ThreadRuns.h - Runs in the terms of C ------------------------------===//
+//===- ThreadRuns.h - Describing counterexamples in terms of the source ---===//
 
 #ifndef TENON_LIB_C_THREADS_THREADRUNS_H
 #define TENON_LIB_C_THREADS_THREADRUNS_H
@@ -8,13 +8,13 @@
 
 namespace tenon::seq::threads {
 
-/// One of the steps of a thread in a state.
+/// Identifies one of a thread's steps in a state. A path is a sequence of these.
 struct Turn {
   ThreadId thread = 1;
   uint32_t variant = 0;
 };
 
-/// A run, with a sentence on what is wrong at its end.
+/// A counterexample, with a sentence on what is wrong at its end.
 struct Finding {
   Run run;
   std::string reason;
@@ -29,7 +29,7 @@ Finding describeDeadlock(StepMachine &machine, const llvm::SourceMgr &sources, l
                          const Outlook &outlook);
 Finding describeTrap(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
                      const Outlook &outlook, const Trap &trap);
-/// The condition of the loop that an instruction repeats, or else the whole statement.
+/// Returns the condition of the loop that a back jump repeats, or else the whole statement.
 llvm::SMRange sourceOfRound(const StepMachine &machine, Address round);
 
 } // namespace tenon::seq::threads

@@ -1,4 +1,4 @@
-//===- ThreadSorter.cpp - One state for all orders of equal threads -------===//
+//===- ThreadSorter.cpp - Symmetry reduction by sorting threads -----------===//
 
 #include "ThreadSorter.h"
 

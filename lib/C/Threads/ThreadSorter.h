@@ -1,8 +1,9 @@
-//===- ThreadSorter.h - One state for all orders of equal threads ---------===//
+//===- ThreadSorter.h - Symmetry reduction by sorting threads -------------===//
 //
-// Exchanging the numbers of two threads, with all that these own and all that refers to them, changes nothing in what a
-// program does (Ip and Dill, "Better verification through symmetry", 1996). A signature sums up what a thread owns.
-// Threads with one signature keep their order, so a few equal states may remain apart.
+// Swapping the numbers of two threads, with all that they own and all that refers to them, does not change what a
+// program does (Ip and Dill, "Better verification through symmetry", 1996). Threads are sorted by a signature, which is
+// a hash of what they own. Threads with the same signature keep their order, so a few symmetric states may remain
+// distinct.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,21 +18,21 @@ class ThreadSorter {
 public:
   explicit ThreadSorter(StepMachine &machine) : machine(machine) {}
 
-  /// Gives the threads other numbers, so that they stand in the order of their routines and their signatures.
-  /// Whether they sleep decides last, so states that differ only in that have their threads in one order.
+  /// Renumbers the threads in the order of their routines and signatures. Whether they sleep is compared last, so
+  /// states that differ only in that get the same order.
   Word sorted(Word state);
-  /// For each thread, a hash of all that it owns. It is 0 if the thread cannot be exchanged without changing something
-  /// else, because it is `main`, is named in the state, or names a thread.
+  /// Returns each thread's *kind*: a hash of all that it owns. It is 0 if the thread cannot be swapped without changing
+  /// something else, because it is `main`, is referred to in the state, or refers to a thread.
   std::vector<uint64_t> kindsIn(Word state);
-  /// A hash of a state, without who sleeps.
+  /// Returns a hash of a state that ignores which threads sleep.
   uint64_t hashIfAwake(Word state);
-  /// This has to be called when the machine's places have changed.
+  /// Clears the cached hashes. Call it whenever the machine's places have changed.
   void forget();
 
 private:
   struct Signature {
-    uint64_t hash = 0, sleep = 0; ///< The second is for where it sleeps, and the first for all the rest.
-    uint32_t references = 0;      ///< So many of its places speak of threads, which the hash does not tell apart.
+    uint64_t hash = 0, sleep = 0; ///< `sleep` hashes where the thread sleeps, and `hash` all the rest.
+    uint32_t references = 0; ///< The number of its places that refer to threads, which the hash does not distinguish.
   };
 
   uint64_t blindHash(Word word);
@@ -40,12 +41,12 @@ private:
 
   StepMachine &machine;
   Word lastState = 0;
-  uint64_t awakeHash = 0;            ///< Of that state.
-  std::vector<Signature> signatures; ///< By thread, in the last state.
+  uint64_t awakeHash = 0; ///< The hashIfAwake() of `lastState`.
+  std::vector<Signature> signatures; ///< The signature of each thread in `lastState`.
   llvm::DenseMap<Word, uint64_t> blindHashes;
 };
 
-/// For each thread of a sorted state with these kinds, how many threads directly before it are just like it.
+/// Returns, for each thread of a sorted state with these kinds, the number of identical threads directly before it.
 std::vector<uint32_t> twinsAmong(llvm::ArrayRef<uint64_t> kinds);
 
 } // namespace tenon::seq::threads

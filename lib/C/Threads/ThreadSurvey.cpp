@@ -1,4 +1,4 @@
-//===- ThreadSurvey.cpp - All that goes wrong -----------------------------===//
+//===- ThreadSurvey.cpp - Collecting all faults of a program --------------===//
 
 #include "tenon/C/Threads/ThreadSurvey.h"
 

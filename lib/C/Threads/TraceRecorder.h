@@ -9,7 +9,7 @@ namespace tenon::seq::threads {
 
 SourcePlace sourcePlaceOf(const llvm::SourceMgr &sources, llvm::SMRange range);
 
-/// Replays steps, and keeps what a report says of them.
+/// Replays steps, and records the source lines and values that a report shows for them.
 class TraceRecorder final : private StepObserver {
 public:
   struct Hold {
@@ -27,19 +27,19 @@ public:
 
   TraceRecorder(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path);
 
-  // These add the beginning of a step in the state after the path, and stay in that state.
+  // These add the beginning of a step from the state at the end of the path, and stay in that state.
   void runToFault(const Step &step);
   Run::Access runToAccess(const Step &step, RacyAccess access);
   Wait runToWait(const Step &step);
 
   std::string threadName(ThreadId thread) const { return threadNames.lookup(thread); }
-  /// The name of what a pointer points to. Blocks of the heap are numbered as the run comes to them.
+  /// Returns the name of what a pointer points to. Heap blocks are numbered in the order in which the run meets them.
   std::string nameAt(Value pointer, bool isWhole = false);
   llvm::ArrayRef<Hold> holds() const { return held; }
   Run finish();
 
 private:
-  /// An input is shown with a value that it can still have at the end of the run.
+  /// A value shown beside a line. An input is shown with a value that it can still have at the end of the run.
   struct Item {
     std::string name;
     Value value;
@@ -54,9 +54,9 @@ private:
     std::string text;
     std::vector<Item> items = {};
     std::vector<std::string> asides = {};
-    std::vector<Run::Use> uses = {};      ///< Those of all steps of the machine that have a part in it.
+    std::vector<Run::Use> uses = {}; ///< The accesses of all machine steps that contribute to this line.
     std::vector<Run::Use> variables = {}; ///< What the user's code reads and writes here, also in registers.
-    bool isShared = false;                ///< It uses a lock or the like, or memory that is not the thread's own.
+    bool isShared = false; ///< True if it uses a lock or similar object, or memory that is not the thread's own.
     bool startsThread = false, isFalseTest = false, onlyWaits = false;
   };
 
@@ -86,14 +86,14 @@ private:
   Word state;
   Step last;
   std::vector<Line> lines;
-  bool isLineOpen = false; ///< What happens next at the same text belongs to the last line.
+  bool isLineOpen = false; ///< True if further events at the same source range belong to the last line.
   size_t linesLeftOut = 0;
-  size_t firstLineOfStep = SIZE_MAX;   ///< It is SIZE_MAX while the step of the machine has no line.
-  std::vector<Run::Use> unplacedUses;  ///< Those of the steps without a line since the last line.
-  std::vector<Run::Use> unplacedReads; ///< Those of variables since the last line.
-  /// The objects of Line::variables, by thread and register, or by 0 and a place in memory.
+  size_t firstLineOfStep = SIZE_MAX; ///< SIZE_MAX while the current machine step has no line.
+  std::vector<Run::Use> unplacedUses; ///< The accesses of steps without a line, since the last line.
+  std::vector<Run::Use> unplacedReads; ///< The reads of variables since the last line.
+  /// The object numbers in Line::variables, keyed by thread and register, or by 0 and a place in memory.
   llvm::DenseMap<std::pair<ThreadId, uint32_t>, uint32_t> variableNumbers;
-  llvm::DenseSet<ThreadId> shownCalls; ///< These threads are in a call of the library that has its line.
+  llvm::DenseSet<ThreadId> shownCalls; ///< The threads within a library call that already has its line.
   bool isMuted = false, endsAtFault = false;
   llvm::DenseMap<ThreadId, std::string> threadNames;
   llvm::StringMap<unsigned> started;

@@ -1,4 +1,4 @@
-//===- Traps.cpp - Where all runs are endless -----------------------------===//
+//===- Traps.cpp - Finding stuck threads in the state graph ---------------===//
 
 #include "Traps.h"
 

@@ -1,14 +1,13 @@
-//===- Traps.h - Where all runs are endless -------------------------------===//
+//===- Traps.h - Finding stuck threads in the state graph -----------------===//
 //
-// A thread can never go on if the runs get into a terminal component of the state graph in which it has no step, or in
-// which it stays within a loop that has an exit. Stubborn sets keep these components, since the search ignores no
-// thread for ever. Steps after which all runs meet a false assumption are no way out of a component.
+// A thread is stuck if the runs enter a *trap*, a terminal strongly connected component of the state graph, in which it
+// has no step or stays within a loop that has an exit. Stubborn sets preserve these components, since the search
+// ignores no thread forever. Steps after which all runs end at a false assumption do not count as leaving a component.
 //
-// A search that guesses or that exchanges threads has more runs than the program, so its terminal components say
-// nothing. But a trap of the program has an image in its graph, which is strongly connected, and in which each thread
-// that is sure to move has a step that stays. These are the end components of de Alfaro ("Formal verification of
-// probabilistic systems", 1997). An image also repeats an unbounded loop, and has no step that runs only finitely
-// often.
+// A search with abstraction or symmetry has more runs than the program, so its terminal components prove nothing. But a
+// trap of the program has an image in its graph, which is strongly connected, and in which each surely enabled thread
+// has a step that stays inside. These are the end components of de Alfaro ("Formal verification of probabilistic
+// systems", 1997). An image also repeats an unbounded loop, and has no step that runs only finitely often.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,44 +20,47 @@
 
 namespace tenon::seq::threads {
 
-/// States that no run leaves, and in which none ends.
+/// A set of states that no run leaves, and in which no run ends.
 struct Trap {
-  uint32_t node = 0;         ///< The first of them.
-  std::set<ThreadId> movers; ///< All other threads wait for ever.
-  /// These never leave a loop that has an exit. Each has the address of its jump back.
+  uint32_t node = 0; ///< The first of these states.
+  std::set<ThreadId> movers; ///< The threads that take steps in the trap. All others wait forever.
+  /// The threads that never leave a loop that has an exit, each with the address of its back jump.
   std::map<ThreadId, Address> spinners;
-  /// Another thread never leaves this loop, from which only a call leads out. So it may wait as well as serve. The
-  /// address is None for a loop of the system's headers.
+  /// A loop that another thread never leaves, and whose only exit is in a callee. So it may be a hang or a server loop.
+  /// The address is None for a loop in a system header.
   std::optional<Address> busyLoop = {};
 
-  /// Waiting for the end of another thread does not count here: that one is stuck itself, or it goes on for ever.
+  /// Returns true if the step blocks forever. A join does not count, since the joined thread is stuck itself or runs
+  /// forever.
   bool waitsForEver(const Step &step) const {
     return step.end == Step::End::Blocks && step.obstacle != Obstacle::Thread && !movers.contains(step.thread);
   }
 };
 
-/// The transitions of a search. Only one that prefers sleepers needs the spurious ones.
+/// The transitions of a search. Spurious wakeups are needed only if the search prefers sleepers.
 class TransitionGraph {
 public:
   void clear();
-  /// The transitions that are added next are those of this node. A node that has not begun may lead anywhere.
+  /// Starts the outgoing transitions of a node, which add() appends. A node that has not been started may lead
+  /// anywhere.
   void beginNode(uint32_t node, const Outlook &outlook, bool hasExactChoices);
   void add(const Step &step, uint32_t target, Step::Repeats repeats);
-  /// The node has no steps of its own, since another one can do all that it can.
+  /// Records that a node has no steps of its own, because `other` subsumes it.
   void addReplacement(uint32_t node, uint32_t other);
 
-  /// Takes linear time. With `ignoresEnds`, a thread that would end the program stays where it is.
+  /// Returns the traps, in linear time. With `ignoresEnds`, a thread that would end the program stays where it is.
   std::vector<Trap> findTraps(const Bytecode &code, const Program &program, bool ignoresEnds = false) const;
-  /// Whether the graph has a possible image of a trap. With `startsWithoutBound`, there may be infinitely many threads.
-  /// Each iteration takes linear time in what is left, and most graphs need two.
+  /// Returns true if the graph contains a possible image of a trap. With `startsWithoutBound`, there may be infinitely
+  /// many threads. Each iteration takes time linear in the remaining graph, and most graphs need two.
   bool mayHideTrap(bool startsWithoutBound) const;
 
 private:
-  /// What the program is known to do where the search has steps of a thread.
+  /// What the real program is known to do where the search has steps of a thread.
   enum class Certainty : uint8_t { MayBlock, TakesSome, TakesAny };
   struct Edge {
     uint32_t target;
     Address round;
+    /// True for a false assumption: a self-loop that stands for no run.
     uint16_t thread : 13;
     bool isRefuted : 1; ///< It leads back to its own node, but stands for no run.
     Certainty certainty : 2;
@@ -68,8 +70,8 @@ private:
   struct Node {
     uint32_t firstEdge = 0;
     uint32_t count : 29 = 0;
-    bool mayEnd : 1 = true, mustEnd : 1 = true; ///< Some step ends the run, or all of some thread do.
-    bool assumes : 1 = false;                   ///< Some step is refuted.
+    bool mayEnd : 1 = true, mustEnd : 1 = true; ///< True if some step ends the run, and if all steps of some thread do.
+    bool assumes : 1 = false; ///< True if some step hits a false assumption.
   };
 
   llvm::ArrayRef<Edge> edgesOf(uint32_t node) const {
@@ -82,7 +84,7 @@ private:
   LargeTable<Node> nodes;
   LargeTable<Edge> edges;
   uint32_t current = 0;
-  std::vector<Certainty> certainties; ///< By thread, in the current node.
+  std::vector<Certainty> certainties; ///< The certainty of each thread in the current node.
 };
 
 } // namespace tenon::seq::threads

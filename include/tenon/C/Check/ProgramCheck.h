@@ -11,12 +11,12 @@ namespace tenon::seq {
 struct ProgramOptions {
   BoundedOptions bounded = {};
   ThreadOptions threads = {};
-  bool hasTimeLimit = false; ///< The user has set one, so no method gives up before it.
+  bool hasTimeLimit = false; ///< True if the user set a time limit. No method then gives up before it.
 };
 
-/// Answers `safety`, and for a program with threads also `race`, `deadlock` and `stuck`. Without threads, `stuck` is
-/// listed only if it does not hold. No goal holds while the program has a doubt. The commands, the page and the editor
-/// all ask here.
+/// Checks `safety`, and for a program with threads also `race`, `deadlock` and `stuck`. Without threads, `stuck` is
+/// listed only if it does not hold. No goal holds while the program has a Doubt. The commands, the web page and the
+/// editor all call this function.
 ProgramAnswers checkGoals(const Program &program, const llvm::SourceMgr &sources, const ProgramOptions &options,
                           const Budget &budget);
 

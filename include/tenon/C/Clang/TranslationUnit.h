@@ -12,32 +12,33 @@
 
 namespace tenon::seq {
 
-/// The standard that a flag selects, such as `gnu11`. It is empty for any flag other than `-std=` and `--std=`.
+/// Returns the standard that a `-std=` or `--std=` flag selects, such as `gnu11`, or an empty string for other flags.
 inline llvm::StringRef standardNamedBy(llvm::StringRef flag) {
   return flag.consume_front("-std=") || flag.consume_front("--std=") ? flag : "";
 }
 
-/// This flag of Tenon's own cancels the NDEBUG of a database. It is left out when the program is read as it is built.
+/// The flag that Tenon adds to cancel NDEBUG from a compilation database. It is omitted to read the release build.
 constexpr llvm::StringLiteral CancelsNdebug = "--undefine-macro=NDEBUG";
 
 struct TranslationUnit {
   std::string path;
-  /// They are passed on as they are, so they have to be among those that C/Project/CompilerFlags.h keeps.
+  /// The flags, which Clang gets unchanged. They must be among those that C/Project/CompilerFlags.h keeps.
   std::vector<std::string> flags = {};
-  std::vector<std::string> droppedFlags = {}; ///< The user's build has these too, and they may matter.
-  std::string compiler = {};                  ///< As a database names it.
-  std::string foreignTool = {};               ///< A compiler or target that may not be for this machine.
-  /// Where the standard comes from. The user has Given it, the first flag is the Default of the user's compiler, or it
-  /// is only Guessed.
+  /// Flags of the user's build that Clang does not get, but that may matter.
+  std::vector<std::string> droppedFlags = {};
+  std::string compiler = {}; ///< The compiler, as the compilation database names it.
+  std::string foreignTool = {}; ///< A compiler or target that suggests cross-compilation, if any.
+  /// Where the language standard comes from: Given by the user, the Default of the user's compiler (then added as the
+  /// first flag), or only Guessed.
   enum class Standard : uint8_t { Given, Default, Guessed } origin = Standard::Given;
 
-  /// The last flag `-x` says so, or else the name of the file.
+  /// Returns true if the unit is C++, according to the last `-x` flag or else the file name.
   bool isCxx() const {
     auto last = llvm::find_if(llvm::reverse(flags), [](llvm::StringRef flag) { return flag.starts_with("-x"); });
     return last == flags.rend() || *last == "-xnone" ? isCxxFile(path) : *last == "-xc++";
   }
 
-  /// The standard that the flags select last, or an empty text if they select none.
+  /// Returns the last standard that the flags select, or an empty string if they select none.
   llvm::StringRef standard() const {
     for (llvm::StringRef flag : llvm::reverse(flags)) {
       if (flag == "-ansi")

@@ -1,8 +1,8 @@
 //===- tenon/C/Lower/Translation.h - A C program as units of the IR -------===//
 //
-// Each run of the interpreter is a run of the units, and if it has an error, they reach ERROR. They also reach ERROR
-// where a run does something that they do not follow. So a proof about them is one about the program, while a
-// violation has to be replayed. docs/ir.md shows an example.
+// The translation over-approximates errors. Each run of the program is a run of the IR units, which reach ERROR if that
+// run fails. They also reach ERROR where a run does something that they do not model. So a proof carries over to the
+// program, but a counterexample must be replayed. docs/ir.md shows an example.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,36 +18,35 @@ namespace tenon::seq {
 struct TranslationOptions {
   bool checkBounds = false;
   bool checkUndefined = true;
-  /// The units do not follow what is allowed but rare, which makes them simpler: numbers that wrap around in a loop,
-  /// accesses outside of objects, allocations that fail, and arrays that get their values in another order than
-  /// upwards.
+  /// If true, legal but rare behavior leads to ERROR, which makes the units simpler: wraparound in a loop, accesses
+  /// outside of objects, failing allocations, and arrays that are not initialized in ascending order.
   bool isOptimistic = false;
 };
 
-/// A place at which a unit takes an input, by receiving a number from a channel of its own.
+/// A point at which a unit reads an input, by receiving a number from a dedicated channel.
 struct Intake {
-  InputId input = None; ///< It is None for a choice of the library of threads.
+  InputId input = None; ///< The input, or None for a choice that the thread library makes.
   ScalarType type;
-  /// If this is set, the number means nothing, and the values of the input are the initial ones of this array.
+  /// If set, the received number is ignored, and the input's values are the initial contents of this array.
   ir::VariableRef array = {};
 };
 
 /// What keeps a program from being translated.
 struct Untranslatable {
   std::string what;    ///< A phrase such as "the recursion".
-  llvm::SMRange range; ///< It is invalid if no single place is to blame.
+  llvm::SMRange range; ///< The construct, or an invalid range if no single one is to blame.
 };
 
 struct Translation {
-  /// The first is that of the entry function, and the others are threads. All are in the automaton form, and only the
-  /// states at the heads of loops have a place in the source. No two variables of a state have the same name.
+  /// The unit of the entry function, followed by one for each thread. All are in automaton form, and only the states at
+  /// loop heads have a source location. The variables of a state have distinct names.
   std::vector<ir::Unit> units;
-  std::vector<Intake> intakes;            ///< By the number of the channel.
-  bool usesOptimism = false;              ///< TranslationOptions::isOptimistic has made a difference.
-  std::optional<Untranslatable> obstacle; ///< If there is one, there are no units.
+  std::vector<Intake> intakes; ///< Indexed by channel number.
+  bool usesOptimism = false; ///< True if TranslationOptions::isOptimistic made a difference.
+  std::optional<Untranslatable> obstacle; ///< Why the translation failed, if it did. There are then no units.
 };
 
-/// The time is that of writing all calls out, times the number of loops at worst.
+/// Translates a program. The worst-case time is its size with all calls inlined, times the number of loops.
 Translation translate(const Program &program, const TranslationOptions &options, const Budget &budget);
 
 /// The least and the greatest value that an input of a type can have.

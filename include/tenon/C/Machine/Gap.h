@@ -1,4 +1,4 @@
-//===- tenon/C/Machine/Gap.h - Why some runs are not followed -------------===//
+//===- tenon/C/Machine/Gap.h - Reasons why a search may have missed runs --===//
 
 #ifndef TENON_C_MACHINE_GAP_H
 #define TENON_C_MACHINE_GAP_H
@@ -16,28 +16,28 @@ struct Gap {
     Blocks,
     Calls,
     Inputs,
-    Address,  ///< The number of an address is needed,
-    Identity, ///< or that of a thread.
+    Address, ///< The numeric value of an address is needed.
+    Identity, ///< The numeric value of a thread ID is needed.
     Time,
-    Bytes, ///< Of a `long double` or a mathematical integer.
+    Bytes, ///< The bytes of a `long double` or of a mathematical integer are needed.
     Library,
-    Races, ///< One instruction has several values that threads race for.
+    Races, ///< One instruction accesses several values that threads race for.
     Section,
     Width,
-    Result,  ///< A function has returned nothing, or another type than its caller takes.
+    Result, ///< A function returned nothing, or a different type than its caller expects.
     Size,    ///< A block is too large for Tenon, but perhaps not for the platform.
     Lacking, ///< A function or a construct is not modelled.
     Foreign, ///< No file of the program defines a variable.
     Stack,
-    LivingLock, ///< The private bytes of a lock or the like are needed,
-    CopiedLock, ///< or those of a copy of one.
+    LivingLock, ///< The private bytes of a live lock or similar object are needed.
+    CopiedLock, ///< The private bytes of a copy of such an object are needed.
   };
   Kind kind = Kind::Threads;
   llvm::SMRange range;
-  std::string lacking = {}; ///< What that is, as the subject of a sentence.
+  std::string lacking = {}; ///< What is not modelled, as the subject of a sentence.
 };
 
-/// A clause that says what has happened. `at` is empty, or like " at prog.c:3:10".
+/// Returns a clause that describes the gap. `at` is empty, or like " at prog.c:3:10".
 std::string describeGap(const Gap &gap, const std::string &at);
 
 } // namespace tenon::seq

@@ -1,4 +1,4 @@
-//===- tenon/C/Machine/LongDouble.h - The 80 bits of x86-64 ---------------===//
+//===- tenon/C/Machine/LongDouble.h - The 80-bit long double of x86-64 ----===//
 //
 // In a program that Clang has read, `long double` has its full precision. A value that equals a `double` is kept as
 // that `double`. Any other is of Kind::Extended, in registers as in memory. It has its significand in `bits`, its sign
@@ -15,9 +15,9 @@
 
 namespace tenon::seq::bytecode {
 
-/// What a register holds for a floating constant of any type.
+/// Returns the register value for a floating-point constant of any type.
 Value valueOfReal(const llvm::APFloat &real);
-/// Whether the value is a `long double` that no `double` equals.
+/// Returns true if the value is a `long double` that no `double` equals.
 inline bool exceedsDouble(Value value) {
   return value.kind == Value::Kind::Extended && value.end;
 }
@@ -25,7 +25,7 @@ inline bool exceedsDouble(Value value) {
 /// The `constant` of an Op::Convert from `long double` to `double`.
 enum class Narrowing : uint8_t {
   Rounds,
-  Exact,      ///< The result is open unless it equals the operand.
+  Exact, ///< The result is platform-dependent unless it equals the operand.
   KeepsClass, ///< The result has the sign of the operand, and `fpclassify` gives the same for both.
 };
 

@@ -1,11 +1,12 @@
-//===- tenon/C/Machine/Machine.h - What instructions mean -----------------===//
+//===- tenon/C/Machine/Machine.h - The bytecode interpreter ---------------===//
 //
-// This one machine runs all C. It knows operators, calls, pointers and undefined behavior. Its two kinds say where the
-// bytes are kept, and how choices are made: a Runner follows one run in plain memory, and the StepMachine of the search
-// follows all runs, from state to state.
+// Machine implements the operators, calls, pointers and undefined behavior of C. Its two subclasses define how memory
+// is stored and how nondeterministic choices are made: Runner executes a single run in plain memory, and StepMachine
+// computes the transitions for a search of all runs.
 //
-// Memory is objects and bytes. A pointer keeps its object through copies and casts, and has no number. So the machine
-// can tell where a result depends on the platform, and that is a Gap unless all ways are tried.
+// Memory consists of objects, which are arrays of bytes. A pointer keeps its object through copies and casts, and has
+// no numeric address. So the machine can tell where a result depends on the platform. Unless it tries every possibility
+// there, it reports a Gap, which means that some runs were not explored.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,24 +22,24 @@
 
 namespace tenon::seq::bytecode {
 
-/// `malloc` gives addresses that are multiples of this.
+/// The alignment of the blocks that `malloc` returns.
 constexpr int64_t AlignmentOfBlocks = 16;
 
-/// The last `int` of a lock, a condition variable, a barrier or a semaphore has the first value from its initialization
-/// until it is destroyed. That of a copy has the second.
+/// Markers in the last `int` of a lock, condition variable, barrier or semaphore. The first is there from
+/// initialization until destruction. A copy of the object has the second.
 constexpr Value LivingLock{static_cast<int64_t>(Gap::Kind::LivingLock), Value::Kind::Open},
     CopiedLock{static_cast<int64_t>(Gap::Kind::CopiedLock), Value::Kind::Open};
 
-/// How a block has been allocated, which decides how it must be released. The bit Aligned may come with the others.
+/// How a heap block was allocated, which decides how it must be freed. Aligned may be combined with the others.
 enum Form : uint8_t { Malloc, New, NewArray, Aligned = 4 };
 
-/// What is known of the object of a pointer.
+/// The size, type and origin of the object that a pointer points to.
 struct ObjectFacts {
-  int64_t bytes = -1;                    ///< It is negative if the object has died.
-  VarId variable = None;                 ///< It is None on the heap.
-  TypeId layout = None;                  ///< The type that it has been given, if it is an aggregate or a block.
-  int64_t alignment = AlignmentOfBlocks; ///< Of a block.
-  int64_t form = Malloc;                 ///< Of a living block.
+  int64_t bytes = -1; ///< The size, or a negative number if the lifetime has ended.
+  VarId variable = None; ///< The object's variable, or None on the heap.
+  TypeId layout = None; ///< The type of an aggregate or a heap block.
+  int64_t alignment = AlignmentOfBlocks; ///< The alignment of a heap block.
+  int64_t form = Malloc; ///< How a live heap block was allocated.
   bool lives() const { return bytes >= 0; }
 };
 
@@ -48,8 +49,8 @@ enum class Stop : uint8_t { Exit, Assumption, Fault, Gap };
 class Machine {
 public:
   struct Frame {
-    Address at = 0;  ///< In a caller, this is the call.
-    size_t base = 0; ///< Of its registers.
+    Address at = 0; ///< The current instruction. In a caller, this is the call.
+    size_t base = 0; ///< The index of the frame's first register.
   };
 
   Machine(const Program &program, Purpose purpose);
@@ -57,113 +58,115 @@ public:
   Machine(const Machine &) = delete;
   Machine &operator=(const Machine &) = delete;
 
-  // These tell an observer about the instruction at work.
+  // Accessors that tell an observer about the current instruction.
   llvm::ArrayRef<Frame> calls() const { return frames; }
   const Instruction &instruction() const { return code.instructions[frames.back().at]; }
   Value operand(size_t position) const { return own[running->from[position]]; }
-  /// The innermost call or instruction that is not in the library, or else the innermost of all.
+  /// Returns the innermost call or instruction outside the library, or else the innermost of all.
   Address site() const;
   llvm::SMRange where() const { return frames.empty() ? llvm::SMRange() : code.instructions[site()].range; }
-  /// The integer that a Number or a Big value of a type stands for.
+  /// Returns the integer that a Number or Big value of this type represents.
   llvm::DynamicAPInt integerOf(Value value, ScalarType type) const;
 
-  /// The machine takes only names and types from the program, and none of its trees.
+  /// The machine takes only names and types from the program, never statements or expressions.
   const Program &program;
   Bytecode code;
-  std::vector<uint8_t> visited; ///< By address.
+  std::vector<uint8_t> visited; ///< Nonzero for each instruction that has been executed.
 
 protected:
   using Kind = Value::Kind;
   enum class Fault : uint8_t { Assertion, OutOfBounds, Undefined };
 
-  /// Runs instructions until `isOver` is set, but at most so many, and returns how many it has run.
+  /// Runs at most `most` instructions, until `isOver` is set. Returns how many it ran.
   uint64_t run(uint64_t most);
-  /// Makes room for the registers of a call behind those of the last one.
+  /// Allocates the registers for a call, after those of the current frame.
   Frame newFrame(FunctionId function);
   /// Gives the running instruction its result, and goes on to the next one.
   void finish(Value result);
   void undefined(const char *what, const llvm::Twine &detail = "");
   void cut(Gap::Kind kind);
-  /// The operand at a position as a number. That may need a choice, or cut the run off.
+  /// Returns an operand as a number. This may make a nondeterministic choice, or cut the run off.
   int64_t number(size_t position) {
     return operand(position).kind == Kind::Number ? operand(position).bits : asNumber(position);
   }
-  /// Applies the operator of an instruction to two numbers. One with a single operand takes it twice.
+  /// Applies the instruction's operator to two numbers. For a unary operator, pass the operand twice.
   Value computeNumbers(const Instruction &now, int64_t a, int64_t b);
   Value load(Value pointer, const Instruction &as);
-  /// What a message calls an object, or its cell at an offset.
+  /// Returns the name that messages use for an object, or for its cell at `offset`.
   std::string nameOf(ObjectFacts facts, std::optional<int64_t> offset = std::nullopt) const;
-  /// Whether the bytes at a pointer may be accessed. If not, that is reported if it is checked.
+  /// Returns true if the bytes at `pointer` may be accessed. Otherwise reports a fault, if that check is enabled.
   bool reach(Value pointer, int64_t size, bool isWrite);
-  /// Gives each cell of a variable a value of an input. A pointer gets NULL.
+  /// Fills each cell of a variable with a value of an input. Pointers become NULL.
   void takeArbitrary(Value pointer, VarId variable, InputId id);
   Value valueOf(const llvm::DynamicAPInt &integer);
-  /// The number of a thread, as ThreadPrimitive::Number gives it.
+  /// Returns the number of the thread in an operand, as ThreadPrimitive::Number does.
   int64_t numberOfThread(size_t position);
   void reportMisuse();
-  /// Does ThreadPrimitive::Life.
+  /// Executes ThreadPrimitive::Life.
   void followLife();
-  /// Why the running Primitive::Free must not release this living block. It is empty if it may.
+  /// Explains why the current Primitive::Free must not free this live block. Returns an empty string if it may.
   std::string describeWrongRelease(ObjectFacts block);
-  /// Forgets the tables that values refer to.
+  /// Clears the tables that Big and Pieces values refer to.
   void forgetValues();
 
-  // Memory. Pointers are to living objects, and all bytes are within them. A value has at most WidestValue bytes.
+  // Memory. Pointers refer to live objects, and all accesses are in bounds. A value has at most WidestValue bytes.
   virtual ObjectFacts factsOf(Value pointer, bool isAccess) = 0;
-  /// The address of the object is a multiple of this. Unlike factsOf(), it does not depend on whether that lives.
+  /// Returns the object's alignment. Unlike factsOf(), this does not depend on whether the object is live.
   virtual int64_t alignmentOf(Value pointer) = 0;
   virtual Value read(Value pointer, unsigned size) = 0;
   virtual void write(Value pointer, unsigned size, Value value) = 0;
-  /// These two return whether they are done. Otherwise their instruction runs again.
+  /// fill() and copy() return true when they are done. Otherwise their instruction runs again.
   virtual bool fill(Value to, int64_t byte, int64_t count) = 0;
   virtual bool copy(Value to, Value from, int64_t count) = 0;
   virtual Value locateOwn(VarId variable) { return Value::pointer(variable + 1); }
   virtual Value declare(const Instruction &now, int64_t bytes) = 0;
   virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t form) = 0;
   virtual void destroy(Value pointer) = 0;
-  /// Destroys the local objects of the calls beyond the first so many. Only a search runs programs that unwind.
+  /// Destroys the local objects of all frames beyond the first `calls`. Only a search runs programs that unwind.
   virtual void destroyAbove(size_t /*calls*/) {}
-  /// The program takes a pointer for one to this type.
+  /// Notes that the program uses the pointer as a pointer to this type.
   virtual void noteType(Value /*pointer*/, TypeId) {}
-  /// Gives a value to what has none, which has been reported if it is checked. `pointer` is NULL for a register.
+  /// Returns a value for an uninitialized read, which has already been reported if that check is enabled. `pointer` is
+  /// NULL for a register.
   virtual Value readUnset(Value pointer, ScalarType type, const std::string &name) = 0;
 
-  // What the platform leaves open.
-  /// Whether two addresses are equal, of which one is that of a block that has been freed.
+  // Platform-dependent behavior.
+  /// Decides whether two addresses are equal, one of which belongs to a freed block.
   virtual bool isReused(Value a, Value b) = 0;
-  /// Whether the first of two living objects has the lower address.
+  /// Decides whether the first of two live objects has the lower address.
   virtual bool isBelow(ObjectId a, ObjectId b) = 0;
-  /// The run goes on in only one of the ways in which it could.
+  /// Notes that the run continues along only one of several possible paths.
   virtual void noteGap(Gap::Kind kind) = 0;
 
   // Inputs, control and threads.
   virtual Value input(InputId id, ScalarType type, uint64_t element) = 0;
-  /// Does Forget, Unknown, Count and Thread, and the primitives for the input and output of a test.
+  /// Executes Forget, Unknown, Count and Thread, and the primitives for the input and output of a test.
   virtual Value perform(const Instruction &now) = 0;
-  /// Returns whether the call may begin. The new frame has its arguments.
+  /// Returns true if the call may begin. The new frame already holds its arguments.
   virtual bool enter(FunctionId callee, const Frame &frame) = 0;
   virtual void repeat() {}
-  /// This is called before each instruction while `isWatched` is set, and returns whether it is to run.
+  /// Returns true if the instruction should run. Called before each instruction while `isWatched` is set.
   virtual bool watch(const Instruction &now) = 0;
   virtual void report(Fault fault, const char *what, const llvm::Twine &detail) = 0;
   virtual void stop(Stop why) = 0;
 
-  // The values of a search. A single run has none of them.
-  /// Makes a value of a search plain, wherever it stands, and returns it. That may end the step.
+  // Abstract values, such as intervals of inputs. Only a search has them.
+  /// Makes an abstract value concrete in all its copies, and returns it. This may end the step.
   virtual Value decide(Value value) { return value; }
-  /// The result of an operator, if the search need not make its operands plain.
+  /// Returns the result of an operator, if it can be computed without making the operands concrete.
   virtual std::optional<Value> computeLazily(const Instruction & /*now*/) { return std::nullopt; }
-  /// Makes what has been read fit the type that it is read as.
+  /// Adapts a loaded value to the type that it is read as.
   virtual Value retype(Value value, ScalarType /*type*/) { return value; }
   virtual bool isTrue() { return number(0) != 0; }
   virtual Value willStore(Value value) { return value; }
 
   bool checksUndefined = true, checksBounds = true;
   bool isOver = false, isWatched = false;
-  bool isLazy = false; ///< computeLazily() and willStore() also get plain numbers.
+  bool isLazy = false; ///< If true, computeLazily() and willStore() are also called for concrete numbers.
   std::vector<Frame> frames;
   std::vector<Value> registers;
-  const Instruction *running = nullptr; ///< This and `own` are those of the last frame when an instruction has begun.
+  /// The current instruction. It and the registers `own` belong to the innermost frame.
+  const Instruction *running = nullptr;
   Value *own = nullptr;
   PieceTable pieces;
 
@@ -207,7 +210,7 @@ private:
   Value computeExactly(const Instruction &now, const llvm::DynamicAPInt &a, const llvm::DynamicAPInt &b);
   Value open(const Instruction &now, Gap::Kind why);
 
-  // Values of which some bits are missing (BitFields.cpp).
+  // Partially initialized values (BitFields.cpp).
   struct Bits {
     uint64_t known = 0, unset = 0;
   };
@@ -215,7 +218,7 @@ private:
   Value computeOnBits(const Instruction &now);
   Padding comparePadded(unsigned size);
 
-  // Addresses and identities (Addresses.cpp).
+  // Addresses and thread IDs (Addresses.cpp).
   std::optional<bool> areEqual(Value a, Value b);
   bool areSameAddress(Value a, Value b);
   bool areSameLiteral(Value a, Value b);

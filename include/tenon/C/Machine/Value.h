@@ -13,40 +13,42 @@ using ObjectId = uint32_t; ///< The object of the global variable v has the numb
 
 struct Value {
   enum class Kind : uint8_t {
-    Initial,  ///< The place has what it began with. No register holds this.
-    Number,   ///< It may also be NULL. A floating one is a `double` in a register, and has its own bits in memory.
-    Pointer,  ///< It is an object and an offset in bytes, and stays so when it is converted to a `long`.
-    Dangling, ///< It has pointed to an object that has died, whose number another one may have by now.
-    Function, ///< It points to the function `bits`.
-    Thread,   ///< It is the identity of the thread `bits`, or of one that is gone if that is 0.
+    Initial, ///< The location still has its initial value. Never in a register.
+    /// A number or NULL. A floating-point number is a `double` in a register, and has its own format in memory.
+    Number,
+    Pointer, ///< An object and a byte offset. It stays a Pointer when it is converted to a `long`.
+    Dangling, ///< A pointer to a dead object, whose ID may have been reused.
+    Function, ///< A pointer to the function `bits`.
+    Thread, ///< The ID of the thread `bits`, or of a thread that is gone if `bits` is 0.
     Unset,
-    Partial,  ///< Some bits of this byte have no value. `bits` has the others, and above them a mask of those.
-    Pieces,   ///< It has bytes of several values, or only some of one. `bits` is its number in a PieceTable.
-    Big,      ///< A mathematical integer beyond 64 bits has its number in a table of the machine.
+    /// A partially initialized byte. `bits` holds the known bits, and above them a mask of the uninitialized ones.
+    Partial,
+    Pieces, ///< Bytes of several values, or a part of one value. `bits` is an index into a PieceTable.
+    Big, ///< A mathematical integer beyond 64 bits. `bits` is an index into a table of the machine.
     Extended, ///< A `long double` in memory has the bits of a `double`, unless it needs more (LongDouble.h).
-    Open,     ///< The platform decides this number, and `bits` has the Gap::Kind that says why. It can be copied.
-    // Only a search has the rest.
-    Arbitrary, ///< It is an input that is known up to an interval, whose number is in `bits`.
-    Ignored,   ///< The search does not keep this number. `bits` says where it comes from.
-    Forgotten, ///< Nothing but the output depends on it.
-    Handle,    ///< It is the identity of one of several equal threads.
-    Argument,  ///< It is the pointer that one of several equal threads was started with.
-    Row,       ///< `bits` has a row of a store of states.
+    Open, ///< A platform-dependent number, which can be copied. `bits` holds the Gap::Kind that says why.
+    // The remaining kinds occur only in a search.
+    Arbitrary, ///< An input that is known only up to an interval. `bits` is the index of the interval.
+    Ignored, ///< A number that the search has abstracted away. `bits` is its origin.
+    Forgotten, ///< A value that was dropped because only the output depends on it.
+    Handle, ///< The ID of any one of several symmetric threads.
+    Argument, ///< The pointer that one of several symmetric threads was started with.
+    Row, ///< `bits` refers to a row of a StateStore.
   };
   static constexpr unsigned OffsetBits = 36, BoundBits = 28;
-  /// No pointer is followed further from the start of its object.
+  /// The largest distance from the start of its object that a pointer can represent.
   static constexpr int64_t MostOffset = int64_t(1) << (OffsetBits - 2);
 
   int64_t bits = 0;
   Kind kind : 8 = Kind::Number;
-  /// A pointer into an array that is a member of a struct may access only these offsets. Otherwise `end` is 0.
+  /// The offsets that a pointer into an array member of a struct may access. For other pointers, `end` is 0.
   uint64_t begin : BoundBits = 0;
   uint64_t end : BoundBits = 0;
 
   static Value pointer(ObjectId object, int64_t offset = 0) {
     return {(int64_t(object) << OffsetBits) + offset, Kind::Pointer};
   }
-  /// The kernel knows a thread by another identity than pthreads does. That one has a `begin` of 1.
+  /// Returns true for a kernel thread ID, which differs from the pthreads ID and is marked by a `begin` of 1.
   bool isIdentityInKernel() const { return kind == Kind::Thread && begin; }
   bool isAddress() const { return kind == Kind::Pointer || kind == Kind::Dangling; }
   ObjectId object() const { return static_cast<ObjectId>(((bits >> (OffsetBits - 1)) + 1) >> 1); }
@@ -57,7 +59,7 @@ struct Value {
         std::clamp(offset() + std::clamp(bytes, -2 * MostOffset, 2 * MostOffset), -MostOffset, MostOffset) - offset();
     return moved;
   }
-  /// All but the bits, as one number.
+  /// Returns all fields except `bits`, packed into one number.
   uint64_t tag() const { return uint64_t(kind) | uint64_t(begin) << 8 | uint64_t(end) << (8 + BoundBits); }
 
   friend bool operator==(const Value &a, const Value &b) { return a.bits == b.bits && a.tag() == b.tag(); }
@@ -66,19 +68,19 @@ struct Value {
   }
 };
 
-/// No value has more bytes. A `long double` uses only the first half of its room.
+/// The maximum size of a value in bytes. A `long double` uses only the first half of its storage.
 constexpr unsigned WidestValue = 8;
 
-/// The number that memory holds for the lowest `size` bytes of another. It has a sign, so equal bytes are equal values.
+/// Returns the lowest `size` bytes of `bits`, sign-extended as in memory, so that equal bytes give equal values.
 inline int64_t lowBytes(int64_t bits, unsigned size) {
   unsigned unused = 64 - 8 * size;
   return static_cast<int64_t>(static_cast<uint64_t>(bits) << unused) >> unused;
 }
 
-/// What memory holds for the value of a register. Mathematical integers stay whole.
+/// Converts a register value to its representation in memory. Mathematical integers are not truncated.
 Value inMemory(Value value, ScalarType type, bool isMath);
 
-/// One byte of a value. A number and Unset are always values of one byte here.
+/// The byte at `position` of a value with `size` bytes. Numbers and Unset are always split into one-byte values.
 struct Piece {
   Value whole;
   uint8_t size = 1, position = 0;
@@ -86,18 +88,18 @@ struct Piece {
 };
 using Pieces = llvm::SmallVector<Piece, WidestValue>;
 
-/// Takes the values of memory apart and puts them together. A pointer whose bytes come together again is as before.
+/// Splits values into bytes and joins them again. A pointer whose bytes are reassembled is the original pointer.
 class PieceTable {
 public:
   void split(Value value, unsigned size, Pieces &pieces) const;
-  /// Equal pieces give equal values.
+  /// Joins bytes into a value. Equal pieces give equal values.
   Value join(llvm::ArrayRef<Piece> pieces);
   Value slice(Value value, unsigned size, unsigned first, unsigned count) {
     return count == size ? value : takePart(value, size, first, count);
   }
-  /// The pieces of a value of Kind::Pieces.
+  /// Returns the pieces of a value of Kind::Pieces.
   const Pieces &of(Value value) const { return *all[value.bits]; }
-  /// Replaces a value, or each of those that it has pieces of.
+  /// Applies `replacement` to a value, or to each value that it contains pieces of.
   Value rewrite(Value value, llvm::function_ref<Value(Value)> replacement);
   void clear();
 

@@ -15,41 +15,41 @@ namespace tenon::seq {
 
 class CompilationDatabase {
 public:
-  /// The path is that of the file or of its folder. Of several commands for one file, the first counts. Each listed
-  /// file is read, to find the sources that it includes.
+  /// Loads a database from its file or folder. If a file has several commands, the first one counts. Reads each listed
+  /// file to find the sources that it includes.
   static llvm::Expected<CompilationDatabase> load(llvm::StringRef path);
-  /// The nearest database that lists a source. It lies in the folder of that source, in one above it, or in a folder
-  /// `build` there. The result is empty if there is none.
+  /// Returns the path of the nearest database that lists a source, or an empty string. Searches the source's folder,
+  /// its ancestors, and their subfolders named `build`.
   static std::string findFor(llvm::StringRef source);
 
-  /// Whether the file has a command, or is a source that such a file includes, as in a unity build.
+  /// Returns true if the file has a command, or is a source that a listed file includes, as in a unity build.
   bool lists(llvm::StringRef path) const;
-  /// The unit that has this file, or else the nearest one in its language.
+  /// Returns the unit that contains this file, or else the nearest unit in the same language.
   const TranslationUnit &nearestTo(llvm::StringRef path) const;
-  /// An included source gets the whole unit, whose parts may share macros and static names. Any other file without a
-  /// command gets the flags of the nearest one, and the `-I` of all.
+  /// Returns the unit to compile for a file. An included source gets the including unit, whose parts may share macros
+  /// and static names. Any other file without a command gets the flags of the nearest unit, and the `-I` flags of all.
   TranslationUnit unitFor(llvm::StringRef path) const;
-  /// The folders of all sources, in the order of the commands.
+  /// Returns the folders of all sources, in the order of the commands.
   std::vector<std::string> sourceFolders() const;
-  /// The files whose text seems to define a name. The first call reads all files, in linear time.
+  /// Returns the files that seem to define a name. The first call reads all files, in linear time.
   std::vector<TranslationUnit> definersOf(llvm::StringRef name);
-  /// The files whose text has the name anywhere. Each call reads all files.
+  /// Returns the files that mention the name anywhere. Each call reads all files.
   std::vector<TranslationUnit> mentionsOf(llvm::StringRef name) const;
-  /// The files that are named like one of these headers. If a header seems to define the name, which may be empty, the
-  /// files that mention that header are added.
+  /// Returns the files that are named like one of these headers, such as `a.c` for `a.h`. If a header seems to define
+  /// `name`, which may be empty, adds the files that mention that header.
   std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers, llvm::StringRef name) const;
 
-  std::vector<std::string> missingFiles; ///< The database lists these, but they are not there.
-  /// For real paths, this says why the flags may be wrong, in words that follow the name of the file.
+  std::vector<std::string> missingFiles; ///< Files that the database lists but that do not exist.
+  /// The reasons why a file's flags may be wrong, by real path. Each is a phrase that follows the file name.
   llvm::StringMap<std::vector<std::string>> doubts;
 
 private:
   void findParts();
   std::vector<TranslationUnit> unitsWithSource(llvm::function_ref<bool(llvm::StringRef)> isWanted) const;
 
-  /// Their folders are real paths. A file that is a link stays one, since it finds the headers beside itself.
+  /// The units, with symbolic links resolved only in their folders: a linked file finds its headers next to the link.
   std::vector<TranslationUnit> units;
-  /// For each unit, these are the real paths of its file and of the sources without a command that it includes.
+  /// For each unit, the real paths of its file and of the included sources that have no command of their own.
   std::vector<std::vector<std::string>> sources;
   std::optional<llvm::StringMap<std::vector<size_t>>> definers;
 };

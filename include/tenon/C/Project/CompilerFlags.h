@@ -1,8 +1,8 @@
 //===- tenon/C/Project/CompilerFlags.h - The flags of gcc and clang -------===//
 //
-// A command line or a database may have any flag, also one that loads a plugin or writes a file. So only the listed
-// ones that change the meaning of the source are passed on to Clang. Others are listed as harmless, and each of the
-// rest leaves a doubt.
+// A command line or a compilation database may contain any flag, even one that loads a plugin or writes a file. So
+// Clang gets only an allowlist of flags that change the meaning of the source. A second list has the harmless flags,
+// and any other flag adds a Doubt to the program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,24 +18,24 @@
 
 namespace tenon::seq {
 
-/// How many of the words belong to the flag of a compiler that they begin with. It is 0 if the first is no usual flag.
+/// Returns how many leading words form one compiler flag, or 0 if the first word is not a common flag.
 size_t lengthOfCompilerFlag(llvm::ArrayRef<llvm::StringRef> words);
 
-/// The flags among the words that may change the meaning of a source. Each becomes one word with its value, so that
-/// Clang cannot take a value for anything else. Relative paths are joined to `folder`. A header of `-include` or
-/// `-imacros` that is not there stands in quotes.
+/// Returns the flags that may change the meaning of a source. Each is joined with its value into one word, so that
+/// Clang cannot mistake the value for anything else. Relative paths are resolved against `folder`. The header of an
+/// `-include` or `-imacros` is put in quotes if it is not found there.
 std::vector<std::string> meaningfulFlags(llvm::ArrayRef<llvm::StringRef> words, llvm::StringRef folder);
 
-/// Whether Clang gets one of these flags.
+/// Returns true if a flag from meaningfulFlags() is passed on to Clang.
 bool isPassedOn(llvm::StringRef flag);
 
-/// If a flag that is not passed on only defines macros, these are parts of their names. Otherwise there are none.
+/// Returns substrings of the macro names that a dropped flag defines, or nothing if the flag also has other effects.
 llvm::SmallVector<llvm::StringRef> macrosOfFlag(llvm::StringRef flag);
 
-/// Whether a word tells the compiler to take more flags from a file.
+/// Returns true if a word tells the compiler to read more flags from a file.
 bool namesFileOfFlags(llvm::StringRef word);
 
-/// Whether the built-in reader would miss what such a flag means.
+/// Returns true if the built-in reader would miss the effect of this flag.
 bool needsClang(llvm::StringRef flag);
 
 } // namespace tenon::seq

@@ -1,7 +1,7 @@
-//===- tenon/C/Project/ProgramReader.h - Which reader reads a program -----===//
+//===- tenon/C/Project/ProgramReader.h - Choosing between Clang and the built-in reader -===//
 //
-// Clang reads a program wherever it is installed, unless a patch or a proof for arbitrary input needs the trees of the
-// built-in reader. Where that reader would miss a fault, it hands over to Clang or leaves a doubt (docs/c-projects.md).
+// Clang reads a program if it is installed, unless a patch or a proof for arbitrary input needs the syntax trees of the
+// built-in reader. Where that reader would miss a fault, it hands over to Clang or adds a Doubt (docs/c-projects.md).
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,18 +17,18 @@ enum class Reader { Auto, BuiltIn, Clang };
 
 struct ReaderOptions {
   Reader reader = Reader::Auto;
-  std::map<std::string, std::string> macros = {}; ///< They override those of the files.
-  std::vector<std::string> folders = {};          ///< Of headers.
-  std::vector<std::string> flags = {};            ///< Further ones, as meaningfulFlags() gives them.
+  std::map<std::string, std::string> macros = {}; ///< Macros that override the definitions in the files.
+  std::vector<std::string> folders = {}; ///< The include path.
+  std::vector<std::string> flags = {}; ///< Further compiler flags, as meaningfulFlags() returns them.
   std::string database = {};                      ///< A compilation database or its folder, if any.
-  std::vector<std::string> arguments = {};        ///< `main` finds them in `argv`.
-  bool isMath = false;                            ///< Only the built-in reader has mathematical integers.
-  bool needsTrees = false; ///< The built-in reader is kept wherever it reads the files, as for a repair.
-  /// If a file is meant to stand in another folder, the headers beside it are also looked for there.
+  std::vector<std::string> arguments = {}; ///< The program's `argv`.
+  bool isMath = false; ///< True for mathematical integers, which only the built-in reader supports.
+  bool needsTrees = false; ///< If true, the built-in reader is used whenever it accepts the files, as for a repair.
+  /// The folder in which the file is meant to be, if it is elsewhere. Its headers are also looked up there.
   std::optional<std::string> homeFolder = {};
-  /// If this is set, it may give a text that is read instead of a file.
+  /// Optional. May return a text to read in place of a file.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
-  /// Clang takes the texts of these from the overlay even where it finds them among the headers of the system.
+  /// Files that Clang takes from the overlay even if they are system headers.
   std::vector<std::string> overlaidFiles = {};
 };
 
@@ -37,23 +37,22 @@ class ProgramReader {
 public:
   explicit ProgramReader(ReaderOptions options);
 
-  /// Reads files that are one program together, once. The result is null after errors, or if the budget has ended.
+  /// Reads the files of one program. Call it only once. Returns null after errors, or if the budget runs out.
   const Program *read(llvm::ArrayRef<std::string> files, const Budget &budget);
 
-  // These are about the reader whose result counts.
+  // These accessors refer to the reader that was chosen.
   DiagnosticEngine &diagnostics() { return byClang ? byClang->diagnostics : frontend.diagnosticEngine(); }
   const Program &program() const { return byClang ? *byClang->program : frontend.program(); }
-  /// It is null if Clang has read the program.
+  /// Returns the built-in front end, or null if Clang was chosen.
   CFrontend *builtIn() { return byClang ? nullptr : &frontend; }
-  /// This is the built-in reader if it has accepted the files, even if Clang's reading counts. Otherwise it is null.
+  /// Returns the built-in front end if it accepted the files, even if Clang was chosen. Otherwise returns null.
   CFrontend *trees() { return hasTrees ? &frontend : nullptr; }
   bool hasTriedBuiltIn() const { return !frontend.files().empty(); }
-  /// A sentence for reports that names Clang, and says why it was chosen. It is empty for the built-in reader.
+  /// Returns a sentence for reports that names Clang and says why it was chosen. Empty for the built-in reader.
   const std::string &note() const { return choice; }
-  /// Whether Clang's reading counts only because it is the default, and not because the built-in reader lacks
-  /// something.
+  /// Returns true if Clang was chosen only as the default, and not because the built-in reader lacks something.
   bool hasNoReasonForClang() const { return byClang && program().secondReading; }
-  /// Whether, beyond that, both readers have seen the same code. This may run Clang's preprocessor.
+  /// Returns true if hasNoReasonForClang() holds and both readers saw the same code. May run Clang's preprocessor.
   bool readsAlike() const {
     return hasNoReasonForClang() && program().trustsSecondReading(Program::Evidence::Violation);
   }
@@ -81,7 +80,7 @@ private:
 
   CFrontend frontend;
   std::unique_ptr<ClangResult> byClang;
-  std::unique_ptr<ClangResult> besideBuiltIn; ///< Clang has read the program too, but its reading is only the second.
+  std::unique_ptr<ClangResult> besideBuiltIn; ///< Clang's result, if it serves only as the second reading.
   std::string choice;
   bool hasTrees = false;
   std::map<std::pair<std::string, bool>, std::optional<std::string>> defaultStandards; ///< By compiler and language.

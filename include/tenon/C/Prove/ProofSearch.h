@@ -1,4 +1,4 @@
-//===- tenon/C/Prove/ProofSearch.h - The engines for data on C ------------===//
+//===- tenon/C/Prove/ProofSearch.h - Unbounded proofs of C programs -------===//
 
 #ifndef TENON_C_PROVE_PROOFSEARCH_H
 #define TENON_C_PROVE_PROOFSEARCH_H
@@ -9,24 +9,25 @@
 
 namespace tenon::seq {
 
-/// Gives the optimistic and the full translation to the engines in turn, with more work in each round.
+/// Runs the engines for programs with data on the optimistic and the full translation in turn, with a larger work limit
+/// in each round.
 class ProofSearch {
 public:
-  /// Gives the violation that the program has on these inputs, if it has one.
+  /// Runs the program on these inputs, and returns its violation, if any.
   using Replay = std::function<std::optional<Answer>(const InputValues &)>;
 
   ProofSearch(const Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options, Replay replay,
               const Budget &budget);
 
-  /// Plays rounds until one decides, or until `last` have been played in all. The first takes a few seconds at most.
+  /// Runs rounds until one decides, or until `last` have run in total. The first takes a few seconds at most.
   std::optional<Answer> playUpTo(unsigned last);
-  /// A sentence that says why no round has decided.
+  /// Returns a sentence that says why no round has decided.
   std::string whyUndecided() const;
 
 private:
   struct Version {
     TranslatedSystem translated;
-    bool isOver = false; ///< More work would not help the engines.
+    bool isOver = false; ///< True if more work would not help the engines.
     bool mayGuess = true;
   };
 

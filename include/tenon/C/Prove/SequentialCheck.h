@@ -1,4 +1,4 @@
-//===- tenon/C/Prove/SequentialCheck.h - C without a bound ----------------===//
+//===- tenon/C/Prove/SequentialCheck.h - Checking C programs without threads -===//
 
 #ifndef TENON_C_PROVE_SEQUENTIALCHECK_H
 #define TENON_C_PROVE_SEQUENTIALCHECK_H
@@ -7,9 +7,9 @@
 
 namespace tenon::seq {
 
-/// Checks a program without threads. Where checkBounded() does not decide, or takes long, the engines for data get the
-/// program, unless the user has given the bound. They go on until the budget ends if it `hasTimeLimit`, and otherwise
-/// for a few seconds. If they do not decide either, the answer is that of the bounded check, with a note.
+/// Checks a program without threads. If checkBounded() is inconclusive or slow, tries an unbounded proof, unless the
+/// user gave a bound. The provers run until the budget ends if `hasTimeLimit`, and otherwise for a few seconds. If they
+/// are inconclusive too, returns the answer of the bounded check, with a note.
 Answer checkSequential(const Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
                        bool hasTimeLimit, const Budget &budget);
 

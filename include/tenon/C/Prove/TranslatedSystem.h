@@ -1,4 +1,4 @@
-//===- tenon/C/Prove/TranslatedSystem.h - C for the engines ---------------===//
+//===- tenon/C/Prove/TranslatedSystem.h - A C program as a ProgramSystem --===//
 
 #ifndef TENON_C_PROVE_TRANSLATEDSYSTEM_H
 #define TENON_C_PROVE_TRANSLATEDSYSTEM_H
@@ -11,16 +11,16 @@ namespace tenon::seq {
 
 /// The units of a translation, after the passes and the lowering that components go through.
 struct TranslatedSystem {
-  /// There is none if the translation has an obstacle, or if lowering reaches one of its limits.
+  /// Lowers a translation. Returns nothing if it has an obstacle, or if lowering reaches a limit.
   static std::optional<TranslatedSystem> of(const Translation &translation);
 
-  /// The input that a move takes, or null.
+  /// Returns the input that a move reads, or null.
   const Intake *intakeOf(const ConcreteMove &move) const;
-  /// The values on which the C program does what this run does, as far as the translation follows it. A last row has
-  /// what the library of threads has chosen.
+  /// Returns the inputs on which the C program reproduces this run, as far as the translation models it. An extra last
+  /// row holds the choices of the thread library.
   InputValues inputsOf(const Program &program, const ProgramRun &run) const;
 
-  ProgramSystem system; ///< Its variables have the names that they have in the units.
+  ProgramSystem system; ///< The lowered system. Its variables keep their names from the units.
   llvm::DenseMap<LabelId, Intake> intakes;
 };
 

@@ -1,7 +1,7 @@
 //===- tenon/C/Read/CLibraryFaults.h - Undefined behavior in the library --===//
 //
-// The library finds some undefined behavior by itself. It reports that to the machine and the formula by nodes of
-// Op::Primitive whose numbers follow those of seq::Primitive.
+// Tenon's C library detects some undefined behavior itself. It reports this to the machine and to the bounded model
+// checker through Op::Primitive nodes, whose numbers follow those of seq::Primitive.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,18 +12,18 @@
 
 namespace tenon::seq {
 
-/// This primitive gives 1 if undefined behavior is an error, and 0 if it is ignored.
+/// The primitive that returns 1 if undefined behavior is an error, and 0 if it is ignored.
 constexpr int64_t IsStrictPrimitive = static_cast<int64_t>(Primitive::Put) + 1;
-/// This one gives 1 if its operand has a single value, which is always so in a run, and in a formula for a constant.
+/// The primitive that returns 1 if its operand is concrete: always in a run, and for a constant in a formula.
 constexpr int64_t IsKnownPrimitive = IsStrictPrimitive + 1;
-/// (a, b, size) gives how the padding in two values decides whether their bytes are equal, as a Padding. Only what
-/// Clang has read uses it.
+/// The primitive (a, b, size) that returns a Padding: whether padding bytes decide if two values are equal. Only
+/// programs read by Clang use it.
 constexpr int64_t PaddingPrimitive = IsKnownPrimitive + 1;
-enum class Padding : uint8_t { None, Decides, DoesNotMatter }; ///< The last says that other bytes differ.
-/// From here on there is one primitive for each of the LibraryFaults.
+enum class Padding : uint8_t { None, Decides, DoesNotMatter }; ///< DoesNotMatter means that other bytes differ.
+/// The first of the consecutive primitives for the LibraryFaults.
 constexpr int64_t FirstFaultPrimitive = PaddingPrimitive + 1;
 
-/// The library calls `name`, and its arguments take the places of the `#` in `detail`.
+/// A fault that the library reports by calling `name`. The arguments replace each `#` in `detail`.
 struct LibraryFault {
   const char *name, *what, *detail;
 };

@@ -1,4 +1,4 @@
-//===- tenon/C/Read/ClaimNames.h - Functions that say what holds ----------===//
+//===- tenon/C/Read/ClaimNames.h - The names of assertion functions -------===//
 
 #ifndef TENON_C_READ_CLAIMNAMES_H
 #define TENON_C_READ_CLAIMNAMES_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Whether C, CBMC or the tasks of SV-COMP use this function to assert or assume something. A repair leaves it and its
-/// arguments alone, also if the program defines it.
+/// Returns true if C, CBMC or SV-COMP uses this function to assert or assume something. A repair never changes the
+/// function or its arguments, even if the program defines it.
 inline bool isClaimName(llvm::StringRef name) {
   return llvm::is_contained({"assert", "assume", "__assert_fail", "__CPROVER_assert", "__CPROVER_assume",
                              "__VERIFIER_assert", "__VERIFIER_assume", "__VERIFIER_error", "assume_abort_if_not",

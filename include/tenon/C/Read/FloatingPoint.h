@@ -24,7 +24,7 @@ inline int64_t bitsOf(double real) {
 }
 
 struct MathFunction {
-  llvm::StringRef name; ///< Of the version for `double`.
+  llvm::StringRef name; ///< The name of the version for `double`.
   unsigned arity;
   double (*forDouble)(double, double);
   float (*forFloat)(float, float);
@@ -37,11 +37,11 @@ struct FloatingResult {
   int64_t value;
   bool isDefined = true; ///< False for a number that does not fit into the integer type to which it is converted.
 };
-/// Computes a node that has floating operands of the type `from`, or converts an integer of that type to a floating
-/// one. A node with one operand ignores `b`.
+/// Evaluates a node with floating-point operands of type `from`, or converts an integer of that type to floating point.
+/// A unary node ignores `b`.
 FloatingResult computeFloating(const Operation &node, ScalarType from, int64_t a, int64_t b);
 
-/// The shortest text that stands for the value in its type.
+/// Returns the shortest text that identifies the value within its type.
 std::string printFloating(ScalarType type, int64_t value);
 
 } // namespace tenon::seq

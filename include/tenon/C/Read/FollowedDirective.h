@@ -1,7 +1,7 @@
-//===- tenon/C/Read/FollowedDirective.h - What the preprocessor has done --===//
+//===- tenon/C/Read/FollowedDirective.h - A log of preprocessor directives -===//
 //
-// The built-in reader has other macros than a compiler and its headers. The directives that it has followed are all
-// that a compiler needs to tell whether it would take the same branches.
+// The built-in reader defines different macros than a real compiler and its headers. It logs the directives that it
+// processes, so that a compiler can replay them and tell whether it would take the same branches.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,7 +16,7 @@
 
 namespace tenon {
 
-/// A name that a directive defines, or that a condition tests, also by way of a macro.
+/// A name that a directive defines, or that a condition tests, directly or through a macro.
 struct MacroName {
   enum class Origin {
     Program,  ///< The program or the command line defines it.
@@ -31,14 +31,15 @@ struct MacroName {
 
 /// A definition, an `#undef`, the inclusion of a standard header, or a condition that was evaluated.
 struct FollowedDirective {
-  std::string text;                  ///< It is one line without the `#`, in which `elif` has become `if`.
-  std::optional<bool> outcome = {};  ///< Only a condition has one.
-  std::vector<MacroName> names = {}; ///< Those that a condition tests, or that which a `#define` of a file defines.
+  std::string text; ///< The directive on one line, without the `#`, and with `if` for `elif`.
+  std::optional<bool> outcome = {}; ///< The value of a condition. Other directives have none.
+  /// The names that a condition tests, or the name that a `#define` in a file defines.
+  std::vector<MacroName> names = {};
 
   bool isInclusion() const { return text.starts_with("include "); }
 };
 
-/// Those of one file in their order. The directives of its own headers stand where these are included.
+/// The directives of one file, in order. Those of its own headers appear where these are included.
 using FollowedDirectives = std::vector<FollowedDirective>;
 
 } // namespace tenon

@@ -1,7 +1,7 @@
-//===- tenon/C/Read/LibraryLinker.h - The library for another reader ------===//
+//===- tenon/C/Read/LibraryLinker.h - Linking Tenon's C library into a program -===//
 //
-// Tenon's models of the C library and of pthreads are written in C (lib/C/Read/CLibrary.cpp). A reader that does not
-// parse C itself asks here for those that its program calls, so both readers share them.
+// Tenon's models of the C library and of pthreads are written in C (lib/C/Read/CLibrary.cpp). The Clang reader uses
+// LibraryLinker to add those that its program calls, so both readers share them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,16 +17,16 @@ namespace tenon::seq {
 
 class CElaborator;
 
-/// Further texts of the library, which are written as the built-in ones are and may call them.
+/// Additional library code, which is written like the built-in library and may call it.
 struct LibraryExtension {
   LibraryExtension(llvm::StringRef functionTexts, llvm::StringRef declarations);
 
-  llvm::StringMap<std::string> functions; ///< By their names.
-  std::string variables;                  ///< With the constants.
+  llvm::StringMap<std::string> functions; ///< The source of each function, by name.
+  std::string variables; ///< The declarations of variables and constants.
 };
 
-/// The type of the result of a function such as `nondet_int`, if its name is of that family. It is a truth value if the
-/// name tells no type.
+/// Returns the result type of a function such as `nondet_int`, or nothing if the name is not of that family. Returns
+/// ScalarType::truth() if the name implies no type.
 std::optional<ScalarType> typeOfInputFunction(llvm::StringRef name);
 
 /// Adds parts of the library to a program, each once.
@@ -38,22 +38,23 @@ public:
     std::optional<ScalarType> result = {};
   };
 
-  /// All three have to outlive it.
+  /// All three arguments must outlive the linker.
   LibraryLinker(Program &program, const LibraryExtension &extension, DiagnosticEngine &diagnostics);
   ~LibraryLinker();
 
-  /// Whether function() finds this name.
+  /// Returns true if function() finds this name.
   static bool hasFunction(llvm::StringRef name, const LibraryExtension &extension);
-  /// A function for any type works on bytes. `isUsed` says whether the caller looks at the result. Functions of streams
-  /// have no parameter for the stream.
+  /// Links a function by name. A generic function works on bytes, and a stream function has no stream parameter.
+  /// `isUsed` says whether the caller uses the result.
   std::optional<Callee> function(llvm::StringRef name, bool isUsed);
-  /// `printf`, `scanf` or one of their kin, for one format and for arguments of these types behind it. There is none if
-  /// the library lacks a conversion, or if the arguments are too few. With `mayTruncate`, an integer may be too wide.
+  /// Links a function of the `printf` or `scanf` family, specialized for one format and these argument types. Returns
+  /// nothing if a conversion is unsupported, or if arguments are missing. With `mayTruncate`, an integer may be too
+  /// wide.
   std::optional<Callee> formatFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<ScalarType> given,
                                        bool isUsed, bool mayTruncate);
-  /// It is None if the library has no such variable.
+  /// Links a variable by name. Returns None if the library has no such variable.
   VarId variable(llvm::StringRef name);
-  /// Gives all functions so far their bodies, which depend on the flags of the program. Nothing may be added later.
+  /// Generates the bodies of all linked functions, which depend on the program's flags. Nothing may be added later.
   void finish();
 
 private:

@@ -1,4 +1,4 @@
-//===- tenon/C/Read/Literals.h - What constants point to ------------------===//
+//===- tenon/C/Read/Literals.h - String literals and pointer constants ----===//
 
 #ifndef TENON_C_READ_LITERALS_H
 #define TENON_C_READ_LITERALS_H
@@ -7,7 +7,7 @@
 
 namespace tenon::seq {
 
-/// Whether both are literals of which one is the end of the other, so that a compiler may keep them in one place.
+/// Returns true if both are literals and one is a suffix of the other, so that a compiler may share their storage.
 inline bool mayBeOneLiteral(const Variable &a, const Variable &b) {
   auto letter = [](const Variable &literal, size_t fromEnd) {
     size_t position = literal.length - fromEnd;
@@ -21,7 +21,7 @@ inline bool mayBeOneLiteral(const Variable &a, const Variable &b) {
   return true;
 }
 
-/// Whether a constant is near the number of an object, and so means a pointer if it has the type of one.
+/// Returns true if a constant is a plausible encoding of a pointer to an object (see pointerTo()).
 constexpr bool looksLikePointer(int64_t constant) {
   return objectOf(constant) > 0 && objectOf(constant) <= MostCells && cellOf(constant) >= -MostCells &&
          cellOf(constant) <= MostCells;

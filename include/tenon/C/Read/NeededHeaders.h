@@ -1,7 +1,7 @@
 //===- tenon/C/Read/NeededHeaders.h - Calls that need their header --------===//
 //
-// GCC knows the types of most functions of the library by itself. For the others it takes the result of a call without
-// a declaration for an `int`. Both readers follow GCC in this, since that fault would otherwise pass.
+// GCC has built-in prototypes for most library functions. It assumes that any other undeclared function returns `int`.
+// Both readers do the same, since they would otherwise miss the resulting bug.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,7 +16,7 @@ struct NeededHeader {
   llvm::StringLiteral function, header;
 };
 
-/// The modelled functions whose result is no `int`, and whose type GCC 12 does not know under each standard.
+/// The modelled functions that do not return `int`, and that GCC 12 does not know as built-ins under every standard.
 inline constexpr NeededHeader NeededHeaders[] = {
     {"aligned_alloc", "stdlib.h"}, {"atof", "stdlib.h"},     {"atol", "stdlib.h"},     {"atoll", "stdlib.h"},
     {"difftime", "time.h"},        {"memalign", "malloc.h"}, {"strerror", "string.h"}, {"strtod", "stdlib.h"},

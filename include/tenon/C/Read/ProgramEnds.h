@@ -1,7 +1,7 @@
 //===- tenon/C/Read/ProgramEnds.h - Which ends of a program are failures --===//
 //
-// A program fails if it aborts, and one without input also if its exit status is not 0. In a task of SV-COMP, only its
-// error function is a failure. Both readers decide by these names.
+// A program fails if it aborts. A program without input also fails if its exit status is not 0. In an SV-COMP task,
+// only a call of the error function is a failure. Both readers use the names in this file.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,17 +13,17 @@
 
 namespace tenon::seq {
 
-/// This function of the library stands for an `abort` that is no failure.
+/// The library function that replaces an `abort` that is not a failure.
 constexpr llvm::StringLiteral AllowedAbort = "__allowed_abort";
-/// This one gives its argument back, and fails if that is the exit status of a failure.
+/// The library function that returns its argument, and fails if that is a failing exit status.
 constexpr llvm::StringLiteral CheckOfStatus = "__check_status";
 
-/// Whether a program that names this function is a task of SV-COMP.
+/// Returns true if mentioning this function makes a program an SV-COMP task.
 inline bool marksTask(llvm::StringRef function) {
   return llvm::is_contained({"reach_error", "__VERIFIER_error", "assume_abort_if_not"}, function);
 }
 
-/// Whether this function of the library ends the program with its argument as the status.
+/// Returns true if this library function ends the program, with its argument as the exit status.
 inline bool takesExitStatus(llvm::StringRef function) {
   return llvm::is_contained({"exit", "_exit", "_Exit", "__system_exit"}, function);
 }
@@ -32,7 +32,7 @@ inline bool readsStandardInput(llvm::StringRef function) {
   return llvm::is_contained({"scanf", "getchar", "getc", "fgetc", "fgets", "gets"}, function);
 }
 
-/// What has happened if an assertion of this function of the library fails, as in "… at prog.c:3:10".
+/// Describes a failed assertion within this library function. The caller appends a location, such as " at prog.c:3:10".
 inline const char *describeFailureOf(llvm::StringRef function) {
   return function == "abort"         ? "call of `abort`"
          : function == CheckOfStatus ? "failing exit status"

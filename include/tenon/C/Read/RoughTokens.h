@@ -1,4 +1,4 @@
-//===- tenon/C/Read/RoughTokens.h - The words of any C or C++ -------------===//
+//===- tenon/C/Read/RoughTokens.h - A tolerant tokenizer for C and C++ ----===//
 
 #ifndef TENON_C_READ_ROUGHTOKENS_H
 #define TENON_C_READ_ROUGHTOKENS_H
@@ -9,8 +9,8 @@
 
 namespace tenon::seq {
 
-/// The names, numbers, literals and single other characters of a text, without its comments and directives. This
-/// accepts any text, and takes linear time. It is for looking around in files that only Clang can parse.
+/// Splits a text into names, numbers, literals and single characters, and drops comments and directives. Accepts any
+/// text, in linear time. It serves heuristics on files that only Clang can parse.
 std::vector<llvm::StringRef> roughTokensOf(llvm::StringRef text);
 
 } // namespace tenon::seq

@@ -1,7 +1,7 @@
-//===- tenon/C/Read/ThreadPrimitives.h - Below the library ----------------===//
+//===- tenon/C/Read/ThreadPrimitives.h - The primitives of the thread library -===//
 //
-// The library of threads is written in C (lib/C/Read/CThreadLibrary.cpp), with these operations. A thread is known by a
-// number, which is 1 for `main`.
+// The thread library is written in C (lib/C/Read/CThreadLibrary.cpp), on top of these operations. Each comment lists
+// the operands. A thread has a number, which is 1 for `main`, and an opaque ID that the program sees.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,67 +12,67 @@
 
 namespace tenon::seq {
 
-/// The tables of the library have room for so many threads.
+/// The maximum number of threads, which is the size of the library's tables.
 constexpr unsigned MostThreads = 4096;
 
 enum class ThreadPrimitive : uint8_t {
-  Begin, ///< No other thread runs until the matching End, and the accesses in between are atomic.
+  Begin, ///< Begins an atomic section: no other thread runs until the matching End.
   End,
-  Await, ///< (condition, Obstacle, object, holder) The section can begin only where the condition will hold here.
-  Self,  ///< ([in the kernel]) gives the identity of the running thread, which can only be copied and compared for
-         ///< equality.
-  /// (identity) gives the number of that thread, for use within one section. It is MostThreads + 1 if the thread is
-  /// gone. A plain number stays as it is.
+  Await, ///< (condition, Obstacle, object, holder) blocks the whole section until the condition holds here.
+  Self, ///< ([in the kernel]) returns the ID of the running thread.
+         ///< An ID can only be copied and compared for equality.
+  /// (ID) returns that thread's number, for use within one section, or MostThreads + 1 if the thread is gone. A plain
+  /// number is returned unchanged.
   Number,
-  Admit,    ///< (is detached, bytes of its stack or 0) gives a number that no thread has. The run is cut off if that is
-            ///< beyond the bound.
-  Start,    ///< (number, call) gives the identity of a new thread. The call's first argument is the start routine.
-  Halt,     ///< (result) The running thread ends.
-  Find,     ///< (identity, is for a join) is as Number, for a thread that is to be joined or detached.
-  Forget,   ///< (number, has been joined) makes the number of an ended thread free.
-  Sleep,    ///< (object, mutex) The thread sleeps there. It gives whether another does so with another mutex.
-  Wake,     ///< (object, Waking) A thread that wakes itself need not name the object.
-  Rest,     ///< It gives the Rest of the running thread.
-  Sleepers, ///< (object) gives whether a thread sleeps there, or with that mutex. It need not have a value.
-  IsHeld,   ///< (pointer) gives whether the `int` there has the identity of a thread. It need not have a value.
-  Spurious, ///< It gives 0, or now and then 1. Nobody can rely on a 1 to get out of a deadlock.
-  /// (is taken) gives whether an attempt to take a lock or a semaphore fails. That is its operand, except in a search
-  /// with ThreadOptions::attemptsMayFail.
+  Admit, ///< (is detached, stack size or 0) returns an unused thread number.
+            ///< Cuts the run off if there are too many threads.
+  Start, ///< (number, call) starts a thread and returns its ID. The call's first argument is the start routine.
+  Halt, ///< (result) ends the running thread.
+  Find, ///< (ID, is for a join) is like Number, for a thread that is about to be joined or detached.
+  Forget, ///< (number, has been joined) frees the number of a finished thread.
+  Sleep, ///< (object, mutex) sleeps on the object. Returns true if another thread sleeps there with a different mutex.
+  Wake, ///< (object, Waking) wakes sleepers. A thread that wakes itself need not name the object.
+  Rest, ///< Returns the running thread's sleep state, as a Rest.
+  Sleepers, ///< (object) returns true if a thread sleeps on it, or with it as the mutex. It may be uninitialized.
+  IsHeld, ///< (pointer) returns true if the `int` there holds a thread ID. It may be uninitialized.
+  Spurious, ///< Returns 0, or nondeterministically 1. A 1 does not count as an escape from a deadlock.
+  /// (is taken) returns true if an attempt to take a lock or a semaphore fails. The result is the operand, except in a
+  /// search with ThreadOptions::attemptsMayFail.
   AttemptFails,
-  Upto, ///< (n, [least]) gives any number from 0, or from the least one, to n.
-  /// (first, step, most) reads a clock, whose values lie between 0 and `most`. A clock that reads `first` and then goes
-  /// on by `step` is a plausible one. With a step of 0 it is the fraction of a second. With a deadline as the fourth
-  /// operand, it gives whether that is sure to have passed.
+  Upto, ///< (n, [least]) returns any number from `least` (default 0) to n.
+  /// (first, step, most) reads a clock with values from 0 to `most`. A plausible clock starts at `first` and advances
+  /// by `step`. A step of 0 means the fraction of a second. With a deadline as the fourth operand, returns true if that
+  /// is sure to have passed.
   Clock,
-  Pause,  ///< (time is sure to pass) tells that the thread sleeps, or may wait for others.
-  Holds,  ///< (lock, Holding) tells reports that the running thread has taken or released the lock.
+  Pause, ///< (time is sure to pass) notes that the thread sleeps, or may be waiting for others.
+  Holds, ///< (lock, Holding) records for reports that the running thread has taken or released the lock.
   Misuse, ///< (literal) reports undefined behavior, which the string explains.
-  /// (pointer to the last `int` of a lock or the like, is initialized now) reports a second initialization, or the use
-  /// of a copy. That `int` need not have a value.
+  /// (pointer to the last `int` of a lock or similar object, is being initialized) reports a second initialization, or
+  /// the use of a copy. That `int` may be uninitialized.
   Life,
-  /// (call) gives 0 and does nothing. Or it gives 1, and the thread makes the call before it does anything else that
-  /// others could notice. The function has to be a single section.
+  /// (call) either returns 0 and does nothing, or returns 1 and defers the call until just before the thread's next
+  /// action that others could observe. The callee must be a single atomic section.
   Defer,
-  /// No other thread runs until the matching EndQuiet. The accesses in between race with nothing, and the section is no
-  /// synchronization, so it gives the scheduler no further choice. It is for the records of a checker.
+  /// Begins a quiet section, for a checker's own bookkeeping. No other thread runs until the matching EndQuiet. Its
+  /// accesses race with nothing, and it neither synchronizes nor adds a scheduling point.
   BeginQuiet,
   EndQuiet,
-  /// (pointer) gives the address of some word of memory that holds the pointer, or NULL. The caller has to write a
-  /// place that each thread reads before it stores or removes such a pointer.
+  /// (pointer) returns the address of some memory word that holds the pointer, or NULL. The caller must write to a
+  /// location that each thread reads before it stores or removes such a pointer.
   Referrer,
 };
-/// What the library calls them.
+/// The names of the primitives in the library's source.
 inline constexpr const char *ThreadPrimitiveNames[] = {
     "__begin",   "__end",      "__await",         "__self",        "__number_of", "__admit",   "__start",
     "__halt",    "__find",     "__forget",        "__sleep",       "__wake",      "__rest",    "__sleepers",
     "__is_held", "__spurious", "__attempt_fails", "__upto",        "__clock",     "__pause",   "__holds",
     "__misuse",  "__life",     "__defer",         "__begin_quiet", "__end_quiet", "__referrer"};
 
-/// Who is woken. The chosen sleeper of a barrier gets another result than the rest. To destroy an object wakes nobody,
-/// but lets those leave it who have been woken.
+/// Which sleepers are woken. Chosen is the one thread at a barrier that gets a different result. Destroys wakes nobody,
+/// but lets threads that were already woken leave the object.
 enum class Waking : uint8_t { Self, One, All, Chosen, Destroys };
 enum class Rest : uint8_t { Awake, Asleep, Chosen };
-/// A semaphore may or may not be used as a lock.
+/// An operation on a lock or a semaphore. Semaphores have their own values, since they may or may not serve as locks.
 enum class Holding : uint8_t { Released, Taken, Posted, CountedDown };
 
 /// What a thread waits for.

@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// The patch that gives the files these texts.
+/// Returns the diff that turns the files into these texts.
 std::string diffOfProgram(llvm::ArrayRef<seq::SourceFile> files, llvm::ArrayRef<std::string> texts);
 
 /// Builds the report for a program. The report refers to the texts of the files.

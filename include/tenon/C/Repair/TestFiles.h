@@ -13,12 +13,12 @@
 
 namespace tenon::seq {
 
-/// Returns the names that the files at these paths have in the program. It is an error if a path leads to none of its
-/// files, or if no file is left to repair.
+/// Returns the program's names for the files at these paths. Fails if a path is not one of the program's files, or if
+/// no file is left to repair.
 llvm::Expected<std::vector<std::string>> findTestFiles(llvm::ArrayRef<SourceFile> files,
                                                        llvm::ArrayRef<std::string> paths);
 
-/// Takes the units in the files with these names away from mutation.
+/// Excludes the code in the named files from mutation.
 void protectTestFiles(Program &program, llvm::ArrayRef<SourceFile> files, llvm::ArrayRef<std::string> names);
 
 } // namespace tenon::seq

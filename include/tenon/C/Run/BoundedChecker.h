@@ -27,7 +27,7 @@ struct BoundedOptions {
   bool checkBounds = false;
   bool certify = false;
   bool checkUndefined = true;
-  bool isBoundGiven = false; ///< The user has asked for this bound, so nothing looks beyond it.
+  bool isBoundGiven = false; ///< True if the user chose the bound. No method then looks beyond it.
 };
 
 /// Checks whether some execution fails. The verdict is Holds if none does and none is cut off by the bound. Violated
@@ -39,28 +39,27 @@ struct BoundedOptions {
 Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
                     const Budget &budget);
 
-/// Whether checkBounded() has left a program undecided because it could make no formula that says all about it.
+/// Returns true if checkBounded() was inconclusive because it could not express the whole program as a formula.
 bool lacksFormula(const Answer &answer);
 
-/// Whether all executions are sure to end at a false assumption. This takes little effort, and may miss it.
+/// Returns true if all executions are sure to end at a false assumption. The test is cheap and incomplete.
 bool hasNoRun(const Program &program, const BoundedOptions &options, const Budget &budget);
 
-/// The options of a run that has the same errors as a check, and no bound.
+/// Returns options for an unbounded run that detects the same errors as the check.
 RunOptions unboundedRun(const BoundedOptions &options);
 
-/// Returns the violation that the program has on these inputs, of which `named` are listed, if it has one.
+/// Runs the program on these inputs, and returns its violation, if any. `named` holds the inputs to list in it.
 std::optional<Answer> replayViolation(const Program &program, const llvm::SourceMgr &sources,
                                       const BoundedOptions &options, const InputValues &inputs,
                                       std::vector<Valuation> named, const Budget &budget);
 
-/// What a proof is worth if the program has no assertion. Otherwise the result is empty.
+/// Returns a remark on what a proof covers if the program has no assertion, or else an empty string.
 std::string remarkOnProof(const Program &program, const BoundedOptions &options);
 
 /// Returns `x` or `a[2]`, and `x#2` for the second input of that name that a run takes.
 std::string nameOfInput(const Program &program, InputId id, uint64_t element, unsigned repeated);
 
-/// Reports an error, and returns true, if the program has floating point numbers, which a repair by assertions cannot
-/// take.
+/// Reports an error and returns true if the program uses floating point, which repair by assertions does not support.
 bool refuseFloating(const Program &program, DiagnosticEngine &diagnostics);
 
 /// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
@@ -69,10 +68,10 @@ Run describeRun(const seq::Program &program, const llvm::SourceMgr &sources, con
                 const seq::RunOptions &options, const seq::Substitution &mutants, std::vector<Valuation> named,
                 seq::Outcome &outcome, const Budget &budget);
 
-/// Why a run that `describeRun` has described fails, as in "division by 0 at prog.c:3:10: 7 / 0".
+/// Describes why a run from describeRun() fails, as in "division by 0 at prog.c:3:10: 7 / 0".
 std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
-/// Says at which call a run without a bound could not go on, and why. It is empty if the run has ended otherwise.
+/// Describes the call at which an unbounded run was cut off, and why. Returns an empty string if it ended otherwise.
 std::string describeImpasse(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
 /// After a Satisfiable answer, returns for each input the values that the model's execution reads, in order.
@@ -88,10 +87,10 @@ std::string placeOf(const llvm::SourceMgr &sources, llvm::SMRange range);
 
 /// Returns the source text of the range, on one line.
 std::string textOf(llvm::SMRange range);
-/// The step of a trace in which a function or thread does `text` at a place.
+/// Returns the trace step in which a function or thread executes `text` at `range`.
 Run::Step stepAt(const llvm::SourceMgr &sources, llvm::SMRange range, std::string text, const std::string &function);
 
-/// The trace of a very long run keeps so many steps of its beginning, and at least as many of its end.
+/// The number of steps that a very long trace keeps from its beginning. It keeps at least as many from its end.
 constexpr size_t KeptSteps = 500;
 /// Takes the middle out of a very long trace, and returns the number of steps that it has removed. If that is not 0,
 /// the caller replaces the step at KeptSteps by a note, whose text is textOfOmission() of all removed steps.

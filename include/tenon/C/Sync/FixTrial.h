@@ -1,4 +1,4 @@
-//===- tenon/C/Sync/FixTrial.h - Judging a fix that a person has made -----===//
+//===- tenon/C/Sync/FixTrial.h - Judging a fix that the user provides -----===//
 //
 // A fix of a program with threads is rejected, is verified, or needs review (docs/c-threads.md). That does not depend
 // on the reader, so it is the same for C and C++.
@@ -16,22 +16,22 @@ namespace tenon::seq {
 
 struct TrialOptions {
   ProgramOptions check = {};
-  std::vector<std::string> files = {};     ///< Both readers have been given these.
+  std::vector<std::string> files = {}; ///< The files that both readers were given.
   std::vector<std::string> testFiles = {}; ///< A fix must not change the files with these names.
   MutatedFile changed = {};                ///< The name of the file that the fix changes, and its new text.
-  bool allowsTrivial = false;              ///< Any text is taken whose goals hold.
-  bool allowsGuess = true;                 ///< Otherwise a text that needs review is rejected.
+  bool allowsTrivial = false; ///< If true, any text whose goals hold is accepted.
+  bool allowsGuess = true; ///< If false, a text that needs review is rejected.
 };
 
-/// The own files of a program that has been read, in the order in which they were.
+/// Returns the program's own files, in the order in which they were read.
 std::vector<MutatedFile> sourceFilesOf(ProgramReader &reader);
 
-/// Returns options with which a reader finds a copy of this text in the place of the file.
+/// Returns options that make a reader use a copy of this text in place of the file.
 ReaderOptions withText(ReaderOptions options, const MutatedFile &file);
 
-/// Judges the program that `fixed` has read with the new text. The verdict is Holds if the fix is verified, Violated if
-/// it is rejected, and Unknown if it needs review or its goals are undecided. It costs a check of the new text, one
-/// more if the question has changed, and a few seconds for the comparison. The report refers to the texts of `faulty`.
+/// Judges the fixed program. The verdict is Holds if the fix is verified, Violated if it is rejected, and Unknown if it
+/// needs review or its goals are undecided. Costs one check of the new text, another if the fix changes assertions,
+/// constants or assumptions, and a few seconds for the comparison. The report refers to the texts of `faulty`.
 MutationReport tryFix(ProgramReader &faulty, ProgramReader &fixed, const TrialOptions &options, const Budget &budget);
 
 } // namespace tenon::seq

@@ -1,7 +1,7 @@
-//===- tenon/C/Sync/SyncRepair.h - Patches for threads --------------------===//
+//===- tenon/C/Sync/SyncRepair.h - Repairing synchronization in C ---------===//
 //
-// This repairs the synchronization of a C program (docs/c-threads.md). Edits are proposed by rules of thumb, but
-// nothing that is said of a patch rests on them: its text is read and searched like any other program.
+// Repairs the synchronization of a C program (docs/c-threads.md). Heuristics propose the edits, but no claim about a
+// patch depends on them: the patched text is read and checked like any other program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,23 +17,23 @@ namespace tenon::seq {
 struct SyncOptions {
   ThreadOptions check = {};
   size_t alternatives = 1;
-  size_t maxSize = 0; ///< The most edits in one patch. 0 means any number.
+  size_t maxSize = 0; ///< The maximum number of edits in a patch, or 0 for no limit.
   std::vector<std::string> fixedFunctions = {};
   std::vector<std::string> testFiles = {}; ///< No patch may change the files with these names.
   bool editsHeaders = true;
-  bool allowsTrivial = false; ///< If all patches do less or do harm, the best is taken.
-  bool allowsGuess = true;    ///< A patch need not be verified (Repair/Judge/FixJudge.h).
-  bool hasTimeLimit = false;  ///< The user has set one, so a search without a result does not give up before it.
+  bool allowsTrivial = false; ///< If true and all patches lose behavior or do harm, the best of them is accepted.
+  bool allowsGuess = true; ///< If true, a patch need not be verified (Repair/Judge/FixJudge.h).
+  bool hasTimeLimit = false; ///< True if the user set a time limit. A search without a result then runs until it.
 };
 
-/// Says what is wrong with a program with threads, and searches for patches if the front end of the built-in reader is
-/// given as `trees`. The report refers to the texts, and depends on the clock only through the budget.
+/// Diagnoses a program with threads, and searches for patches if the built-in front end is given as `trees`. The report
+/// refers to the source texts, and depends on the clock only through the budget.
 MutationReport repairSynchronization(const Program &program, const llvm::SourceMgr &sources, const CFrontend *trees,
                                      const SyncOptions &options, const Budget &budget);
-/// The same for the program that a front end has analyzed.
+/// Diagnoses and repairs the program that a front end has analyzed.
 MutationReport repairSynchronization(const CFrontend &frontend, const SyncOptions &options, const Budget &budget);
 
-/// The texts that a reader has loaded, each once and in that order.
+/// Returns the files that a reader has loaded, in order and without duplicates.
 std::vector<MutatedFile> sourceFilesIn(const llvm::SourceMgr &sources);
 
 } // namespace tenon::seq

@@ -1,9 +1,10 @@
 //===- tenon/C/Threads/ProgramGraph.h - All runs of a program, as events --===//
 //
-// The judge of fixes compares graphs of events (Repair/Judge/FixJudge.h). This makes them for C and C++. Unlike a
-// check, it reduces nothing and lets a thread pause after each piece of work that others can notice, so that the graph
-// has that work in all its orders. When a thread ends the program, the others still do all that they could have done
-// before.
+// Builds the event graphs that FixJudge compares (Repair/Judge/FixJudge.h) for C and C++. Unlike a check, the
+// exploration uses no reductions, and a thread can be preempted after each observable event, so the graph has these
+// events in all orders. When a thread ends the program, the others still do all that they could have done before.
+//
+// A *topic* is a variable or heap type with its members but without indices, such as `queue.items`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,28 +20,28 @@
 
 namespace tenon::seq {
 
-/// What the graphs of all versions of a program have in common. The first version to be explored is the faulty one, and
-/// it decides which variables have events.
+/// The data that the graphs of all versions of a program share. The faulty version is explored first, and determines
+/// which variables have events.
 struct ProgramEvents {
   RunEvents table;
-  llvm::StringSet<> declared; ///< The names of its variables, types and members.
-  llvm::StringSet<> shared;   ///< Several of its threads use these topics on the stack or the heap.
+  llvm::StringSet<> declared; ///< The names of the faulty version's variables, types and members.
+  llvm::StringSet<> shared; ///< The topics on the stack or the heap that several threads use.
   bool isOfFaulty = true;
 };
 
 struct ProgramGraph {
-  /// The name of a Read has the form `PLACE = VALUE`.
+  /// The graph. The name of a Read event has the form `PLACE = VALUE`.
   EventGraph runs;
-  std::set<std::string> asserted; ///< Assertions read these topics.
-  std::set<std::string> used;     ///< Some other statement reads these, and does not store to them.
-  std::set<uint32_t> oneSided;    ///< The statements at these positions are conditions that never change.
+  std::set<std::string> asserted; ///< The topics that assertions read.
+  std::set<std::string> used; ///< The topics that some other statement reads without also writing them.
+  std::set<uint32_t> oneSided; ///< The indices of the conditions that have the same outcome in all runs.
 };
 
 /// How the runs of a program have to end in order to pass.
 constexpr PassingEnd EndOfPassingProgram{.mayDeadlock = false, .needsAllThreads = true};
 
-/// Explores all interleavings of a program that either reader has read. Time and memory are linear in their states,
-/// which are exponential in the threads. There is no result if the budget ends, if a run cannot be followed, or if the
+/// Explores all interleavings of a program from either reader. Time and memory are linear in the number of states,
+/// which is exponential in the number of threads. Returns nothing if the budget runs out, a run is cut off, or the
 /// program stores or prints a number that depends on an input.
 std::optional<ProgramGraph> exploreProgram(const Program &program, const llvm::SourceMgr &sources,
                                            const ThreadOptions &options, ProgramEvents &events, const Budget &budget);

@@ -1,4 +1,4 @@
-//===- tenon/C/Threads/ThreadSurvey.h - All that goes wrong ---------------===//
+//===- tenon/C/Threads/ThreadSurvey.h - Collecting all faults of a program -===//
 //
 // A check shows one run for each goal. A repair needs every place at which something goes wrong, and has to know what
 // the other runs do. A survey collects both during the same search.
@@ -17,38 +17,39 @@
 
 namespace tenon::seq {
 
-/// A thread fails here, races with another, waits in a deadlock, or is stuck.
+/// A location at which a thread fails, races with another, waits in a deadlock, or is stuck.
 struct Symptom {
   CheckKind goal = CheckKind::Safety;
-  std::vector<llvm::SMRange> calls = {}; ///< The place itself, and then the calls around it from the inside out.
+  std::vector<llvm::SMRange> calls = {}; ///< The call stack: the location itself, then its callers from the inside out.
   bool isWrite = false;
-  VarId variable = None; ///< A race is for this variable,
-  TypeId block = None;   ///< or for a block of the heap with this type.
+  VarId variable = None; ///< The variable that a race is on, if any.
+  TypeId block = None; ///< The type of the heap block that a race is on, if any.
 };
 
-/// A thread waits when the program ends, and would do so for ever if the others went on.
+/// A thread that is waiting when the program ends, and would wait forever if the others continued.
 struct AbandonedThread {
-  std::string routine;              ///< The function with which it has been started.
-  std::vector<llvm::SMRange> calls; ///< As in a Symptom.
+  std::string routine; ///< The thread's start routine.
+  std::vector<llvm::SMRange> calls; ///< The call stack, as in a Symptom.
   Obstacle obstacle;
 };
 
-/// A thread calls through a pointer here, polls in a loop, or waits for something other than a lock.
+/// A location where holding a lock is risky: a call through a pointer, a polling loop, or a wait for anything but a
+/// lock.
 struct Exposure {
   enum class Kind { Callback, Wait };
   Kind kind = Kind::Callback;
-  std::vector<llvm::SMRange> calls = {}; ///< As in a Symptom.
-  unsigned locks = 0; ///< It holds at most so many mutexes and read-write locks, apart from one that the wait releases.
+  std::vector<llvm::SMRange> calls = {}; ///< The call stack, as in a Symptom.
+  unsigned locks = 0; ///< The most mutexes and read-write locks held here, apart from one that the wait releases.
 };
 
 /// A simple statement or a condition of the user's text.
 struct ProgramStatement {
   llvm::SMRange range;
-  std::string code;                      ///< Its tokens, which are the same in each version that has it.
+  std::string code; ///< The statement's tokens, which identify it across versions of the program.
   llvm::SmallVector<StmtId, 1> ids = {}; ///< A macro or a template makes several statements of one text.
-  // It does these things itself, and not in a function that it calls.
+  // These flags describe the statement itself, not the functions that it calls.
   bool asserts = false, prints = false, stores = false;
-  bool reads = false; ///< It uses a variable or the result of a function, as `assert(0)` does not.
+  bool reads = false; ///< True if it uses a variable or a function's result, unlike `assert(0)`.
 };
 
 struct ThreadSurvey {
@@ -56,22 +57,23 @@ struct ThreadSurvey {
   /// Where a thread waits or spins for ever, if the search is complete and there is no deadlock.
   std::vector<Symptom> stuck;
   std::vector<AbandonedThread> abandoned; ///< Only a complete search finds these.
-  std::set<std::string> joinedInVain;     ///< The routines of threads that hang while another waits for their end.
+  /// The start routines of threads that hang while another thread waits to join them.
+  std::set<std::string> joinedInVain;
   std::vector<Exposure> exposures;
   std::set<CheckKind> proved; ///< The goals that hold.
   std::string fault;          ///< Why `safety` is violated, if it is.
-  bool isComplete = false;    ///< All runs have been followed.
+  bool isComplete = false; ///< True if all runs have been explored.
   bool canEnd = false;
-  bool canSpin = false;    ///< A complete search has a state after which all runs are endless.
-  bool mayPoll = false;    ///< In such runs a thread may only wait, although it is not known to be stuck.
-  llvm::BitVector reached; ///< By the id of a statement.
+  bool canSpin = false; ///< True if a complete search found a state from which all runs are infinite.
+  bool mayPoll = false; ///< True if a thread may be merely polling in such runs, although it is not known to be stuck.
+  llvm::BitVector reached; ///< The statements that some run reaches, by ID.
   std::vector<ProgramStatement> statements;
-  std::set<VarId> varying; ///< These globals hold different numbers at the ends of different runs.
+  std::set<VarId> varying; ///< The globals whose final value differs between runs.
   struct Reach {
     llvm::BitVector reached;
     bool canEnd;
   };
-  /// If a coarser search has proved `safety`, no run of the program gets further than this.
+  /// An over-approximation of what the runs reach, if a more abstract search has proved `safety`.
   std::optional<Reach> widest;
 
   bool provesAll() const { return proved.size() == 3; }
@@ -80,10 +82,10 @@ struct ThreadSurvey {
   }
 };
 
-/// The tokens of a text with single blanks between them, so that layout and comments make no difference.
+/// Returns the tokens of a range with single blanks between them, so that layout and comments make no difference.
 std::string codeAt(llvm::SMRange range);
 
-/// Searches as searchThreads() does.
+/// Runs the search of searchThreads(), and collects a survey.
 ThreadSurvey surveyThreads(const Program &program, const llvm::SourceMgr &sources, ThreadOptions options,
                            const Budget &budget);
 
