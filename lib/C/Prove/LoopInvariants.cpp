@@ -1,4 +1,4 @@
-//===- LoopInvariants.cpp - Printing an invariant in terms of the C source -===//
+//===- LoopInvariants.cpp - Invariants in terms of the C source -----------===//
 
 #include "LoopInvariants.h"
 

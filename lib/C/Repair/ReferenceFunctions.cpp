@@ -1,4 +1,4 @@
-//===- ReferenceFunctions.cpp - Functions that serve as reference solutions -===//
+//===- ReferenceFunctions.cpp - Functions as reference solutions ----------===//
 
 #include "tenon/C/Repair/Mutation.h"
 

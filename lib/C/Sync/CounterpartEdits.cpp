@@ -1,4 +1,4 @@
-//===- CounterpartEdits.cpp - Missing and duplicate unlocks, signals, joins -===//
+//===- CounterpartEdits.cpp - Unmatched unlocks, signals and joins --------===//
 
 #include "Proposals.h"
 

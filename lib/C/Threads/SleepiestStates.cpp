@@ -1,4 +1,4 @@
-//===- SleepiestStates.cpp - Subsumption of states by those with more sleepers -===//
+//===- SleepiestStates.cpp - Subsuming states with fewer sleepers ---------===//
 
 #include "SleepiestStates.h"
 

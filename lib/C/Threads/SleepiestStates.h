@@ -1,4 +1,4 @@
-//===- SleepiestStates.h - Subsumption of states by those with more sleepers -===//
+//===- SleepiestStates.h - Subsuming states with fewer sleepers -----------===//
 //
 // Among states that differ only in which threads sleep, a proof needs only those with a maximal set of sleepers
 // (StepSleepers.cpp).

@@ -1,4 +1,4 @@
-//===- StepRecorder.cpp - Recording the events of steps for an event graph -===//
+//===- StepRecorder.cpp - Recording the events of steps -------------------===//
 
 #include "StepRecorder.h"
 

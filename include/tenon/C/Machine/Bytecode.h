@@ -1,4 +1,4 @@
-//===- tenon/C/Machine/Bytecode.h - The bytecode that C programs are compiled to -===//
+//===- tenon/C/Machine/Bytecode.h - The bytecode for C programs -----------===//
 //
 // A thread must be able to pause between any two memory accesses, even within an expression. So a program is compiled
 // to register instructions, each with at most one access. As in LLVM's IR, an instruction carries all its types and

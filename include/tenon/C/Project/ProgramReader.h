@@ -1,4 +1,4 @@
-//===- tenon/C/Project/ProgramReader.h - Choosing between Clang and the built-in reader -===//
+//===- tenon/C/Project/ProgramReader.h - Clang or the built-in reader -----===//
 //
 // Clang reads a program if it is installed, unless a patch or a proof for arbitrary input needs the syntax trees of the
 // built-in reader. Where that reader would miss a fault, it hands over to Clang or adds a Doubt (docs/c-projects.md).

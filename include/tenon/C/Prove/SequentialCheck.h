@@ -1,4 +1,4 @@
-//===- tenon/C/Prove/SequentialCheck.h - Checking C programs without threads -===//
+//===- tenon/C/Prove/SequentialCheck.h - Checking C without threads -------===//
 
 #ifndef TENON_C_PROVE_SEQUENTIALCHECK_H
 #define TENON_C_PROVE_SEQUENTIALCHECK_H

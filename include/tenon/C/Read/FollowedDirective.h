@@ -1,4 +1,4 @@
-//===- tenon/C/Read/FollowedDirective.h - A log of preprocessor directives -===//
+//===- tenon/C/Read/FollowedDirective.h - A log of directives -------------===//
 //
 // The built-in reader defines different macros than a real compiler and its headers. It logs the directives that it
 // processes, so that a compiler can replay them and tell whether it would take the same branches.

@@ -1,4 +1,4 @@
-//===- tenon/C/Read/LibraryLinker.h - Linking Tenon's C library into a program -===//
+//===- tenon/C/Read/LibraryLinker.h - Linking Tenon's C library -----------===//
 //
 // Tenon's models of the C library and of pthreads are written in C (lib/C/Read/CLibrary.cpp). The Clang reader uses
 // LibraryLinker to add those that its program calls, so both readers share them.

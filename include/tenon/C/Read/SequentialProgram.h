@@ -1,4 +1,4 @@
-//===- tenon/C/Read/SequentialProgram.h - A C program after semantic analysis -===//
+//===- tenon/C/Read/SequentialProgram.h - An analyzed C program -----------===//
 //
 // A program of the C subset (docs/c-subset.md), with names resolved and conversions made explicit. Its functions,
 // variables, statements and expressions are stored in flat tables. The bytecode compiler, the bounded model checker and

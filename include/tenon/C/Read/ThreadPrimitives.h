@@ -1,4 +1,4 @@
-//===- tenon/C/Read/ThreadPrimitives.h - The primitives of the thread library -===//
+//===- tenon/C/Read/ThreadPrimitives.h - Thread library primitives --------===//
 //
 // The thread library is written in C (lib/C/Read/CThreadLibrary.cpp), on top of these operations. Each comment lists
 // the operands. A thread has a number, which is 1 for `main`, and an opaque ID that the program sees.

@@ -1,4 +1,4 @@
-//===- tenon/C/Threads/ThreadCheck.h - Explicit-state search of C programs -===//
+//===- tenon/C/Threads/ThreadCheck.h - Explicit-state search of C ---------===//
 //
 // The explicit-state model checker for C (docs/c-threads.md). It explores all interleavings of the threads under
 // sequential consistency, with concrete values. Time and memory are linear in the states that remain after the

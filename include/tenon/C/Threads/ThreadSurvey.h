@@ -1,4 +1,4 @@
-//===- tenon/C/Threads/ThreadSurvey.h - Collecting all faults of a program -===//
+//===- tenon/C/Threads/ThreadSurvey.h - Collecting all faults -------------===//
 //
 // A check shows one run for each goal. A repair needs every place at which something goes wrong, and has to know what
 // the other runs do. A survey collects both during the same search.
