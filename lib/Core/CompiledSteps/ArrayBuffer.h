@@ -1,7 +1,7 @@
-//===- ArrayBuffer.h - An array that a loop carries -----------------------===//
+//===- ArrayBuffer.h - A loop-carried array -------------------------------===//
 //
-// A loop changes a few elements of an array that may be very long. So a buffer has only the changed elements, and says
-// where the others come from. The value for the next round is put together in a second buffer, on top of the first.
+// A loop changes a few elements of an array that may be very long. So a buffer stores only the changed elements, and
+// says where the others come from. The value for the next iteration is built in a second buffer, on top of the first.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,9 +20,9 @@ namespace tenon {
 class ArrayBuffer {
 public:
   enum class Base : uint8_t {
-    Filled,   ///< The other elements are `number`.
-    Variable, ///< They are those of the variable with this number.
-    Previous, ///< They are those of the buffer in front of this one.
+    Filled, ///< The unchanged elements all equal `number`.
+    Variable, ///< The unchanged elements are those of the variable with the id `number`.
+    Previous, ///< The unchanged elements are those of the preceding buffer.
   };
 
   struct Change {
@@ -52,7 +52,7 @@ public:
       ascending.insert(place, {position, value});
   }
 
-  /// Takes the value of the buffer behind it, which is of no use afterwards.
+  /// Takes over the value of `next`, the buffer on top of this one, which is unusable afterward.
   void commit(ArrayBuffer &next) {
     if (next.base != Base::Previous)
       return std::swap(*this, next);
@@ -64,7 +64,8 @@ public:
   int64_t number = 0;
 
 private:
-  /// The number of changes before a position. In a list, all positions up to its length have mostly changed.
+  /// Returns the number of changes before a position. The fast path is for lists, in which usually all positions up to
+  /// the length have changed.
   size_t rankOf(int64_t position) const {
     if (static_cast<uint64_t>(position) < ascending.size() && ascending[position].position == position)
       return position;

@@ -1,4 +1,4 @@
-//===- Asymmetry.cpp - Why copies are not exchanged -----------------------===//
+//===- Asymmetry.cpp - Why symmetry reduction fails -----------------------===//
 
 #include "tenon/Core/CompiledSteps/Asymmetry.h"
 

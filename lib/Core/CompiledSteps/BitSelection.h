@@ -11,12 +11,12 @@
 
 namespace tenon {
 
-/// Makes keys that are equal just for the states that agree in the selected bits. Words is the length of a state.
+/// Builds keys that are equal exactly for states that agree in the selected bits. `Words` is the length of a state.
 template <unsigned Words> class BitSelection {
 public:
   explicit BitSelection(size_t /*words*/) {}
 
-  /// Selects these bits, too. It is true if any are new, and older keys then mean nothing.
+  /// Adds these bits to the selection. Returns true if any are new, which invalidates all earlier keys.
   bool add(llvm::ArrayRef<uint64_t> bits) {
     std::array<uint64_t, Words> before = mask;
     for (size_t w = 0; w < Words; ++w)
@@ -35,14 +35,15 @@ private:
   std::array<uint64_t, Words> mask{};
 };
 
-/// Of a long state, few bits are selected. Its words are rotated so that these fall into each other's gaps.
+/// The variant for long states, in which few bits are selected. It rotates the words so that their selected bits fill
+/// each other's gaps.
 template <> class BitSelection<0> {
 public:
   explicit BitSelection(size_t words) : pieces(1), key(1), mask(words) {}
 
   bool add(llvm::ArrayRef<uint64_t> bits);
   size_t keyWords() const { return key.size(); }
-  /// It is good until the next call.
+  /// Returns the key of a state, valid until the next call.
   llvm::ArrayRef<uint64_t> keyOf(const uint64_t *state) {
     for (size_t w = 0; w < key.size(); ++w)
       key[w] = wordOfKey(w, state);
@@ -55,7 +56,7 @@ public:
   }
 
 private:
-  /// What makes one word of the key. Some pieces may be empty, because a fixed number needs no branch.
+  /// The pieces of state words that form one word of the key. Some may be empty, since a fixed count needs no branch.
   struct Pieces {
     std::array<uint64_t, 4> masks{};
     std::array<uint32_t, 4> words{};

@@ -1,4 +1,4 @@
-//===- Circuit.cpp - Small numbers as gates -------------------------------===//
+//===- Circuit.cpp - Small numbers as Boolean circuits --------------------===//
 
 #include "Circuit.h"
 

@@ -1,11 +1,11 @@
-//===- Circuit.h - Small numbers as gates ---------------------------------===//
+//===- Circuit.h - Small numbers as Boolean circuits ----------------------===//
 //
-// A number has a wire for each value that it can take, so renaming values only exchanges wires. Equal gates are one
-// gate, whatever the order of their operands. So most of what a symmetry must keep is the same wire on both sides, and
-// a SAT solver decides the rest.
+// Symmetry proofs encode a number one-hot, with a wire for each value that it can take, so renaming values only
+// permutes wires. Gates are hash-consed, regardless of the order of their operands. So most of what a symmetry must
+// preserve is the same wire on both sides, and a SAT solver decides the rest.
 //
-// A number with too many values is opaque: all that is known of it is that equal operations on it give equal results,
-// and, for an input, between which bounds it lies.
+// A number with too many values is *opaque*. All that is known about it is that equal operations give equal results,
+// and, for an input, its bounds.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,17 +23,17 @@ namespace tenon {
 
 class CircuitSolver;
 
-/// Owns wires and numbers. After hasGivenUp(), they mean nothing.
+/// Owns wires and numbers. They are meaningless once hasGivenUp() is true.
 class Circuit {
 public:
   /// The wires 0 and 1 are false and true. The lowest bit negates.
   using Wire = uint32_t;
-  /// A number that is always 0 or 1 is its wire.
+  /// A handle for a number. A number that is always 0 or 1 is represented by its wire.
   using Number = uint32_t;
-  /// The values of a number in ascending order, each with the condition under which it has that.
+  /// The values of a number in ascending order, each with the wire that is true if the number has it.
   using Cases = llvm::SmallVector<std::pair<int64_t, Wire>, 8>;
 
-  /// It gives up after so much work, or when `outer` ends.
+  /// The circuit gives up after `most` work, or when `outer` runs out.
   Circuit(Work most, const Budget &outer) {
     budget.inherit(outer);
     budget.onWork = [this, most](Work work) { return (spent += work) <= most; };
@@ -45,35 +45,36 @@ public:
 
   Number constant(int64_t value) { return numberOf({{value, 1}}); }
   Number constant(const Rational &value) { return constant(smallValueOf(value)); }
-  /// A new input, which has any of these values.
+  /// Returns a new input that can have any value of the domain.
   Number input(SmallDomain domain);
-  /// A new input with a case for each of the ascending values that is in the domain. Each gap between them is opaque.
+  /// Returns a new input with a case for each of the sorted `values` that is in the domain. Each gap between them is
+  /// opaque.
   Number wideInput(SmallDomain domain, llvm::ArrayRef<int64_t> values);
   static bool isOpaque(int64_t value) { return value >= FirstOpaque; }
   Cases casesOf(Number number) const;
-  /// The value of its last case.
+  /// Returns the value of the number's last case.
   int64_t greatestOf(Number number) const;
-  /// The cases may have any order, and several may have one value. Exactly one value must apply.
+  /// Returns the number with these cases, which may be unsorted and repeat values. Exactly one value must apply.
   Number numberOf(Cases cases);
-  /// Appends the cases of a number, as far as a condition holds.
+  /// Appends the cases of a number, each conjoined with `condition`.
   void addCases(Cases &cases, Wire condition, Number number);
 
   Number choose(Wire condition, Number a, Number b);
   Wire equal(Number a, Number b);
   Wire less(Number a, Number b);
-  /// An operator of arithmetic with one or two operands.
+  /// Applies an arithmetic operator to one or two operands.
   Number apply(TermOp op, const Sort &sort, Number a, std::optional<Number> b);
-  /// Replaces each number by its image, as far as its condition holds.
+  /// Applies the renaming to each number where its condition holds.
   void rename(llvm::MutableArrayRef<Number> numbers, llvm::ArrayRef<Wire> conditions, const ValueRenaming &renaming);
 
-  /// Counts operations that each take about one look-up in a table.
+  /// Counts operations that each cost about one table lookup.
   void spend(size_t operations);
   void giveUp() { isLost = true; }
   bool hasGivenUp() const { return isLost; }
-  /// What it has counted so far, with its solvers.
+  /// Returns the work counted so far, including that of its solvers.
   Work work() const { return spent; }
 
-  /// While it is set, comparisons of opaque numbers are constants, as in the last solution of this solver.
+  /// While this is set, comparisons of opaque numbers are constants, taken from this solver's last solution.
   CircuitSolver *oracle = nullptr;
 
 private:
@@ -110,7 +111,7 @@ private:
   bool isLost = false;
 };
 
-/// It makes clauses only of the gates that it is asked about.
+/// A SAT solver for a circuit. It encodes only the gates that it is asked about.
 class CircuitSolver {
 public:
   using Wire = Circuit::Wire;
@@ -118,9 +119,9 @@ public:
   explicit CircuitSolver(Circuit &source);
 
   void require(Wire wire) { solver.addClause(literalOf(wire)); }
-  /// Whether all the wires can be true. It is also false if the circuit gives up.
+  /// Returns true if all the wires can be true at once. Returns false if the circuit gives up.
   bool solve(llvm::ArrayRef<Wire> wires);
-  /// These read the solution that the last call has found. They take any wire or number of the circuit.
+  /// These two evaluate any wire or number of the circuit in the solution of the last solve().
   bool holds(Wire wire);
   int64_t valueOf(Circuit::Number number);
 

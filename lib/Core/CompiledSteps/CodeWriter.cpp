@@ -1,4 +1,4 @@
-//===- CodeWriter.cpp - Instructions, and what is known between them ------===//
+//===- CodeWriter.cpp - Emitting instructions with jump threading ---------===//
 
 #include "CodeWriter.h"
 

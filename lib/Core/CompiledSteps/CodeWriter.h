@@ -1,8 +1,8 @@
-//===- CodeWriter.h - Instructions, and what is known between them --------===//
+//===- CodeWriter.h - Emitting instructions with jump threading -----------===//
 //
-// The writer keeps the jumps that have no target yet, each with the facts that hold on its way. They are joined only
-// when an instruction follows. Until then, a jump that already knows a value or the result of a test can be led around
-// the code for it. This threads jumps and removes repeated computations in one pass, without copying any code.
+// The writer keeps the jumps that have no target yet, each with the facts that hold on its path. They are joined only
+// when an instruction follows. Until then, a jump that already knows a value or the result of a test can bypass the
+// code for it. This threads jumps and removes repeated computations in one pass, without copying any code.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,27 +20,27 @@ namespace tenon {
 
 class CodeWriter {
 public:
-  /// The facts are numbers that the caller chooses. If there are many, the least are forgotten.
+  /// A fact is a number that the caller chooses. If an edge has many, the smallest are dropped.
   using Fact = uint32_t;
   struct Edge {
     uint32_t from = 0;
     bool isYes = true;
-    llvm::SmallVector<Fact, 10> facts = {}; ///< They ascend.
+    llvm::SmallVector<Fact, 10> facts = {}; ///< What is known on this edge, sorted.
   };
   using Edges = std::vector<Edge>;
 
-  /// Whether any way leads to the next instruction. If not, nothing is written.
+  /// Returns true if any path leads to the next instruction. If none does, nothing is written.
   bool isReached() const { return !here.empty(); }
   void write(const Instruction &instruction);
-  /// Writes a test, and goes on where it has the wanted result. It returns the other way.
+  /// Writes a test, and continues on the edge with the wanted result. Returns the other edge.
   Edges test(const Instruction &instruction, bool wanted);
 
-  /// Takes away all ways to the next instruction, or those on which a fact is known.
+  /// leave() detaches all edges to the next instruction, and divert() those on which a fact is known.
   Edges leave() { return std::exchange(here, {}); }
   void divert(Fact fact, Edges &to);
-  /// Lets these ways lead to the next instruction, too.
+  /// Lets these edges lead to the next instruction too.
   void resume(Edges edges) { append(here, std::move(edges)); }
-  /// Leads all ways back to an earlier instruction. What was known there must still hold.
+  /// Leads all current edges back to an earlier instruction. The facts known there must still hold.
   void jumpBack(uint32_t target);
 
   void learn(Fact fact) { learn(fact, here); }

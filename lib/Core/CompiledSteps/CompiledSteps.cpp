@@ -1,4 +1,4 @@
-//===- CompiledSteps.cpp - Finite data for the searches -------------------===//
+//===- CompiledSteps.cpp - Successor function for finite data -------------===//
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 

@@ -1,4 +1,4 @@
-//===- Conjugates.cpp - Symmetries that follow from others ----------------===//
+//===- Conjugates.cpp - Deriving symmetries by conjugation ----------------===//
 
 #include "Conjugates.h"
 

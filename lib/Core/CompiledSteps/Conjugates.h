@@ -1,7 +1,7 @@
-//===- Conjugates.h - Symmetries that follow from others ------------------===//
+//===- Conjugates.h - Deriving symmetries by conjugation ------------------===//
 //
-// If a rotation R and the exchange X of two neighbors are symmetries, then so is R, then X, then R backwards. That is
-// the exchange of the two before them, so two proofs give all exchanges of a family.
+// If a rotation R and the swap X of two neighbors are symmetries, then so is the conjugate: R, then X, then the inverse
+// of R. That is the swap of the preceding pair, so two proofs give all swaps in a family of threads.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,17 +17,17 @@ public:
   /// The rotation and its map must be proved, and outlive this.
   Conjugates(const StepSymmetry &rotation, const StateMap &map);
 
-  /// Whether the rotation and an exchange act as the permutations do for which their sites were made. For that, both
-  /// must move each variable to one with the same unknowns, and the rotation must come full circle.
+  /// Returns true if the rotation and the swap compose like the permutations that their sites were made for. For that,
+  /// both must move each variable to one with the same unknowns, and the rotation's full cycle must be the identity.
   bool applyTo(const StateMap &exchange) const;
-  /// The places and the counterparts of the exchange that comes before the one with these.
+  /// Given the places or the counterparts of a swap, these two return those of the preceding swap.
   std::vector<StepSymmetry::Image> placesBefore(llvm::ArrayRef<StepSymmetry::Image> places) const;
   StepSymmetry::Counterparts counterpartsBefore(const StepSymmetry::Counterparts &counterparts) const;
 
 private:
   const StepSymmetry &rotation;
   const StateMap &map;
-  /// These belong to the last power of the rotation before the full circle.
+  /// The places and counterparts of the inverse rotation, which is its last power before the identity.
   std::vector<StepSymmetry::Image> placesBack;
   StepSymmetry::Counterparts counterpartsBack;
 };

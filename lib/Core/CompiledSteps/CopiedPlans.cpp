@@ -1,4 +1,4 @@
-//===- CopiedPlans.cpp - Passes that need the loops written out -----------===//
+//===- CopiedPlans.cpp - Planning with binders and choices expanded -------===//
 
 #include "StepReductions.h"
 #include "tenon/Core/Program/Choices.h"

@@ -1,8 +1,9 @@
 //===- DataSymmetries.cpp - Guessing symmetries from declared types -------===//
 //
-// Types do not say which numbers are identities, since `Id` and `0..2` are one type. So each site (DeclaredData.h) has
-// unknowns that say whether it holds them, and from which value on. The search guesses that as few do as possible. Each
-// proof that fails yields a demand on the unknowns, until a guess is proved or the demands contradict each other.
+// Types do not say which numbers are thread identities, since `Id` and `0..2` are the same type. So each site
+// (DeclaredData.h) has unknowns that say whether it holds identities, and from which value on. The search guesses that
+// as few sites as possible do. Each failed proof yields a constraint on the unknowns, until a guess is proved or the
+// constraints are unsatisfiable.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- DeclaredData.cpp - Where the variables of the source can hold identities -===//
+//===- DeclaredData.cpp - Where variables can hold thread identities ------===//
 
 #include "DeclaredData.h"
 

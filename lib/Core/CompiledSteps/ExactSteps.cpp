@@ -1,4 +1,4 @@
-//===- ExactSteps.cpp - Single steps on rows of numbers -------------------===//
+//===- ExactSteps.cpp - Single steps on unpacked states -------------------===//
 
 #include "tenon/Core/CompiledSteps/ExactSteps.h"
 

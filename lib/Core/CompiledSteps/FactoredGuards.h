@@ -1,7 +1,7 @@
 //===- FactoredGuards.h - Guards that test each condition once ------------===//
 //
-// A step can fail in many places, and the condition for each begins with all that the step has tested before. Taken one
-// by one, these cost much even in a state in which the first test is false.
+// A step can fail at many points, and the condition for each repeats all that the step has tested before. Evaluated one
+// by one, these conditions are expensive even in a state in which the first test is false.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,9 +18,9 @@ class GuardFactorizer {
 public:
   explicit GuardFactorizer(TermContext &context) : terms(context) {}
 
-  /// The same condition with `a && (b || c)` for `a && b || a && c`, wherever cases begin alike.
+  /// Returns an equivalent condition with common prefixes factored out: `a && b || a && c` becomes `a && (b || c)`.
   Term factored(Term condition);
-  /// The factored condition that some case holds. Each case is a conjunction.
+  /// Returns the factored disjunction of the cases, each of which is a conjunction.
   Term disjunctionOf(llvm::ArrayRef<llvm::ArrayRef<Term>> cases);
 
 private:

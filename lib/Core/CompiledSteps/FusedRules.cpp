@@ -1,8 +1,8 @@
 //===- FusedRules.cpp - One routine for many steps ------------------------===//
 //
-// The branches of one `choose` are many steps, and each has one more that fails. Fused, they share the loop over the
-// values and all that they test. Steps seldom fail, so the many ways through one statement first get a routine that
-// only asks whether any of them does.
+// The branches of one `choose` are many steps, and each has a further step for its failure. Fused into one routine,
+// they share the loop over the values and all their tests. Steps seldom fail, so the many paths through one statement
+// first get a routine that only tests whether any of them fails.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
-//===- GrowingValues.cpp - Numbers without end ----------------------------===//
+//===- GrowingValues.cpp - Detecting unbounded variables ------------------===//
 //
-// Two orders take turns. A random search in depth gets through long rounds of a loop. The other one stays near the
-// states in which a value was new, and so keeps to a loop that most steps would end.
+// Two search orders alternate. A random depth-first search gets through long iterations of a loop. The other order
+// stays near the states in which a value was new, and so remains in a loop that most steps would leave.
 //
 //===----------------------------------------------------------------------===//
 

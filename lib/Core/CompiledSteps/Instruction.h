@@ -9,60 +9,60 @@
 
 namespace tenon {
 
-/// The letters are the members of an Instruction, and `[a]` is the register with the number a. An element outside of
-/// its array reads as 0, and is not written.
+/// In the comments, the letters are the members of Instruction, and `[a]` is register number a. An element outside its
+/// array reads as 0, and writing it has no effect.
 enum class Opcode : uint8_t {
   // These set the register `to`.
   Constant,      ///< x
-  Cell,          ///< the bits x of word b, moved down by `bits`, plus y
+  Cell, ///< the bits x of word b, shifted right by `bits`, plus y
   Element,       ///< element [a] of the x cells from cell b on
-  ListedFlag,    ///< element [a] of variable b, which is a list with x possible members
+  ListedFlag, ///< element [a] of variable b, a set of x flags that is stored as a list
   BufferElement, ///< element [a] of the x elements of buffer [b]
   Input,         ///< number b of the inputs
   InputElement,  ///< element [a] of the x numbers of the inputs from b on
   Scale,         ///< [a] * x + y
   ScaleAndAdd,   ///< [a] * x + [b] + y
   Operate,       ///< `op` of [a] and [b], which wraps around unless `bits` is 0
-  SetIndex,      ///< [a], and the clock `bits` ticks
-  Demand,        ///< the result of routine b, which runs only if that is not known since the clocks x have ticked
+  SetIndex, ///< [a], and the clock `bits` ticks (MachineCode.h)
+  Demand, ///< the result of routine b, which is cached until one of the clocks x ticks
   Call,          ///< the result of routine b, which gets [a] in register x
-  GiveUp,        ///< any value, and the run is not exact
+  GiveUp, ///< any value, and the run is marked as not exact
 
-  // These go on at `yes` or at `no`.
+  // These branch to `yes` or `no`.
   Jump,        ///< always
   IfBitsEqual, ///< the bits x of word b are y
-  IfBitsLess,  ///< they are less than y
+  IfBitsLess, ///< the bits x of word b are less than y
   IfEqualTo,   ///< [a] == x
   IfLessThan,  ///< [a] < x
   IfEqual,     ///< [a] == [b]
   IfLess,      ///< [a] < [b]
-  /// Scan x lets a value from [a] to [b] pass. The least one is then set as by SetIndex, [a] moves behind it, and y
-  /// rounds are used up.
+  /// Scan x accepts a value from [a] to [b]. The least such value is then set as by SetIndex, [a] advances past it, and
+  /// y iterations are counted.
   IfNext,
 
-  // These make the successor.
-  Open,         ///< Another outcome begins, with the word x and a copy of the state.
+  // These build the successor.
+  Open, ///< Begins another outcome, with the head word x and a copy of the state.
   WriteBits,    ///< The bits x of word b become y.
   WriteCell,    ///< Cell b becomes [a].
   WriteElement, ///< Element [b] of the x cells from cell y on becomes [a].
   WriteFlag,    ///< Element [b] of variable y, which has x flags, becomes [a].
   ClearFlags,   ///< All flags of variable y become false.
 
-  MoveCells,   ///< The [b] elements of variable y from [a] on become those that lie [to] further in it.
-  WriteBuffer, ///< Variable y, which has its old value, becomes buffer [a].
+  MoveCells, ///< Copies to the [b] elements of variable y from [a] on the elements that are [to] positions further.
+  WriteBuffer, ///< Variable y, which must still have its old value, becomes buffer [a].
 
   // These change buffer y (ArrayBuffer.h).
   BufferFills,   ///< All elements become [a].
-  BufferLoads,   ///< It becomes variable b.
-  BufferCopies,  ///< It becomes buffer [a].
+  BufferLoads, ///< The buffer becomes variable b.
+  BufferCopies, ///< The buffer becomes buffer [a].
   BufferStores,  ///< Element [b] of its x elements becomes [a].
-  BufferMoves,   ///< As with MoveCells. It has x elements.
-  BufferCommits, ///< It becomes the buffer behind it, which has its next value.
+  BufferMoves, ///< Like MoveCells, in a buffer of x elements.
+  BufferCommits, ///< The buffer takes over the following buffer, which holds its next value.
 
   Return, ///< The routine ends with the result [a].
 };
 
-/// Whether an instruction reads a buffer, or changes a buffer or a run of elements.
+/// Returns true if an instruction reads a buffer, or changes a buffer or a range of elements.
 constexpr bool isOnArrays(Opcode code) {
   return code == Opcode::BufferElement || (code >= Opcode::MoveCells && code <= Opcode::BufferCommits);
 }
@@ -72,7 +72,7 @@ struct Instruction {
   TermOp op = TermOp::Constant;
   uint8_t bits = 0;
   uint32_t to = 0, a = 0, b = 0;
-  int32_t yes = 0, no = 0; ///< These are distances from this instruction.
+  int32_t yes = 0, no = 0; ///< The branch targets, relative to this instruction.
   int64_t x = 0, y = 0;
 };
 

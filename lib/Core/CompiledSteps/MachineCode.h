@@ -1,6 +1,6 @@
-//===- MachineCode.h - Flat code as instructions of the processor ---------===//
+//===- MachineCode.h - JIT compilation of packed code ---------------------===//
 //
-// The host supplies this: X86/ with AsmJit, or else NoMachineCode/.
+// The host library implements this: X86/ with AsmJit, or else NoMachineCode/.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,11 +14,12 @@
 
 namespace tenon {
 
-/// A clock tells when a value has last changed. The inputs have the first one, and the indices share the others.
+/// A clock records when a value last changed, which invalidates cached results. The inputs have the first clock, and
+/// the loop indices share the others.
 constexpr unsigned ClocksOfMachine = 32;
 constexpr Work WorkOfInstruction = 3, WorkOfRoutine = 3;
 
-/// The result of a routine, unless something has changed since its epoch.
+/// The cached result of a routine, valid unless something that it depends on has changed since `epoch`.
 struct KnownResult {
   uint64_t epoch = 0;
   int64_t value = 0;
@@ -36,13 +37,14 @@ struct MachineFrame {
   uint64_t changedAt[ClocksOfMachine + 1] = {}; ///< Nothing depends on the last clock.
   size_t outcomesLeft = 0;
   int64_t roundsLeft = 0;
-  Work work = 0; ///< The machine adds what it does.
+  Work work = 0; ///< The machine adds its work here.
   bool isExact = true;
   /// Runs an instruction that has no machine code. It returns the outcome of a test.
   bool (*interpret)(MachineFrame *, const Instruction *) = nullptr;
 };
 
-/// Each routine does what the machine would. Code that notes no bits adds only one unit of work for each instruction.
+/// Native routines that do what the machine would. Code that records no accessed bits counts only one unit of work for
+/// each instruction.
 struct MachineCode {
   std::vector<int64_t (*)(MachineFrame *)> routines;
   std::shared_ptr<void> memory;

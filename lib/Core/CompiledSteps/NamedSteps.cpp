@@ -1,4 +1,4 @@
-//===- NamedSteps.cpp - Transitions that say what they do -----------------===//
+//===- NamedSteps.cpp - Actions that identify their steps -----------------===//
 
 #include "PackedMessages.h"
 #include "StepReductions.h"

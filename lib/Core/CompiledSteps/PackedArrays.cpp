@@ -1,4 +1,4 @@
-//===- PackedArrays.cpp - The instructions for runs of elements -----------===//
+//===- PackedArrays.cpp - The instructions for ranges of elements ---------===//
 
 #include "PackedMachine.h"
 

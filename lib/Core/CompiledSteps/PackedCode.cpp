@@ -1,4 +1,4 @@
-//===- PackedCode.cpp - Terms as flat code over packed states -------------===//
+//===- PackedCode.cpp - Terms as bytecode over packed states --------------===//
 
 #include "PackedCode.h"
 

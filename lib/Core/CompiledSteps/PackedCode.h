@@ -1,9 +1,9 @@
-//===- PackedCode.h - Terms as flat code over packed states ---------------===//
+//===- PackedCode.h - Terms as bytecode over packed states ----------------===//
 //
-// Terms are compiled to routines for a machine with registers of 64 bits (PackedMachine.h). Conditions become jumps, an
-// array is never built, and an assignment writes only the fields that it changes. A large subterm that is shared, or
-// that a loop does not change, has a routine of its own, which runs when its value is first demanded. So the code is
-// linear in the terms. Binders and choices are loops, which skip the values that their conditions plainly rule out
+// Terms are compiled to routines for a machine with 64-bit registers (PackedMachine.h). Conditions become jumps, arrays
+// are never built, and an assignment writes only the fields that it changes. A large subterm that is shared or
+// loop-invariant gets its own routine, which runs when its value is first demanded. So the code is linear in the terms.
+// Binders and choices are loops. A *scan* lets a loop skip the values that its condition clearly rules out
 // (PackedScans.cpp).
 //
 //===----------------------------------------------------------------------===//
@@ -18,7 +18,7 @@
 
 namespace tenon {
 
-/// The code of some terms. Compiling makes no terms, so threads can compile side by side.
+/// The code of some terms. Compiling creates no terms, so threads can compile concurrently.
 class PackedCode {
 public:
   /// A compiled term. The default is the condition that always holds.
@@ -26,40 +26,41 @@ public:
     Term term = nullptr;
     uint32_t routine = 0;
   };
-  /// A step with one row of values for its inputs.
+  /// A step with fixed values for its inputs.
   struct Command {
     llvm::SmallVector<Term, 2> conditions;
-    uint64_t head; ///< This word stands before the successor.
+    uint64_t head; ///< The word that is written before the successor.
     llvm::ArrayRef<uint64_t> cleared, raised;
-    llvm::ArrayRef<std::pair<VariableId, Root>> updates; ///< Only their terms matter.
+    llvm::ArrayRef<std::pair<VariableId, Root>> updates; ///< Only the terms of these roots are used.
   };
 
   PackedCode(const PackedLayout &fields, llvm::ArrayRef<StepInput> inputs);
-  /// Code for terms of any steps. Each input is sent as one number, so the machine cannot read one that is an array.
+  /// Creates code for terms of any steps. Each input is passed as one number, so the machine cannot read array inputs.
   explicit PackedCode(const PackedLayout &fields) : layout(fields), knowsInputs(false) {}
 
-  /// Says that a term will be added. What it shares with the terms that are added before it is then computed once.
+  /// Declares that a term will be added later, so that subterms which it shares with earlier terms are computed only
+  /// once.
   void announce(Term term);
   Root add(Term term);
-  /// The result is for PackedMachine::assign().
+  /// Compiles an assignment for PackedMachine::assign().
   Root addAssignment(VariableId variable, Term value);
-  /// Compiles one routine for PackedMachine::runCommands(), in which each command uses what those before have found
-  /// out. It has no outcomes unless the `common` conditions hold. If they do, and so does `excluded`, it gives up. That
-  /// may be null.
+  /// Compiles one routine for PackedMachine::runCommands(), in which each command reuses the tests of the earlier ones.
+  /// The routine has no outcomes unless the `common` conditions hold. If they hold and so does `excluded`, which may be
+  /// null, it gives up.
   uint32_t addCommands(llvm::ArrayRef<Term> common, Term excluded, llvm::ArrayRef<Command> commands);
-  /// Compiles the search for the values of an input with which all conditions may hold. Only the inputs from
-  /// `firstKnown` up to the one before it have their values by then. The result is for PackedMachine::nextCandidate().
-  /// With a `sample`, it finds only that value where the known inputs make the conditions hold for all.
+  /// Compiles a scan for PackedMachine::nextCandidate(), which finds the values of `input` with which all conditions
+  /// may hold. Only the inputs from `firstKnown` up to the preceding one have values at that point. With a `sample`,
+  /// the scan finds only that value where the known inputs make the conditions hold for all values.
   uint32_t addScan(llvm::ArrayRef<Term> conditions, Term input, VariableId firstKnown,
                    std::optional<int64_t> sample = std::nullopt);
-  /// The search for the values that any of these scans finds.
+  /// Returns a scan for the values that any of these scans finds.
   uint32_t addUnion(llvm::ArrayRef<uint32_t> alternatives) { return joinScans(Scan::Form::Some, alternatives); }
-  /// Whether a scan tells values apart. One that only tests the state finds all of them or none.
+  /// Returns true if a scan depends on the value. A scan that only tests the state finds all values or none.
   bool narrows(uint32_t scan) const;
-  /// Counts the work of a run. Once that is about what machine code costs, it adds that for all routines, if the host
-  /// has any. The code must not be changed or copied after the first call.
+  /// Counts the work of a run. Once the total is about the cost of JIT compilation, translates all routines to machine
+  /// code, if the host supports that. The code must not be changed or copied after the first call.
   void noteRun(Work work, bool notesBits) {
-    // The code that notes bits can stand in for the other, which is only a little faster.
+    // Code that records accessed bits can replace the other kind, which is only a little faster.
     constexpr Work Patience = 8;
     if (Translation &own = translations[notesBits];
         !own.isMade && (own.work += work) > workOfTranslation() * (translations[1].isMade ? Patience : 1))
@@ -67,10 +68,10 @@ public:
   }
   Work workOfTranslation() const { return 30'000 + 250 * size(); }
 
-  /// The domain of each number of the inputs.
+  /// Returns the domain of each scalar of the inputs.
   llvm::ArrayRef<SmallDomain> inputDomains() const { return domains; }
   std::vector<DataValue> inputValues(const int64_t *numbers) const;
-  /// The number of instructions.
+  /// Returns the number of instructions.
   size_t size() const { return instructions.size(); }
 
 private:
@@ -83,17 +84,17 @@ private:
 
   /// What the compiler knows of a term.
   struct Usage {
-    uint32_t clocks = 0;     ///< It has a bit for the clock of each index and input that the value depends on.
-    uint32_t routine = None; ///< It computes the value, or an element of an array.
-    /// This register has the value of an index, or the position for the routine of an array. A loop has its results
-    /// from here on. The value of an array that a loop carries is the number of its buffer.
+    uint32_t clocks = 0; ///< A bit for the clock of each index and input that the value depends on.
+    uint32_t routine = None; ///< The routine that computes the value, or an element if the term is an array.
+    /// The register with the value of an index, or with the position argument for an array's routine. For a loop, the
+    /// first register of its results. The value of a loop-carried array is the number of its buffer.
     uint32_t argument = 0;
-    uint32_t scan = None; ///< It finds the members of an array.
+    uint32_t scan = None; ///< The scan that finds the members of an array.
     uint16_t depth = 0;
-    uint8_t weight = 0; ///< About so many instructions run if nothing is shared. It saturates.
-    uint8_t copies = 0; ///< A condition has been written in place so often.
+    uint8_t weight = 0; ///< About how many instructions run if nothing is shared. It saturates.
+    uint8_t copies = 0; ///< How often a condition has been inlined.
     bool isUsed = false, isShared = false;
-    bool isInvariant = false; ///< It is a part of a term that changes more often.
+    bool isInvariant = false; ///< True if the term is part of a term that changes more often, so it is loop-invariant.
     bool isTooHard = false;
   };
   /// What an assignment writes: a variable of the successor, or a buffer.
@@ -106,18 +107,18 @@ private:
     uint32_t start, clocks;
   };
 
-  /// What a value of an index needs at least, so that some condition holds. The first scan asks for nothing.
+  /// A necessary condition on the value of an index, for some condition to hold. Scan 0 accepts every value.
   struct Scan {
     enum class Form : uint8_t {
-      All,     ///< All of `parts`, which are scans, let it pass.
-      Some,    ///< One of them does.
-      Flag,    ///< The variable `subject` is true at the value.
-      Buffer,  ///< So may be the buffer in the register `subject`, once the routines `parts` have run.
-      Either,  ///< The first of `parts` lets it pass if the routine `subject` gives true, and otherwise the second.
-      Fixed,   ///< The routine `subject` gives `shift`.
+      All, ///< All scans in `parts` accept the value.
+      Some, ///< Some scan in `parts` accepts the value.
+      Flag, ///< The array variable `subject` is true at the value.
+      Buffer, ///< The buffer in register `subject` may be true at the value, once the routines `parts` have run.
+      Either, ///< The first scan in `parts` accepts it if the routine `subject` returns true, and otherwise the second.
+      Fixed, ///< The routine `subject` returns `shift`.
       Only,    ///< The value is `shift`.
-      Shifted, ///< The scan `subject` lets the sum of the value, `shift` and `parts` pass, which are routines.
-      AtLeast, ///< This sum is at least what the routine `subject` gives.
+      Shifted, ///< The scan `subject` accepts the sum of the value, `shift` and the results of the routines `parts`.
+      AtLeast, ///< That sum is at least the result of the routine `subject`.
       AtMost,
       Exactly,
     };
@@ -130,7 +131,7 @@ private:
   struct Translation {
     MachineCode code;
     Work work = 0;
-    bool isMade = false; ///< It is also set if the host has made no routines.
+    bool isMade = false; ///< True once translation was tried, even if the host has produced no routines.
   };
 
   void translate(bool notesBits);
@@ -153,10 +154,10 @@ private:
   std::vector<SmallDomain> domains;
   std::vector<Instruction> instructions;
   std::vector<Routine> routines;
-  Translation translations[2]; ///< The second notes bits.
-  std::vector<Scan> scans;     ///< It is empty without loops.
+  Translation translations[2]; ///< The second one records the accessed bits.
+  std::vector<Scan> scans; ///< Empty if there are no loops.
   uint32_t registerCount = 1,
-           indexCount = 0; ///< The first register stands for operands and results that do not matter.
+           indexCount = 0; ///< Register 0 stands for unused operands and results.
   llvm::SmallDenseMap<Term, Usage, 16> usages;
   uint32_t bufferCount = 0;
   llvm::DenseMap<std::tuple<uint32_t, unsigned, Term>, uint32_t> assignments;

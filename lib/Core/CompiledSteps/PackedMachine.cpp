@@ -1,4 +1,4 @@
-//===- PackedMachine.cpp - The machine that runs flat code ----------------===//
+//===- PackedMachine.cpp - The interpreter of packed code -----------------===//
 
 #include "PackedMachine.h"
 

@@ -1,4 +1,4 @@
-//===- PackedMachine.h - The machine that runs flat code ------------------===//
+//===- PackedMachine.h - The interpreter of packed code -------------------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_PACKEDMACHINE_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_PACKEDMACHINE_H
@@ -13,38 +13,39 @@
 
 namespace tenon {
 
-/// Runs code, and notes which bits it looks at or changes. Whatever does not fit its registers is left to evaluate(),
-/// so the results are exact. Each thread needs its own.
+/// Runs PackedCode, and records which bits it reads or writes. Whatever does not fit its 64-bit registers falls back to
+/// evaluate(), so the results are exact. Each thread needs its own machine.
 class PackedMachine : MachineFrame {
 public:
   explicit PackedMachine(const PackedLayout &fields)
       : MachineFrame{.interpret = runOne}, touched(fields.words()), layout(fields) {}
 
-  /// The arguments must stay as they are until the next call.
+  /// Selects the code, the state and the inputs. They must not change until the next call.
   void load(const PackedCode &source, const uint64_t *before, const int64_t *sent);
-  /// Gives the inputs other values, and keeps what does not depend on them.
+  /// Changes the inputs, and keeps the cached results that do not depend on them.
   void resend(const int64_t *sent) {
     inputs = sent;
     changedAt[0] = ++epoch;
   }
   bool holds(PackedCode::Root condition);
-  /// Sets the variable in `after`, where it must still have its old value. It is false if the new one does not fit.
+  /// Sets the variable in `after`, where it must still have its old value. Returns false if the new value does not fit.
   bool assign(VariableId variable, PackedCode::Root value, uint64_t *after);
-  /// The same, but it is also false if the machine cannot compute the value with its own numbers.
+  /// Like assign(), but also returns false if the machine cannot compute the value in 64 bits.
   bool assignQuickly(PackedCode::Root value, uint64_t *after);
-  /// Writes the head and the successor of each enabled command to `outcomes`, which has room for all, and returns their
-  /// end. It returns null if the machine cannot compute them with its own numbers, or a value does not fit.
-  /// It stops at outcome number `enough`, counted from 1, of which only the head is right.
+  /// Writes the head word and the successor of each enabled command to `outcomes`, which must have room for all, and
+  /// returns their end. Returns null if the machine cannot compute them in 64 bits, or a value does not fit. Stops at
+  /// outcome number `enough`, counted from 1, of which only the head is valid.
   uint64_t *runCommands(uint32_t routine, uint64_t *outcomes, size_t enough);
-  /// Appends bytes that are the same only for the same value.
+  /// Appends a key that is equal only for equal values.
   void spell(PackedCode::Root value, llvm::SmallVectorImpl<char> &bytes);
-  /// The value of a term that is no array, unless the machine cannot compute it with its own numbers.
+  /// Returns the value of a scalar term, or nullopt if the machine cannot compute it in 64 bits.
   std::optional<int64_t> quickly(PackedCode::Root value);
-  /// The same for an element, which must be inside of its array.
+  /// Like the overload above, for an element, which must be inside its array.
   std::optional<int64_t> quickly(PackedCode::Root array, int64_t position);
   DataValue slowly(Term term);
   DataValue variableIn(VariableId variable, const uint64_t *from);
-  /// The least value from `from` to `last` that a scan lets pass, or else a greater number. Both are within Reach.
+  /// Returns the least value from `from` to `last` that a scan accepts, or else a greater number. Both must be within
+  /// `Reach`.
   int64_t nextCandidate(uint32_t scan, int64_t from, int64_t last);
 
   /// The machine keeps the values of indices between this number and its negative.
@@ -55,9 +56,10 @@ public:
   }
 
   llvm::SmallVector<uint64_t, 8> touched;
-  /// If it is set, the machine raises it and goes on with any value where a number or a loop is too long to compute.
+  /// If not null, the machine sets this flag and continues with any value where a number or a loop is too long to
+  /// compute.
   std::atomic<bool> *isIncomplete = nullptr;
-  /// Without this, `touched` may be incomplete.
+  /// If this is false, `touched` may be incomplete.
   bool notesBits = true;
   using MachineFrame::work;
 
@@ -82,7 +84,7 @@ private:
   void writeElement(VariableId variable, int64_t index, int64_t value);
   int64_t nextFlag(VariableId variable, int64_t from, int64_t last);
 
-  // Runs of elements, and buffers (PackedArrays.cpp)
+  // Ranges of elements, and buffers (PackedArrays.cpp)
   void runOnArrays(const Instruction &instruction);
   bool moveWithinWord(VariableId variable, int64_t at, int64_t count, int64_t shift);
   int64_t elementIn(const uint64_t *from, VariableId variable, int64_t position);
@@ -91,7 +93,8 @@ private:
   void writeBuffer(VariableId variable, const ArrayBuffer &buffer);
 
   int64_t nextOfLeaf(const PackedCode::Scan &scan, int64_t from, int64_t last);
-  /// The routine goes on with any value, but its loops end and it demands nothing more.
+  /// Marks the run as not exact. The routine continues with any value, but its loops end and it demands no more
+  /// routines.
   int64_t giveUp() {
     isExact = false;
     return 0;

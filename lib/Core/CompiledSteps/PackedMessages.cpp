@@ -1,4 +1,4 @@
-//===- PackedMessages.cpp - The message of a loaded step ------------------===//
+//===- PackedMessages.cpp - Reading the message of a packed step ----------===//
 
 #include "PackedMessages.h"
 

@@ -1,4 +1,4 @@
-//===- PackedMessages.h - The message of a loaded step --------------------===//
+//===- PackedMessages.h - Reading the message of a packed step ------------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_PACKEDMESSAGES_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_PACKEDMESSAGES_H
@@ -10,16 +10,16 @@
 
 namespace tenon {
 
-/// Reads a message from a machine that has loaded its step. The free places of a list have their least values, so in
-/// columns it computes only the others.
+/// Reads a message from a machine that has loaded its step. The unused elements of a list have their least values, so
+/// for a message in columns it computes only the used ones.
 class MessageReader {
 public:
   MessageReader(const PackedStep &step, PackedMachine &loaded)
       : row(step.message), parts(step.partsInColumns), machine(loaded) {}
 
-  /// Appends bytes that are the same only for the same message.
+  /// Appends a key that is equal only for equal messages.
   void spell(llvm::SmallVectorImpl<char> &bytes);
-  /// The result is for valueLabel(). A column ends early where the rest of it would repeat its last element.
+  /// Returns the values for valueLabel(). A column ends early where the rest would repeat its last element.
   std::vector<DataValue> values();
 
 private:

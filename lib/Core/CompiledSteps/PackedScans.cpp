@@ -1,9 +1,9 @@
 //===- PackedScans.cpp - The values that a loop has to try ----------------===//
 //
-// A loop asks a scan for the next value that is worth a try. The scan is read off the condition of the loop: `s[k + i]`
-// goes to the next member of a set, and `i >= n` to n. A disjunction goes to the nearest value of its parts, and the
-// parts of a conjunction go on in turn until they agree. A scan may let too much pass, because the condition is still
-// tested.
+// A loop asks a *scan* for the next value that is worth trying. The scan is derived from the loop's condition: `s[k +
+// i]` skips to the next member of a set, and `i >= n` to n. A disjunction skips to the nearest value of its parts, and
+// the parts of a conjunction advance in turn until they agree. A scan may accept too many values, because the condition
+// is still tested.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,14 +1,16 @@
 //===- PersistentSteps.h - Persistent sets of compiled steps --------------===//
 //
 // A set of enabled steps is persistent if no run without them can take a step that conflicts with one of them
-// (Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996). The enabled steps fall into
-// seeds, between which there is no conflict. For all seeds at once, a least fixed point then tells which steps can
-// never be taken while the seed waits: a step needs its parts to get to their locations, and someone to write into each
-// part of its guard that is false. A union of seeds is persistent if it thus rules out all that conflicts with it.
+// (Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996). The enabled steps are
+// partitioned into *seeds*, which do not conflict with each other. For all seeds at once, a least fixpoint then finds
+// the steps that can never be taken while the seed waits: a step needs its components to reach their locations, and
+// some step to write into each false conjunct of its guard. A union of seeds is persistent if this rules out all steps
+// that conflict with it.
 //
-// Persistent sets preserve deadlocks. They preserve violations and ERROR if no step is postponed for ever, so each set
-// must have an advancing step, of which no endless run consists (Kurshan et al., "Static Partial Order Reduction",
-// 1998). The monitor is a component like any other, so steps that it sees conflict with it and with each other.
+// Persistent sets preserve deadlocks. They preserve violations and ERROR if no step is postponed forever. So each set
+// must have an *advancing* step, where no infinite run consists only of advancing steps (Kurshan et al., "Static
+// Partial Order Reduction", 1998). The monitor is a component like any other, so steps that it sees conflict with it
+// and with each other.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,35 +21,37 @@
 
 namespace tenon {
 
-/// What the threads of a search share. A fact is that a component is at a location, or that a part of a guard holds.
+/// The static data that the threads of a search share. A fact is that a component is at a location, or that a conjunct
+/// of a guard holds.
 struct StepFacts {
   StepFacts(const StepTable &table, const StepReductions &reductions);
 
   struct Step {
-    llvm::SmallVector<uint32_t, 4> needs; ///< These facts hold where it is enabled.
-    llvm::SmallVector<uint32_t, 6> gives; ///< It may make these hold.
-    std::vector<uint32_t> conflicts;      ///< Those that need one of its parts to be elsewhere are left out.
+    llvm::SmallVector<uint32_t, 4> needs; ///< The facts that hold wherever the step is enabled.
+    llvm::SmallVector<uint32_t, 6> gives; ///< The facts that the step may make true.
+    std::vector<uint32_t> conflicts; ///< The conflicting steps, except those that need one of its components elsewhere.
     uint32_t rule = 0;
-    bool advances = false; ///< It is enabled wherever its facts hold, and it may postpone others.
+    bool advances = false; ///< True if it is enabled wherever its facts hold, and may postpone other steps.
   };
   struct Condition {
     PackedCode::Root root;
-    llvm::SmallVector<uint64_t, 4> bits; ///< It depends on no others.
+    llvm::SmallVector<uint64_t, 4> bits; ///< The bits of a state that the condition can depend on.
   };
 
   std::vector<Step> steps;
-  std::vector<llvm::SmallVector<uint32_t, 2>> ledAt; ///< By station. These are the first facts.
+  /// The steps led at each StepTable::Station. These stations are the first facts.
+  std::vector<llvm::SmallVector<uint32_t, 2>> ledAt;
   std::vector<Condition> conditions;
   PackedCode code;
 };
 
-/// Each thread needs its own.
+/// Chooses persistent sets. Each thread needs its own object.
 class PersistentSteps {
 public:
   PersistentSteps(const StepTable &steps, const StepFacts &shared);
 
-  /// The rules of a persistent set with an advancing step, in their order. There are none if it takes all enabled
-  /// steps. They are good until the next call. It takes a few passes over all steps.
+  /// Returns the sorted rules of a persistent set with an advancing step, or nothing if all enabled steps are needed.
+  /// The result is valid until the next call. Takes a few passes over all steps.
   llvm::ArrayRef<uint32_t> choose(const uint64_t *state);
 
 private:
@@ -55,7 +59,8 @@ private:
   using Seeds = uint64_t;
   static constexpr Seeds All = ~Seeds(0);
   struct Seed {
-    Seeds required = 0; ///< These keep it from being disturbed. It is All if no seeds are known to.
+    /// The seeds that must wait too, so that nothing conflicts with it. All if none are known to suffice.
+    Seeds required = 0;
     unsigned size = 0;
     bool advances = false;
   };
@@ -69,11 +74,11 @@ private:
   const StepFacts &facts;
   PackedMachine machine;
   std::vector<uint64_t> last;      ///< The state of the last call.
-  std::vector<uint8_t> conditions; ///< Which hold in it.
+  std::vector<uint8_t> conditions; ///< Whether each condition holds in `last`.
   std::vector<uint32_t> enabled, pending, rules;
   std::vector<Seed> seeds;
   std::vector<Seeds> own; ///< By step: its seed, if it is enabled.
-  /// By fact and by step: the seeds without whose steps the system may get there.
+  /// For each fact and each step, the seeds without whose steps the system may reach it.
   std::vector<Seeds> reachable, possible;
 };
 

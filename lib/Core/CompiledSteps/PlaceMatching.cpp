@@ -1,4 +1,4 @@
-//===- PlaceMatching.cpp - Where components and locations go with threads -===//
+//===- PlaceMatching.cpp - Guessing how a symmetry maps components --------===//
 
 #include "PlaceMatching.h"
 

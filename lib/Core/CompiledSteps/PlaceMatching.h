@@ -1,10 +1,10 @@
-//===- PlaceMatching.h - Where components and locations go with threads ---===//
+//===- PlaceMatching.h - Guessing how a symmetry maps components ----------===//
 //
-// If threads are exchanged, so must be their buffers, their providers, and the locations of a hub or a property that
-// tell them apart. These are found by refining colors on the graph of steps, once with the threads numbered as they are
-// and once as they are to become. What gets the same color both times is matched, in its order. The graph may
-// also have the indices and values that steps use, which tie together the families that share an index. This is one
-// descent, without backtracking, of the search for automorphisms in McKay, "Practical graph isomorphism", 1981.
+// If threads are swapped, so must be their buffers, their providers, and the locations of a hub or a property that
+// distinguish them. These are found by color refinement on the graph of steps, once with the threads numbered as they
+// are and once as they are to become. Nodes that get the same color both times are matched in order. The graph may also
+// have the indices and values that steps use, which connect the families that share an index. This is one descent,
+// without backtracking, of the search for automorphisms in McKay, "Practical graph isomorphism", 1981.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,23 +15,23 @@
 
 namespace tenon {
 
-/// An index or a value, after the number of its kind (ValueMatching.h).
+/// The number of a kind (ValueMatching.h), and an index or a value of that kind.
 using KindAndValue = std::pair<unsigned, int64_t>;
 
-/// A step uses two numbers together, or one if they are equal. Its counterpart should use their images in the same
-/// role.
+/// Records that a step uses two numbers together, or one if they are equal. The step's counterpart under a symmetry
+/// should use their images in the same role.
 struct DataLink {
   uint32_t step, role;
   KindAndValue first, second;
   friend auto operator<=>(const DataLink &, const DataLink &) = default;
 };
 
-/// A guess at a symmetry, as far as the graph shows it.
+/// A guessed symmetry, as far as the graph of steps determines it.
 struct PlaceMatch {
   std::vector<StepSymmetry::Image> images; ///< By component, with the monitor last.
-  /// Each step should have its counterpart in the second list of its pair. The lists have the same length.
+  /// Pairs of equally long lists of steps. Each step of the first list should have its counterpart in the second.
   std::vector<std::pair<llvm::SmallVector<uint32_t, 2>, llvm::SmallVector<uint32_t, 2>>> steps;
-  std::vector<std::pair<KindAndValue, KindAndValue>> numbers = {}; ///< Those of the links, each with its image.
+  std::vector<std::pair<KindAndValue, KindAndValue>> numbers = {}; ///< The numbers of the links, each with its image.
 };
 
 class PlaceMatching {
@@ -39,18 +39,18 @@ public:
   /// The arguments must outlive it.
   PlaceMatching(const ProgramSystem &source, llvm::ArrayRef<StaticStep> all);
 
-  /// The same graph with these links. Its classes have only copies that are linked alike, and the smallest is first.
+  /// Returns the same graph with these links added. Its classes have only copies that are linked alike, smallest first.
   PlaceMatching linkedBy(llvm::ArrayRef<DataLink> given) const;
 
-  /// The classes of components that seem to be copies of each other, with two members or more.
+  /// Returns the classes of two or more components that seem to be copies of each other.
   llvm::ArrayRef<std::vector<uint32_t>> copies() const { return classes; }
-  /// Leaves out the classes whose members only have the same shape.
+  /// Drops the classes whose members have the same shape, but different source texts.
   void keepCopiesOfOneText() { classes.resize(classesOfOneText); }
-  /// Extends a permutation of some copies, and moves as little else as it can. There is no match if they are connected
-  /// in different ways.
+  /// Extends a permutation of some copies to the whole graph, moving as little else as possible. Returns nullopt if the
+  /// copies are connected differently.
   std::optional<PlaceMatch> extend(llvm::ArrayRef<uint32_t> threads, llvm::ArrayRef<uint32_t> images);
 
-  uint64_t work = 0; ///< It grows with each edge that is visited.
+  uint64_t work = 0; ///< Counts the visited edges.
 
 private:
   struct Colors {
@@ -72,8 +72,8 @@ private:
   llvm::ArrayRef<StaticStep> steps;
   std::vector<size_t> firstLocation; ///< The node of each component's ERROR, and then the number of nodes.
   std::vector<std::vector<uint32_t>> classes;
-  size_t classesOfOneText = 0;       ///< They come first.
-  std::vector<KindAndValue> numbers; ///< They ascend.
+  size_t classesOfOneText = 0; ///< The number of leading classes whose members share a source text.
+  std::vector<KindAndValue> numbers; ///< Sorted.
   std::vector<Link> links;
   Colors plain;
 };

@@ -1,4 +1,4 @@
-//===- PlaceProof.cpp - What a symmetry must keep beside the steps --------===//
+//===- PlaceProof.cpp - Checking that a symmetry preserves locations ------===//
 
 #include "PlaceProof.h"
 

@@ -1,4 +1,4 @@
-//===- PlaceProof.h - What a symmetry must keep beside the steps ----------===//
+//===- PlaceProof.h - Checking that a symmetry preserves locations --------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_PLACEPROOF_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_PLACEPROOF_H
@@ -12,15 +12,16 @@ public:
   /// The arguments must outlive it.
   PlaceProof(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers);
 
-  /// Whether the images permute the states, and keep violations, rest, live variables and bounds.
+  /// Returns true if the images permute the states, and preserve violations, valid end states, live variables and
+  /// bounds.
   bool keepsPlaces(const StepSymmetry &symmetry) const;
   /// Keeps variables from being renamed where they are dead.
   void exemptDead(StepSymmetry &symmetry) const;
-  /// The lines of StepSymmetry::description that say what moves with the threads.
+  /// Returns the lines of StepSymmetry::description that say what data moves with the threads.
   std::string describeData(const StepSymmetry &symmetry) const;
-  /// Where a location goes, within the image of its component.
+  /// Returns the image of a location, which lies in the image of its component.
   Location imageOf(llvm::ArrayRef<StepSymmetry::Image> images, uint32_t component, Location location) const;
-  /// The variable that a slot after the locations belongs to.
+  /// Returns the variable that a slot belongs to. The slot must not be a location.
   VariableId variableOf(unsigned slot) const { return owners[slot]; }
 
   const std::vector<SmallDomain> domains; ///< By slot.

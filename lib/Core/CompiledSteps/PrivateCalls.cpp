@@ -1,4 +1,4 @@
-//===- PrivateCalls.cpp - Calls that concern nobody else ------------------===//
+//===- PrivateCalls.cpp - Calls that conflict with no other thread --------===//
 
 #include "PrivateCalls.h"
 

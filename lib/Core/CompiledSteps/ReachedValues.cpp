@@ -1,7 +1,7 @@
 //===- ReachedValues.cpp - The values that each slot can take -------------===//
 //
-// People declare a byte for a flag. This analysis of intervals (Cousot and Cousot, 1977) finds out how few bits will
-// do. It ignores the order of the steps, and takes each one whose guard the present intervals leave open.
+// Models often declare a byte for a flag. This interval analysis (Cousot and Cousot, 1977) finds how few bits suffice.
+// It is flow-insensitive, and applies each step whose guard the current intervals do not rule out.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- RealSteps.cpp - From representatives back to a run -----------------===//
+//===- RealSteps.cpp - Undoing symmetry in a counterexample ---------------===//
 
 #include "RealSteps.h"
 

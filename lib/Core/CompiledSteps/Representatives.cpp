@@ -1,4 +1,4 @@
-//===- Representatives.cpp - One packed state for many symmetric ones -----===//
+//===- Representatives.cpp - Representatives of symmetric states ----------===//
 
 #include "Representatives.h"
 

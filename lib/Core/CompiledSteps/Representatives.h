@@ -1,8 +1,8 @@
-//===- Representatives.h - One packed state for many symmetric ones -------===//
+//===- Representatives.h - Representatives of symmetric states ------------===//
 //
-// A symmetry is applied where it makes the state less. With exchanges of neighbors, this sorts the threads by
-// insertion. Fields whose values are never renamed are compared first, so that most exchanges are refused after a few
-// shifts. Threads that differ only in the identities that they hold may be left in more than one order, which costs
+// A symmetry is applied wherever it makes the packed state smaller. With swaps of neighbors, this is an insertion sort
+// of the threads. Fields whose values are never renamed are compared first, so that most swaps are rejected after a few
+// shifts. Threads that differ only in the identities that they hold may end up in more than one order, which costs
 // states but is sound.
 //
 //===----------------------------------------------------------------------===//
@@ -20,14 +20,15 @@
 
 namespace tenon {
 
-/// Threads share it.
+/// Maps states to their representatives. Threads may share one object.
 class Representatives {
 public:
   /// The symmetries must outlive it.
   Representatives(const ProgramSystem &system, const PackedLayout &layout, llvm::ArrayRef<StepSymmetry> symmetries);
 
-  /// Replaces a state by a symmetric one. It appends the numbers of the symmetries that it applies to `log`, if there
-  /// is one. `scratch` has room for three states. Words is the length of a state, or 0 if it is known only at run time.
+  /// Replaces a state by its representative. Appends the numbers of the applied symmetries to `log`, unless that is
+  /// null. `scratch` must have room for three states. `Words` is the length of a state, or 0 if it is known only at run
+  /// time.
   template <unsigned Words> void choose(uint64_t *state, uint64_t *scratch, std::vector<uint32_t> *log) const {
     for (const Unstarted &thread : unstarted)
       if ((state[thread.word] & thread.mask) == thread.bits)
@@ -43,17 +44,17 @@ public:
       }
   }
 
-  /// Makes the image of a state under the symmetry with this number.
+  /// Computes the image of a state under the symmetry with this number.
   void apply(size_t symmetry, const uint64_t *state, uint64_t *image) const {
     shift<0>(moves[symmetry], state, image);
     rename(moves[symmetry], state, image);
   }
 
-  /// What choose() takes if the state is the least already.
+  /// Returns the work of choose() for a state that is already the least.
   Work work() const { return cost; }
 
 private:
-  /// Fields that go the same way.
+  /// Fields that move from one word to another by the same bit rotation.
   struct Shift {
     uint32_t from, to;
     int rotation;
@@ -81,7 +82,7 @@ private:
 
   template <unsigned Words> size_t words() const { return Words ? Words : plain.size(); }
 
-  /// Makes the image, without the fields whose values are renamed.
+  /// Computes the image, without the fields whose values are renamed.
   template <unsigned Words> void shift(const Move &move, const uint64_t *state, uint64_t *image) const {
     for (size_t w = 0; w < words<Words>(); ++w)
       image[w] = state[w] & move.kept[w];
@@ -101,7 +102,7 @@ private:
       set.sort(image);
   }
 
-  /// Compares the bits in `plain`, or else the others.
+  /// Compares the bits in `plain` if `isPlain`, and otherwise the remaining bits.
   template <unsigned Words> std::strong_ordering compare(const uint64_t *a, const uint64_t *b, bool isPlain) const {
     for (size_t w = words<Words>(); w-- > 0;)
       if (uint64_t mask = isPlain ? plain[w] : ~plain[w]; (a[w] ^ b[w]) & mask)
@@ -109,7 +110,7 @@ private:
     return std::strong_ordering::equal;
   }
 
-  /// These two say how often they have applied the symmetry.
+  /// exchange() and rotate() return how often they have applied the symmetry.
   template <unsigned Words> unsigned exchange(const Move &move, uint64_t *state, uint64_t *image) const {
     shift<Words>(move, state, image);
     std::strong_ordering order = compare<Words>(image, state, true);
@@ -129,7 +130,7 @@ private:
         rename(move, last, image);
       std::swap(last, image);
     };
-    // The first round leaves the renamed fields out, which will do unless two rotations are equal without them.
+    // The first pass ignores the renamed fields, which suffices unless two rotations are equal without them.
     for (bool renames = false;; renames = true) {
       std::copy_n(state, words<Words>(), last);
       std::copy_n(state, words<Words>(), least);
@@ -159,7 +160,7 @@ private:
     }
   }
 
-  /// The location of a thread that has not begun. The symmetries do not hold as long as there is one.
+  /// The location of a thread that has not started. The symmetries do not hold while there is such a thread.
   struct Unstarted {
     uint32_t word;
     uint64_t mask, bits;

@@ -1,4 +1,4 @@
-//===- RoutineArrays.cpp - The code of elements --------------------------===//
+//===- RoutineArrays.cpp - Compiling array elements -----------------------===//
 
 #include "RoutineBuilder.h"
 

@@ -1,6 +1,6 @@
-//===- RoutineAssignments.cpp - The code of assignments -------------------===//
+//===- RoutineAssignments.cpp - Compiling assignments ---------------------===//
 //
-// Most assignments to an array change a few elements, for which the others need not be looked at.
+// Most assignments to an array change a few elements, so the code need not touch the others.
 //
 //===----------------------------------------------------------------------===//
 

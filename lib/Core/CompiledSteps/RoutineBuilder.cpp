@@ -1,4 +1,4 @@
-//===- RoutineBuilder.cpp - Routines, and the code of numbers -------------===//
+//===- RoutineBuilder.cpp - Compiling routines and numbers ----------------===//
 
 #include "RoutineBuilder.h"
 

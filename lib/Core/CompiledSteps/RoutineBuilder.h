@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// Each builder makes one routine, and returns its number. The code must have analyzed the terms.
+/// Builds one routine, whose number the build functions return. The PackedCode must have analyzed the terms.
 ///
 /// No two routines share a register other than those of indices and arguments, and a routine calls only those of its
 /// subterms. So the machine needs no frames.
@@ -29,15 +29,15 @@ private:
     std::optional<int64_t> constant;
     Register number = 0;
   };
-  /// The routine or a loop. It has the terms that mention one of its indices, and none of a loop further in.
+  /// The routine or a loop. It holds the terms that mention one of its indices, and no index of an inner loop.
   struct Scope {
     llvm::SmallVector<Term, 1> indices = {};
     llvm::SmallDenseMap<Term, Register, 16> registers{};
   };
 
-  /// A shared term up to this weight is computed in place wherever its value is not known.
+  /// A shared term up to this weight is inlined wherever its value is not known yet.
   static constexpr unsigned LightWeight = 16;
-  /// These facts are about the term that a register belongs to.
+  /// These two give the CodeWriter facts about the term that a register belongs to.
   static CodeWriter::Fact isComputed(Register number) { return 3 * number + 2; }
   static CodeWriter::Fact hasTruth(Register number, bool truth) { return 3 * number + truth; }
 
@@ -59,14 +59,14 @@ private:
   void computeSum(llvm::ArrayRef<Term> summands, Register to);
   std::pair<Term, int64_t> factorsOf(Term term);
 
-  // Conditions (RoutineConditions.cpp). Each goes on where the result is as wanted, and returns the other ways.
+  // Conditions (RoutineConditions.cpp). Each continues where the result is as wanted, and returns the other edges.
   Edges require(Term condition, bool wanted);
   Edges requireOperator(Term condition, bool wanted);
   Edges requireAll(llvm::ArrayRef<Term> conditions, bool wanted);
   Edges requireOrder(TermOp op, Term left, Term right, bool wanted);
   Edges requireBound(TermOp op, Term term, int64_t bound, bool wanted);
   Edges inverted(Edges others);
-  /// Writes `branch(true)` here, and `branch(false)` for the other ways.
+  /// Writes `branch(true)` for the current edges, and `branch(false)` for `others`.
   void fork(Edges others, llvm::function_ref<void(bool)> branch);
 
   // Arrays (RoutineArrays.cpp)

@@ -1,4 +1,4 @@
-//===- RowEvaluator.cpp - Single terms over rows --------------------------===//
+//===- RowEvaluator.cpp - Compiled evaluation of single terms -------------===//
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
 

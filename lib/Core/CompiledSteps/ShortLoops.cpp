@@ -1,4 +1,4 @@
-//===- ShortLoops.cpp - Loops that are quicker without the loop -----------===//
+//===- ShortLoops.cpp - Unrolling short loops -----------------------------===//
 
 #include "ShortLoops.h"
 

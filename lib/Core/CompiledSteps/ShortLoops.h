@@ -1,4 +1,4 @@
-//===- ShortLoops.h - Loops that are quicker without the loop -------------===//
+//===- ShortLoops.h - Unrolling short loops -------------------------------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_SHORTLOOPS_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_SHORTLOOPS_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Writes out the binders of steps that go over a few numbers, and not over a set. Constant indices pick their elements
-/// at once, and instances can share their parts. The terms grow by a small factor at most.
+/// Unrolls the binders of steps that range over a few numbers, and not over a set. Constant indices then select their
+/// elements directly, and instances can share subterms. The terms grow by at most a small factor.
 class ShortLoopUnroller {
 public:
   explicit ShortLoopUnroller(const ProgramSystem &system) : system(system) {}
@@ -17,7 +17,7 @@ public:
 
 private:
   Term unrolled(Term term);
-  /// The term with its binders written out, or null if one of them is not short.
+  /// Returns the term with its binders unrolled, or null if one of them is not short.
   Term writtenOut(Term binder);
 
   const ProgramSystem &system;

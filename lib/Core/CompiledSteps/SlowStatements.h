@@ -1,4 +1,4 @@
-//===- SlowStatements.h - The statement that takes most of a search -------===//
+//===- SlowStatements.h - Finding the statement that dominates a search ---===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_SLOWSTATEMENTS_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_SLOWSTATEMENTS_H
@@ -9,10 +9,11 @@
 
 namespace tenon {
 
-/// Adds up the work of the steps that take long in a single state, and tells Activity if one statement has most of all.
+/// Sums the work of the steps that are slow in a single state, and tells Activity if one statement takes more than half
+/// of all work.
 class SlowStatements {
 public:
-  /// A step that takes less is not worth a look-up.
+  /// A step that takes less work is not worth recording.
   static constexpr Work LeastWork = 20'000;
 
   void add(llvm::SMLoc statement, Work work) { byStatement[statement.getPointer()] += work; }

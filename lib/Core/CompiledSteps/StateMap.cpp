@@ -1,4 +1,4 @@
-//===- StateMap.cpp - Guesses at a symmetry of data -----------------------===//
+//===- StateMap.cpp - Candidate symmetries of data ------------------------===//
 
 #include "StateMap.h"
 

@@ -1,8 +1,8 @@
-//===- StateMap.h - Guesses at a symmetry of data -------------------------===//
+//===- StateMap.h - Candidate symmetries of data --------------------------===//
 //
-// A guess says where the components go, and what becomes of the identities in each variable. There are two sources of
-// guesses, and SymmetryProof trusts neither. The constants of steps show identities in plain numbers, also where an
-// index is computed. The declared types show them within records and containers.
+// A guess says where the components go, and how the thread identities in each variable change. There are two sources of
+// guesses, and SymmetryProof trusts neither. The constants of steps reveal identities in plain numbers, even where an
+// index is computed. The declared types reveal them within records and containers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,38 +18,40 @@
 
 namespace tenon {
 
-/// A map of states. It permutes identities within each variable, sorts its sets again, and moves it to its target.
+/// A mapping of states. It permutes the identities within each variable, re-sorts its sets, and moves it to its target.
 struct StateMap {
   struct Site {
     size_t unknown; ///< The change takes place if the wire with this number is true.
     SiteChange change;
   };
   std::vector<StepSymmetry::Image> places; ///< As in a PlaceMatch.
-  std::vector<size_t> targets = {};        ///< By declared variable, as are the sites.
+  std::vector<size_t> targets = {}; ///< The target of each declared variable. `sites` is indexed alike.
   std::vector<std::vector<Site>> sites = {};
 };
 
-/// What is known of a system before any guess.
+/// The data about a system that all guesses at its symmetries share.
 struct SymmetrySubject {
   /// The arguments must outlive it.
   SymmetrySubject(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions);
 
-  /// A map that moves each variable with its component, and has no sites yet. There is none if the variables differ.
+  /// Returns a map that moves each variable with its component and has no sites yet, or nullopt if the variables
+  /// differ.
   std::optional<StateMap> mapFor(std::vector<StepSymmetry::Image> images) const;
-  /// The images of the slots, with the sites whose unknowns are not 0 in `guess`. There are none if the map does not
-  /// keep what PlaceProof::keepsPlaces() asks for.
+  /// Returns the images of the slots, using the sites whose unknowns are not 0 in `guess`. Returns nullopt if the map
+  /// fails PlaceProof::keepsPlaces().
   std::optional<StepSymmetry> imagesUnder(const StateMap &map, llvm::ArrayRef<uint32_t> guess) const;
-  /// The names of threads that change places, as in "A and B" or "A, B, C".
+  /// Returns the names of the threads in a cycle of the permutation, as in "A and B" or "A, B, C".
   std::string namesOf(llvm::ArrayRef<uint32_t> cycle) const;
 
-  /// The values of a slot with more are never renamed.
+  /// The values of a slot are never renamed if it has more than this many.
   static constexpr uint64_t MaxRenamedValues = 1024;
 
   const ProgramSystem &system;
   const StepPlan &plan;
   const StepSlots &slots;
-  /// Threads are started one after the other, so they are alike only once all have begun. Representatives applies no
-  /// symmetry before that, and their first steps need no counterparts. Here these do nothing.
+  /// The steps, with the first steps of spawned threads made into no-ops. Threads are started one after the other, so
+  /// they are alike only once all have started. Representatives applies no symmetry before that, so those steps need no
+  /// counterparts.
   const std::vector<StaticStep> steps;
   const DeclaredData data;
   const PlaceProof places;
@@ -57,20 +59,22 @@ struct SymmetrySubject {
   std::vector<std::vector<size_t>> owned;
 };
 
-/// Symmetries that are guessed from the constants of steps, and proved. The steps must have no binders or choices.
+/// Returns the symmetries that are guessed from the constants of steps, and proved. The steps must have no binders or
+/// choices.
 std::vector<StepSymmetry> symmetriesByConstants(const SymmetrySubject &subject, const Budget &budget);
 
 /// The components that are copies of one text.
 using ThreadFamily = std::vector<uint32_t>;
 
-/// Symmetries that are guessed from the types of variables, and proved. It appends why other copies are not exchanged.
+/// Returns the symmetries that are guessed from the types of variables, and proved. Appends to `failures` why other
+/// copies are not interchangeable.
 std::vector<StepSymmetry> symmetriesByTypes(const SymmetrySubject &subject, llvm::ArrayRef<ThreadFamily> families,
                                             std::vector<Asymmetry> &failures, const Budget &budget);
 
-/// The classes of components that the symmetries map to each other.
+/// Returns the classes of components that the symmetries map to each other.
 llvm::IntEqClasses orbitsUnder(const ProgramSystem &system, llvm::ArrayRef<StepSymmetry> symmetries);
 
-/// Whether the program has a step of this statement.
+/// Returns true if the program has a step of this statement.
 bool hasStatementAt(const Program &program, llvm::SMRange wanted);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- SteeredWalks.cpp - Walks toward the unseen -------------------------===//
+//===- SteeredWalks.cpp - Novelty-guided random walks ---------------------===//
 
 #include "tenon/Core/CompiledSteps/SteeredWalks.h"
 

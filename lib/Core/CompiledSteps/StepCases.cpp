@@ -1,4 +1,4 @@
-//===- StepCases.cpp - The values of a term, case by case -----------------===//
+//===- StepCases.cpp - Evaluating terms by case splitting -----------------===//
 
 #include "StepCases.h"
 

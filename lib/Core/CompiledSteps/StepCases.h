@@ -1,4 +1,4 @@
-//===- StepCases.h - The values of a term, case by case -------------------===//
+//===- StepCases.h - Evaluating terms by case splitting -------------------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPCASES_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_STEPCASES_H
@@ -7,15 +7,16 @@
 
 namespace tenon {
 
-/// Computes the terms of a step where only some slots have values, and splits on the others as needed. The slots of the
-/// step's inputs follow those of the system. It only guides guesses, so it leaves out what is too hard.
+/// Evaluates the terms of a step where only some slots have values, and splits on the others as needed. The slots of
+/// the step's inputs follow those of the system. The results only guide guesses at symmetries, so hard cases are
+/// skipped.
 class StepCases {
 public:
   /// A slot with more values is not split.
   static constexpr uint64_t MaxCases = 64;
   /// A slot and its value.
   using Case = std::pair<unsigned, int64_t>;
-  /// A truth value, and whether it holds.
+  /// A Boolean term, and the value that it must have.
   using Condition = std::pair<Term, bool>;
   using Visitor = llvm::function_ref<void(int64_t value, llvm::ArrayRef<Case> cases)>;
 
@@ -23,15 +24,15 @@ public:
   StepCases(const StepSlots &numbers, llvm::ArrayRef<SmallDomain> all, const StaticStep &given)
       : slots(numbers), domains(all), step(given) {}
 
-  /// Visits each value of a scalar with the cases that lead to it, except where a condition is plainly not met.
+  /// Visits each value of a scalar with the cases that lead to it, except where a condition clearly fails.
   void forEachCase(Term term, llvm::ArrayRef<Condition> conditions, Visitor visit);
-  /// The different values of a scalar in the order of the cases, if it depends on one slot at most.
+  /// Returns the distinct values of a scalar in the order of the cases, if it depends on at most one slot.
   llvm::SmallVector<int64_t, 4> valuesOf(Term term);
 
-  uint64_t work = 0; ///< It grows with each term that is visited.
+  uint64_t work = 0; ///< Counts the visited terms.
 
 private:
-  /// A number, or else a slot that it waits for, if one can be split.
+  /// A number, or else a slot to split on next, if there is one.
   struct Value {
     std::optional<int64_t> number = {};
     std::optional<unsigned> awaited = {};
@@ -49,10 +50,10 @@ private:
   llvm::ArrayRef<SmallDomain> domains;
   const StaticStep &step;
   llvm::SmallVector<Case, 4> path;
-  /// Sets of variables have the bit `id % 64` for each member. This one has those whose slots may have been split.
+  /// The variables whose slots may have been split. Such sets have the bit `id % 64` for each member.
   uint64_t asked = 0;
   llvm::SmallDenseMap<Term, uint64_t, 16> mentioned;
-  Values anywhere, here; ///< Of the terms that do not depend on the path, and of the others.
+  Values anywhere, here; ///< The cached values of the terms that do not depend on `path`, and of those that do.
 };
 
 } // namespace tenon

@@ -1,7 +1,7 @@
-//===- StepMemo.h - What some rules have done before ------------*- C++ -*-===//
+//===- StepMemo.h - A cache of the outcomes of rules ----------------------===//
 //
-// The outcomes of rules depend only on the bits that they touch, and those take far fewer values than whole states do.
-// The bits are learned from the runs: when one touches more, the table starts afresh with a wider mask.
+// The outcomes of rules depend only on the bits that they touch, which take far fewer values than whole states do.
+// These bits are learned from the runs: when a run touches more, the table starts afresh with a wider mask.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,14 +15,14 @@
 
 namespace tenon {
 
-/// Words is the length of a state, or 0 if it is known only at run time.
+/// The cache for one group of rules. `Words` is the length of a state, or 0 if it is known only at run time.
 template <unsigned Words> class StepMemo : public RuleGroup {
 public:
   StepMemo(llvm::ArrayRef<uint32_t> own, size_t length) : RuleGroup(own), wordCount(length), touched(length) {
     clear();
   }
 
-  /// Says whether the outcomes are known.
+  /// Looks up the outcomes for a state, and returns true if they are cached.
   LLVM_ATTRIBUTE_ALWAYS_INLINE bool find(const uint64_t *state, StepOutcomes &outcomes) {
     ++lookUps;
     uint64_t head = headOf(state);
@@ -31,14 +31,14 @@ public:
     return head != 0;
   }
 
-  /// The state must not be known.
+  /// Caches the outcomes for a state, which must not be cached yet.
   void add(const uint64_t *state, llvm::ArrayRef<uint64_t> footprint, StepOutcomes outcomes) {
     size_t length = outcomes.count * (words() + 1);
     if (outcomes.count > MaxCount || outcomes.actions > MaxCount || (results.size() + length) >> (64 - 2 * CountBits))
       return;
     if (touched.add(footprint))
       clear();
-    // A collision costs a wrong guess of the processor, which a small table can afford to avoid.
+    // A collision costs a branch misprediction, so a small table is kept sparse.
     if (++entries * (lastSlot < SmallTable ? 8 : 3) > lastSlot)
       grow();
     put(touched.keyOf(state).data(),
@@ -46,7 +46,7 @@ public:
     results.insert(results.end(), outcomes.data, outcomes.data + length);
   }
 
-  /// Forgets all but the mask.
+  /// Drops all entries, but keeps the mask.
   void clear() {
     layOut(2);
     results = std::vector<uint64_t>(1); // So no head is 0.
@@ -55,22 +55,22 @@ public:
 
   size_t size() const { return entries; }
   size_t bytes() const { return (table.capacity() + results.capacity()) * sizeof(uint64_t); }
-  /// Whether the look-ups since the last clear() have saved more than they and the entries have cost.
+  /// Returns true if the lookups since the last clear() have saved more than they and the entries have cost.
   bool pays() const {
     constexpr Work WorkOfEntry = 100, SpeedOfMachineCode = 2;
     return (lookUps - std::min(lookUps, entries)) * workOfRun() / SpeedOfMachineCode >
            lookUps * WorkOfLookUp * (keyWords() + 1) + entries * WorkOfEntry;
   }
-  /// Then each look-up costs about as much as a quick rule.
+  /// Returns true if the keys are so long that a lookup costs about as much as a fast rule.
   bool hasLongKeys() const { return keyWords() > 4; }
-  /// Whether more than one in so many look-ups has made an entry.
+  /// Returns true if more than one in `count` lookups has created an entry.
   bool missesOneIn(unsigned count) const { return entries * count > lookUps; }
   Work workOfRun() const { return work / std::max<uint64_t>(runs, 1); }
 
   static constexpr Work WorkOfLookUp = 10;
   bool isGivenUp = false;
-  uint64_t runs = 0; ///< How often the rules had to run because the outcomes were not known.
-  Work work = 0;     ///< Of these runs.
+  uint64_t runs = 0; ///< How often the rules had to run after a cache miss.
+  Work work = 0; ///< The work of those runs.
 
 private:
   static constexpr unsigned CountBits = 20, SmallTable = 1000;
@@ -98,7 +98,7 @@ private:
       hash = (llvm::rotl(hash, 32) ^ key[w]) * GoldenRatio;
     return (hash ^ hash >> 32) * GoldenRatio >> shift;
   }
-  /// The slot with this key, or else the empty one where it belongs.
+  /// Returns the slot with this key, or else the empty slot where it belongs.
   LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t *slotOf(const uint64_t *key, size_t length) {
     for (size_t at = homeOf(key, length);; at = (at + 1) & lastSlot) {
       uint64_t *slot = table.data() + at * (length + 1), difference = 0;
@@ -124,7 +124,7 @@ private:
 
   size_t wordCount;
   BitSelection<Words> touched;
-  /// Each slot has a key and a head, which has the position in `results` and the two counts.
+  /// The hash table. Each slot has a key and a head word, which packs the position in `results` and the two counts.
   std::vector<uint64_t> table;
   std::vector<uint64_t> results;
   uint64_t lastSlot = 0, entries = 0, lookUps = 0;

@@ -1,4 +1,4 @@
-//===- StepPlan.cpp - Passes before a search of states --------------------===//
+//===- StepPlan.cpp - Reductions for explicit-state search ----------------===//
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 

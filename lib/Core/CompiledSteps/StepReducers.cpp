@@ -1,4 +1,4 @@
-//===- StepReducers.cpp - The reductions that a search applies to each state ===//
+//===- StepReducers.cpp - The reductions applied to each state ------------===//
 
 #include "StepReducers.h"
 

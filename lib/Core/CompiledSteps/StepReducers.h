@@ -1,4 +1,4 @@
-//===- StepReducers.h - The reductions that a search applies to each state ===//
+//===- StepReducers.h - The reductions applied to each state --------------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPREDUCERS_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_STEPREDUCERS_H
@@ -9,15 +9,15 @@
 
 namespace tenon {
 
-/// Threads share it.
+/// The persistent sets and symmetries of a search. Threads share one object.
 struct StepReducers {
-  /// It decides whether persistent sets pay, by a few seeded walks.
+  /// Decides by a few seeded random walks whether persistent sets pay.
   explicit StepReducers(StepTable &table);
 
   std::optional<StepFacts> facts;
   std::optional<Representatives> representatives;
-  /// Whether representatives may be chosen also where steps were postponed. They must not turn the steps that cannot go
-  /// on for ever into others.
+  /// True if representatives may also be chosen where steps were postponed. This requires that symmetries map the steps
+  /// that cannot repeat forever only to such steps.
   bool representsAll = false;
 };
 

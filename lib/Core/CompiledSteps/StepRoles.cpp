@@ -1,4 +1,4 @@
-//===- StepRoles.cpp - Symmetries that keep what threads do ---------------===//
+//===- StepRoles.cpp - Symmetries that preserve the roles of threads ------===//
 //
 // For safety, a step and its counterpart only need the same effect. Whether a thread is stuck also depends on whether
 // its steps are actions, writes, crashes or spurious wakeups.

@@ -8,17 +8,17 @@
 
 namespace tenon {
 
-/// What some rules do in one state. Each outcome is a word with its action and PackedStep::wakes above it, and then the
-/// bits in which the successor differs.
+/// The outcomes of some rules in one state. Each outcome is a head word, with the action in its low bits and
+/// PackedStep::wakes above, followed by the XOR of the state and the successor.
 struct StepOutcomes {
   const uint64_t *data = nullptr;
   uint32_t count = 0;
-  uint32_t actions = 0; ///< The number of steps, also of those that are not enabled. Actions count from 0.
+  uint32_t actions = 0; ///< The number of steps, including disabled ones. Actions count from 0.
 };
 
-/// The exclusive or of two vectors. The result may be the first.
+/// Computes the XOR of two vectors. `result` may be `vector`.
 inline void flipBits(const uint64_t *vector, const uint64_t *bits, size_t words, uint64_t *result) {
-  // Compilers make one instruction for each pair.
+  // Compilers emit one vector instruction for each pair of words.
   for (size_t w = 1; w < words; w += 2) {
     uint64_t first = vector[w - 1] ^ bits[w - 1], second = vector[w] ^ bits[w];
     result[w - 1] = first;
@@ -28,8 +28,8 @@ inline void flipBits(const uint64_t *vector, const uint64_t *bits, size_t words,
     result[words - 1] = vector[words - 1] ^ bits[words - 1];
 }
 
-/// Rules of one station that run together. Once they have done so often, a StepRunner compiles neighbors to one
-/// routine, and later to machine code .
+/// Rules of one StepTable::Station that run together. Once they have run often, a StepRunner fuses adjacent rules into
+/// one routine, and later translates that to machine code.
 class RuleGroup {
 public:
   explicit RuleGroup(llvm::ArrayRef<uint32_t> members) : rules(members) {}
@@ -41,10 +41,10 @@ private:
   struct Part {
     llvm::ArrayRef<uint32_t> rules;
     std::vector<const PackedStep *> steps = {};
-    std::shared_ptr<PackedCode> code = {}; ///< Without it, the steps run one by one.
+    std::shared_ptr<PackedCode> code = {}; ///< The fused code. If it is null, the steps run one by one.
     uint32_t routine = 0;
-    bool omitsFailures = false; ///< The routine gives up in a state in which a step fails.
-    /// If the steps have choices, the routine runs for each row of values that these conditions leave.
+    bool omitsFailures = false; ///< True if the routine gives up in a state in which a step fails.
+    /// If the steps have choices, the routine runs for each combination of values that these conditions allow.
     std::vector<PackedCode::Root> commonGuards = {};
     llvm::SmallVector<PackedStep::Choice, 1> choices = {};
   };
@@ -56,11 +56,11 @@ private:
   bool isWatched = false;
 };
 
-/// Each thread needs its own.
+/// Runs compiled steps on packed states. Each thread needs its own runner.
 class StepRunner {
 public:
   using Trail = llvm::SmallVector<const PackedStep *, 2>;
-  /// The most eager steps that follow each other without a stored state.
+  /// The greatest number of consecutive eager steps without a stored state.
   static constexpr unsigned MaxChain = 1000;
 
   StepRunner(StepTable &steps, bool records)
@@ -69,34 +69,34 @@ public:
     machine.isIncomplete = &steps.isIncomplete;
   }
 
-  /// The outcomes of the rules, with the local eager steps that follow. With a station, there are none unless it is
-  /// eager. They are good until the next call.
+  /// Returns the outcomes of the rules, each followed by the local eager steps that come next. If a station is given,
+  /// there are none unless it is eager. The result is valid until the next call.
   StepOutcomes run(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state);
   StepOutcomes run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state, bool needsFootprint);
-  /// The same for the step from the zero vector.
+  /// Like run(), for the step from the zero vector to the initial states.
   StepOutcomes start(const uint64_t *zero);
-  /// Any state that has these bits as in the last run() has the same outcomes.
+  /// Returns the bits that the last run() has touched. Any state that agrees in them has the same outcomes.
   llvm::ArrayRef<uint64_t> footprint() const { return machine.touched; }
-  /// What it has done since the last call.
+  /// Returns the work done since the last call.
   Work takeWork() {
     slow.count(machine.work);
     return std::exchange(machine.work, 0);
   }
-  /// If it records, these are the steps of an outcome.
+  /// Returns the steps of an outcome, if the runner records them.
   const Trail &trail(size_t outcome) const { return trails[outcome]; }
 
-  /// The name of a named step after which these symmetries were applied.
+  /// Returns the action for a named step after which these symmetries were applied.
   Action nameWithImages(Action plain, llvm::ArrayRef<uint32_t> symmetries);
 
   enum class Result { Disabled, Taken, Failed };
 
   Result takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state, uint64_t *after);
-  /// Whether a condition of a step holds.
+  /// Returns true if a condition of a step holds.
   bool holds(const PackedStep &step, PackedCode::Root condition, const int64_t *inputs, const uint64_t *state);
-  /// Whether the guard of a step holds. It is evaluated only if the last call with this `slot`, a small number, had
-  /// another step, or a state that differs in a bit which the guard has read.
+  /// Returns true if the guard of a step holds. The result is cached in `slot`, a small number, and reused while the
+  /// step and the bits that the guard has read are the same.
   bool guardHolds(const PackedStep &step, uint32_t slot, const uint64_t *state);
-  /// There are none unless the partners of the rule are ready.
+  /// Returns the steps of a rule, or nothing unless its partners are ready.
   llvm::ArrayRef<PackedStep> stepsOf(uint32_t rule, const uint64_t *state);
   /// Rows with a value for each choice of a step. Without choices, there is one empty row.
   struct Chosen {
@@ -107,21 +107,22 @@ public:
       return llvm::ArrayRef(values).slice(number * step.choices.size(), step.choices.size());
     }
   };
-  /// Lists in ascending order the rows with which the filter of a step may hold.
+  /// Lists in ascending order the rows with which PackedStep::filter may hold.
   void listChoices(const PackedStep &step, const uint64_t *state, Chosen &rows);
-  /// The numbers of all inputs, which are good until the next call. What the environment sends is counted by `sending`,
-  /// in the order of CompiledSteps::runAlong().
+  /// Returns the scalars of all inputs, valid until the next call. `sending` is the index of what the environment
+  /// sends, in the order of CompiledSteps::runAlong().
   const int64_t *inputsOf(const PackedStep &step, uint64_t sending, llvm::ArrayRef<int64_t> chosenValues);
 
 private:
-  /// Here an outcome has the successor itself.
+  /// Outcomes under construction, which hold the successor itself and not its XOR with the state.
   struct Found {
-    size_t enough; ///< The steps behind so many outcomes need not be tried.
+    size_t enough; ///< Once there are this many outcomes, the remaining steps need not be tried.
     std::vector<uint64_t> data = {};
     std::vector<const PackedStep *> steps = {};
   };
 
-  /// A step that receives values cannot be fused. Once it has run for long, it gets a copy of its code to translate.
+  /// A step that receives values cannot be fused. Once it has run for long, it gets a private copy of its code for JIT
+  /// compilation.
   struct OwnCode {
     Work work = 0;
     std::unique_ptr<PackedCode> copy;
@@ -138,12 +139,12 @@ private:
   bool begin(const StepTable::Station *eager, const uint64_t *state, Found &into);
   std::vector<RuleGroup::Part> fuse(llvm::ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles);
   void compile(RuleGroup::Part &part, const uint64_t *state);
-  /// The same rules with a routine that omits no failures. It is compiled when it is first needed.
+  /// Returns the same rules with a routine that omits no failures, which is compiled on first use.
   const RuleGroup::Part &withFailures(const RuleGroup::Part &part, const uint64_t *state);
   bool runCommands(const RuleGroup::Part &part, uint32_t action, Found &into);
   bool runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, Found &into);
   llvm::ArrayRef<RuleGroup::Part> partsOf(RuleGroup &group, const uint64_t *state);
-  /// These two get the action of their first step, and return the one behind their last.
+  /// These overloads take the action of their first step, and return the action after their last.
   uint32_t collect(llvm::ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, Found &into);
   uint32_t collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into);
   uint32_t collectExactly(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into);
@@ -165,15 +166,16 @@ private:
   PackedMachine machine;
   size_t words;
   bool keepsTrails;
-  /// The nodes of a tree for each rule, whose root has its number. A path lists the locations that matter.
+  /// The compiled steps at the nodes of a trie for each rule. The root has the rule's number, and a path lists the
+  /// locations that matter.
   std::vector<const std::vector<PackedStep> *> known;
   llvm::DenseMap<uint64_t, uint32_t> children;
-  llvm::StringMap<Action> names; ///< It spares the lock of the table.
+  llvm::StringMap<Action> names; ///< A local cache of StepTable::named, which avoids its lock.
   std::vector<KnownGuard> guards;
   llvm::DenseMap<const PackedStep *, OwnCode> ownCodes;
-  /// By their rules and the location of the monitor.
+  /// The fused bundles, by their rules and the location of the monitor.
   std::map<std::pair<std::vector<uint32_t>, int64_t>, RuleGroup::Part> bundles;
-  /// By the code of a bundle that omits them.
+  /// The results of withFailures(), by the code of the bundle that omits the failures.
   std::map<const PackedCode *, RuleGroup::Part> partsWithFailures;
   SlowStatements slow;
   bool isEager = false;

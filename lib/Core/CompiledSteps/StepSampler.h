@@ -1,4 +1,4 @@
-//===- StepSampler.h - Some successors of a state, at random --------------===//
+//===- StepSampler.h - Sampling the successors of a state -----------------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPSAMPLER_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_STEPSAMPLER_H
@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// Each generator of CompiledSteps is one of these.
+/// A generator that can also sample. Every generator of CompiledSteps is one.
 class StepSampler : public NextState::Generator {
 public:
   /// Like expand(), but it begins with rules that `random` selects, and may stop once a successor differs from the

@@ -1,6 +1,6 @@
 //===- StepTable.h - The steps of a system, compiled on demand --*- C++ -*-===//
 //
-// The steps of a rule (SystemRules.h) are compiled once for each combination of locations that turns up.
+// The steps of a rule (SystemRules.h) are compiled once for each combination of locations that occurs.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,30 +25,30 @@
 
 namespace tenon {
 
-/// A SystemStep, for every place where its movers are at the same locations.
+/// A compiled SystemStep, valid at every place where its movers have the same locations.
 struct PackedStep {
   PackedStep(const PackedLayout &layout, SystemStep from) : source(std::move(from)), code(layout, source.inputs) {}
 
-  /// The inputs without the choices.
+  /// Returns the inputs without the choices.
   llvm::ArrayRef<StepInput> received() const { return llvm::ArrayRef(source.inputs).drop_back(choices.size()); }
-  /// Compiles the search for the values of a choice with which the filter may hold.
+  /// Compiles the scan for the values of a choice with which the filter may hold.
   uint32_t addScan(size_t choice, PackedCode &into) const;
 
   SystemStep source;
   PackedCode code;
-  PackedCode::Root guard, filter; ///< The filter is the part of the guard that is about the inputs.
+  PackedCode::Root guard, filter; ///< The filter is the part of the guard that mentions the inputs.
   std::vector<std::pair<VariableId, PackedCode::Root>> updates;
-  llvm::SmallVector<uint64_t, 4> cleared, raised;              ///< The bits of dead variables and of new locations.
-  llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< Of the components that go elsewhere.
-  llvm::SmallVector<uint32_t, 2> goOn;                         ///< These may have eager local steps next.
+  /// The bits to clear and to set, for dead variables and new locations.
+  llvm::SmallVector<uint64_t, 4> cleared, raised;
+  llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< The new locations of the components that move.
+  llvm::SmallVector<uint32_t, 2> goOn; ///< The components that may have eager local steps next.
   uint32_t wakes = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
-  llvm::SmallVector<PackedCode::Root, 1> message;    ///< It is compiled only if steps are named.
-  std::vector<std::vector<PackedCode::Root>> duties; ///< So are the values of these.
-  PackedCode::Root overwrites;                       ///< So is this, if the source has it.
-  llvm::SmallVector<uint64_t, 4> bitsOfReader;       ///< A change of these is a NamedStep::changesReader.
-  std::vector<DataType> partsInColumns;              ///< Those of the message, if it passes in columns.
-  /// For the step to the initial states, this says where each number of its inputs stands in
-  /// ProgramSystem::initialRows.
+  llvm::SmallVector<PackedCode::Root, 1> message; ///< Compiled only if steps are named.
+  std::vector<std::vector<PackedCode::Root>> duties; ///< The values of each duty, compiled only if steps are named.
+  PackedCode::Root overwrites; ///< SystemStep::overwrites, if any, compiled only if steps are named.
+  llvm::SmallVector<uint64_t, 4> bitsOfReader; ///< The bits whose change sets NamedStep::changesReader.
+  std::vector<DataType> partsInColumns; ///< The types of the message's parts, if it passes in columns.
+  /// For the step to the initial states, the column in ProgramSystem::initialRows of each scalar of its inputs.
   std::vector<std::optional<uint32_t>> columns;
   /// An input that a mover chooses.
   struct Choice {
@@ -56,35 +56,35 @@ struct PackedStep {
     SmallDomain values;
   };
   llvm::SmallVector<Choice, 1> choices;
-  uint64_t inputCount = 1; ///< The environment has so many rows of values to send.
+  uint64_t inputCount = 1; ///< The number of combinations of values that the environment can send.
   bool fails = false;
-  bool hasCode = false; ///< Until then, its roots have only their terms.
+  bool hasCode = false; ///< False while the step is not compiled, and its roots have only their terms.
 };
 
-/// The operands of a condition that is a conjunction, or else that condition, if there is one.
+/// Returns the operands of a conjunction, or else the condition itself, or nothing if it is null.
 inline llvm::ArrayRef<Term> conjunctsOf(const PackedCode::Root &condition) {
   if (!condition.term)
     return {};
   return condition.term->op() == TermOp::And ? condition.term->operands() : llvm::ArrayRef(condition.term);
 }
 
-/// The conjuncts of the guard and the filter of a step, apart from the `given` ones.
+/// Returns the conjuncts of a step's guard and filter, except the `given` ones.
 llvm::SmallVector<Term, 2> conjunctsBeyond(const PackedStep &step, llvm::ArrayRef<Term> given);
 
-/// Threads share it.
+/// The compiled steps of a system. Threads share one table.
 class StepTable {
 public:
   using Partner = SystemRule::Partner;
-  /// It has the number of its SystemRule, and lacks the partners that have only one location and are ready there.
+  /// A SystemRule with the same index, without the partners that have only one location and are ready there.
   struct Rule : SystemRule {
-    /// The branches of one `choose`, and the many ways through one statement, have most of their terms in common. They
-    /// are compiled together, and all have the number of the first one here.
+    /// The index of the first rule of its bundle. A bundle is the branches of one `choose`, or the many paths through
+    /// one statement. They share most of their terms, and are compiled together.
     std::optional<uint32_t> bundle = {};
   };
-  /// What one component can do at one location.
+  /// One location of one component, with the rules that apply there.
   struct Station {
     std::vector<uint32_t> rules; ///< In the order of stepsFrom().
-    std::vector<uint32_t> eager; ///< The rules of its safe transitions. A buffer leads those that it is read by.
+    std::vector<uint32_t> eager; ///< The rules of its safe transitions. Those that read a buffer are led by the buffer.
     std::optional<PackedCode> code;
     PackedCode::Root isEager;
     bool isLocal = false;
@@ -92,7 +92,7 @@ public:
 
   StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation);
 
-  /// The number in `stations` of the location that a component has in a state.
+  /// Returns the index in `stations` of a component's location in a state.
   LLVM_ATTRIBUTE_ALWAYS_INLINE size_t stationOf(uint32_t component, const uint64_t *state) const {
     const BitField &field = layout.locations[component];
     return firstStation[component] + ((state[field.word] & field.mask) >> field.shift);
@@ -101,20 +101,20 @@ public:
     return firstStation[component] + static_cast<int32_t>(location) - layout.locations[component].domain.low;
   }
   uint32_t ruleOf(const StaticStep &step) const;
-  /// It takes a lock.
+  /// Returns the compiled form of a step. Takes a lock.
   const PackedStep &compiledOf(const StaticStep &step);
-  /// The steps of a rule whose partners are ready in this state. It takes a lock.
+  /// Returns the steps of a rule whose partners are ready in this state. Takes a lock.
   const std::vector<PackedStep> &stepsOf(uint32_t rule, const uint64_t *state);
-  /// The same for those who only fuse them.
+  /// Like stepsOf(), but does not compile them, for callers that only fuse them.
   const std::vector<PackedStep> &stepsWithoutCode(uint32_t rule, const uint64_t *state);
-  /// What it means that some of several steps fail.
+  /// The condition that at least one of several steps fails.
   struct JointFailure {
-    Term condition;                 ///< It tests once what their guards have in common.
-    llvm::DenseSet<Term> otherwise; ///< These conjuncts of guards hold wherever it does not.
+    Term condition; ///< Factored, so that it tests the common parts of their guards once.
+    llvm::DenseSet<Term> otherwise; ///< Conjuncts of guards that hold wherever `condition` does not.
   };
-  /// It is only about the states in which the `given` conjuncts hold. It takes a lock.
+  /// Returns the joint failure of the steps, for the states in which the `given` conjuncts hold. Takes a lock.
   JointFailure jointFailureOf(llvm::ArrayRef<const PackedStep *> steps, llvm::ArrayRef<Term> given);
-  /// Its inputs are the live variables without initializers.
+  /// Returns the step to the initial states. Its inputs are the live variables without initializers.
   const PackedStep &start() const { return *beginning; }
   bool isLive(const Place &place, VariableId variable) const;
 
@@ -125,9 +125,9 @@ public:
   std::vector<Rule> rules;
   std::vector<Station> stations;
   std::vector<uint32_t> leaders, eagerComponents; ///< The components with rules, and those with eager ones.
-  /// Whether a step violates depends on the whole place, because some locations of components do not accept.
+  /// True if violations depend on the locations of all components, because some of their locations do not accept.
   bool asksWholePlace = false;
-  /// It counts each step once, although each thread makes its own code of it.
+  /// The work of compiling. Each step counts once, although each thread makes its own code for it.
   Work workOfCompiling = 0;
   std::atomic<bool> isIncomplete = false, hasSeenCut = false;
   /// The bits of a state that some step has changed. The step to the initial states does not count.

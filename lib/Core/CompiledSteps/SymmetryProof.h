@@ -7,9 +7,9 @@
 // (PlaceProof.h), a state and its image are bisimilar, and a search may take one for the other (Ip and Dill, "Better
 // verification through symmetry", 1996). The initial state need not be its own image.
 //
-// The proof is about all states in which the variables have values of their types, whether or not a run reaches them.
-// It relies on steps to store only such values. If no step needs the members of sets in their order (OrderMarks.h), the
-// proof is about all orders, and so it never has to sort.
+// The proof covers all states in which the variables have values of their types, reachable or not. It relies on steps
+// to store only such values. If no step needs the members of sets in order (OrderMarks.h), the proof covers all orders,
+// and so never has to sort.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,29 +26,29 @@ namespace tenon {
 class SymmetryProof {
 public:
   using Wire = Circuit::Wire;
-  /// What a statement demands of the unknowns in one state.
+  /// A constraint on the unknowns of a guess, which one statement imposes in one state.
   struct Demand {
     llvm::SMRange statement;
     Wire wire;
-    /// The state may not exist, because it rests on opaque numbers. Then no guess meets the demand.
+    /// True if the state may not exist, because it depends on opaque numbers. No guess meets the constraint then.
     bool isInDoubt = false;
   };
 
-  /// So much work is enough for all proofs of one circuit.
+  /// The work limit for all proofs on one circuit.
   static constexpr Work MaxWork = 10'000 * WorkPerMillisecond;
 
   /// The arguments must outlive it.
   SymmetryProof(const SymmetrySubject &given, Circuit &owner);
 
-  /// Whether the map, with all its sites, takes values of the declared types to such values, and is a symmetry. It must
-  /// change no sorted set.
+  /// Returns true if the map, with all its sites, preserves the declared types and is a symmetry. The map must change
+  /// no sorted set.
   bool proves(const StateMap &map);
-  /// A demand on the wires `unknowns` that the constants `guess` do not meet. If there is none, and the circuit has not
-  /// given up, the steps keep the map. That must take values of the declared types to such values.
+  /// Returns a constraint on the wires `unknowns` that the constants `guess` violate. If there is none, and the circuit
+  /// has not given up, the map is a symmetry of the steps. The map must preserve the declared types.
   std::optional<Demand> refute(const StateMap &map, llvm::ArrayRef<Wire> guess, llvm::ArrayRef<Wire> unknowns);
-  /// StepSymmetry::counterparts of the map that it has just proved.
+  /// Returns StepSymmetry::counterparts for the map that was proved last.
   const StepSymmetry::Counterparts &counterpartsOfSteps() const { return matches; }
-  /// The statement that it has looked at last.
+  /// Returns the statement that the proof has examined last.
   llvm::SMRange statement() const { return groups[current].statement; }
 
 private:
@@ -58,7 +58,7 @@ private:
     const StaticStep *step;
     llvm::SmallVector<Circuit::Number, 4> inputs;
     Wire guard;
-    CircuitState after = {}; ///< It is computed on demand.
+    CircuitState after = {}; ///< Computed on demand.
   };
   /// The steps of one statement with one movement.
   struct Group {
@@ -85,7 +85,7 @@ private:
   Wire isWellFormed(const CircuitState &state);
   void change(CircuitState &state, const SiteChange &site, Wire condition);
   void sortSet(CircuitState &state, const StepSymmetry::SortedSet &set);
-  /// It leaves the flat sets unsorted.
+  /// Returns the image of a state, with its flat sets left unsorted.
   CircuitState imageOf(CircuitState state, const Mapped &mapped);
   Wire isSubset(const CircuitState &a, const CircuitState &b, const StepSymmetry::SortedSet &set);
   Wire hasSamePlaces(const CircuitState &a, const CircuitState &b, const StepSymmetry::SortedSet &set);
@@ -109,14 +109,14 @@ private:
   Circuit &circuit;
   bool sorts;
   const std::map<VariableId, std::set<int64_t>> meaningful;
-  /// The values that the state of `own` tells apart in the slots that have too many to list them all.
+  /// For each slot with too many values to enumerate, the values that the state of `own` distinguishes.
   std::map<unsigned, std::set<int64_t>> listed;
   std::optional<TermCircuits> own;
   Wire wellFormed = 0;
   StepSymmetry::Counterparts matches;
   std::vector<Group> groups;
   std::map<Movement, std::vector<size_t>> byMovement;
-  size_t current = 0; ///< The next proof begins with the group at which the last one has failed.
+  size_t current = 0; ///< The next proof begins with the group at which the last one failed.
 };
 
 } // namespace tenon

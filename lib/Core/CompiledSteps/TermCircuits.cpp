@@ -1,4 +1,4 @@
-//===- TermCircuits.cpp - The terms of steps as gates ---------------------===//
+//===- TermCircuits.cpp - Translating terms to circuits -------------------===//
 
 #include "TermCircuits.h"
 #include "tenon/Core/Program/OrderMarks.h"

@@ -1,4 +1,4 @@
-//===- TermCircuits.h - The terms of steps as gates -----------------------===//
+//===- TermCircuits.h - Translating terms to circuits ---------------------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_TERMCIRCUITS_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_TERMCIRCUITS_H
@@ -9,36 +9,36 @@
 
 namespace tenon {
 
-/// A number for each slot. Those of the locations mean nothing.
+/// A circuit number for each slot. Those of the locations are meaningless.
 using CircuitState = std::vector<Circuit::Number>;
 
-/// Evaluates terms in one state. Inputs and indices are constants, and a subterm is translated once for each
-/// combination of those that it mentions.
+/// Translates terms to circuits in one symbolic state. Inputs and indices are constants, and a subterm is translated
+/// once for each combination of those that it mentions.
 class TermCircuits {
 public:
   using Number = Circuit::Number;
 
-  /// What is known of the members of a `set<T, N>` (OrderMarks.h).
+  /// What is known about the order of the members of a `set<T, N>` (OrderMarks.h).
   enum class Order {
     Sorted,
     Any,
-    Worst, ///< As with Any, and a quantifier fails if it would in some order.
+    Worst, ///< Like Any, but a quantifier fails if it would in some order.
   };
 
   TermCircuits(Circuit &owner, const StepSlots &numbers, CircuitState given, Order order)
       : state(std::move(given)), order(order), circuit(owner), slots(numbers) {}
 
-  /// A scalar, or an element of an array.
+  /// Translates a scalar, or an element of an array.
   Number of(Term term, int64_t element = 0);
-  /// All elements of an array, or one scalar. It makes gates only for the elements that the term may change.
+  /// Translates all elements of an array, or one scalar. Creates gates only for the elements that the term may change.
   std::vector<Number> elementsOf(Term term);
 
   const CircuitState state;
   const Order order;
   llvm::SmallVector<Number, 4> inputs;
 
-  /// The input without the greatest values, as far as the guard is false for them in this state. A choice from a list
-  /// then goes to the greatest length, and not to the capacity.
+  /// Returns the input without those of its greatest values for which the guard is false in this state. A choice from a
+  /// list then ranges up to the greatest length, and not to the capacity.
   StepInput narrowed(StepInput input, Term guard);
 
 private:
@@ -60,11 +60,11 @@ private:
 
   Circuit &circuit;
   const StepSlots &slots;
-  /// The value of an array that a loop carries, and that of a loop, is a position in `tables`.
+  /// The value of each index. For a loop or a loop-carried array, it is a position in `tables`.
   llvm::SmallDenseMap<Term, Number, 16> indices;
   std::vector<std::vector<Number>> tables;
   llvm::DenseMap<Term, uint64_t> mentioned;
-  llvm::DenseMap<std::pair<uint32_t, Number>, uint32_t> rows; ///< It numbers the rows of values, as a tree.
+  llvm::DenseMap<std::pair<uint32_t, Number>, uint32_t> rows; ///< A trie that numbers the combinations of values.
   llvm::DenseMap<std::pair<Term, uint32_t>, Number> known;
 };
 

@@ -1,4 +1,4 @@
-//===- ValueMatching.cpp - Which values and elements go with threads ------===//
+//===- ValueMatching.cpp - Guessing how a symmetry renames values ---------===//
 
 #include "ValueMatching.h"
 

@@ -1,9 +1,9 @@
-//===- ValueMatching.h - Which values and elements go with threads --------===//
+//===- ValueMatching.h - Guessing how a symmetry renames values -----------===//
 //
-// Numbers that are assigned to each other, compared for equality or used as indices are of one kind. Where a step of
-// one thread has a constant and the like step of another thread has a different one, the first is renamed to the second
-// in all variables and indices of its kind. Thus identities are found without names or declarations, and so are the
-// nodes that each thread owns in a heap.
+// Numbers that are assigned to each other, compared for equality or used as indices are of one *kind*, as in type
+// inference. Where a step of one thread has a constant and the corresponding step of another thread has a different
+// one, the first is renamed to the second in all variables and indices of its kind. This finds thread identities
+// without names or declarations, and also the nodes that each thread owns in a heap.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,19 +24,19 @@ public:
   /// The subject must outlive it.
   explicit ValueMatching(const SymmetrySubject &given);
 
-  /// Guesses what becomes of the variables. All sites have the unknown 0, and no exemptions. There is no guess if the
-  /// variables do not fit each other, or if it would change a sorted set.
+  /// Guesses how the variables are mapped. All sites have the unknown 0, and no exemptions. Returns nullopt if the
+  /// variables do not correspond, or if the map would change a sorted set.
   std::optional<StateMap> extend(const PlaceMatch &match);
 
-  /// The kind of the values of a slot, which may be an input of the step.
+  /// Returns the kind of the values of a slot, which may be an input of the step.
   unsigned kindOfValues(size_t step, unsigned slot) const;
   unsigned kindOfIndices(VariableId array) const { return written.findLeader(2 * array + 1); }
-  /// Links each step to the constants that it stores in variables or compares them with, in the role 0. Those that all
-  /// steps of its statement have are left out, because they identify nobody.
+  /// Links each step, in role 0, to the constants that it stores in variables or compares them with. Constants that all
+  /// steps of its statement have are left out, because they identify no thread.
   std::vector<DataLink> linksToConstants() const;
 
 private:
-  /// The kinds of the values of a term and of its indices are this number and the next.
+  /// A term's values have the kind with this number, and its indices the next one.
   using Kind = unsigned;
   struct Use {
     Kind kind;
@@ -54,7 +54,8 @@ private:
   const ProgramSystem &system = subject.system;
   const StepSlots &slots = subject.slots;
   llvm::ArrayRef<StaticStep> steps = subject.steps;
-  llvm::IntEqClasses written, kinds; ///< As the steps join them, and with the present match.
+  /// The classes of kinds as the steps unify them, and with the current match added.
+  llvm::IntEqClasses written, kinds;
   unsigned kindCount = 0;
   std::vector<std::vector<Use>> uses; ///< By step: the constants, in the order of its terms.
   std::vector<Kind> firstInput;       ///< By step.

@@ -1,4 +1,4 @@
-//===- ViewArchive.h - The states that walks go on from ---------*- C++ -*-===//
+//===- ViewArchive.h - The states that steered walks restart from ---------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_VIEWARCHIVE_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_VIEWARCHIVE_H
@@ -9,13 +9,14 @@
 
 namespace tenon {
 
-/// Keeps the nearest known state for each value of some bits, and the way to it. It begins with the zero vector.
+/// Keeps the shallowest known state for each value of a projection (some bits of a state), and the path to it. The
+/// first entry is the zero vector.
 class ViewArchive {
 public:
   struct Entry {
     uint32_t link = 0, depth = 0;
     uint32_t visits = 0;
-    bool wasStart = false; ///< A walk has begun at the state that is kept now.
+    bool wasStart = false; ///< True if a walk has started at the state that is kept now.
   };
 
   explicit ViewArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), view(words), states(words) {
@@ -29,17 +30,18 @@ public:
     return states.size() * sizeof(uint64_t) + size() * sizeof(Entry) + links.size() * sizeof(Link);
   }
 
-  /// A hash of what the view shows of a state.
+  /// Returns a hash of the projection of a state.
   uint64_t keyOf(const uint64_t *vector) {
     uint64_t key = 0;
     for (uint64_t word : view.keyOf(vector))
       key = scramble(key ^ word);
     return key;
   }
-  /// Lets the processor fetch what visit() will need for this key.
+  /// Prefetches what visit() will need for this key.
   void announce(uint64_t key) const { __builtin_prefetch(&slots[key & (slots.size() - 1)]); }
 
-  /// Notes a state at this depth, and says whether its key is new. If the state is kept, `link` gives the way to it.
+  /// Records a state at this depth, and returns true if its key is new. If the state is kept, `link` gives the path to
+  /// it.
   bool visit(uint64_t key, const uint64_t *vector, uint32_t depth, llvm::function_ref<uint32_t()> link) {
     if (2 * size() > slots.size())
       grow();
@@ -59,13 +61,14 @@ public:
     return isNew;
   }
 
-  /// The link for a way that goes on with the successor that has this fingerprint. Link 0 is the empty way.
+  /// Returns the link for a path that continues `link` by the successor with this fingerprint. Link 0 is the empty
+  /// path.
   uint32_t extend(uint32_t link, uint64_t successor) {
     links.push_back({link, successor});
     return static_cast<uint32_t>(links.size() - 1);
   }
 
-  /// The fingerprints of the successors along a way, from its end to its beginning.
+  /// Returns the fingerprints of the successors along a path, from its end to its start.
   std::vector<uint64_t> wayBack(uint32_t link) const {
     std::vector<uint64_t> way;
     for (; link != 0; link = links[link].parent)

@@ -1,4 +1,4 @@
-//===- Arena.cpp - A plant as a game of two players -----------------------===//
+//===- Arena.cpp - A plant as a two-player game ---------------------------===//
 
 #include "Arena.h"
 

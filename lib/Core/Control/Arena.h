@@ -1,4 +1,4 @@
-//===- Arena.h - A plant as a game of two players -------------------------===//
+//===- Arena.h - A plant as a two-player game -----------------------------===//
 
 #ifndef TENON_LIB_CORE_CONTROL_ARENA_H
 #define TENON_LIB_CORE_CONTROL_ARENA_H
@@ -13,10 +13,10 @@
 
 namespace tenon {
 
-/// A node is a set of states of the plant that the controller cannot tell apart, most often a single one. The
-/// controller moves where all actions are controllable. Elsewhere the environment does, and controllable edges are mere
-/// offers. If some state of such a node would wait for the controller, a silent edge leads to a *demand*: a node of the
-/// controller with the actions of that state. Who has to move and cannot, loses.
+/// The game graph. A node is a set of plant states that the controller cannot distinguish, usually a single one. The
+/// controller moves where all actions are controllable. Elsewhere the environment moves, and controllable edges are
+/// only offers. If some state of such a node would wait for the controller, a silent edge leads to a *demand*: a
+/// controller node with the actions of that state. A player who has to move and cannot, loses.
 class Arena {
 public:
   using Node = uint32_t;
@@ -24,23 +24,23 @@ public:
 
   Arena(const ControlProblem &problem, const Budget &budget);
 
-  /// Expands up to so many more nodes, the nearest first, and none that lies only behind `lost` ones.
+  /// Expands up to `count` more nodes, nearest first, skipping those that are reachable only through `lost` nodes.
   Budget::Limit explore(uint64_t count, const llvm::BitVector &lost);
 
   Node size() const { return static_cast<Node>(rows.size()); }
   llvm::ArrayRef<Transition> edges(Node node) const { return rows[node]; }
-  /// The edges into a node; `target` is their source.
+  /// Returns the edges into a node, with their source in `target`.
   llvm::ArrayRef<Transition> incoming(Node node) const {
     return {reversed.data() + reversedStart[node], reversed.data() + reversedStart[node + 1]};
   }
-  /// Whether the player of the node can choose this edge.
+  /// Returns true if the player of the node can choose an edge with this action.
   bool isMove(Node node, Action action) const { return ofController[node] || !controllable[action]; }
   static bool isDemand(Node node, const Transition &edge) { return edge.action == TauAction && edge.target != node; }
   bool holds(const StateCondition &condition, Node node) const;
   llvm::BitVector where(const StateCondition &condition) const;
   std::vector<StateId> plantState(Node node) const;
   llvm::ArrayRef<Component> components() const { return network.components; }
-  /// In the first state of the node.
+  /// Returns the state of a component in the first plant state of the node.
   StateId componentState(Node node, size_t component) const {
     return product.componentState(members[node].front(), component);
   }
@@ -67,7 +67,7 @@ private:
   llvm::BumpPtrAllocator storage;
   std::vector<llvm::ArrayRef<StateId>> members;
   std::vector<llvm::ArrayRef<Transition>> rows;
-  std::vector<Node> nodeOfState; ///< ErrorNode: none yet.
+  std::vector<Node> nodeOfState; ///< The node of each single state, or ErrorNode if there is none yet.
   std::map<std::vector<StateId>, Node> nodeOfSet;
   std::vector<Transition> row, reversed;
   std::vector<size_t> reversedStart;

@@ -1,4 +1,4 @@
-//===- SolvedGame.cpp - Who wins where, and how ---------------------------===//
+//===- SolvedGame.cpp - Winning regions and strategies --------------------===//
 
 #include "SolvedGame.h"
 

@@ -1,4 +1,4 @@
-//===- Synthesis.cpp - Controllers, losing plays and remedies -------------===//
+//===- Synthesis.cpp - Controller synthesis -------------------------------===//
 
 #include "SolvedGame.h"
 

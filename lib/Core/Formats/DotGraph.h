@@ -11,7 +11,7 @@
 
 namespace tenon {
 
-/// The attribute of a graph with the labels that no edge has.
+/// The graph attribute that lists the labels which no edge has.
 constexpr llvm::StringLiteral DotIdleLabels = "tenon_labels";
 
 /// The nodes and edges of a directed graph, in the order of their first mention. Graphviz has applied the defaults,
@@ -21,7 +21,7 @@ struct DotGraph {
     std::string name, label, shape, style;
     bool isIdle = false;
     bool hasRing = false;     ///< The node has `peripheries=2`.
-    bool hasOnlyRing = false; ///< The ring is no default, and the shape is the default.
+    bool hasOnlyRing = false; ///< True if the ring does not come from a default, and the node has the default shape.
     llvm::SMRange where;
   };
   enum class Direction {
@@ -33,7 +33,7 @@ struct DotGraph {
   struct Edge {
     uint32_t tail = 0, head = 0;
     std::string label;
-    bool hasMarkup = false; ///< The label is HTML, and more than plain text.
+    bool hasMarkup = false; ///< True if the label is HTML with more than plain text.
     Direction direction = Direction::Forward;
     llvm::SMRange where;
   };
@@ -45,7 +45,7 @@ struct DotGraph {
 };
 
 /// Parses a text with Graphviz's libcgraph, in time O(n log n) for n nodes and edges. Reports an error and returns
-/// nothing unless the text is exactly one directed graph. Calls from several threads take turns.
+/// nullopt unless the text is exactly one directed graph. Calls from several threads are serialized.
 std::optional<DotGraph> parseDot(llvm::StringRef text, DiagnosticEngine &diagnostics);
 
 } // namespace tenon

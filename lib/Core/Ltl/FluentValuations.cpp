@@ -1,4 +1,4 @@
-//===- FluentValuations.cpp - The values that fluents take together -------===//
+//===- FluentValuations.cpp - Reachable valuations of fluents -------------===//
 
 #include "tenon/Core/Ltl/FluentValuations.h"
 

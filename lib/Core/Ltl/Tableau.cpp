@@ -1,4 +1,4 @@
-//===- Tableau.cpp - A formula as an automaton, on demand -----------------===//
+//===- Tableau.cpp - On-the-fly automaton of an LTL formula ---------------===//
 
 #include "tenon/Core/Ltl/Tableau.h"
 

@@ -1,4 +1,4 @@
-//===- LabelSpelling.cpp - Labels that were meant -------------------------===//
+//===- LabelSpelling.cpp - Suggestions for misspelled labels --------------===//
 
 #include "tenon/Core/Lts/LabelSpelling.h"
 

@@ -1,4 +1,4 @@
-//===- Network.cpp - The rules of a network, seen from outside ------------===//
+//===- Network.cpp - Parallel composition of LTSs -------------------------===//
 
 #include "tenon/Core/Lts/Network.h"
 

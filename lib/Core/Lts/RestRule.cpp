@@ -1,4 +1,4 @@
-//===- RestRule.cpp - Where a system may stand still ----------------------===//
+//===- RestRule.cpp - Telling valid end states from deadlocks -------------===//
 
 #include "tenon/Core/Lts/RestRule.h"
 

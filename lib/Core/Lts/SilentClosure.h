@@ -1,4 +1,4 @@
-//===- SilentClosure.h - What silent edges connect --------------*- C++ -*-===//
+//===- SilentClosure.h - Closure under silent edges -----------------------===//
 
 #ifndef TENON_LIB_CORE_LTS_SILENTCLOSURE_H
 #define TENON_LIB_CORE_LTS_SILENTCLOSURE_H
@@ -13,18 +13,18 @@ class SilentClosure {
 public:
   explicit SilentClosure(const TauGraph &graph) : graph(graph), isMember(graph.nodeCount()) {}
 
-  /// Becomes the nodes that the seeds reach silently. It does not go to nodes below `least`, since in a contracted
-  /// graph no silent edge leads up again.
+  /// Sets the closure to the nodes that the seeds reach silently. Skips nodes below `least`, since in a contracted
+  /// graph no silent edge leads to a higher node.
   llvm::ArrayRef<uint32_t> forwardFrom(llvm::ArrayRef<uint32_t> seeds, uint32_t least = 0) {
     return search(seeds, least, [&](uint32_t node) { return graph.silentEdges(node); });
   }
-  /// Becomes the nodes that reach a seed silently.
+  /// Sets the closure to the nodes that reach a seed silently.
   llvm::ArrayRef<uint32_t> backwardFrom(llvm::ArrayRef<uint32_t> seeds) {
     return search(seeds, 0, [&](uint32_t node) { return graph.incoming(node); });
   }
 
   bool contains(uint32_t node) const { return isMember[node]; }
-  /// The number of nodes and edges that the last search has looked at.
+  /// Returns the number of nodes and edges that the last search has visited.
   size_t cost() const { return visits; }
 
 private:

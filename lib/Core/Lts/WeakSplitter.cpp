@@ -1,4 +1,4 @@
-//===- WeakSplitter.cpp - A round of refinement by weak steps -------------===//
+//===- WeakSplitter.cpp - Partition refinement by weak steps --------------===//
 
 #include "WeakSplitter.h"
 

@@ -1,4 +1,4 @@
-//===- WeakSplitter.h - A round of refinement by weak steps -----*- C++ -*-===//
+//===- WeakSplitter.h - Partition refinement by weak steps ----------------===//
 //
 // A weak signature can have an entry for each block and action, so it is never built. Instead, each block that the last
 // round has split off is a splitter: a backward search finds the nodes that have a weak step into it (Kanellakis and
@@ -25,14 +25,14 @@ public:
   /// The graph must be contracted, and the partition must have one block.
   WeakSplitter(const TauGraph &graph, RoundPartition &partition, WorkMeter &meter);
 
-  /// Notes the parts into which a block has fallen, with the largest last.
+  /// Records the parts into which a block was split, with the largest last.
   void noteSplit(llvm::ArrayRef<uint32_t> parts) { splits.emplace_back(parts); }
   /// Reports changes to the partition, so that its next split() separates the nodes that differ in a weak step into a
   /// block. The reports are incomplete if the meter stops.
   void reportDifferences();
 
 private:
-  /// The answers to one question about nodes, which are all forgotten at once.
+  /// A cache of the answers to one question about nodes. Advancing the epoch clears it.
   struct Answers {
     std::vector<uint64_t> stamps; ///< Twice the epoch of a node's answer, plus the answer.
     uint64_t epoch = 1;
@@ -54,7 +54,7 @@ private:
   std::vector<std::vector<uint32_t>> seedsOf, lastSeedsOf; ///< By action.
   Answers reachesBlock, hasStepToBlock;
 
-  /// The nodes that this round has not told apart have the same class. Those that it has not touched have class 0.
+  /// Nodes that this round has not distinguished have the same class. Untouched nodes have class 0.
   struct Class {
     uint32_t size = 0, hits = 0, successor = 0;
   };

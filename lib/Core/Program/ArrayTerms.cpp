@@ -1,4 +1,4 @@
-//===- ArrayTerms.cpp - Arrays of given elements --------------------------===//
+//===- ArrayTerms.cpp - Converting between arrays and elements ------------===//
 
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/TermRows.h"

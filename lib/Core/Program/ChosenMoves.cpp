@@ -1,4 +1,4 @@
-//===- ChosenMoves.cpp - Runs with choices, and with copies ---------------===//
+//===- ChosenMoves.cpp - Runs before and after expanding choices ----------===//
 
 #include "tenon/Core/Program/ChosenMoves.h"
 

@@ -1,4 +1,4 @@
-//===- DecisiveReads.cpp - What a value rests on --------------------------===//
+//===- DecisiveReads.cpp - The reads that determine a value ---------------===//
 
 #include "tenon/Core/Program/DecisiveReads.h"
 

@@ -1,4 +1,4 @@
-//===- Elements.cpp - The numbers of a value ------------------------------===//
+//===- Elements.cpp - Copy-on-write rows of numbers -----------------------===//
 
 #include "tenon/Core/Program/Elements.h"
 

@@ -1,4 +1,4 @@
-//===- Expansion.cpp - Writing binders and choices out --------------------===//
+//===- Expansion.cpp - Expanding binders and choices ----------------------===//
 
 #include "tenon/Core/Program/Expansion.h"
 

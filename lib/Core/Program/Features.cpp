@@ -1,4 +1,4 @@
-//===- Features.cpp - What a system asks of an algorithm ------------------===//
+//===- Features.cpp - Features that an engine must support ----------------===//
 
 #include "tenon/Core/Program/Features.h"
 

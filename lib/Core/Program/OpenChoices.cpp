@@ -1,4 +1,4 @@
-//===- OpenChoices.cpp - The choices of a step in the making --------------===//
+//===- OpenChoices.cpp - The choices of a step under construction ---------===//
 
 #include "OpenChoices.h"
 

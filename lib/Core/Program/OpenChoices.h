@@ -1,7 +1,7 @@
-//===- OpenChoices.h - The choices of a step in the making ----------------===//
+//===- OpenChoices.h - The choices of a step under construction -----------===//
 //
-// Two copies of a component have the same indices, and may choose in one step. So each gets indices of its own while
-// the step is put together. Only then is it known which inputs are free for them.
+// Two instances of a component have the same index variables, and may both choose in one step. So each gets its own
+// indices while the step is assembled. Only afterward is it known which input numbers are free for them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,10 +18,11 @@ class OpenChoices {
 public:
   explicit OpenChoices(const ProgramSystem &system) : system(system) {}
 
-  /// The action of a transition, with the bounds of its choices in its conditions and with the component's own indices.
+  /// Returns the action of a transition, with the component's own indices and with the bounds of its choices in its
+  /// conditions.
   const ProgramAction &actionOf(uint32_t component, const ProgramTransition &transition);
 
-  /// Turns the indices of the movers into the last inputs of a step that was made of such actions.
+  /// Turns the movers' indices into the last inputs of a step that was built from results of actionOf().
   void close(SystemStep &step) const;
 
 private:

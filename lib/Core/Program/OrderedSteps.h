@@ -9,12 +9,12 @@ namespace tenon {
 
 using StepMovers = decltype(SystemStep::movers);
 
-/// The orders in which the movers of a step can run. Those that communicate stay in front. Orders count as one if they
-/// only exchange neighbors that use different elements, or that do the same. There can still be n! for n events.
+/// Returns the orders in which the movers of a step can run. The communicating movers stay first. Orders count as equal
+/// if they only swap neighbors that use different elements, or that do the same. There can still be n! for n events.
 std::vector<StepMovers> ordersOf(const ProgramSystem &system, const StepMovers &movers);
 
-/// Runs the halves of the movers in their order. The first step of the result succeeds, and each of the others is a way
-/// to fail. The monitor has no part in them.
+/// Runs the movers' ProgramAction::halves in the given order. The first step of the result succeeds, and each of the
+/// others is a possible failure. The monitor takes no part in them.
 std::vector<SystemStep> stepsInOrder(const ProgramSystem &system, const Place &place, const StepMovers &movers);
 
 } // namespace tenon

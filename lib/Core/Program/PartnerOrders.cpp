@@ -1,4 +1,4 @@
-//===- PartnerOrders.cpp - The orders of partners that differ -------------===//
+//===- PartnerOrders.cpp - The distinct orders of a step's partners -------===//
 
 #include "OrderedSteps.h"
 

@@ -1,4 +1,4 @@
-//===- PlainArithmetic.cpp - Powers and bits of integers, for solvers -----===//
+//===- PlainArithmetic.cpp - Rewriting powers and bitwise operators for solvers -===//
 
 #include "TermExpander.h"
 

@@ -1,4 +1,4 @@
-//===- Replay.cpp - Concrete runs, straight from the definitions ----------===//
+//===- Replay.cpp - Replaying concrete runs by the definitions ------------===//
 
 #include "tenon/Core/Program/Replay.h"
 

@@ -1,4 +1,4 @@
-//===- SeenTerms.h - The terms that one walk has met ----------------------===//
+//===- SeenTerms.h - The visited set of a traversal of terms --------------===//
 
 #ifndef TENON_LIB_CORE_PROGRAM_SEENTERMS_H
 #define TENON_LIB_CORE_PROGRAM_SEENTERMS_H
@@ -7,13 +7,13 @@
 
 namespace tenon {
 
-/// A set of terms of one context that costs nothing to make or to grow, because it marks them in a table by their ids.
-/// A thread can use only one at a time.
+/// A set of terms of one context that is free to create, because it marks them in a thread-local table by their ids. A
+/// thread can use only one such set at a time.
 class SeenTerms {
 public:
   SeenTerms() { ++table.walk; }
 
-  /// Says whether the term is new.
+  /// Adds a term, and returns true if it is new.
   bool insert(Term term) {
     if (term->id() >= table.marks.size())
       table.marks.resize(2 * size_t(term->id()) + 1);

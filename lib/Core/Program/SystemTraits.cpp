@@ -1,4 +1,4 @@
-//===- SystemTraits.cpp - What engines choose their way by ----------------===//
+//===- SystemTraits.cpp - Heuristics for choosing an engine ---------------===//
 
 #include "tenon/Core/Program/SystemTraits.h"
 

@@ -1,4 +1,4 @@
-//===- TermBinders.cpp - Making binders, and giving indices values --------===//
+//===- TermBinders.cpp - Creating and instantiating binders ---------------===//
 
 #include "TermStorage.h"
 

@@ -1,4 +1,4 @@
-//===- TermExpander.cpp - Writing the binders of terms out ----------------===//
+//===- TermExpander.cpp - Expanding the binders of terms ------------------===//
 
 #include "TermExpander.h"
 

@@ -1,4 +1,4 @@
-//===- TermExpander.h - Writing the binders of terms out ------------------===//
+//===- TermExpander.h - Expanding the binders of terms --------------------===//
 
 #ifndef TENON_LIB_CORE_PROGRAM_TERMEXPANDER_H
 #define TENON_LIB_CORE_PROGRAM_TERMEXPANDER_H
@@ -11,7 +11,7 @@
 
 namespace tenon {
 
-/// After its first failure it does no more work, and its results mean nothing.
+/// Replaces binders by their instances. After its first failure it does no more work, and its results are meaningless.
 class TermExpander {
 public:
   TermExpander(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms, const Budget &budget,
@@ -20,9 +20,9 @@ public:
         termsPaid(terms.size()), elements(terms) {}
 
   Term expanded(Term term);
-  /// The values that an index may have, whose number is taken off `allowance`. There are none after a failure.
+  /// Returns the values that an index may have, and subtracts their number from `allowance`. Empty after a failure.
   SmallDomain valuesOf(Term index, Term low, Term high, uint64_t &allowance);
-  /// Spends this work and that for the new terms, and says whether there has been no failure.
+  /// Spends `work` and the work for the new terms. Returns true if there has been no failure.
   bool goesOn(Work work);
 
   TermContext &terms;
@@ -31,7 +31,7 @@ public:
   std::optional<ExpansionFailure> failure;
 
 private:
-  /// The filter and the body of a binder for one value, or what several values come to.
+  /// The filter and the body of a binder for one value, or the combination of several values.
   struct Instance {
     Term counts, value;
   };
@@ -58,8 +58,8 @@ inline bool isToBeExpanded(Term term, const ExpansionOptions &options) {
   return term && options.binders && (term->hasBinders() || (options.arithmetic && term->hasWideArithmetic()));
 }
 
-/// An equal term without wide arithmetic, for a term whose operands have none and keep to these bounds. It is null if
-/// the bounds are too wide for that.
+/// Returns an equivalent term without wide arithmetic, given operands that have none and stay within these bounds.
+/// Returns null if the bounds are too wide.
 Term withPlainArithmetic(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- TermStorage.h - What a context of terms keeps ----------------------===//
+//===- TermStorage.h - Hash-consing of terms ------------------------------===//
 
 #ifndef TENON_LIB_CORE_PROGRAM_TERMSTORAGE_H
 #define TENON_LIB_CORE_PROGRAM_TERMSTORAGE_H
@@ -16,7 +16,7 @@
 
 namespace tenon::uniquing {
 
-/// What makes two terms the same. Lives in the context behind a TermNode, or on the stack to look one up.
+/// The fields that make two terms equal. They point into a TermNode of the context, or into the stack for a lookup.
 struct Shape {
   TermOp op;
   Sort sort;
@@ -36,8 +36,8 @@ struct Shape {
   }
 };
 
-/// A term in the table of its context. With its hash and its id beside it, the table can be searched, grown and copied
-/// without a look at terms that lie all over the memory.
+/// A term in the hash table of its context. Storing the hash and the id here lets the table be searched, grown and
+/// copied without touching the terms, which are scattered in memory.
 struct TableEntry {
   Term term;
   uint32_t hash, id;
@@ -84,7 +84,7 @@ struct ShapeInfo {
 
 namespace tenon {
 
-/// What terms have become when their indices got values.
+/// A cache of the results of substituting values for indices.
 using TermInstances = llvm::SmallDenseMap<Term, Term, 32>;
 
 class TermContext::Storage {
@@ -93,14 +93,14 @@ public:
   size_t size() const { return terms.size(); }
   void adopt(std::shared_ptr<const TermContext> from, size_t count);
 
-  Term truths[2] = {}; ///< `false` and `true`, once they have been made.
+  Term truths[2] = {}; ///< `false` and `true`, once they have been created.
   /// The results of instantiate(), by an index and the variable or other index that has replaced it.
   std::map<std::pair<Term, Term>, TermInstances> renamings;
 
 private:
   void summarize(TermNode &node);
 
-  std::shared_ptr<const TermContext> origin; ///< It owns the terms that were adopted.
+  std::shared_ptr<const TermContext> origin; ///< The context that owns the adopted terms.
   llvm::BumpPtrAllocator allocator;
   std::deque<Rational> constants;
   std::forward_list<IndexRange> ranges;

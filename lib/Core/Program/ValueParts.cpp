@@ -1,4 +1,4 @@
-//===- ValueParts.cpp - What a value consists of --------------------------===//
+//===- ValueParts.cpp - Decomposing values for display --------------------===//
 
 #include "tenon/Core/Program/ValueParts.h"
 

@@ -1,4 +1,4 @@
-//===- CompactStore.cpp - States without numbers --------------------------===//
+//===- CompactStore.cpp - A state store without state numbers -------------===//
 
 #include "CompactStore.h"
 

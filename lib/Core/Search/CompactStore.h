@@ -1,8 +1,9 @@
-//===- CompactStore.h - States without numbers ------------------*- C++ -*-===//
+//===- CompactStore.h - A state store without state numbers ---------------===//
 //
-// A store for an Explorer whose visitor needs no numbers, and is told of no transitions. A state is known by a key: its
-// vector if that is one word, its code if it has a few, or else the root of its tree. Keys are kept whole only until
-// they are expanded; what remains is an entry of a LevelTable. The key of the initial state is 0.
+// A store for an Explorer whose visitor needs neither state numbers nor transitions. A state is identified by a key:
+// its vector if that is one word, its code (VectorCodes.h) if it has a few, or else the root of its tree. Full keys are
+// kept only until their states are expanded, and then only an entry in a LevelTable remains. The key of the initial
+// state is 0.
 //
 //===----------------------------------------------------------------------===//
 
@@ -35,11 +36,11 @@ public:
     Room stage(SuccessorBuffer &buffer, size_t first, const Budget &budget) {
       return tree ? tree->stage(buffer, first, budget) : Room::Enough;
     }
-    /// It must have succeeded before drain().
+    /// Compresses the staged successors. This must succeed before drain().
     Room compress(SuccessorBuffer &buffer, const Budget &budget) {
       return tree ? tree->compress(buffer, budget) : Room::Enough;
     }
-    /// The keys of the staged successors but ERROR, good until the next call. Empties the buffer.
+    /// Returns the keys of the staged successors other than ERROR, valid until the next call. Empties the buffer.
     llvm::ArrayRef<uint64_t> drain(SuccessorBuffer &buffer);
     /// Sets `isTaken[i]` to whether a state is of this level and has not been taken before.
     void take(llvm::ArrayRef<uint64_t> candidates, size_t ownLevel, uint8_t *isTaken) {
@@ -63,30 +64,30 @@ public:
     std::optional<VectorTree::Worker> tree;
     llvm::SmallVector<uint64_t> keys, shortKeys;
     llvm::SmallVector<uint8_t> isNew;
-    std::vector<uint64_t> recent; ///< By a hash, the keys that this worker has inserted last.
+    std::vector<uint64_t> recent; ///< A hash-indexed cache of the keys that this worker has inserted last.
   };
 
   CompactStore &states() { return *this; }
   size_t size() const;
   size_t size(unsigned worker) const { return queues[worker].count.load(std::memory_order_relaxed); }
-  /// The key that a worker found as its n-th, which has to be of the present level.
+  /// Returns the n-th key that a worker has found, which must be in the current level.
   uint64_t state(unsigned worker, size_t n) const {
     const Queue &queue = queues[worker];
     n -= queue.begin;
     return llvm::support::endian::read64le(queue.present[n / keysInPage].keys + n % keysInPage * keyBytes) &
            ~uint64_t(0) >> (64 - 8 * keyBytes);
   }
-  /// What has been found since the last call becomes the present level.
+  /// Makes the states found since the last call the current level.
   void beginLevel();
-  /// These states of a worker will not be asked for again.
+  /// Releases the keys of these states of a worker, which must not be asked for again.
   void forget(unsigned worker, size_t first, size_t last);
   /// Threads insert many successors at once, so that they seldom lock.
   size_t batchSize() const { return queues.size() == 1 ? 512 : 8192; }
 
-  /// Whether the search has ended, as if for lack of memory, because the vectors are too varied for codes.
+  /// Returns true if the search has ended, as if out of memory, because the vectors are too varied for codes.
   bool isExhausted() const { return codes && codes->isExhausted(); }
 
-  /// The most that has been used at one time.
+  /// Returns the peak memory use.
   size_t bytes() const {
     return pool.bytes() + table.bytes() + (tree ? tree->bytes() : 0) + (codes ? codes->bytes() : 0);
   }
@@ -97,9 +98,9 @@ public:
 private:
   struct Page {
     uint8_t *keys;
-    size_t count; ///< Of the keys that have not been forgotten.
+    size_t count; ///< The number of keys that have not been released.
   };
-  /// What one worker has found. All read the present level, while the worker writes the next.
+  /// The states that one worker has found. All workers read the current level, while the owner writes the next.
   struct Queue {
     alignas(64) std::vector<Page> present;
     size_t begin = 0, end = 0;
@@ -113,7 +114,7 @@ private:
   std::optional<VectorTree> tree;
   std::optional<VectorCodes> codes;
   size_t keyBytes, keysInPage;
-  size_t level = 0; ///< Of the states that are being found.
+  size_t level = 0; ///< The level of the states that are being found.
   std::vector<Queue> queues;
   PagePool pool;
   LevelTable table;

@@ -1,8 +1,8 @@
 //===- Compositional.cpp - Verdicts by compositional minimization ---------===//
 //
-// No order of composition suits all systems, so several take turns. Whenever one cannot go on within its cap, the
-// groups that it has left are searched directly for about as long. There they all restrain each other, so that this
-// often ends where the product of any two is too large.
+// No order of composition suits all systems, so several strategies take turns. Whenever one cannot continue within its
+// size cap, the product of its remaining groups is searched directly for about as long. There all groups restrain each
+// other, so this search often finishes even where the product of any two is too large.
 //
 //===----------------------------------------------------------------------===//
 

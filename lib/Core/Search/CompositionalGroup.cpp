@@ -1,4 +1,4 @@
-//===- CompositionalGroup.cpp - Components that have become one -----------===//
+//===- CompositionalGroup.cpp - Composed and minimized groups of components -===//
 
 #include "CompositionalGroup.h"
 #include "CompositionalRestraint.h"

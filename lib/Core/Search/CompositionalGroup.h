@@ -1,9 +1,9 @@
-//===- CompositionalGroup.h - Components that have become one ---*- C++ -*-===//
+//===- CompositionalGroup.h - Composed and minimized groups of components -===//
 //
-// All LTSs here are over one alphabet: the labels of the network, and two marks. The end mark is a loop of a
-// component's END and idle states and takes part in composition like a label that all components with such states
-// share, so that a group offers it when all of these rest. The divergence mark is a loop of states that move silently
-// for ever and silently nowhere else; it belongs to each component alone.
+// All LTSs here are over one alphabet: the labels of the network, and two marks. The *end mark* is a self-loop on a
+// component's END and idle states. It synchronizes like a label that all components with such states share, so a group
+// offers it when all of these rest. The *divergence mark* is a self-loop on states that move silently forever, and
+// silently to nowhere else. It never synchronizes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,7 +25,7 @@
 
 namespace tenon::detail {
 
-/// What has to be preserved.
+/// The properties that the reduction must preserve.
 struct ReductionGoals {
   bool deadlock = true;
   bool error = true;
@@ -39,35 +39,35 @@ struct ReductionGoals {
 /// The labels and components of a network as the reduction sees them.
 class CommonAlphabet {
 public:
-  /// With a cover, the end mark is a loop that nobody shares, so that a group offers it when one of the members stands
-  /// as the cover asks.
+  /// With a cover (RestRule.h), the end mark does not synchronize, so a group offers it when one of its members has the
+  /// status that the cover asks for.
   explicit CommonAlphabet(const Network &source, RestRule::Cover cover = {});
 
   const Network &network() const { return net; }
   const Alphabet &alphabet() const { return actions; }
   Action endMark() const { return labelCount + 1; }
   Action divergenceMark() const { return labelCount + 2; }
-  Action markCount() const { return labelCount + 3; } ///< Actions in all, tau included.
-  /// The network's label of an action that is no mark.
+  Action markCount() const { return labelCount + 3; } ///< The number of all actions, including tau.
+  /// Returns the network's label for an action that is not a mark.
   LabelId label(Action action) const { return names.label(action); }
   std::optional<Action> action(LabelId label) const { return names.find(label); }
-  /// A component over this alphabet, not minimized.
+  /// Returns a component over this alphabet, not minimized.
   Lts component(uint32_t index) const;
-  /// Its labels and, if it counts, the end mark.
+  /// Returns the actions of a component, including the end mark if it shares that.
   std::vector<Action> labelsOf(uint32_t index) const;
 
 private:
   bool sharesEndMark(uint32_t index) const { return cover.empty() && rule.isPossible() && rule.constrains(index); }
 
   const Network &net;
-  Alphabet names;   ///< Of the network.
-  Alphabet actions; ///< Numbers instead of names, and the marks.
+  Alphabet names; ///< The network's alphabet.
+  Alphabet actions; ///< The same actions with numbers as names, and the marks.
   Action labelCount;
   RestRule rule;
   RestRule::Cover cover;
 };
 
-/// Whether a state with these transitions has neither a silent step nor the divergence mark.
+/// Returns true if a state with these transitions has neither a silent step nor the divergence mark.
 inline bool isStable(llvm::ArrayRef<Transition> row, const CommonAlphabet &common) {
   return row.empty() || (row.front().action != TauAction && row.back().action != common.divergenceMark());
 }
@@ -76,21 +76,21 @@ inline uint64_t pairOf(StateId left, StateId right) {
   return uint64_t(left) << 32 | right;
 }
 
-/// A hash, of which sums can stand for sets.
+/// Hashes a value, so that a sum of hashes can serve as the hash of a set.
 inline uint64_t scattered(uint64_t value) {
   value = (value + 1) * 0x9e3779b97f4a7c15u;
   value = (value ^ value >> 32) * 0xff51afd7ed558ccdu;
   return value ^ value >> 32;
 }
 
-/// What becomes of a label that cannot happen any more.
+/// The replacement for a label that can no longer happen.
 constexpr Action Blocked = ~Action(0);
 
-/// What a composition does with a label of its parts.
+/// How a composition relabels one label of its parts.
 struct LabelFate {
   Action label;
-  Action becomes; ///< Itself, tau, Blocked, or a label that no other group can tell from it.
-  bool isShared;  ///< Both parts have it.
+  Action becomes; ///< The label itself, tau, Blocked, or a label that no other group can distinguish from it.
+  bool isShared; ///< True if both parts have the label.
   friend bool operator==(const LabelFate &, const LabelFate &) = default;
 };
 
@@ -98,32 +98,32 @@ struct LabelFate {
 struct Group {
   struct Label {
     Action action;
-    Action twin = Blocked; ///< The least label with the very same transitions, or Blocked if it has none.
+    Action twin = Blocked; ///< The least label with exactly the same transitions, or Blocked if it has none.
     size_t transitions = 0;
   };
 
   std::optional<uint32_t> component;
   std::shared_ptr<const Group> left, right;
   std::vector<LabelFate> fates;
-  std::vector<Label> labels; ///< They ascend, and the end mark is among them if it is shared.
+  std::vector<Label> labels; ///< Sorted. Includes the end mark if that is shared.
   Lts lts;
   bool hasError = false;
   bool hasStableState = false;
-  bool isRestrained = false; ///< It lacks steps of its parts that the other groups never allow.
+  bool isRestrained = false; ///< True if it lacks steps of its parts that the other groups never allow.
   /// Where infinite runs are preserved: the state of `lts` for each pairOf() states of the parts.
   llvm::DenseMap<uint64_t, StateId> stateOf;
 
   size_t size() const { return lts.stateCount() + lts.transitionCount(); }
-  /// It must have the action.
+  /// Returns the entry of an action, which the group must have.
   const Label &label(Action action) const;
 };
 using GroupRef = std::shared_ptr<const Group>;
 
-/// The steps of the parts of one group at a time. A missing right part stays in state 0.
+/// Generates the product steps of the two parts of one group at a time. A missing right part stays in state 0.
 class PairSteps {
 public:
   explicit PairSteps(const CommonAlphabet &common);
-  /// This takes time for the group's labels only.
+  /// Switches to a group, in time proportional to its labels.
   void turnTo(const Group &group);
 
   Action becomes(Action action) const { return fates[action].becomes; }
@@ -159,13 +159,13 @@ private:
   std::vector<LabelFate> fates; ///< By action.
 };
 
-/// Other groups that share labels with one that is being made.
+/// The other groups that share labels with a group under construction.
 struct Neighbors {
   std::vector<const Group *> groups;
-  const llvm::BitVector *blocked = nullptr; ///< By action: their transitions that do not count.
+  const llvm::BitVector *blocked = nullptr; ///< The actions whose transitions in these groups do not count.
 };
 
-/// Makes groups.
+/// Builds groups by composing and minimizing.
 class GroupBuilder {
 public:
   GroupBuilder(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &budget);
@@ -180,18 +180,18 @@ public:
   WorkMeter meter;
   CompositionalStatistics statistics;
   SearchStatistics totals;
-  bool lacksRoom = false; ///< A product has had more states than the budget allows. Another order may still do.
+  bool lacksRoom = false; ///< True if a product had more states than the budget allows. Another order may still work.
 
 private:
-  /// These set the group's LTS, and return false at a limit.
+  /// These three set the group's LTS, and return false at a limit.
   bool compose(Group &group, const Neighbors &neighbors, size_t cap);
   bool minimize(Group &group);
   bool divide(Group &group, llvm::Expected<Partition> classes);
   void describe(Group &group);
 
-  Budget cheap; ///< It spends from `meter`. Asking it costs next to nothing, so it suits many small runs.
+  Budget cheap; ///< A budget that spends from `meter`. Polling it costs almost nothing, so it suits many small runs.
   PairSteps steps;
-  std::vector<uint32_t> positionOf; ///< By action: working space.
+  std::vector<uint32_t> positionOf; ///< Scratch space, indexed by action.
 };
 
 } // namespace tenon::detail

@@ -1,8 +1,8 @@
-//===- CompositionalMinimize.cpp - A smaller LTS for a group --------------===//
+//===- CompositionalMinimize.cpp - Minimizing the LTS of a group ----------===//
 //
-// Bisimilarity alone would take a part that moves silently for ever for one that has stopped, and so invent deadlocks.
-// With the divergence mark, minimization keeps traces, ERROR, and where a part can stand still with which labels
-// refused. Composition and hiding preserve all of these.
+// Bisimilarity alone would confuse a part that diverges with one that has stopped, and so create false deadlocks. With
+// the divergence mark, minimization preserves traces, ERROR, and the stable states with their refusals. Composition and
+// hiding preserve all of these.
 //
 // Branching bisimilarity comes first, because it is cheap. A coarser equivalence can take quadratic or exponential
 // time, so it gets work in proportion to the size of the LTS, and is given up if that does not suffice.

@@ -12,21 +12,23 @@ namespace tenon::detail {
 /// A way to choose and make the next composition.
 struct Strategy {
   enum class Order {
-    FewLabels, ///< The pair whose product shows few labels, and has few transitions. It keeps groups compact.
-    FewStates, ///< The pair whose product has few states, and shows few labels. It keeps groups of the same size.
-    CloseLink, ///< The pair in which one group has most of its labels with the other. It lets a hub take in the rest.
+    FewLabels, ///< The pair whose product has few visible labels and few transitions. This keeps groups compact.
+    FewStates, ///< The pair whose product has few states and few visible labels. This keeps groups similar in size.
+    /// The pair in which one group shares most of its labels with the other. This lets a hub absorb the rest.
+    CloseLink,
   };
   Order order;
   bool restrains;
-  size_t cap = 8192; ///< How many states and transitions a product may have at first.
+  size_t cap = 8192; ///< The initial limit on the states and transitions of a product.
 };
 
-/// These take turns. Only one restrains, because to cut a step from one of two equivalent states keeps them apart.
+/// The strategies that take turns. Only one restrains, because cutting a step from one of two equivalent states keeps
+/// them from being merged.
 constexpr Strategy StandardStrategies[] = {
     {Strategy::Order::FewLabels, true}, {Strategy::Order::CloseLink, false}, {Strategy::Order::FewStates, false}};
 
-/// A network on its way to fewer and smaller groups. A copy goes on independently, but both use the compositions that
-/// the other has made.
+/// Reduces a network to fewer and smaller groups, one composition at a time. A copy continues independently, but both
+/// reuse the compositions that the other has made.
 class CompositionalReducer {
 public:
   /// Minimizes each component by itself, unless the budget runs out.
@@ -39,21 +41,21 @@ public:
 
   size_t groupCount() const { return alive; }
   std::vector<const Group *> groups() const;
-  /// All groups that have taken the place of their parts, in that order.
+  /// Returns all groups that have replaced their parts, in that order.
   llvm::ArrayRef<GroupRef> history() const { return made; }
-  /// Whether the label has been found to be impossible, or has been replaced. Groups may still have transitions for it.
+  /// Returns true if the label was found to be impossible, or was replaced. Groups may still have transitions for it.
   bool isBlocked(Action action) const { return blocked[action]; }
 
   Strategy strategy = StandardStrategies[0];
 
 private:
   static constexpr uint32_t NoSlot = ~uint32_t(0);
-  /// A group takes the slot of its first part, so that those which were declared side by side stay so.
+  /// A group takes the slot of its first part, so that groups which were declared side by side stay adjacent.
   struct Slot {
-    GroupRef group;        ///< It is null after a merge into another slot.
-    size_t since = 0;      ///< The length of the history when the group came.
+    GroupRef group; ///< Null after a merge into another slot.
+    size_t since = 0; ///< The length of the history when the group was entered.
     size_t openLabels = 0; ///< How many of its labels are not blocked.
-    size_t lostLabels = 0; ///< How many of the others it has transitions for.
+    size_t lostLabels = 0; ///< How many blocked labels it still has transitions for.
   };
   struct Candidate {
     double score;
@@ -83,7 +85,8 @@ private:
   size_t alive = 0, failing = 0; ///< The numbers of groups, and of those with ERROR.
   std::vector<GroupRef> made;
   std::vector<std::vector<uint32_t>> holders; ///< By action: the slots that have it, ascending.
-  /// By action: a hash of its holders and of its twin in each. Labels with the same hash do the same to all groups.
+  /// By action: a hash of its holders and of its twin in each. Labels with the same hash have the same effect on all
+  /// groups.
   std::vector<uint64_t> effects;
   llvm::BitVector blocked;
   std::set<uint32_t> stale; ///< Slots whose groups are to be minimized again, because they have lost many labels.
@@ -92,17 +95,17 @@ private:
   llvm::DenseMap<uint64_t, uint32_t> lastWithEffect; ///< A slot that has a label with this effect on the other groups.
   Work credit = 0; ///< Once compositions have taken this much more work, all candidates are rated anew.
   std::set<std::pair<uint32_t, uint32_t>> tooLarge; ///< The pairs of slots whose products exceed the cap.
-  /// The compositions of all copies, by their parts.
+  /// The compositions that any copy of this reducer has made, by their parts.
   std::shared_ptr<llvm::DenseMap<std::pair<const Group *, const Group *>, std::weak_ptr<const Group>>> known;
 };
 
-/// searchCompositional() with goals and strategies of one's own; the network must have components, and neither priority
-/// nor an observer.
+/// Like the public searchCompositional(), with custom goals and strategies. The network must have components, and
+/// neither priority nor an observer.
 SafetySearch searchCompositional(const Network &network, const SafetyOptions &options, ReductionGoals goals,
                                  llvm::ArrayRef<Strategy> strategies, const Budget &budget,
                                  CompositionalStatistics *statistics);
 
-/// project() with strategies of one's own.
+/// Like the public project(), with custom strategies.
 ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, uint64_t maxStates,
                          llvm::ArrayRef<Strategy> strategies, const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- CompositionalRestraint.cpp - What neighbors allow ------------------===//
+//===- CompositionalRestraint.cpp - Restricting a product by its neighbors -===//
 
 #include "CompositionalRestraint.h"
 

@@ -1,7 +1,7 @@
-//===- CompositionalRuns.cpp - From groups back to components -------------===//
+//===- CompositionalRuns.cpp - Expanding a run of groups to components ----===//
 //
-// The search of two parts need not know how their group was restrained. It follows labels that the other groups do, so
-// it takes no step that was cut, and it ends only where another group refuses all that the parts offer.
+// The search of two parts need not know how their group was restrained. It follows labels that the other groups
+// perform, so it takes no step that was cut, and it ends only where another group refuses all that the parts offer.
 //
 //===----------------------------------------------------------------------===//
 

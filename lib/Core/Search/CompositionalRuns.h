@@ -1,4 +1,4 @@
-//===- CompositionalRuns.h - From groups back to components -----*- C++ -*-===//
+//===- CompositionalRuns.h - Expanding a run of groups to components ------===//
 
 #ifndef TENON_LIB_CORE_SEARCH_COMPOSITIONALRUNS_H
 #define TENON_LIB_CORE_SEARCH_COMPOSITIONALRUNS_H
@@ -9,35 +9,36 @@
 
 namespace tenon::detail {
 
-/// Turns a run of groups into a run of the components. It takes the groups apart, the latest first, so that at each
-/// moment it has a run of a network that the reduction has passed through. The run says which labels a group has to do
-/// and how it has to end, and a search of the two parts finds how they do that.
+/// Turns a run of groups into a run of the components. It splits the groups, the latest first, so that it always has a
+/// run of some intermediate network of the reduction. The run says which labels a group must do and how it must end,
+/// and a search of the group's two parts finds how they do that.
 class RunRefiner {
 public:
   enum class Ending {
-    Error,    ///< A group that is in ERROR has a part that is.
+    Error, ///< A group that is in ERROR has a part in ERROR.
     Deadlock, ///< Nothing can move.
-    Rest,     ///< Nothing but the end mark can.
+    Rest, ///< Only the end mark is possible.
     SameState ///< Each group is in the state that the run says. This needs Group::stateOf.
   };
 
-  /// `made` has all groups that are no components, in the order in which they took the place of their parts.
+  /// `made` has all composed groups, in the order in which they replaced their parts.
   RunRefiner(const CommonAlphabet &alphabet, llvm::ArrayRef<GroupRef> made, WorkMeter &workMeter);
 
   /// Begins a run of these groups, which together have all components.
   void begin(llvm::ArrayRef<const Group *> groups);
-  /// Adds a step of some of them, by their indices. The divergence mark stands for at least one hidden step.
+  /// Adds a step of some of these groups, given by index. The divergence mark stands for at least one hidden step.
   void add(Action action, llvm::ArrayRef<uint32_t> movers, llvm::ArrayRef<StateId> targets);
   /// Returns the run of the components up to the first ERROR, or nullopt if the budget runs out.
   std::optional<SafetySearch::Finding> refine(Ending ending);
 
-  /// Of the components. A run begins here, and moves them on.
+  /// The state of each component. A run starts from these states, and updates them.
   std::vector<StateId> states;
 
 private:
   struct Event {
     Action action;
-    llvm::SmallVector<std::pair<uint32_t, StateId>, 2> targets = {}; ///< Of the components known so far to move.
+    /// The targets of the components known so far to move.
+    llvm::SmallVector<std::pair<uint32_t, StateId>, 2> targets = {};
   };
   using EventRef = std::list<Event>::iterator;
   /// What a group does in the run.
@@ -45,7 +46,7 @@ private:
     StateId first = Lts::initial(), last = Lts::initial();
     std::vector<EventRef> events;
   };
-  /// A state of two parts after so many events of their group, and the step into it.
+  /// A state of two parts after `position` events of their group, and the step into it.
   struct Node {
     StateId left, right;
     uint32_t position = 0;

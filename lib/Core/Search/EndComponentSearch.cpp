@@ -1,8 +1,8 @@
-//===- EndComponentSearch.cpp - Fair choice beside spurious wakeups -------===//
+//===- EndComponentSearch.cpp - Fair choice with spurious wakeups ---------===//
 //
-// Fair choice takes each step that is possible again and again, except for the spurious ones. So a run can end in any
-// end component, and not only in a terminal set. The largest ones within a strongly connected component are found by
-// taking out the states that have to leave it, and splitting the rest, until nothing changes.
+// Fair choice takes each step that is enabled infinitely often, except for the spurious ones. So a run can end in any
+// end component, and not only in a terminal set. The maximal end components within a strongly connected component are
+// found by removing the states that must leave it, and splitting the rest, until nothing changes.
 //
 //===----------------------------------------------------------------------===//
 

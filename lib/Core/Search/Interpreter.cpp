@@ -1,4 +1,4 @@
-//===- Interpreter.cpp - The rules of composition, plainly ----------------===//
+//===- Interpreter.cpp - A plain interpreter of composition ---------------===//
 
 #include "tenon/Core/Search/Interpreter.h"
 

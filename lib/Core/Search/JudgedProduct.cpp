@@ -1,4 +1,4 @@
-//===- JudgedProduct.cpp - A source of states with an automaton -----------===//
+//===- JudgedProduct.cpp - The product of a system and an automaton -------===//
 
 #include "JudgedProduct.h"
 

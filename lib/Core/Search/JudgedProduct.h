@@ -1,4 +1,4 @@
-//===- JudgedProduct.h - A source of states with an automaton -------------===//
+//===- JudgedProduct.h - The product of a system and an automaton ---------===//
 
 #ifndef TENON_LIB_CORE_SEARCH_JUDGEDPRODUCT_H
 #define TENON_LIB_CORE_SEARCH_JUDGEDPRODUCT_H
@@ -9,7 +9,8 @@
 
 namespace tenon::detail {
 
-/// The pairs of a state of a source and one of an automaton. Each state is stored once, and each pair has a mark.
+/// The pairs of a system state and an automaton state. Each system state is stored once, and each pair has a mark for
+/// the search.
 class JudgedProduct {
 public:
   struct Pair {
@@ -28,14 +29,14 @@ public:
     numbered.storeActions();
   }
 
-  /// These set `limit` if they fail. The edges are good until the next call.
+  /// These two set `limit` if they fail. The edges are valid until the next call.
   std::optional<Pair> initial();
   std::optional<llvm::ArrayRef<Edge>> edgesOf(Pair pair);
-  /// It is 0 at first. The reference is good until the next call of any function.
+  /// Returns the mark of a pair, which is initially 0. The reference is valid until the next call of any function.
   uint32_t &markOf(Pair pair) {
     return pair.automaton + 1 < width ? recordOf(pair.state)[pair.automaton + 1] : otherMarks[pair.key()];
   }
-  /// The graph of the zero vector and these states, which may repeat.
+  /// Returns the subgraph of the zero vector and these states, which may repeat.
   StateGraph graphAmong(llvm::ArrayRef<StateId> members);
 
   NumberedProduct<0> &states() { return numbered; }
@@ -46,7 +47,7 @@ public:
   bool reachesError = false;
 
 private:
-  /// A record is no longer than a line of the cache.
+  /// A record fits into a cache line.
   static constexpr size_t MaxWidth = 16;
   static constexpr uint32_t IsExpanded = uint32_t(1) << 31;
   using Moves = std::vector<RunJudge::Move>;
@@ -67,7 +68,7 @@ private:
   RunSearchOptions options;
   const Budget &budget;
   NumberedProduct<0> numbered;
-  /// For each state there is a word with IsExpanded and its valuation plus 1, and then the marks of its first pairs.
+  /// For each state, a word with IsExpanded and its valuation plus 1, followed by the marks of its first pairs.
   PageBuffer records;
   size_t width = 1, capacity = 0;
   llvm::DenseMap<uint64_t, uint32_t> otherMarks;

@@ -1,4 +1,4 @@
-//===- LazyProduct.cpp - A composition, state by state --------------------===//
+//===- LazyProduct.cpp - A composition explored on demand -----------------===//
 
 #include "tenon/Core/Search/LazyProduct.h"
 

@@ -1,4 +1,4 @@
-//===- LevelTable.cpp - Keys in fewer bits than they have -----------------===//
+//===- LevelTable.cpp - A compact hash table of states --------------------===//
 
 #include "LevelTable.h"
 

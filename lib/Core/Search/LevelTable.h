@@ -1,11 +1,11 @@
-//===- LevelTable.h - Keys in fewer bits than they have ---------*- C++ -*-===//
+//===- LevelTable.h - A compact hash table of states ----------------------===//
 //
-// An exact set of keys, each with the level of the search in which it came first. Keys are hashed by a function that
-// has an inverse, so that the place of an entry tells most of its key and only the remainder is stored (compact
-// hashing). One of n keys of b bits takes about b - log2(n) + 6 bits, and those of its level.
+// An exact set of keys, each with the breadth-first level at which it was first found. Keys are hashed by an invertible
+// function, so the position of an entry determines most of its key, and only the remainder is stored (compact hashing).
+// Each of n keys of b bits takes about b - log2(n) + 6 bits, plus those of its level.
 //
-// The table consists of segments that are locked and rebuilt one by one. They fill up at different times, so that
-// memory grows evenly, and a segment is all that ever exists twice.
+// The table consists of segments that are locked and rebuilt one by one. They fill up at different times, so memory
+// grows evenly, and at most a segment is duplicated during growth.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,16 +26,16 @@ public:
   /// Keys may have more than `keyBits` bits, which costs time. A table that `isShared` lets threads insert at once.
   LevelTable(PagePool &source, unsigned keyBits, bool isShared);
 
-  /// Inserts the keys, and sets `isNew[i]` to whether `keys[i]` came for the first time. No call has a lower level than
-  /// an earlier one. The result is false if memory has run out; what was inserted before is still there.
+  /// Inserts the keys, and sets `isNew[i]` to whether `keys[i]` is new. The level must never decrease between calls.
+  /// Returns false if memory has run out; earlier entries are then still there.
   bool insert(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *isNew, const Budget &budget);
-  /// Sets `isTaken[i]` to whether `keys[i]` is there with this level, which is not 0. If so, it has level 0 from now
-  /// on.
+  /// Sets `isTaken[i]` to whether `keys[i]` is present with this level, which must not be 0. If so, resets its level to
+  /// 0.
   void take(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *isTaken);
 
-  /// The memory that is not from the pool.
+  /// Returns the memory in use apart from the pool.
   size_t bytes() const;
-  /// How many entries have room.
+  /// Returns the number of entries that fit.
   size_t capacity() const;
 
 private:
@@ -48,7 +48,7 @@ private:
     struct Place {
       uint64_t home, remainder;
     };
-    /// Where an entry is or would be put; without a bucket, that is the overflow.
+    /// Where an entry is or would be put. A null bucket means the overflow map.
     struct Slot {
       uint8_t *bucket;
       unsigned index;

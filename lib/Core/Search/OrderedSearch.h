@@ -1,4 +1,4 @@
-//===- OrderedSearch.h - Threads that keep the order of states --*- C++ -*-===//
+//===- OrderedSearch.h - Deterministic parallel breadth-first search ------===//
 //
 // A breadth-first search that visits the states in the same order with any number of threads. The queue is cut into
 // blocks. Any thread computes the successors of a block and looks them up in the table, so the numbers that the table
@@ -27,16 +27,16 @@ namespace tenon::detail {
 template <unsigned Words>
 using SuccessorFunction = std::function<void(Expander<Words> &, const uint64_t *, SuccessorBuffer &)>;
 
-/// How far a search has come from state 0.
+/// The progress of a breadth-first search from state 0.
 struct Frontier {
   std::deque<StateId> queue{0};
   std::vector<bool> seen{true};
   uint64_t found = 1, visited = 0, transitions = 0, depth = 0, levelEnd = 1;
-  double represented = 0; ///< If states stand for others, this is about how many the visited ones stand for.
+  double represented = 0; ///< If states represent others, about how many the visited states represent.
 };
 
-/// Grows a table with `jobs` writers, none of which may use it meanwhile. If that fails, it cannot be searched any
-/// more.
+/// Grows a table with `jobs` writers, none of which may use it meanwhile. Returns false on failure, after which the
+/// table is unusable.
 template <unsigned Words> bool growTable(StateTable<Words> &table, unsigned jobs, const Budget &budget) {
   if (!table.beginGrowth(budget))
     return false;
@@ -51,7 +51,8 @@ template <unsigned Words> bool growTable(StateTable<Words> &table, unsigned jobs
   return grown == jobs;
 }
 
-/// Gives successors their numbers, many at once, so that memory is read ahead. Each writer of a table needs its own.
+/// Looks up the numbers of successors in batches, so that memory can be prefetched. Each writer of a table needs its
+/// own.
 class SuccessorLookup {
 public:
   /// Sets `out` to the transitions in the buffer, if the table has room.
@@ -101,12 +102,12 @@ public:
                 SuccessorFunction<Words> function)
       : product(source), table(known), budget(limits), jobs(jobCount), caller(source, 0, std::move(function)) {}
 
-  /// Calls `visit(s, row, fresh)` for each state of the queue until that is false. `fresh` are the targets of the row
-  /// that have just joined the queue. Call it once.
+  /// Calls `visit(s, row, fresh)` for each state of the queue, until it returns false. `fresh` are the targets in `row`
+  /// that have just joined the queue. Call this only once.
   template <typename Visitor> Budget::Limit run(Frontier &frontier, Visitor visit);
 
 private:
-  /// A block is to have about so many successors, so that it stays in the cache.
+  /// The target number of successors in a block, chosen so that it stays in the cache.
   static constexpr size_t BlockSuccessors = 1024;
   static constexpr size_t BlocksForJob = 32;
   static constexpr size_t CheckInterval = 4096;
@@ -131,12 +132,12 @@ private:
   const Budget &budget;
   unsigned jobs;
   Job caller;
-  size_t underWay = 0; ///< So many states at the front of the queue are in blocks.
+  size_t underWay = 0; ///< The number of states at the front of the queue that are in blocks.
   size_t blockSize = 1;
   std::vector<StateId> fresh;
 
   std::vector<Block> ring{1};
-  size_t issued = 0, taken = 0, delivered = 0; ///< They count blocks.
+  size_t issued = 0, taken = 0, delivered = 0; ///< Counts of blocks.
   bool isOver = false;
   std::atomic<bool> hasFailed = false;
   std::mutex mutex;
@@ -145,10 +146,10 @@ private:
   std::vector<Thread> threads;
 };
 
-/// No block may be under way, because the ring grows.
+/// Starts the worker threads. No block may be in progress, because the ring grows.
 template <unsigned Words> void OrderedSearch<Words>::hire() {
   ring.resize(jobs * BlocksForJob);
-  // Each thread makes its copy itself, so that what they write lies far apart.
+  // Each thread makes its own copy, which avoids false sharing.
   auto pattern = std::make_shared<const SuccessorFunction<Words>>(caller.successors);
   threads = startThreads(jobs, [this, pattern](unsigned number) {
     Job job(product, number, *pattern);
@@ -156,7 +157,8 @@ template <unsigned Words> void OrderedSearch<Words>::hire() {
   });
 }
 
-/// Waking a thread costs about as much as a block. So many are issued at once, and a single one wakes nobody.
+/// Hands out blocks. Waking a thread costs about as much as a block, so many are issued at once, and a single one wakes
+/// no thread.
 template <unsigned Words> void OrderedSearch<Words>::issue(const Frontier &frontier) {
   size_t waiting = issued - delivered, size = frontier.found - frontier.visited, end = issued;
   if (waiting > ring.size() / 2 || size - underWay < waiting * blockSize)
@@ -286,7 +288,7 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
   return hasFailed ? budget.causeOfFailure() : Budget::Limit::None;
 }
 
-/// Puts the first state into a table; false if there is no room.
+/// Inserts the initial state into a table. Returns false if there is no room.
 template <unsigned Words>
 bool startTable(StateTable<Words> &table, const std::vector<uint64_t> &initial, const Budget &budget) {
   if (!table.reserve(1, budget))

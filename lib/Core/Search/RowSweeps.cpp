@@ -1,4 +1,4 @@
-//===- RowSweeps.cpp - Proofs of liveness that jobs can share -------------===//
+//===- RowSweeps.cpp - Parallel proofs of liveness ------------------------===//
 
 #include "RowSweeps.h"
 

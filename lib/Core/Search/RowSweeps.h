@@ -1,4 +1,4 @@
-//===- RowSweeps.h - Proofs of liveness that jobs can share -----*- C++ -*-===//
+//===- RowSweeps.h - Parallel proofs of liveness --------------------------===//
 
 #ifndef TENON_LIB_CORE_SEARCH_ROWSWEEPS_H
 #define TENON_LIB_CORE_SEARCH_ROWSWEEPS_H
@@ -7,28 +7,28 @@
 
 namespace tenon::detail {
 
-/// Proves that nothing is violated by sweeps over the rows of all states, which clear the states that cannot be part
-/// of a violation. The work is linear, because they give up in time: false means only that there is no proof. An object
-/// serves for one question.
+/// Proves liveness by parallel sweeps over the stored successor rows of all states. The sweeps clear the states that
+/// cannot be part of a violation. The work is linear because they give up in time, so false means only that no proof
+/// was found. An object answers only one question.
 class RowSweeps {
 public:
   using StateTest = llvm::function_ref<bool(StateId)>;
-  /// Tells whether a terminal set would be harmless that has these states, and no others if `isWhole`.
+  /// Returns true if a terminal set that contains these states (and no others, if `isWhole`) would be harmless.
   using SetTest = llvm::function_ref<bool(llvm::ArrayRef<StateId>, bool isWhole)>;
 
   RowSweeps(const StoredRows &source, const Budget &limits) : rows(source), budget(limits), marks(source.bound()) {}
 
-  /// Whether all terminal sets are harmless. For the states without steps, `mayStop` decides.
+  /// Returns true if all terminal sets are harmless. States without steps are harmless if `mayStop`.
   bool clearTerminalSets(bool mayStop, SetTest isHarmless);
-  /// Whether no terminal set with a cycle has an accepting state. All jobs call the test.
+  /// Returns true if no terminal set with a cycle has an accepting state. All jobs call the test.
   bool excludeAcceptingSets(StateTest isAccepting);
-  /// Whether no cycle has an accepting state. All jobs call the test.
+  /// Returns true if no cycle has an accepting state. All jobs call the test.
   bool excludeAcceptingCycles(StateTest isAccepting);
 
 private:
   using Row = llvm::ArrayRef<StateId>;
   enum Mark : uint8_t { Open, Cleared, Waiting, Reached };
-  /// Reading each row so often takes about as long as the depth-first search.
+  /// Reading each row this often takes about as long as the depth-first search.
   static constexpr uint64_t MaxReadings = 32;
 
   Mark mark(StateId s) const { return s == ErrorState ? Cleared : marks[s].load(std::memory_order_relaxed); }

@@ -1,4 +1,4 @@
-//===- RunSearch.cpp - Accepted runs, on the fly --------------------------===//
+//===- RunSearch.cpp - On-the-fly search for accepting runs ---------------===//
 
 #include "tenon/Core/Search/RunSearch.h"
 

@@ -1,7 +1,8 @@
 //===- ShortenPath.cpp - Shorter paths to a fault -------------------------===//
 //
-// Each means proposes a path, and one function runs it, leaves out the moves that are impossible, and keeps it if it
-// still leads to a fault. So no means has to know of priority, observers or data. They take turns with growing shares.
+// Each heuristic proposes a path. One function replays it, drops the impossible moves, and keeps it if it still leads
+// to a fault. So no heuristic needs to know about priority, observers or data. The heuristics take turns, with growing
+// shares of work.
 //
 //===----------------------------------------------------------------------===//
 

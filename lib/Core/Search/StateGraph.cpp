@@ -1,4 +1,4 @@
-//===- StateGraph.cpp - All states of a source ----------------------------===//
+//===- StateGraph.cpp - The explicit state graph of a system --------------===//
 
 #include "tenon/Core/Search/StateGraph.h"
 

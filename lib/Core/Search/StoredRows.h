@@ -1,7 +1,8 @@
-//===- StoredRows.h - Successors that all jobs compute and keep -*- C++ -*-===//
+//===- StoredRows.h - Successor lists computed in parallel ----------------===//
 //
-// The arenas of the table are the queue. In each round the states without a row are cut into segments, which any
-// thread may expand. Numbers and order differ from run to run, but a state is in a later round than its finder.
+// Stores the *row* (the list of successors) of each state. The arenas of the state table serve as the queue. In each
+// round the states without a row are cut into segments, which any thread may expand. Numbers and order differ from run
+// to run, but a state is always in a later round than the state that found it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,8 +20,8 @@ public:
   /// The rows of states with consecutive numbers.
   struct Segment {
     StateId first, count;
-    uint32_t sibling;         ///< It is the previous segment of the same span plus 1, or 0.
-    uint32_t *data = nullptr; ///< The count + 1 borders of the rows come first, and then the targets.
+    uint32_t sibling; ///< The index of the previous segment of the same span plus 1, or 0.
+    uint32_t *data = nullptr; ///< The count + 1 offsets of the rows, followed by the targets.
     llvm::ArrayRef<StateId> row(StateId s) const { return {data + data[s - first], data + data[s - first + 1]}; }
     /// If actions are kept, they follow in the order of the targets.
     const Action *actions(StateId s) const { return data + data[s - first] + (data[count] - data[0]); }
@@ -30,15 +31,15 @@ public:
 
   bool hasActions() const { return keepsActions; }
 
-  /// Stores rows until there are about `count`. It ends earlier if more than `maxStates` are known, if memory gets
-  /// short, or if the rounds are too small for threads. `pay` is called before each round. After a limit the rows must
-  /// not be read.
+  /// Stores rows until there are about `count`. Stops earlier if more than `maxStates` states are known, if memory gets
+  /// short, or if the rounds are too small for threads. `pay` is called before each round. If a limit is returned, the
+  /// rows must not be read.
   template <unsigned Words>
   Budget::Limit extend(const Product &product, StateTable<Words> &table, const SuccessorFunction<Words> &successors,
                        const Budget &budget, uint64_t count, uint64_t maxStates,
                        llvm::function_ref<Budget::Limit(const SearchProgress &)> pay);
 
-  /// It is null for a state without a row.
+  /// Returns the segment of a state, or null if the state has no row.
   const Segment *find(StateId s) const {
     uint32_t next = s / Span < spans.size() ? spans[s / Span] : 0;
     for (; next != 0; next = segments[next - 1].sibling)
@@ -58,7 +59,7 @@ public:
   uint64_t transitions() const { return sum(&Share::transitions); }
   uint64_t bytes() const { return sum(&Share::bytes); }
   bool reachesError() const { return sum(&Share::errors) != 0; }
-  /// The states with a row have numbers less than this.
+  /// Returns an exclusive upper bound on the numbers of the states with a row.
   size_t bound() const { return spans.size() * Span; }
 
 private:
@@ -67,9 +68,9 @@ private:
   static constexpr size_t RoundForJob = 1024 * Span;
   static constexpr size_t PageLength = size_t(1) << 19;
 
-  /// What belongs to one job.
+  /// The data of one job.
   struct alignas(64) Share {
-    uint64_t queued = 0; ///< So many states of its arena are in segments.
+    uint64_t queued = 0; ///< The number of states of its arena that are in segments.
     uint64_t transitions = 0, errors = 0, bytes = 0;
     std::vector<Transition> found;
     std::vector<PageBuffer> pages;
@@ -82,7 +83,8 @@ private:
       total += share.*member;
     return total;
   }
-  /// Calls `function(job, i)` for each i less than n. A job takes `grain` at once, and starts only for several grains.
+  /// Calls `function(job, i)` for each i < n in parallel. A job takes `grain` indices at once, and threads start only
+  /// if each gets several such batches.
   void divide(size_t n, size_t grain, llvm::function_ref<void(unsigned, size_t)> function) const {
     std::atomic<size_t> next = 0;
     auto work = [&](unsigned job) {
@@ -101,8 +103,8 @@ private:
   bool keepsActions;
   std::vector<Share> shares;
   std::vector<Segment> segments;
-  std::vector<uint32_t> spans;   ///< Each span has its last segment plus 1 here, or 0.
-  std::vector<size_t> rounds{0}; ///< These are their borders among the segments.
+  std::vector<uint32_t> spans; ///< For each span, the index of its last segment plus 1, or 0.
+  std::vector<size_t> rounds{0}; ///< The boundaries of the rounds in `segments`.
 };
 
 template <unsigned Words> void StoredRows::beginRound(const StateTable<Words> &table) {
@@ -159,7 +161,7 @@ Budget::Limit StoredRows::extend(const Product &product, StateTable<Words> &tabl
                                  const SuccessorFunction<Words> &successors, const Budget &budget, uint64_t count,
                                  uint64_t maxStates, llvm::function_ref<Budget::Limit(const SearchProgress &)> pay) {
   std::vector<std::optional<SuccessorJob<Words>>> jobs(shares.size());
-  // Most of the memory is left to the depth-first search, which cannot do without it.
+  // Most of the memory is left to the depth-first search, which needs it.
   while (size() < std::min<uint64_t>(count, table.size()) && table.size() <= maxStates &&
          rounds.size() < 1024 + size() / Span &&
          budget.allows(2 * (bytes() + table.bytes()) + shares.size() * 8 * PageLength * sizeof(uint32_t))) {
@@ -171,7 +173,7 @@ Budget::Limit StoredRows::extend(const Product &product, StateTable<Words> &tabl
       divide(segments.size() - begin, 1, [&](unsigned job, size_t i) {
         if (segments[begin + i].data || hasFailed || table.wantsGrowth())
           return;
-        // Each thread makes its copy itself, so that what they write lies far apart.
+        // Each thread makes its own copy, which avoids false sharing.
         if (!jobs[job])
           jobs[job].emplace(product, job, successors);
         if (((begin + i) % 32 == 0 && budget.exceeded() != Budget::Limit::None) ||

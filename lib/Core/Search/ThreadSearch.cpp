@@ -1,4 +1,4 @@
-//===- ThreadSearch.cpp - What single threads can do for ever -------------===//
+//===- ThreadSearch.cpp - Liveness searches that know threads -------------===//
 
 #include "tenon/Core/Search/ThreadSearch.h"
 #include "tenon/Support/StrongComponents.h"

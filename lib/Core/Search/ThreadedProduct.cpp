@@ -1,4 +1,4 @@
-//===- ThreadedProduct.cpp - A product whose actions have roles -----------===//
+//===- ThreadedProduct.cpp - The common base of the thread searches -------===//
 
 #include "ThreadedProduct.h"
 

@@ -1,4 +1,4 @@
-//===- ThreadedProduct.h - A product whose actions have roles ---*- C++ -*-===//
+//===- ThreadedProduct.h - The common base of the thread searches ---------===//
 
 #ifndef TENON_LIB_CORE_SEARCH_THREADEDPRODUCT_H
 #define TENON_LIB_CORE_SEARCH_THREADEDPRODUCT_H
@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// What all searches of ThreadSearch.h have: the product with its strongly connected components, and the roles of its
+/// The base of all searches of ThreadSearch.h: the product with its strongly connected components, and the roles of its
 /// actions.
 class ThreadedProduct {
 public:
@@ -36,13 +36,13 @@ protected:
     result.statistics = components.statistics();
     components.releaseStacks();
   }
-  /// Asks the budget now and then.
+  /// Polls the budget now and then, and returns false once a limit is reached.
   bool mayGoOn() {
     if (++calls % 4096 == 0 && limit == Budget::Limit::None)
       limit = budget.exceeded();
     return limit == Budget::Limit::None;
   }
-  /// The transitions of a state that the search has expanded before.
+  /// Returns the transitions of a state that the search has already expanded.
   llvm::ArrayRef<Transition> successorsOf(StateId s) {
     if (states.expand(s))
       return states.successors();

@@ -1,8 +1,8 @@
 //===- VectorCodes.h - Short codes for sparse vectors -----------*- C++ -*-===//
 //
-// Neighboring components reach few of the combinations of their states. So a vector is cut into pieces, and the values
-// of each piece are numbered as they turn up. A code consists of these numbers. A piece that needs one more bit takes
-// the lowest that no other has, so that codes are short and never change.
+// Neighboring components reach few of the combinations of their states. So a state vector is cut into pieces, and the
+// values of each piece are numbered as they occur. A code consists of these numbers. A piece that needs one more bit
+// takes the lowest unused bit, so codes are short and never change.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,15 +17,15 @@
 
 namespace tenon::detail {
 
-/// The length of a product's vectors, up to the last bit that can be set.
+/// Returns the length in bits of a product's vectors, up to the last bit that can be set.
 unsigned bitsOfVectors(const Product &product);
 
-/// Threads may share it. The first vector gets the code 0.
+/// Encodes state vectors in at most 64 bits. Threads may share one object. The first vector gets the code 0.
 class VectorCodes {
 public:
   explicit VectorCodes(const Product &product);
 
-  /// The codes of `count` vectors that lie one after the other.
+  /// Encodes `count` consecutive vectors.
   void encode(const uint64_t *vectors, size_t count, uint64_t *codes);
   /// The last code that a thread has decoded.
   struct Decoded {
@@ -33,9 +33,10 @@ public:
     llvm::SmallVector<uint32_t, 32> numbers; ///< By piece.
     llvm::SmallVector<uint64_t, 4> vector;
   };
-  /// The vector is good until the next call. This is quick if the code differs from the last in few bits.
+  /// Returns the vector of a code, valid until the next call. This is fast if the code differs from the last one in few
+  /// bits.
   const uint64_t *decode(uint64_t code, Decoded &last) const;
-  /// Whether 64 bits or the memory were not enough, so that codes are wrong.
+  /// Returns true if 64 bits or the memory did not suffice, so that codes are wrong.
   bool isExhausted() const { return exhausted; }
   size_t bytes() const;
 
@@ -43,7 +44,7 @@ private:
   struct Piece {
     unsigned word, shift;
     uint64_t mask;
-    /// By value: the complement of its part of the code, or 0 if it has not turned up.
+    /// By value: the complement of its part of the code, or 0 if the value has not occurred.
     PageBuffer parts;
     PageBuffer values; ///< By number, with 16 bits each.
     uint64_t ownBits = 0, count = 0, last = 0;
@@ -51,7 +52,7 @@ private:
   uint64_t add(Piece &piece, uint64_t value);
 
   std::vector<Piece> pieces;
-  /// For each bit of a code, the piece that has taken it and what it adds to that one's number.
+  /// For each bit of a code, the piece that owns it, and the bit's weight in that piece's number.
   std::array<std::pair<uint16_t, uint16_t>, 64> meanings;
   unsigned words, usedBits = 0;
   std::atomic<bool> exhausted{false};

@@ -1,8 +1,8 @@
 //===- Walk.cpp - Walks through a network ---------------------------------===//
 //
-// The cells of a state are the local states of the components, and of the observer. Each label is a rule, and so are
-// the silent steps of each component. A rule knows how many of its components do not offer it, and these counts are
-// brought up to date only for the components that have moved, and only when somebody asks what is enabled.
+// The cells of a state are the local states of the components and of the observer. Each label is a rule, and so are the
+// silent steps of each component. A rule counts how many of its components do not offer it. These counts are updated
+// only for the components that have moved, and only when enabled() is called.
 //
 //===----------------------------------------------------------------------===//
 

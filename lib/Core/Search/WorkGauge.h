@@ -1,8 +1,8 @@
-//===- WorkGauge.h - What a generator spends on a state -------------------===//
+//===- WorkGauge.h - Deterministic work estimates for a generator ---------===//
 //
-// What a generator does for a state depends on what it remembers, and so on how threads have shared the states. But the
-// work that a search pays must not depend on that. So one thread expands the first levels alone, and the later states
-// are taken to cost what the last of these did.
+// A generator's work for a state depends on its caches, and so on how the threads have divided the states. But the work
+// that a search charges to the budget must be deterministic. So one thread expands the first levels alone, and later
+// states are assumed to cost what the last of these did.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,10 +17,10 @@ class WorkGauge {
 public:
   explicit WorkGauge(bool isNeeded) : measures(isNeeded) {}
 
-  /// For so long, only one thread may work.
+  /// Returns true while the gauge measures, during which only one thread may work.
   bool isMeasuring() const { return measures; }
-  /// Notes between two levels that the generator has counted `work` for so many states. The search has done `other`
-  /// work besides.
+  /// Records, between two levels, that the generator has counted `work` for this many states so far. `other` is the
+  /// rest of the search's work.
   void note(uint64_t states, Work work, Work other) {
     constexpr Work Warming = 20 * WorkPerMillisecond;
     if (!measures)
@@ -31,7 +31,7 @@ public:
     total = work + other;
     measures = total < 2 * Warming || latest.states < earlier.states + FewStates;
   }
-  /// The work of the generator for the first so many states, which include those that were noted.
+  /// Estimates the generator's work for the first `states` states, which include those passed to note().
   Work workOf(uint64_t states) const {
     if (latest.states < earlier.states + FewStates)
       return latest.work;
@@ -39,7 +39,7 @@ public:
   }
 
 private:
-  static constexpr uint64_t FewStates = 64; ///< So few say little about the others.
+  static constexpr uint64_t FewStates = 64; ///< Fewer states than this are too small a sample.
   struct Reading {
     uint64_t states = 0;
     Work work = 0;

@@ -1,4 +1,4 @@
-//===- Alerts.cpp - What is wrong, and where ------------------------------===//
+//===- Alerts.cpp - Findings with source locations ------------------------===//
 
 #include "tenon/Services/Report/Alerts.h"
 

@@ -1,4 +1,4 @@
-//===- AnimationReport.cpp - An animation for programs --------------------===//
+//===- AnimationReport.cpp - JSON output of an animation ------------------===//
 
 #include "tenon/Services/Report/AnimationReport.h"
 

@@ -1,4 +1,4 @@
-//===- CoverageReport.cpp - What no run reaches, in text and JSON ---------===//
+//===- CoverageReport.cpp - Coverage reports in text and JSON -------------===//
 
 #include "tenon/Services/Report/ReportParts.h"
 

@@ -1,4 +1,4 @@
-//===- FaultParts.cpp - What tells one fault from another -----------------===//
+//===- FaultParts.cpp - Keys that identify a fault ------------------------===//
 
 #include "FaultParts.h"
 

@@ -1,4 +1,4 @@
-//===- FaultParts.h - What tells one fault from another -------------------===//
+//===- FaultParts.h - Keys that identify a fault --------------------------===//
 
 #ifndef TENON_LIB_SERVICES_REPORT_FAULTPARTS_H
 #define TENON_LIB_SERVICES_REPORT_FAULTPARTS_H
@@ -9,14 +9,14 @@
 
 namespace tenon {
 
-// These texts are only compared. They have no indices, because equal threads and their locks may have each other's
-// numbers in another run.
+// These keys are only compared. They omit indices, because identical threads and their locks may have swapped numbers
+// in another run.
 
-/// Who waits, for what, and who holds that.
+/// Returns a key for who waits, for what, and who holds that.
 std::string keyOfWait(const Run &run, const Run::Leaf &leaf);
 
-/// What tells the fault of a run from others in its system: who fails or waits, where, and for what. It is empty if
-/// only the whole run shows the fault.
+/// Returns keys that distinguish the fault of a run from others in its system: who fails or waits, where, and for what.
+/// The result is empty if only the whole run shows the fault.
 std::set<std::string> partsOfFault(const Run &run, bool isAboutEnd);
 
 } // namespace tenon

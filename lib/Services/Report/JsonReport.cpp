@@ -1,4 +1,4 @@
-//===- JsonReport.cpp - Results for programs ------------------------------===//
+//===- JsonReport.cpp - Results as JSON -----------------------------------===//
 
 #include "tenon/Services/Report/Report.h"
 

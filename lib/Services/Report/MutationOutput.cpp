@@ -1,4 +1,4 @@
-//===- MutationOutput.cpp - Repairs by mutation, written out --------------===//
+//===- MutationOutput.cpp - Output of repairs by mutation -----------------===//
 
 #include "tenon/Services/Report/MutationOutput.h"
 

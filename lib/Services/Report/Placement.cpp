@@ -1,4 +1,4 @@
-//===- Placement.cpp - Places for the nodes of a graph --------------------===//
+//===- Placement.cpp - Placing the nodes of a graph -----------------------===//
 
 #include "Placement.h"
 

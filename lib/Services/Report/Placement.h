@@ -1,4 +1,4 @@
-//===- Placement.h - Places for the nodes of a graph ------------*- C++ -*-===//
+//===- Placement.h - Placing the nodes of a graph -------------------------===//
 
 #ifndef TENON_LIB_SERVICES_REPORT_PLACEMENT_H
 #define TENON_LIB_SERVICES_REPORT_PLACEMENT_H
@@ -25,8 +25,8 @@ struct Extent {
   double height() const { return bottom - top; }
 };
 
-/// Places about 1 or more apart for an undirected graph, its longest side across and node 0 in the left half. Stress is
-/// minimized by stochastic gradient descent, from a fixed seed.
+/// Places the nodes of an undirected graph about 1 or more apart, with the longest side horizontal and node 0 in the
+/// left half. Minimizes stress by stochastic gradient descent, from a fixed seed.
 std::vector<Drawing::Point> placeNodes(llvm::ArrayRef<std::vector<uint32_t>> neighbors);
 
 } // namespace tenon

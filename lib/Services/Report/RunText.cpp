@@ -1,4 +1,4 @@
-//===- RunText.cpp - Counterexamples for people ---------------------------===//
+//===- RunText.cpp - Counterexamples as text ------------------------------===//
 
 #include "RunText.h"
 

@@ -1,4 +1,4 @@
-//===- RunText.h - Counterexamples for people -----------------------------===//
+//===- RunText.h - Counterexamples as text --------------------------------===//
 
 #ifndef TENON_LIB_SERVICES_REPORT_RUNTEXT_H
 #define TENON_LIB_SERVICES_REPORT_RUNTEXT_H
@@ -17,7 +17,7 @@ public:
 
   /// The result must have a counterexample, and has to outlive this writer.
   void writeCounterexample(const Answer &result);
-  /// Writes a run that is no counterexample of the result itself, such as one that breaks a premise.
+  /// Writes a run that is not a counterexample of the result itself, such as one that breaks a premise.
   void writeOtherRun(const Run &run, llvm::StringRef title) { writeRun(run, title, /*isAboutEnd=*/false); }
 
 private:

@@ -1,4 +1,4 @@
-//===- TraceRows.cpp - What a trace says about each step ------------------===//
+//===- TraceRows.cpp - The rows of a printed trace ------------------------===//
 
 #include "TraceRows.h"
 

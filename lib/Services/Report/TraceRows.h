@@ -1,4 +1,4 @@
-//===- TraceRows.h - What a trace says about each step --------------------===//
+//===- TraceRows.h - The rows of a printed trace --------------------------===//
 
 #ifndef TENON_LIB_SERVICES_REPORT_TRACEROWS_H
 #define TENON_LIB_SERVICES_REPORT_TRACEROWS_H
@@ -9,30 +9,30 @@ namespace tenon {
 
 /// One step, or several of one source line. Any of the texts may be empty.
 struct TraceRow {
-  /// The deed and the effects without what the other rows tell too, which are the reads and the contents of buffers.
+  /// Shorter texts, without what other rows also show: the reads and the contents of buffers.
   struct Brief {
     std::string deed, effects;
   };
 
-  size_t step = 0;     ///< The position of the step whose number it has.
-  std::string thread;  ///< Among processes, these are all that take part.
-  std::string place;   ///< `line 4`
+  size_t step = 0; ///< The index of the step whose number the row shows.
+  std::string thread; ///< The thread, or in a system of processes all that take part.
+  std::string place; ///< The source line, such as `line 4`.
   std::string deed;    ///< The statement with what it reads, or the action.
   std::string effects; ///< The fluents that hold afterwards, the new values, and the partners of a statement.
-  std::optional<Brief> brief = {}; ///< A folded row with new values has it, for the case that it is too long.
-  bool continuesLine = false;      ///< It is folded, and may be joined to the row before.
-  size_t omittedSteps = 0;         ///< The row of a summary step has only this number.
+  std::optional<Brief> brief = {}; ///< Set for a folded row with new values, and used if the row is too long.
+  bool continuesLine = false; ///< True if the row is folded, and may be joined to the preceding one.
+  size_t omittedSteps = 0; ///< The number of omitted steps that the row summarizes. Such a row has nothing else.
 };
 
-/// Whether a run is told by statements of threads, and not only by the actions of processes.
+/// Returns true if a run is shown as statements of threads, and not only as actions of processes.
 bool hasStatements(const Run &run);
 
-/// A row for each of these steps of a run. Unless they are `verbose`, rows leave out the variables of the library and
-/// what their statement says already.
+/// Returns a row for each of these steps of a run. Unless `verbose` is set, rows omit the library's variables and what
+/// their statement already says.
 std::vector<TraceRow> rowsOfSteps(const Run &run, llvm::ArrayRef<Run::Step> steps, bool verbose);
 
-/// The rows without the bookkeeping, in which the steps of one statement have become one if nothing comes between them.
-/// The first row of each round of a loop tells the counter.
+/// Returns the rows without bookkeeping steps, with consecutive steps of one statement folded into one row. The first
+/// row of each loop iteration shows the counter.
 std::vector<TraceRow> foldedRows(const Run &run, llvm::ArrayRef<Run::Step> steps);
 
 } // namespace tenon

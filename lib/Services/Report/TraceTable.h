@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// The columns that the steps of a trace may take.
+/// Returns the number of columns that the steps of a trace may take.
 inline size_t widthOfTrace(const ReportOptions &options) {
   return options.width == 0 ? 80 : options.width;
 }

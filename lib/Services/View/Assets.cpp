@@ -1,6 +1,6 @@
 //===- Assets.cpp - The files of the page ---------------------------------===//
 //
-// The assembler takes the files in as they are: no generated source, no limit on the length of a string.
+// The assembler embeds the files unchanged, so there is no generated source and no limit on the length of a string.
 //
 //===----------------------------------------------------------------------===//
 

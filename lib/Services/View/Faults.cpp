@@ -1,4 +1,4 @@
-//===- Faults.cpp - The lines that a page marks ---------------------------===//
+//===- Faults.cpp - The faulty lines that a page highlights ---------------===//
 
 #include "Faults.h"
 

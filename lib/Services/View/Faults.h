@@ -1,4 +1,4 @@
-//===- Faults.h - The lines that a page marks -------------------*- C++ -*-===//
+//===- Faults.h - The faulty lines that a page highlights -----------------===//
 
 #ifndef TENON_LIB_SERVICES_VIEW_FAULTS_H
 #define TENON_LIB_SERVICES_VIEW_FAULTS_H

@@ -1,4 +1,4 @@
-//===- Lanes.cpp - What a chart knows of a component ----------------------===//
+//===- Lanes.cpp - The page's data about a component ----------------------===//
 
 #include "Lanes.h"
 

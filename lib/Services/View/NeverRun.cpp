@@ -1,4 +1,4 @@
-//===- NeverRun.cpp - The statements that a page dims ---------------------===//
+//===- NeverRun.cpp - Unreachable statements, which a page dims -----------===//
 
 #include "NeverRun.h"
 

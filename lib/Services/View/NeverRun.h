@@ -1,4 +1,4 @@
-//===- NeverRun.h - The statements that a page dims -----------------------===//
+//===- NeverRun.h - Unreachable statements, which a page dims -------------===//
 
 #ifndef TENON_LIB_SERVICES_VIEW_NEVERRUN_H
 #define TENON_LIB_SERVICES_VIEW_NEVERRUN_H
@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// The gaps of findCoverage(), if a small and fixed amount of work proves that no run reaches them. Otherwise, the
-/// result is empty.
+/// Returns the gaps of findCoverage(), if a small fixed amount of work proves that no run reaches them. Otherwise
+/// returns nothing.
 std::vector<llvm::SMRange> findNeverRun(llvm::ArrayRef<Answer> results, Lowering &lowering);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- ProgramPage.cpp - What a page says about a C program ---------------===//
+//===- ProgramPage.cpp - The data of a C program's HTML page --------------===//
 
 #include "Faults.h"
 #include "PageData.h"

@@ -1,4 +1,4 @@
-//===- SourceLines.cpp - Where the transitions of a page are written ------===//
+//===- SourceLines.cpp - Source lines of a page's transitions -------------===//
 
 #include "SourceLines.h"
 

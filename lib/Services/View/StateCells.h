@@ -10,8 +10,8 @@
 
 namespace tenon {
 
-/// The `cells` of a run with programs, as View/page/data.d.ts describes them. Of a large variable, there are only those
-/// that change or decide.
+/// Returns the `cells` of a run with programs, as View/page/data.d.ts describes them. For a large variable, it includes
+/// only the cells that change or are decisive.
 llvm::json::Array stateCellsOf(const Run &run, const DeclaredVariables &declared);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- ContractDrafts.cpp - Drafts that are read back and proved ----------===//
+//===- ContractDrafts.cpp - Drafting and proving contracts ----------------===//
 
 #include "tenon/Services/Workspace/ContractDrafts.h"
 

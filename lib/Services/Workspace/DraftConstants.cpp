@@ -1,4 +1,4 @@
-//===- DraftConstants.cpp - The constants behind the numbers of a draft ---===//
+//===- DraftConstants.cpp - Naming the numbers in drafted contracts -------===//
 
 #include "DraftConstants.h"
 

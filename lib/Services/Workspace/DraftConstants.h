@@ -1,4 +1,4 @@
-//===- DraftConstants.h - The constants behind the numbers of a draft -----===//
+//===- DraftConstants.h - Naming the numbers in drafted contracts ---------===//
 
 #ifndef TENON_LIB_SERVICES_WORKSPACE_DRAFTCONSTANTS_H
 #define TENON_LIB_SERVICES_WORKSPACE_DRAFTCONSTANTS_H
@@ -7,9 +7,9 @@
 
 namespace tenon {
 
-/// Writes the numbers in a result of draftProtocols() with the constants of the model. For that, it drafts again with
-/// two other values of each constant, as far as a fixed amount of work goes, and sees which numbers move in step with
-/// it. With the present values, the text means what it did.
+/// Rewrites the numbers in a result of draftProtocols() in terms of the model's constants. It drafts again with two
+/// other values of each constant, within a fixed amount of work, and sees which numbers change along with it. With the
+/// current values, the text keeps its meaning.
 std::string withConstants(llvm::StringRef draft, Workspace &workspace, const Question &question);
 
 } // namespace tenon

@@ -2,9 +2,9 @@
 //
 // Refinement, simulation, stuck threads and controllers have algorithms of their own, which are not engines.
 //
-// A proof by contracts goes to RelyGuarantee if it is about variables. That library searches one thread at a time, on
-// binary decision diagrams, and infers contracts from the candidates that Views gives. Contracts about actions go to
-// Contracts, where each premise is a network for decide().
+// A proof by contracts goes to the library RelyGuarantee if it is about variables. That library searches one thread at
+// a time, on binary decision diagrams, and infers contracts from the candidates that the library Views gives. Contracts
+// about actions go to the library Contracts, where each premise is a network for decide().
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,9 @@
 //===- EverySize.cpp - Goals about every N --------------------------------===//
 //
 // The model is analyzed again at growing sizes, and a checker answers at each. The prover gets the system with N as a
-// symbol, and makes rules for any thread (FamilySystem.h). FieldClasses.h guesses which integers are identities or
-// counters, and so what a view keeps. ViewSearch.h takes the steps on symbols, so a wrong guess can only cost a proof.
+// symbol, and builds rules for an arbitrary thread (FamilySystem.h). FieldClasses.h guesses which integers are
+// identities or counters, and so what a view keeps. ViewSearch.h executes the steps symbolically, so a wrong guess can
+// only make a proof fail.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- ExitCodes.cpp - How a run has ended, in one word -------------------===//
+//===- ExitCodes.cpp - Exit codes of results ------------------------------===//
 
 #include "tenon/Services/Workspace/ExitCodes.h"
 

@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// Whether a goal asks this question with `expect violated`.
+/// Returns true if a goal asks this question with `expect violated`.
 inline bool isExpectedToFail(const Model &model, const RepairQuestion &question) {
   return llvm::any_of(model.goals, [&](const Goal &goal) {
     return goal.expectation == Goal::Expectation::Violated && question.asksTheSame(RepairQuestion::of(goal));

@@ -1,4 +1,4 @@
-//===- GivenNames.cpp - Names that a user gives ---------------------------===//
+//===- GivenNames.cpp - Checking names given by the user ------------------===//
 
 #include "tenon/Services/Workspace/GivenNames.h"
 

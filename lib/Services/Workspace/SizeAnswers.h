@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Makes an answer of each track, and certifies it if the options say so. If the model has errors at some size, only
-/// the failures at smaller ones are answers. `limit` is what has ended the rounds early, if anything has.
+/// Turns each track into an answer, and certifies it if the options say so. If the model has errors at some size, only
+/// the failures at smaller sizes become answers. `limit` is what has ended the rounds early, if anything has.
 std::vector<Answer> answersOfSeries(const SizeSeries &series, Workspace &workspace, Budget::Limit limit);
 
 /// Puts a clause in front of the reason of an answer.

@@ -1,4 +1,4 @@
-//===- SizeProof.cpp - Attempts with ever larger views --------------------===//
+//===- SizeProof.cpp - Proof attempts with growing views ------------------===//
 
 #include "SizeProof.h"
 

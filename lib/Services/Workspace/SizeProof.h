@@ -1,4 +1,4 @@
-//===- SizeProof.h - Attempts with ever larger views ----------------------===//
+//===- SizeProof.h - Proof attempts with growing views --------------------===//
 
 #ifndef TENON_LIB_SERVICES_WORKSPACE_SIZEPROOF_H
 #define TENON_LIB_SERVICES_WORKSPACE_SIZEPROOF_H
@@ -8,25 +8,26 @@
 
 namespace tenon {
 
-/// The attempts to prove for all large sizes that a system reaches no ERROR and keeps a property, which may be empty.
+/// Successive attempts to prove, for all large sizes, that a system reaches no ERROR and satisfies a property, which
+/// may be empty.
 class SizeProof {
 public:
   SizeProof(Workspace &workspace, Sizes sizes, std::string system, std::string property)
       : workspace(workspace), sizes(std::move(sizes)), system(std::move(system)), property(std::move(property)) {}
 
-  /// Whether another attempt can be made, if all together get so much work.
+  /// Returns true if another attempt is possible within this total work for all attempts.
   bool canGoOn(Work allowance) const;
-  /// Makes the next attempt, for the sizes from `nextSize` on or for more.
+  /// Makes the next attempt, which covers at least the sizes from `nextSize` on.
   void goOn(int64_t nextSize, Work allowance);
-  /// Makes no more attempts, for the reason in this clause.
+  /// Ends the attempts. `clause` gives the reason.
   void giveUp(std::string clause);
 
-  /// Whether it has succeeded for some size and all larger ones.
+  /// Returns true if a proof was found for some size and all larger ones.
   bool isFound() const { return last.outcome == SizeAttempt::Outcome::Proved; }
-  /// A clause that says why it has not.
+  /// Returns a clause that says why no proof was found.
   std::string whyNotFound() const;
 
-  /// These need a proof that isFound().
+  /// These three require isFound().
   int64_t leastSize() const { return last.leastSize; }
   void describe(SizeReport &report);
   std::optional<bool> certify();
@@ -38,7 +39,7 @@ private:
   Sizes sizes;
   std::string system, property;
   std::optional<SizeProver> prover;
-  unsigned members = 1; ///< Those of the proof, or else of the next attempt.
+  unsigned members = 1; ///< The number of members in the views of the proof, or else of the next attempt.
   SizeAttempt last;
   Work spent = 0;
   bool hasGivenUp = false;

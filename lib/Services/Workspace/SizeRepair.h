@@ -13,13 +13,13 @@ namespace tenon {
 /// proof for all sizes, the change is offered with the verdict Unknown.
 class SizeRepair {
 public:
-  /// There is none if the question is asked at one size. `text` is that of the workspace or a version of it, and has
-  /// to outlive the result.
+  /// Returns nullopt if the question is asked at only one size. `text` is that of the workspace or a version of it, and
+  /// must outlive the result.
   static std::optional<SizeRepair> of(Workspace &workspace, const RepairQuestion &question, llvm::StringRef text);
 
-  /// Whether some size fails, has errors or is undecided.
+  /// Returns true if some size fails, has errors or is undecided.
   bool isNeeded() const;
-  /// These three are repairSource(), tryRepair() and reportMutations().
+  /// These three correspond to repairSource(), tryRepair() and reportMutations().
   llvm::Expected<Answer> repair(const RepairSettings &settings) const;
   llvm::Expected<Answer> judge(const TriedText &tried, const RepairSettings &settings) const;
   llvm::Expected<MutationReport> mutate(const RepairSettings &settings, const MutationSearchOptions &search) const;

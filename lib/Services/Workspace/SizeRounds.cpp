@@ -1,4 +1,4 @@
-//===- SizeRounds.cpp - Searches and proofs take turns --------------------===//
+//===- SizeRounds.cpp - Alternating searches and proofs -------------------===//
 
 #include "SizeRounds.h"
 

@@ -1,4 +1,4 @@
-//===- SizeRounds.h - Searches and proofs take turns ----------------------===//
+//===- SizeRounds.h - Alternating searches and proofs ---------------------===//
 
 #ifndef TENON_LIB_SERVICES_WORKSPACE_SIZEROUNDS_H
 #define TENON_LIB_SERVICES_WORKSPACE_SIZEROUNDS_H
@@ -11,18 +11,18 @@
 
 namespace tenon {
 
-/// Works on questions that have the same sizes. In each round, every open question is searched at one more size, and
-/// every open proof gets one more attempt.
+/// Works on questions that have the same sizes. In each round, every undecided question is searched at one more size,
+/// and every unfinished proof gets one more attempt.
 class SizeRounds {
 public:
   SizeRounds(Workspace &workspace, std::vector<SizeSeries *> questions);
 
-  /// Goes on until all is settled or the work is used up, and reports errors and warnings to the workspace. The tracks
-  /// of the questions then point to proofs that this object owns.
+  /// Runs until everything is decided or the work is used up, and reports errors and warnings to the workspace. The
+  /// tracks of the questions then point to proofs that this object owns.
   void run(SizeAim aim);
 
 private:
-  /// What one proof, or the searches for one question, may take in all.
+  /// The work limits for one proof, and for all searches of one question.
   struct Effort {
     Work proof, search;
     int64_t sizeCount;
@@ -45,19 +45,19 @@ private:
   void report(Diagnostic diagnostic);
   void reportWarnings(const SizeSeries &series);
 
-  /// Most proofs and violations are found with the first. Only what would stay unknown gets the second.
+  /// Most proofs and violations need only `Brief`. Only what would stay unknown gets `Thorough`.
   static constexpr Effort Brief{300 * WorkPerMillisecond, 150 * WorkPerMillisecond, 12};
   static constexpr Effort Thorough{2000 * WorkPerMillisecond, 600 * WorkPerMillisecond, 32};
-  /// This is for the sizes below a proof, and for those up to the typical or the written one.
+  /// The work for the sizes below a proof, and for those up to `typicalSize` or `writtenSize`.
   static constexpr Work NeededWork = 2000 * WorkPerMillisecond;
 
   Workspace &workspace;
   std::vector<SizeSeries *> all;
   const Sizes sizes;
   int64_t writtenSize; ///< The value that the constant has in the workspace.
-  int64_t typicalSize; ///< The nearest to that which is neither tiny nor large.
+  int64_t typicalSize; ///< The size nearest to `writtenSize` that is neither tiny nor large.
   Effort effort = Brief;
-  bool isCompletingRange = false; ///< The efforts are used up, and the rest of a range with an end is being searched.
+  bool isCompletingRange = false; ///< True once the efforts are used up, while the rest of a bounded range is searched.
   std::map<std::pair<std::string, std::string>, SizeProof> proofs; ///< By system and property.
 };
 

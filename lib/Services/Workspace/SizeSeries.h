@@ -8,33 +8,35 @@
 
 namespace tenon {
 
-/// What is known about one result of a question. The default checks and a family of progress tests have several.
+/// What is known about one result of a question, across sizes. The default checks and a family of progress tests have
+/// several results.
 struct SizeTrack {
-  /// Whether an answer at another size continues it.
+  /// Returns true if an answer at another size belongs to this track.
   bool isContinuedBy(const Answer &other) const;
-  /// Whether a proof covers this size and all larger ones.
+  /// Returns true if a proof covers this size and all larger ones.
   bool isProvedFrom(int64_t size) const { return !failsAt && proof && proof->isFound() && proof->leastSize() <= size; }
   bool isProved() const { return isProvedFrom(next); }
 
-  Answer answer;                           ///< That of the size which is reported.
+  Answer answer; ///< The answer at the size that is reported.
   std::shared_ptr<const SizedModel> sized; ///< The model at that size.
   int64_t next = 0;                        ///< No size below this one fails.
-  std::optional<int32_t> failsAt = {};     ///< It is above `next` if the search has skipped to the model's own size.
-  /// It is set if the next size is undecided, and more work would not help.
+  /// A size that fails. It is above `next` if the search has skipped to the model's own size.
+  std::optional<int32_t> failsAt = {};
+  /// Set if the next size is undecided, and more work would not help.
   std::optional<std::string> whyUndecided = {};
-  SizeProof *proof = nullptr; ///< It is null for a kind of goal that views do not prove.
+  SizeProof *proof = nullptr; ///< Null for a kind of goal that view abstraction cannot prove.
 };
 
 /// What the searches at growing sizes have shown about one question.
 struct SizeSeries {
   SizeSeries(Question asked, Sizes wanted) : question(std::move(asked)), sizes(std::move(wanted)), next(sizes.from) {}
 
-  /// Whether an answer ends the search for the least size that fails. `reaches … expect violated` says that no run may
-  /// get there, so it is the size with such a run that fails.
+  /// Returns true if an answer ends the search for the least failing size. `reaches … expect violated` says that no run
+  /// may reach the target, so there a size with such a run fails.
   static bool isFailure(const Answer &answer);
-  /// Takes the answers at the next size, and goes on to the one behind it unless the work has run out.
+  /// Records the answers at the next size, and advances to the following size unless the work has run out.
   void add(SizedChecker::Outcome outcome);
-  /// Takes the failures at a size that the tracks have not reached.
+  /// Records the failures at a size that the tracks have not reached.
   void addFailures(SizedChecker::Outcome outcome);
   /// Leaves the next size undecided for good.
   void stop(const std::string &why);
@@ -48,8 +50,9 @@ struct SizeSeries {
   std::vector<SizeTrack> tracks;
   Work spent = 0, lastWork = 0;
   double seconds = 0;
-  bool isInvalid = false; ///< The model has errors at the next size.
-  /// Those about runs, and those of the last size. What is only odd at smaller ones is no mistake in the model.
+  bool isInvalid = false; ///< True if the model has errors at the next size.
+  /// The warnings about runs, and those of the last size. What is odd only at smaller sizes is not a mistake in the
+  /// model.
   std::vector<Diagnostic> warnings;
 
 private:

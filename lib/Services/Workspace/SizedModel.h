@@ -7,13 +7,13 @@
 
 namespace tenon {
 
-/// `N = 4`
+/// Returns a text such as `N = 4`.
 std::string nameOfSize(const Sizes &sizes, int64_t size);
 
-/// How the user asks a question about these sizes: `--every N=1..8`.
+/// Returns how the user would ask the question for these sizes, such as `--every N=1..8`.
 std::string wordsForSizes(const Question &question, const Sizes &sizes);
 
-/// How the user begins a question behind this size: `--every N=2..`.
+/// Returns how the user would ask the question for the sizes above `size`, such as `--every N=2..`.
 std::string sizesAbove(const Question &question, const Sizes &sizes, int64_t size);
 
 /// The files of a workspace, analyzed with another value of a constant. SizeReport::store points to one.
@@ -33,7 +33,8 @@ public:
     std::vector<Answer> answers = {};
     std::vector<Diagnostic> errors = {}, warnings = {};
     Work work = 0;
-    bool isCut = false; ///< The work has run out, so even an answer with a verdict may lack its run or its review.
+    /// True if the work has run out, so even an answer with a verdict may lack its run or its review.
+    bool isCut = false;
   };
 
   /// With this allowance, only the budget of the workspace ends a search.
@@ -42,7 +43,7 @@ public:
   SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t size, bool certifies = false);
   ~SizedChecker();
 
-  /// The question is one of the workspace's own model.
+  /// Answers a question, which must belong to the workspace's own model.
   Outcome ask(const Question &question, Work allowance);
 
 private:

@@ -1,4 +1,4 @@
-//===- TryFix.cpp - A given fix, judged for all its tasks -----------------===//
+//===- TryFix.cpp - Judging a fix that the user gives ---------------------===//
 
 #include "tenon/Services/Workspace/TryFix.h"
 

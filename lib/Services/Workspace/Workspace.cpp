@@ -1,4 +1,4 @@
-//===- Workspace.cpp - One way to ask -------------------------------------===//
+//===- Workspace.cpp - The entry point for questions about a model --------===//
 
 #include "tenon/Services/Workspace/Workspace.h"
 

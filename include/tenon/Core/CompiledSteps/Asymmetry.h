@@ -1,4 +1,4 @@
-//===- tenon/Core/CompiledSteps/Asymmetry.h - Why copies are not exchanged -===//
+//===- tenon/Core/CompiledSteps/Asymmetry.h - Why symmetry reduction fails -===//
 
 #ifndef TENON_CORE_COMPILEDSTEPS_ASYMMETRY_H
 #define TENON_CORE_COMPILEDSTEPS_ASYMMETRY_H
@@ -11,17 +11,17 @@ class SourceMgr;
 
 namespace tenon {
 
-/// Two copies of a component that the pass `symmetry` does not exchange.
+/// Two instances of a component that the pass `symmetry` could not prove interchangeable.
 struct Asymmetry {
   uint32_t first = 0, second = 0;
-  llvm::SMRange statement = {}; ///< It tells them apart. It is invalid if their variables do.
-  bool isUndecided = false;     ///< The proof has only been too hard, at that statement if there is one.
+  llvm::SMRange statement = {}; ///< The statement that distinguishes them, or invalid if their variables do.
+  bool isUndecided = false; ///< True if the proof was only too hard, at `statement` if that is valid.
 
-  /// A line for the user. `sources` may be null.
+  /// Returns a one-line explanation for the user. `sources` may be null.
   std::string describe(const ProgramSystem &system, const llvm::SourceMgr *sources) const;
 };
 
-/// There is at most one for each statement.
+/// Returns the asymmetries that planning has found, at most one for each statement.
 llvm::ArrayRef<Asymmetry> asymmetriesOf(const StepPlan &plan);
 
 } // namespace tenon

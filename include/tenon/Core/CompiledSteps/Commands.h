@@ -1,7 +1,8 @@
 //===- tenon/Core/CompiledSteps/Commands.h - Finite data as guarded commands -===//
 //
-// A system as a list of guarded assignments over cells, without components, communication and arrays. It is the form
-// for a search of sets of states, which looks at one cell at a time. No component is enumerated for it.
+// A system as a flat list of guarded assignments over cells (scalar state variables), without components, communication
+// or arrays. Symbolic searches use this form, since they look at one cell at a time. Building it enumerates the states
+// of no component.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,63 +15,67 @@
 
 namespace tenon {
 
-/// A location or a single number of a state.
+/// One scalar of a state: a component's location, a variable or an array element.
 struct Cell {
-  Term name; ///< The variable whose id is the position of the cell.
+  Term name; ///< The variable that stands for the cell in terms. Its id is the index of the cell.
   uint32_t component;
-  bool isWide;               ///< It has no smallDomainOf().
-  std::vector<Term> initial; ///< It begins with any of these constants, whatever the other cells do.
+  bool isWide; ///< True if the cell has no smallDomainOf().
+  std::vector<Term> initial; ///< The possible initial values, which are independent of the other cells.
 };
 
-/// Cells by their positions, each with a term. All are set at once.
+/// A simultaneous assignment, as pairs of a cell's index and its new value.
 using CellWrites = std::vector<std::pair<uint32_t, Term>>;
 
 /// A SystemStep with values for its inputs.
 struct Command {
   Term guard = nullptr;
   CellWrites writes = {};
-  /// For each element that it selects by a computed index, this has the term of the element and that of the index.
+  /// For each array access with a computed index, the term of the element and the term of the index.
   std::vector<std::pair<Term, Term>> lookups = {};
-  bool fails = false; ///< It leads to ERROR, and has no writes.
+  bool fails = false; ///< True if the command leads to ERROR. It then has no writes.
   uint32_t origin = 0;
   std::vector<DataValue> inputs = {};
   Term changesReader = nullptr; ///< With StepPasses::keepsRoles, the condition for NamedStep::changesReader.
 };
 
-/// The states and steps are those of CompiledSteps with the same plan, without the zero vector and eager steps.
+/// A system as guarded commands. Its states and steps are those of CompiledSteps with the same plan, but without the
+/// zero vector (the state before the initial ones) and without eager steps.
 class CommandSystem {
 public:
-  /// It counts work, and says whether that may go on.
+  /// A callback that counts work, and returns false to stop.
   using Spend = llvm::function_ref<bool(Work)>;
 
-  /// Whether FiniteStates::canEnumerate(), the steps are few enough to be listed, and no component begins in ERROR.
-  /// Each combination of the transitions of its partners makes a step of its own. It takes O(size of the system).
+  /// Returns true if FiniteStates::canEnumerate() holds, the steps are few enough to list, and no component starts in
+  /// ERROR. Each combination of the partners' transitions counts as a separate step. Takes O(size of the system) time.
   static bool canList(const ProgramSystem &system);
 
-  /// canList() must hold. The result is incomplete if `spend` says no. The system must outlive it, and it makes terms
-  /// of the system here only.
+  /// Requires canList(). The result is incomplete if `spend` returns false. The system must outlive this object. Only
+  /// the constructor creates terms in the system's context.
   CommandSystem(const ProgramSystem &system, StepPasses passes, bool stopsAtViolation, Spend spend);
 
-  /// The replayed run from a value of each cell through these changes, each of which some command makes. With `fails`,
-  /// it then takes a command that fails, unless it has come to a violation. There is none if `spend` says no.
+  /// Returns the replayed run that starts at `state` (a value for each cell) and makes these changes, each of which
+  /// some command must make. With `fails`, the run ends with a failing command, unless it has already reached a
+  /// violation. Returns nullopt if `spend` returns false.
   std::optional<ProgramRun> runAlong(std::vector<Term> state, llvm::ArrayRef<CellWrites> changes, bool fails,
                                      Spend spend) const;
 
-  /// The step that a command stands for, without its target.
+  /// Returns the step that a command comes from, without its target.
   const SystemStep &stepOf(const Command &command) const { return origins[command.origin].step; }
-  /// The condition that a component has ended or is idle.
+  /// Returns the condition that a component has ended or is idle.
   Term isResting(uint32_t component);
 
-  TermContext terms;       ///< It has the terms of all members.
+  TermContext terms; ///< Owns the terms of all members.
   std::vector<Cell> cells; ///< Each component has its location and then its variables. The monitor comes last.
   std::vector<Command> commands;
-  Term violation = nullptr; ///< With `stopsAtViolation`, these states violate although no failing command leads there.
-  Term rest = nullptr;      ///< Where this holds, a state without steps is no deadlock.
-  bool isOpen = false; ///< A cell may begin with too many values to list, so that `cells` are not those of the system.
+  /// With `stopsAtViolation`, the states that are violations although no failing command leads to them.
+  Term violation = nullptr;
+  Term rest = nullptr; ///< The condition under which a state without steps is not a deadlock.
+  /// True if a cell has too many initial values to list, so that `cells` does not describe the system.
+  bool isOpen = false;
 
 private:
   class Builder;
-  /// A SystemStep without its target, and the locations that it needs and leads to.
+  /// A SystemStep without its target, and the source and target location of each component in it.
   struct Origin {
     struct Hop {
       uint32_t component;
@@ -81,7 +86,8 @@ private:
   };
 
   const ProgramSystem &system;
-  std::vector<uint32_t> locationCells, firstCells; ///< By component, and by variable.
+  /// The location cell of each component, and the first cell of each variable.
+  std::vector<uint32_t> locationCells, firstCells;
   std::vector<Origin> origins;
 };
 

@@ -1,8 +1,8 @@
-//===- tenon/Core/CompiledSteps/CompiledSteps.h - Finite data for the searches -===//
+//===- tenon/Core/CompiledSteps/CompiledSteps.h - Successor function for finite data -===//
 //
-// A system with finite data as a source of states for the searches of processes. A step of stepsFrom() is compiled when
-// a search first needs it. Each thread then remembers what the steps of a location do to the few bits that they read
-// and write, so that most successors cost one look-up in a small table.
+// Presents a system with finite data as a NextState, so that the explicit-state searches for processes can explore it.
+// A step of stepsFrom() is compiled when a search first needs it. Each thread then caches what the steps of a location
+// do to the few bits that they read and write, so most successors cost one lookup in a small table.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,38 +20,41 @@ namespace tenon {
 class StepTable;
 struct StepReducers;
 
-/// What the transitions with one action have in common, where the plan has StepPlan::namesSteps.
+/// The meaning of an action number, if the plan has StepPlan::namesSteps. A mover is a component that takes part in the
+/// step.
 struct NamedStep {
-  const SystemStep *step = nullptr; ///< It has no movers if it leads to an initial state.
+  const SystemStep *step = nullptr; ///< The step. It has no movers if it leads to an initial state.
   std::vector<DataValue> message;
-  bool isEager = false;       ///< The steps of the other components were left out.
-  bool changesReader = false; ///< It gives a new value to a variable of its second mover, or to a shared one.
-  bool overwrites = false;    ///< SystemStep::overwrites holds.
-  bool changesState = false;  ///< It is only set for a step with duties.
-  std::vector<std::string> dutyValues = {}; ///< For each duty of the step, a key for its values.
-  /// If symmetries were applied after the step, this has for each component the one that took its place.
+  bool isEager = false; ///< True if the reduction has left out the steps of the other components.
+  bool changesReader = false; ///< True if it changes a shared variable or a variable of its second mover.
+  bool overwrites = false; ///< True if SystemStep::overwrites holds.
+  bool changesState = false; ///< True if the step changes the state. Only set for a step with fairness duties.
+  std::vector<std::string> dutyValues = {}; ///< For each fairness duty of the step, a key for its values.
+  /// If symmetries were applied after the step, the component that has taken the place of each component.
   std::vector<uint32_t> images = {};
 };
 
-/// Whether a change of the variable by this step counts for NamedStep::changesReader. That of a lock does not, if the
-/// thread may poll.
+/// Returns true if a change of the variable by this step counts for NamedStep::changesReader. A change of a lock does
+/// not count if the thread may poll.
 inline bool isOfReader(const ProgramVariable &variable, const SystemStep &step, const ProgramSystem &system) {
   if (variable.isLock && llvm::any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).mayPoll; }))
     return false;
   return variable.isShared || (step.movers.size() > 1 && variable.component == step.movers[1].first);
 }
 
-/// The zero vector is no state of the system. Its successors are the initial states.
+/// The successor function of a system with finite data. The zero vector is not a state of the system: its successors
+/// are the initial states.
 ///
-/// Unless it reduces(), an action is the position of a step in stepsFrom(). Otherwise a transition is a step
-/// together with the eager steps that follow it without a choice, and where a component is eager, only its steps are
-/// taken. With persistent sets, more successors are left out. With symmetry, a successor stands for its images.
+/// Unless reduces() is true, an action is the index of a step in stepsFrom(). Otherwise a transition is a step together
+/// with the eager steps (StepPlan.h) that follow it deterministically, and if a component is eager, only its steps are
+/// taken. Persistent sets leave out more successors. With symmetry, a successor represents all its symmetric images.
 ///
-/// While a search runs, nobody else may make terms of the system.
+/// No other code may create terms of the system while a search runs.
 class CompiledSteps final : public NextState {
 public:
-  /// Every variable has a FiniteStates::domainOf(), and no initializer mentions a variable. A step leads to ERROR if a
-  /// component goes there or, with `stopsAtViolation`, if isViolation() says so. The system must outlive this.
+  /// Every variable must have a FiniteStates::domainOf(), and no initializer may mention a variable. A step leads to
+  /// ERROR if a component goes there or, with `stopsAtViolation`, if isViolation() holds. The system must outlive this
+  /// object.
   CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation);
   ~CompiledSteps() override;
 
@@ -60,46 +63,51 @@ public:
   bool mayRest(const uint64_t *state) const override;
   Work workOfState() const override;
 
-  /// Whether a pass other than resetDead has an effect. If not, the search has the runs of the system.
+  /// Returns true if a pass other than resetDead has an effect. If not, the search sees exactly the runs of the system.
   bool reduces() const;
-  /// Whether successors were left out, because a number did not fit or a step had millions of inputs. Nothing that a
-  /// search says can be trusted then.
+  /// Returns true if successors were left out, because a number overflowed its field or a step had millions of inputs.
+  /// No result of a search can be trusted then.
   bool isIncomplete() const;
-  /// Whether some state so far has had a step that the bound cuts. With CutSteps::Vanish, there are none.
+  /// Returns true if some state so far had a step that the `bound` cuts. Never true with CutSteps::Vanish.
   bool hasSeenCut() const;
-  /// Whether a step has been seen to change the variable. Long searches stop looking, and the passes reset dead ones.
+  /// Returns true if a step was seen to change the variable. Long searches stop recording this, and the passes reset
+  /// dead variables.
   bool hasSeenChangeOf(VariableId variable) const;
-  /// What it has taken to compile the steps that were first needed since the last call. No search may run meanwhile.
+  /// Returns the work spent on compiling steps since the last call. No search may run meanwhile.
   Work takeWorkOfCompiling();
-  /// The most members that a list or a sorted set has on a few seeded walks. No search may run meanwhile.
+  /// Returns the greatest length of a list or sorted set on a few seeded random walks. No search may run meanwhile.
   unsigned longestListOnWalks();
-  /// Whether StepPlan::room has had an effect.
+  /// Returns true if StepPlan::room has had an effect.
   bool hasLists() const;
   const StepPlan &plan() const;
-  /// The number of initial valuations that differ where it matters; at most 2^64 - 1.
+  /// Returns the number of initial valuations of the live variables, saturating at 2^64 - 1.
   uint64_t initialCount() const;
-  /// The run with all steps of a path to ERROR or to a deadlock. Of the values with which these steps lead to such a
-  /// fault, it has the least, in the order 0, 1, 2, ..., -1, -2, .... There is none if the budget ends.
+  /// Expands a path to ERROR or to a deadlock into a run with all its steps. Among the values with which these steps
+  /// lead to such a fault, it picks the first in the order 0, 1, 2, ..., -1, -2, .... Returns nullopt if the budget
+  /// runs out.
   std::optional<ProgramRun> runAlong(const StatePath &path, const Budget &budget) const;
-  /// The run through just the states of a path, which need not end in a fault. The plan must not reduce.
+  /// Returns the run through exactly the states of a path, which need not end in a fault. The plan must not reduce.
   std::optional<ProgramRun> runThrough(const StatePath &path, const Budget &budget) const;
 
-  /// The actions count from 0, in an order that depends on the threads. No search may run meanwhile.
+  /// Returns the meaning of each action, from 0. The order depends on thread timing. No search may run meanwhile.
   const std::deque<NamedStep> &namedSteps() const;
   Location locationIn(const uint64_t *state, uint32_t component) const;
-  /// There is no value if the plan has forgotten the variable there.
+  /// Returns the value of a variable, or nullopt if the plan treats it as dead in this state.
   std::optional<DataValue> valueIn(const uint64_t *state, VariableId variable) const;
-  /// Compiles a condition on variables that are never forgotten. The function is for one thread.
+  /// Compiles a condition on variables that are never reset as dead. Only one thread may use the result.
   std::function<bool(const uint64_t *)> testOf(Term condition) const;
-  /// The same for scalars, to whose values the function appends a key. Equal values have equal keys in all systems.
+  /// Like testOf(), but the function appends a key for the values of the scalars. Equal values have equal keys in all
+  /// systems.
   std::function<void(const uint64_t *, llvm::SmallVectorImpl<char> &)> keyOf(llvm::ArrayRef<Term> scalars) const;
 
 private:
   std::optional<ProgramRun> runOn(const StatePath &path, bool keepsStates, const Budget &budget) const;
 
   const ProgramSystem &written;
-  std::unique_ptr<StepTable> table; ///< It has the copies of the plan, if there are any.
-  /// If it is set, the search runs on it, and the copies only tell how a run goes on behind a symmetry.
+  /// The compiled steps, with choices and binders expanded if the plan has StepPlan::copies.
+  std::unique_ptr<StepTable> table;
+  /// The steps without that expansion. If set, the search runs on these, and `table` only serves to continue a run
+  /// after a symmetry was applied.
   std::unique_ptr<StepTable> loops;
   std::unique_ptr<StepReducers> reducers;
 };

@@ -1,7 +1,7 @@
-//===- tenon/Core/CompiledSteps/ExactSteps.h - Single steps on rows of numbers -===//
+//===- tenon/Core/CompiledSteps/ExactSteps.h - Single steps on unpacked states -===//
 //
-// The steps of SystemRules.h for those who choose the rule and the inputs themselves, or whose data has no bounds. The
-// searches use CompiledSteps.h, which is several times quicker.
+// Executes the steps of SystemRules.h for callers that choose the rule and the inputs themselves, or whose data is
+// unbounded. The searches use CompiledSteps.h, which is several times faster.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,64 +16,65 @@
 
 namespace tenon {
 
-/// A number for each slot of StepSlots. Its user may append more, which steps leave as they are.
+/// An unpacked state, with a number for each slot of StepSlots. Callers may append more numbers, which steps leave
+/// unchanged.
 using StateRow = std::vector<int64_t>;
 
 /// A step in which each input and each part of the message is one number.
 struct FlatStep {
   uint32_t rule = 0;
-  SystemStep original; ///< Its target is right only for the components in `targets`.
+  SystemStep original; ///< The step before flattening. Its target is valid only for the components in `targets`.
   Term guard = nullptr;
   std::vector<StepInput> inputs;
   std::vector<Term> message;
-  /// Without an index, the value may also be a whole array.
+  /// An assignment. If `index` is null, the value may also be a whole array.
   struct Store {
     unsigned slot, length;
     Term index, value;
   };
   std::vector<Store> stores;
   llvm::SmallVector<std::pair<uint32_t, Location>, 2> targets;
-  size_t firstInput = 0;   ///< The place of the inputs in the message.
-  bool fails = false;      ///< It takes a component to ERROR.
-  bool usesInputs = false; ///< They do more than appear in the message.
+  size_t firstInput = 0; ///< The index in `message` at which the inputs begin.
+  bool fails = false; ///< True if the step takes a component to ERROR.
+  bool usesInputs = false; ///< True if the inputs are used outside the message too.
 
-  /// The step as stepsFrom() has it at this place.
+  /// Returns the step as stepsFrom() gives it at this place.
   SystemStep at(Place place) const;
 };
 
-/// Compiles the steps of a rule when they are first needed, and takes them.
+/// Compiles the steps of a rule when they are first needed, and executes them.
 class ExactSteps {
 public:
-  /// With `keepsAll`, a row has a code for each fraction and each long number, and only rowOf() and follow() may make
-  /// rows. Otherwise it has the numbers themselves, and the least 64-bit number is free to mark a slot that no step
-  /// reads. The rules must outlive this.
+  /// With `keepsAll`, a row stores each fraction and each big number as a code, and only rowOf() and follow() may
+  /// create rows. Otherwise a row stores the numbers themselves, and callers may use INT64_MIN to mark a slot that no
+  /// step reads. The rules must outlive this object.
   ExactSteps(const SystemRules &given, bool keepsAll);
 
-  /// There is none if a number does not fit.
+  /// Converts a state to a row. Returns nullopt if a number does not fit.
   std::optional<StateRow> rowOf(const ConcreteState &state);
-  /// A marked slot gets the value nearest to zero.
+  /// Converts a row to a state. A slot marked with INT64_MIN gets the value nearest to zero.
   ConcreteState stateOf(llvm::ArrayRef<int64_t> row) const;
   Place placeOf(llvm::ArrayRef<int64_t> row) const { return Place(row.take_front(locationCount)); }
   ValueRow valuesIn(llvm::ArrayRef<int64_t> row) const { return row.drop_front(locationCount); }
 
-  /// The steps of a rule whose leader is at its transition. They stay valid as long as this object lives.
+  /// Returns the steps of a rule whose leader is at the source of its transition. They live as long as this object.
   llvm::ArrayRef<FlatStep> stepsOf(uint32_t rule, const Place &place);
-  /// The steps of all rules, in the order of stepsFrom(). There are none if a component is in ERROR.
+  /// Returns the steps of all rules, in the order of stepsFrom(). There are none if a component is in ERROR.
   std::vector<const FlatStep *> stepsAt(const Place &place);
 
-  /// Whether the guard of a step holds with these inputs, which are those of the step or of its original. The row and
-  /// the inputs must stay as they are while the next two functions are called.
+  /// Returns true if the guard holds with these values for the inputs of the step or of FlatStep::original. The row and
+  /// the values must not change while numberOf() and follow() are called.
   bool isEnabled(const FlatStep &step, llvm::ArrayRef<int64_t> row, llvm::ArrayRef<DataValue> values);
-  /// A scalar in the step that isEnabled() has just looked at. There is none if it does not fit.
+  /// Evaluates a scalar of the step last passed to isEnabled(). Returns nullopt if the value does not fit.
   std::optional<int64_t> numberOf(Term term);
-  /// Makes the row after that step. It is false if a number does not fit.
+  /// Computes the successor by the step last passed to isEnabled(). Returns false if a number does not fit.
   bool follow(const FlatStep &step, StateRow &next);
 
-  /// It is for other terms over valuesIn() of a row without codes.
+  /// Lets callers evaluate other terms over valuesIn() of a row without codes.
   RowEvaluator evaluator;
 
 private:
-  /// To order large fractions takes two products, so they are hashed.
+  /// Large fractions are hashed, because ordering them takes two multiplications.
   struct HashOfNumber {
     size_t operator()(const Rational &number) const;
   };
@@ -92,13 +93,14 @@ private:
   const bool hasCodes;
   const size_t locationCount;
   const RowLayout layout;
-  std::vector<std::map<Place, std::vector<FlatStep>>> compiled; ///< By the rule, and by SystemRule::locationsIn().
+  /// The steps by rule, and then by SystemRule::locationsIn().
+  std::vector<std::map<Place, std::vector<FlatStep>>> compiled;
   std::unordered_map<Rational, int64_t, HashOfNumber> codes;
   std::vector<const Rational *> coded;
   llvm::ArrayRef<int64_t> present;
   bool isPresentCoded = false;
   llvm::ArrayRef<DataValue> inputs;
-  std::vector<DataValue> scalars; ///< It holds the inputs if some were arrays.
+  std::vector<DataValue> scalars; ///< The flattened inputs, if some were arrays.
 };
 
 } // namespace tenon

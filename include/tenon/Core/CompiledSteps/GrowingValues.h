@@ -1,7 +1,8 @@
-//===- tenon/Core/CompiledSteps/GrowingValues.h - Numbers without end -----===//
+//===- tenon/Core/CompiledSteps/GrowingValues.h - Detecting unbounded variables -===//
 //
-// Compiled steps give an integer without a small range 32 bits, and notice if it leaves them. So a search of all states
-// is right if it ends. This short search tells beforehand whether it is likely to end. No verdict rests on its result.
+// Compiled steps give 32 bits to an integer without a small range, and detect overflow. So an exhaustive search is
+// correct if it terminates. The short search here predicts whether it is likely to terminate. No verdict depends on its
+// result.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,17 +19,17 @@ namespace tenon {
 
 struct GrowingVariable {
   VariableId variable = 0;
-  uint64_t values = 0;    ///< It has been seen with so many.
-  bool overflows = false; ///< Some number has left its 32 bits, and this is the likeliest one.
+  uint64_t values = 0; ///< The number of different values seen.
+  bool overflows = false; ///< True if some number has overflowed 32 bits, and this variable is the likeliest cause.
 };
 
-/// Looks for a variable without a small domain that keeps taking new values. It stops when none has come for a while,
-/// and visits about a million states at most. The system must suit CompiledSteps.
+/// Looks for a variable without a small domain that keeps taking new values. Stops when no new value has appeared for a
+/// while, or after about a million states. The system must meet the preconditions of CompiledSteps.
 std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, const Budget &budget);
 
-/// The values that the same search sees in each variable without a small domain, even where nobody reads them. A large
-/// system may have more. Such a variable without an initializer must be written before it is read, and its first value
-/// counts only if it has a range.
+/// Returns the values that the search of findGrowingVariable() sees in each variable without a small domain, even where
+/// it is dead. A large system may have more. If such a variable has no initializer, it must be written before it is
+/// read, and its initial value counts only if it has a range.
 std::map<VariableId, std::set<int64_t>> sampleValues(ProgramSystem system, const Budget &budget);
 
 } // namespace tenon

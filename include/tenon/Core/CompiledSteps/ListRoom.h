@@ -1,8 +1,8 @@
-//===- tenon/Core/CompiledSteps/ListRoom.h - States with room for short lists -===//
+//===- tenon/Core/CompiledSteps/ListRoom.h - Reserving state space for short lists -===//
 //
-// A search costs by the members that lists and sets have, and not by their capacity, if its states have room for only a
-// few, and it begins again when that is too little. The proofs by contracts and for every N do the same. They take the
-// spare places for constants, and have to show that no step needs one.
+// States reserve space for only a few items of each list or set, and the search restarts with more if that is too
+// little. So its cost depends on the actual lengths, and not on the declared capacities. The proofs by contracts and
+// for every N do the same: they treat the spare elements as constants, and must show that no step needs one.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,30 +13,30 @@
 
 namespace tenon {
 
-/// The elements of a variable that belong to later items of a sequence than the first `listLength`. While no sequence
-/// is longer, they have the variable's leastValue(). There are none if `listLength` is 0.
+/// Returns the elements of a variable that belong to list items beyond the first `listLength`. They hold the variable's
+/// leastValue() as long as no list is longer. The result is empty if `listLength` is 0.
 llvm::BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength);
 
-/// The StepPlan::room and the StepPasses::longestList of one attempt after the other.
+/// Chooses StepPlan::room and StepPasses::longestList for successive attempts at a search.
 class ListRoom {
 public:
   /// With a `first` of 0, states have room for the whole capacity.
   explicit ListRoom(unsigned first = 8) : room{first, first} {}
 
   StateRoom ofStates() const { return room; }
-  /// The longest list that a proof of symmetry has to cover. It is 0 if that is the capacity.
+  /// Returns the greatest list length that a symmetry proof must cover, or 0 for the full capacity.
   unsigned lengthInProofs() const { return proved; }
 
-  /// Whether guessLengths() has not been called yet, and can save much.
+  /// Returns true if guessLengths() has not been called yet, and could save much.
   bool lacksGuessFor(const ProgramSystem &system) const;
-  /// Fits states and proofs to the lengths that lists get on a few walks by these steps, on which no search may run.
+  /// Sizes states and proofs for the list lengths seen on a few random walks. No search may run on `steps` meanwhile.
   void guessLengths(const ProgramSystem &system, CompiledSteps &steps);
 
-  /// Makes more room if a list may have outgrown the states of these steps or the proofs of their plan. It says whether
-  /// it has. If the steps rest on such proofs, they have to be planned anew.
+  /// Makes more room if a list may have outgrown the states of `steps` or the symmetry proofs of their plan, and
+  /// returns true if so. Steps that rely on such proofs must then be planned again.
   bool growsFor(const CompiledSteps &steps);
-  /// Makes more room for a proof that a list may have outgrown. No list has a greater capacity than this.
-  /// If the work of the attempts `growsSteeply`, a spare place costs more than another attempt, so it adds only one.
+  /// Makes more room for a proof that a list may have outgrown. `capacity` is the greatest capacity of any list. With
+  /// `growsSteeply`, a spare element costs more than another attempt, so only one is added.
   void growTowards(unsigned capacity, bool growsSteeply = false);
 
 private:

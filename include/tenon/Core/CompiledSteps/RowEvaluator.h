@@ -1,7 +1,7 @@
-//===- tenon/Core/CompiledSteps/RowEvaluator.h - Single terms over rows ---===//
+//===- tenon/Core/CompiledSteps/RowEvaluator.h - Compiled evaluation of single terms -===//
 //
-// The machine that runs compiled steps, for those who evaluate single terms and keep their values in rows. A certifier
-// must not use it, because the searches do. It calls evaluate() of Program/Term.h instead.
+// Exposes the machine that runs compiled steps, for callers that evaluate single terms over rows of numbers. A
+// certifier must not use it, because the searches do. Certifiers call evaluate() of Program/Term.h instead.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,23 +12,23 @@
 
 namespace tenon {
 
-/// Computes what evaluate() does. Each term is compiled when it is first met. After that it takes a few nanoseconds for
-/// each operator, unless it has fractions, numbers beyond 64 bits, an array as an input or an array as its value.
+/// A faster equivalent of evaluate(). Each term is compiled on first use. After that, each operator takes a few
+/// nanoseconds, unless the term has fractions, numbers beyond 64 bits, an array input or an array value.
 class RowEvaluator {
 public:
   /// Rows have the RowLayout of the variables, which must outlive the evaluator.
   explicit RowEvaluator(llvm::ArrayRef<ProgramVariable> variables);
   ~RowEvaluator();
 
-  /// Sets the values that the step receives. They must stay as they are while terms that mention them are evaluated.
+  /// Sets the values that the step receives. They must not change while terms that mention them are evaluated.
   void setInputs(llvm::ArrayRef<DataValue> values);
 
   DataValue evaluate(Term term, ValueRow row);
   Rational scalar(Term term, ValueRow row);
-  /// Gives a variable a new value in `after`, where it still has that of `row`. It takes time for the elements that the
-  /// term changes. It is false if one of them has more than 64 bits.
+  /// Assigns to a variable in `after`, where it must still have its value from `row`. The time is proportional to the
+  /// changed elements. Returns false if one of them needs more than 64 bits.
   bool assign(VariableId variable, Term value, ValueRow row, llvm::MutableArrayRef<int64_t> after);
-  /// A null condition holds.
+  /// Evaluates a condition. A null condition is true.
   bool holds(Term condition, ValueRow row);
 
 private:
@@ -40,7 +40,7 @@ private:
   std::unique_ptr<Machinery> machinery;
   llvm::ArrayRef<DataValue> inputs;
   llvm::SmallVector<int64_t, 4> inputNumbers;
-  bool areInputsSmall = true; ///< Otherwise `inputNumbers` does not have them.
+  bool areInputsSmall = true; ///< True if `inputNumbers` holds the inputs.
 };
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Core/CompiledSteps/SharedSteps.h - A search that processes share -===//
+//===- tenon/Core/CompiledSteps/SharedSteps.h - A search across several processes -===//
 
 #ifndef TENON_CORE_COMPILEDSTEPS_SHAREDSTEPS_H
 #define TENON_CORE_COMPILEDSTEPS_SHAREDSTEPS_H
@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// How far a search of CompiledSteps has got. The members are what StateSearch and CompiledSteps tell.
+/// The outcome of a search of CompiledSteps. The members are copied from StateSearch and CompiledSteps.
 struct StepsSearch {
   StateSearch::Status status = StateSearch::Status::Paused;
   SearchStatistics statistics = {};
@@ -16,7 +16,8 @@ struct StepsSearch {
   std::optional<StatePath> path = {};
 };
 
-/// Does what a StateSearch of the compiled steps does up to its end, with the states spread over several processes.
+/// Runs the equivalent of a StateSearch of the compiled steps to its end, with the states distributed over several
+/// processes.
 using SharedStepsSearch =
     std::function<StepsSearch(const ProgramSystem &, const StepPasses &, const SafetyOptions &, const Budget &)>;
 

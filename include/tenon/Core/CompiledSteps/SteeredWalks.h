@@ -1,10 +1,9 @@
-//===- tenon/Core/CompiledSteps/SteeredWalks.h - Walks toward the unseen --===//
+//===- tenon/Core/CompiledSteps/SteeredWalks.h - Novelty-guided random walks -===//
 //
-// A deep fault needs several unlikely things in a row, and a random walk forgets each as soon as it ends. These walks
-// look at states through a view, which is a part of the variables and locations. For each combination of values in the
-// view they keep the nearest state that has it, and they go on from those that are new or rare, as in Go-Explore
-// (Ecoffet et al., "First Return, Then Explore", 2021). Views change, and some have the variables that faults depend
-// on.
+// A deep fault needs several unlikely events in a row, and a plain random walk loses such progress when it ends. These
+// walks project states onto a subset of the variables and locations. For each projected value they keep the shallowest
+// state that has it, and they restart from states whose value is new or rare, as in Go-Explore (Ecoffet et al., "First
+// Return, Then Explore", 2021). The projections change over time, and some include the variables that faults depend on.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,24 +15,25 @@
 
 namespace tenon {
 
-/// The walks are a function of the system and the seed. A step takes time in proportion to the successors of its state,
-/// and the kept states take some tens of megabytes at most.
+/// The walks depend only on the system and the seed. A step takes time proportional to the successors of its state, and
+/// the kept states take at most some tens of megabytes.
 class SteeredWalks {
 public:
   /// Each step lists all successors, which is too slow if there are more than these.
   static constexpr uint64_t MaxSuccessors = 4096;
 
-  /// They look for a deadlock, or else for a violation. The system must be fit for CompiledSteps, and outlive this.
+  /// The walks look for a deadlock if `wantsDeadlock`, and otherwise for a violation. The system must meet the
+  /// preconditions of CompiledSteps, and outlive this object.
   SteeredWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed);
   ~SteeredWalks();
 
   /// Takes one short walk, adds it to `counts`, and returns its work.
   Work advance(WalkCounts &counts);
-  /// Whether they have met a fault, too many successors or a number that does not fit. They must not advance then.
+  /// Returns true if a walk has met a fault, too many successors or an overflow. Do not call advance() after that.
   bool haveEnded() const;
-  /// The way to the fault, if they have met one.
+  /// Returns the path to the fault, if one was found.
   const std::optional<StatePath> &fault() const;
-  /// The steps that this path is made of. They do not reduce.
+  /// Returns the compiled steps that the path of fault() refers to. They apply no reduction.
   const CompiledSteps &steps() const;
 
 private:

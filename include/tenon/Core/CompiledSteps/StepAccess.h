@@ -17,18 +17,19 @@ namespace tenon {
 struct SystemRule;
 class SystemRules;
 
-/// Sets of slots. A slot that is only written gets a value that does not depend on its old one, or keeps that.
+/// The slots that a step reads and writes. A slot that is only written either keeps its old value or gets one that does
+/// not depend on it.
 struct StepAccess {
   llvm::BitVector reads, writes;
 
-  /// Whether one writes what the other reads or writes. If not, the two steps commute, and neither enables or disables
-  /// the other.
+  /// Returns true if one step writes a slot that the other reads or writes. If not, the two steps commute, and neither
+  /// enables or disables the other.
   bool conflictsWith(const StepAccess &other) const {
     return writes.anyCommon(other.reads) || writes.anyCommon(other.writes) || reads.anyCommon(other.writes);
   }
 };
 
-/// A step of stepsFrom(), for all places that have its parts at their locations.
+/// A step of stepsFrom(), valid at every place where the components in `parts` are at their source locations.
 struct StaticStep {
   struct Part {
     uint32_t component;
@@ -40,18 +41,19 @@ struct StaticStep {
     SmallDomain values;
   };
 
-  /// Its guard is simplified with `bounds`. Of its target, only the locations of the parts mean anything.
+  /// The step, with its guard simplified by `bounds`. Its target is valid only for the components in `parts`.
   SystemStep step;
-  /// The components whose locations matter, the leader first, and the memories that it uses. The monitor comes last.
+  /// The components whose locations matter, with the leader first, and the memories that the step uses. The monitor
+  /// comes last.
   llvm::SmallVector<Part, 2> parts;
   std::optional<uint32_t> reader; ///< The component that the leader writes to or calls.
   llvm::SmallVector<Bounds, 2> bounds;
-  /// It reads the locations of its parts, and writes those that change. Variables that a search forgets do not count as
-  /// written.
+  /// The slots used. The step reads the locations of its parts, and writes those that change. Resetting a dead variable
+  /// does not count as a write.
   StepAccess access;
-  bool fails = false;   ///< It takes a component to ERROR, and then writes nothing.
-  uint32_t variant = 0; ///< Its position among the steps of the same leading transition, reader and locations.
-  /// With StepPasses::keepsRoles, each part has a number here, which its counterpart under a symmetry must have too.
+  bool fails = false; ///< True if the step takes a component to ERROR. It then writes nothing.
+  uint32_t variant = 0; ///< The index among the steps with the same leading transition, reader and locations.
+  /// With StepPasses::keepsRoles, a number for each part, which a symmetry must preserve.
   llvm::SmallVector<uint32_t, 2> roles = {};
 
   uint32_t roleOf(const Part &part) const { return roles.empty() ? 0 : roles[&part - parts.data()]; }
@@ -60,22 +62,23 @@ struct StaticStep {
 /// Numbers the slots of a system, and finds those that steps use. The system must outlive it.
 class StepSlots {
 public:
-  /// It finds the bounds of constants and of the counters of loops, in O(transitions * values) time for each.
+  /// Finds the bounds of constants and loop counters, in O(transitions * values) time for each.
   explicit StepSlots(const ProgramSystem &source);
 
-  /// The first slots are the locations, as in a Place. The numbers of the variables follow, as in a row.
+  /// Returns the number of slots. The locations come first, as in a Place, and then the scalars of the variables, as in
+  /// a row.
   unsigned size() const { return slotOf(static_cast<VariableId>(system.variables.size())); }
   unsigned slotOf(VariableId variable) const { return static_cast<unsigned>(locationCount + rows.offset(variable)); }
-  /// The variables of a component that have narrower bounds than their types at some location.
+  /// Returns the variables of a component whose bounds at this location are narrower than their types.
   llvm::ArrayRef<StaticStep::Bounds> boundsAt(uint32_t component, Location location) const;
 
-  /// What the guard and the updates of a step use, without any location. An index stands for all elements within the
-  /// bounds that interval arithmetic gives it.
+  /// Returns the slots that the guard and the updates of a step use, without locations. A computed index counts as
+  /// accessing all elements within the bounds that interval arithmetic gives it.
   StepAccess accessOf(const SystemStep &step, llvm::ArrayRef<StaticStep::Bounds> bounds = {});
 
-  /// All steps that a reachable state can have, by leader and then as written. There is a step for each combination of
-  /// the locations of its parts, so an event of many components can have very many. There is no list if more than
-  /// `most` combinations would have to be tried, or if the budget ends, from which it spends its work.
+  /// Lists all steps that a reachable state can have, by leader and then in source order. Each combination of the
+  /// parts' locations gives a step, so an event of many components can have very many. Returns nullopt if more than
+  /// `most` combinations would have to be tried, or if the budget runs out. The work is spent from the budget.
   std::optional<std::vector<StaticStep>> listSteps(size_t most, const Budget &budget);
 
 private:
@@ -91,7 +94,7 @@ private:
                 std::vector<StaticStep> &list);
 
   const ProgramSystem &system;
-  Work work = 0; ///< Of accessOf().
+  Work work = 0; ///< The work done by accessOf().
   RowLayout rows;
   size_t locationCount;
   std::vector<ProgramVariable> narrowed;

@@ -1,12 +1,12 @@
-//===- tenon/Core/CompiledSteps/StepPlan.h - Passes before a search of states -===//
+//===- tenon/Core/CompiledSteps/StepPlan.h - Reductions for explicit-state search -===//
 //
-// These passes make a search of single states smaller without changing a program, so that a run still has every
-// statement. Each preserves whether a violation, ERROR and a deadlock can be reached.
+// These passes shrink an explicit-state search without changing the programs, so that a run still shows every
+// statement. Each preserves the reachability of violations, ERROR and deadlocks.
 //
-// A step is safe if nothing that others do can disable it or change its effect, and the monitor cannot see it. Where
-// all steps that a component could take are safe, they are a persistent set (Godefroid, "Partial-Order Methods for the
-// Verification of Concurrent Systems", 1996), and the component is eager: it moves before anybody else. Some safe steps
-// are left out so that no cycle is eager, which would starve the others (Kurshan et al., "Static Partial Order
+// A step is *safe* if no other component can disable it or change its effect, and the monitor cannot see it. Where all
+// steps that a component could take are safe, they form a persistent set (Godefroid, "Partial-Order Methods for the
+// Verification of Concurrent Systems", 1996), and the component is *eager*: it moves before all others. Some safe steps
+// are excluded so that no cycle is entirely eager, which would starve the others (Kurshan et al., "Static Partial Order
 // Reduction", 1998).
 //
 // The passes up to mergePrivate only let safe steps go first. So they also preserve terminal sets and stutter-invariant
@@ -27,23 +27,24 @@
 namespace tenon {
 
 struct StepPasses {
-  bool resetDead = true;     ///< A variable is forgotten where it is written before it is read.
-  bool dropUnused = false;   ///< With resetDead, it is also forgotten if it is read only to compute forgotten ones.
-  bool mergeLocal = false;   ///< Steps without a partner are safe.
-  bool orderBuffers = false; ///< So are those of the only reader of a queue with items, and the only writer with room.
-  /// With mergeLocal, so are calls and uses of shared variables that conflict with no step of anybody else.
+  bool resetDead = true; ///< Reset a variable where it is dead, that is, written before it is read.
+  bool dropUnused = false; ///< With resetDead, also reset a variable that is read only to compute dead ones.
+  bool mergeLocal = false; ///< Treat steps without a partner as safe.
+  /// Treat as safe the only reader of a nonempty queue, and the only writer of a queue that has room.
+  bool orderBuffers = false;
+  /// With mergeLocal, also treat as safe the calls and shared accesses that conflict with no step of another component.
   bool mergePrivate = false;
-  /// Where nobody is eager, only a persistent set of steps is taken, if a sample of states shows that this pays.
+  /// Where no component is eager, take only a persistent set of steps, if a sample of states shows that this pays.
   bool persistentSets = false;
-  /// States that differ by a permutation of equal threads count as one. Each permutation is proved on the steps.
+  /// Merge states that differ by a permutation of identical threads. Each permutation is proved on the steps.
   bool symmetry = false;
-  /// A number gets only the bits for the values that it can reach. This changes no state and no step.
+  /// Give each number only the bits that its reachable values need. This changes no state and no step.
   bool narrowFields = false;
-  /// A symmetry also keeps the statement of each mover, and all that the role of a thread in a step depends on. So it
-  /// keeps what each thread can still do, if the search follows NamedStep::images.
+  /// Require symmetries to preserve each mover's statement, and all that a thread's role in a step depends on. They
+  /// then preserve what each thread can still do, provided that the search follows NamedStep::images.
   bool keepsRoles = false;
-  /// Unless it is 0, symmetries are proved only for the states in which no list or sorted set has more members. The
-  /// proof then costs the same for each greater capacity.
+  /// If not 0, prove symmetries only for states in which no list or sorted set is longer than this. The cost of the
+  /// proof is then independent of any greater capacity.
   unsigned longestList = 0;
 
   /// The four passes from mergeLocal to persistentSets make up the partial-order reduction.
@@ -52,10 +53,10 @@ struct StepPasses {
   }
 };
 
-/// How many members a state has room for in each container. 0 stands for as many as its type allows.
+/// The number of members that a state reserves space for in each container. 0 means the full capacity of the type.
 struct StateRoom {
-  unsigned items = 0; ///< In a list or a sorted set.
-  unsigned flags = 0; ///< In a set of flags with very many possible members.
+  unsigned items = 0; ///< The limit for a list or a sorted set.
+  unsigned flags = 0; ///< The limit for a set of flags with very many possible members.
 };
 
 struct StepReductions;
@@ -67,28 +68,29 @@ struct StepPlan {
     /// enabled.
     llvm::SmallVector<uint32_t, 2> safe = {};
     Term condition = nullptr;
-    bool isLocal = true; ///< None of them uses a buffer.
+    bool isLocal = true; ///< True if no safe transition uses a buffer.
   };
   std::vector<std::vector<AtLocation>> components;
-  /// For each buffer, these are the components that it can make eager.
+  /// For each buffer, the components that it can make eager.
   std::vector<llvm::SmallVector<uint32_t, 2>> ends;
-  /// The values that narrowFields has left to each slot (StepAccess.h). It is empty if all have those of their types.
+  /// The domain of each slot (StepAccess.h) after narrowFields. Empty if all slots have the domains of their types.
   std::vector<SmallDomain> domains;
-  /// What persistentSets and symmetry have found, if anything.
+  /// The results of persistentSets and symmetry, or null.
   std::shared_ptr<const StepReductions> reductions;
-  /// Whether a pass other than resetDead, persistentSets and narrowFields has had an effect. See also
+  /// True if a pass other than resetDead, persistentSets and narrowFields has had an effect. See also
   /// CompiledSteps::reduces().
   bool reduces = false;
-  /// Each step is a transition of its own, also an eager one, and its action is for CompiledSteps::namedSteps().
+  /// If set, every step is a separate transition, even an eager one, and its action indexes
+  /// CompiledSteps::namedSteps().
   bool namesSteps = false;
-  /// The steps that the bound cuts are only noted, and lead nowhere. See CompiledSteps::hasSeenCut().
+  /// If set, steps that the `bound` cuts are only recorded, and have no successor. See CompiledSteps::hasSeenCut().
   bool dropsCuts = false;
-  /// If it is set, the members above are about this system, in which the binders and choices are written out.
+  /// The system with its binders and choices expanded, or null. If set, the members above refer to this system.
   std::shared_ptr<const ProgramSystem> copies;
-  /// A step that needs more makes the search CompiledSteps::isIncomplete().
+  /// The space for containers. A step that needs more makes the search incomplete (CompiledSteps::isIncomplete()).
   StateRoom room;
-  /// The symmetries rest on StepPasses::longestList. So `domains` ends there, and a longer list makes the search
-  /// incomplete too.
+  /// True if the symmetries rely on StepPasses::longestList. Lengths in `domains` then end there, and a longer list
+  /// also makes the search incomplete.
   bool limitsLists = false;
 };
 
@@ -96,39 +98,40 @@ struct StepPlan {
 /// the transitions for each component and each level of nested loops. The last four passes list the steps, and do
 /// nothing if there are many thousands. The system must outlive the plan.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
-/// The same, but the passes that list the steps spend their work from a budget, and end with it.
+/// Like the overload above, but the passes that list the steps spend from a budget, and stop when it runs out.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget &budget);
-/// The greatest capacity of a list or a sorted set, which is 0 if there is none.
+/// Returns the greatest capacity of any list or sorted set, or 0 if there is none.
 unsigned greatestCapacityOf(const ProgramSystem &system);
-/// Whether there is a list or a sorted set with so many places that it pays to leave out the empty ones.
+/// Returns true if some list or sorted set has such a large capacity that omitting its unused elements pays.
 bool hasLongLists(llvm::ArrayRef<ProgramVariable> variables);
-/// The capacity of the lists or sorted sets whose lengths a variable has. It is 0 for any other variable.
+/// Returns the capacity of the lists or sorted sets whose lengths this variable stores, or 0 for any other variable.
 unsigned capacityOfColumn(const ProgramVariable &variable);
-/// The same, except that a set has no more members than their type has values.
+/// Like capacityOfColumn(), but for a sorted set at most the number of values of its element type.
 unsigned mostItemsOfColumn(const ProgramVariable &variable);
-/// The variables with the ranges that they have while no list or sorted set has more than so many members.
+/// Returns the variables with their ranges narrowed to states in which no list or sorted set is longer than `longest`.
 std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variables, unsigned longest);
 
-/// Whether the plan has found a symmetry.
+/// Returns true if the plan has found a symmetry.
 bool hasSymmetry(const StepPlan &plan);
-/// About so many states have one representative under its symmetries.
+/// Estimates how many states share one representative under the plan's symmetries.
 double statesMergedBy(const StepPlan &plan);
 
-/// planSteps() finds fewer symmetries where there are binders or choices, and takes each loop for one that uses all
-/// that it could. So this function writes them out first, unless there are more copies than the passes could make use
-/// of, or the budget ends. The copies and the proofs of symmetry spend their work from it.
+/// Like planSteps(), but first expands binders and choices into a copy for each value. Without that, planSteps() finds
+/// fewer symmetries, and assumes that a loop accesses everything that it could. Skips the expansion if there would be
+/// more copies than the passes could use, or if the budget runs out. The expansion and the symmetry proofs spend from
+/// the budget.
 StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget);
-/// About what it takes to compile all steps, which a search does on its way without counting it.
+/// Estimates the work of compiling all steps, which a search does on demand without counting it.
 Work workOfCompiling(const ProgramSystem &system);
-/// Whether planWithCopies() would make any.
+/// Returns true if planWithCopies() would expand anything.
 bool needsCopies(const ProgramSystem &system, StepPasses passes);
-/// Whether a plan may leave fewer states than another, which planSteps() has made without symmetry.
+/// Returns true if `plan` may leave fewer states than `other`, which planSteps() has made without symmetry.
 bool leavesFewerStates(const StepPlan &plan, const StepPlan &other);
-/// The binary logarithm of the number of ways to permute the copies of each component. No symmetry saves more.
+/// Returns log2 of the number of permutations of the instances of each component. No symmetry saves more bits.
 double bitsOfSymmetry(const ProgramSystem &system);
 
-/// A line for each location, with the variables that are kept and the condition under which the component is eager.
-/// Then come the steps that no persistent set may consist of, the symmetries, and the narrowed variables.
+/// Returns a line for each location, with the live variables and the condition under which the component is eager. Then
+/// come the steps that cannot form a persistent set alone, the symmetries, and the narrowed variables.
 
 std::string describePlan(const ProgramSystem &system, const StepPlan &plan);
 

@@ -1,10 +1,11 @@
 //===- tenon/Core/CompiledSteps/SystemRules.h - The rules of a system with data -===//
 //
-// This is how everything that explores a system with data learns its steps. A rule is a transition that leads steps
-// (see leadsSteps()), with one component that reads what it writes. Its steps depend only on the locations of its
-// partners, and it tells which slots they read and write. Rules are the groups of LTSmin's PINS (Kant et al., "LTSmin:
-// High-Performance Language-Independent Model Checking", 2015). CompiledSteps.h takes their steps on packed states, and
-// ExactSteps.h on rows of any numbers.
+// Everything that explores a system with data gets its steps from here. A *rule* is a transition that leads steps (see
+// leadsSteps()), together with one component that reads what it writes. The component of that transition is the
+// *leader*. A rule's steps depend only on the locations of its partners, and the rule tells which slots they read and
+// write. Rules are the transition groups of LTSmin's PINS (Kant et al., "LTSmin: High-Performance Language-Independent
+// Model Checking", 2015). CompiledSteps.h executes their steps on packed states, and ExactSteps.h on rows of unbounded
+// numbers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,36 +22,37 @@ struct SystemRule {
   /// Another component that has to take part.
   struct Partner {
     uint32_t component;
-    llvm::BitVector isReady;                                 ///< By location.
-    std::vector<const ProgramTransition *> transitions = {}; ///< It takes part with one of these.
+    llvm::BitVector isReady; ///< For each of its locations, whether it can take part there.
+    std::vector<const ProgramTransition *> transitions = {}; ///< The transitions with which it can take part.
   };
-  uint32_t component; ///< The monitor counts as the last one.
+  uint32_t component; ///< The leader. The monitor counts as the last component.
   const ProgramTransition *transition;
   std::optional<uint32_t> reader;
   llvm::SmallVector<const Partner *, 1> partners; ///< The reader comes first.
-  bool isWatched;                                 ///< The location of the monitor matters.
+  bool isWatched; ///< True if the location of the monitor matters.
 
   bool isReadyAt(const Place &place) const;
-  /// The locations that its steps depend on, beside that of its leader.
+  /// Returns the locations that the rule's steps depend on, other than the leader's.
   Place locationsIn(const Place &place) const;
 };
 
 class SystemRules {
 public:
-  /// It takes O(transitions * components) time. The system must outlive it.
+  /// Takes O(transitions * components) time. The system must outlive this object.
   explicit SystemRules(const ProgramSystem &source);
   SystemRules(const SystemRules &) = delete;
   SystemRules &operator=(const SystemRules &) = delete;
 
-  /// By leader, then as written, then by reader. That is the order of stepsFrom().
+  /// Returns the rules in the order of stepsFrom(): by leader, then in source order, then by reader.
   llvm::ArrayRef<SystemRule> all() const { return rules; }
-  /// The numbers of the rules that a component leads from a location, which is not ERROR.
+  /// Returns the indices of the rules that a component leads from a location, which must not be ERROR.
   llvm::ArrayRef<uint32_t> ledFrom(uint32_t component, Location location) const { return led[component][location]; }
-  /// The steps of a rule whose leader is at its transition. They hold for each place with the same locationsIn(), but
-  /// their targets are right only for the leader, the partners, and the monitor if it watches.
+  /// Returns the steps of a rule whose leader is at the source of its transition. They apply at every place with the
+  /// same locationsIn(), but their targets are valid only for the leader, the partners, and the monitor if it watches.
   std::vector<SystemStep> stepsOf(const SystemRule &rule, const Place &place) const;
-  /// What the steps of a rule can read and write at any place, with their messages but without the monitor. It does not
-  /// list the steps, of which an event of many components has very many. StepSlots::listSteps() does.
+  /// Returns the slots that a rule's steps can read and write at any place, including their messages but not the
+  /// monitor. Unlike StepSlots::listSteps(), it does not list the steps, of which an event of many components has very
+  /// many.
   StepAccess accessOf(const SystemRule &rule, StepSlots &slots) const;
 
   const ProgramSystem &system;

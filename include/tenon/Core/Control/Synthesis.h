@@ -1,4 +1,4 @@
-//===- tenon/Core/Control/Synthesis.h - Controllers for plants ------------===//
+//===- tenon/Core/Control/Synthesis.h - Controller synthesis --------------===//
 
 #ifndef TENON_CORE_CONTROL_SYNTHESIS_H
 #define TENON_CORE_CONTROL_SYNTHESIS_H
@@ -7,23 +7,24 @@
 
 namespace tenon {
 
-/// Something that actions make true and false.
+/// A proposition that some actions make true, and others false.
 struct PlantFluent {
   std::vector<LabelId> starting, ending;
   bool initially = false;
-  bool isInstant = false; ///< Every other action ends it, and its labels do not become actions of the plant.
+  bool isInstant = false; ///< True if every other action ends it. Its labels then do not become actions of the plant.
 };
 
-/// A condition on a state. It is given the value of each fluent of the problem by its index.
+/// A condition on a state. `holds` gets the value of each fluent of the problem, by index.
 struct StateCondition {
   std::string name;
   std::function<bool(llvm::function_ref<bool(uint32_t fluent)>)> holds;
 };
 
-/// A controller forbids controllable actions so that the plant never reaches ERROR, never stands still, and reaches its
-/// goals. Where the plant has silent steps or choices between equal labels, the controller knows only the trace.
+/// A plant and its goals. A controller disables controllable actions so that the plant never reaches ERROR, never
+/// deadlocks, and meets its goals. Where the plant has silent steps or is nondeterministic, the controller knows only
+/// the trace.
 struct ControlProblem {
-  Network plant;                 ///< It must have no priority, hiding or observer.
+  Network plant; ///< The system to control. It must have no priority, hiding or observer.
   std::vector<Component> safety; ///< Composed with the plant. They count as goals.
   std::vector<PlantFluent> fluents;
   llvm::DenseSet<LabelId> controllable;
@@ -38,7 +39,7 @@ struct ControlProblem {
   /// information this is asked of what the controller knows, which is necessary but not enough; the closed loop has to
   /// be checked.
   std::optional<StateCondition> marking;
-  bool mayEndMarked = false; ///< A marked state in which the plant has no move is fine.
+  bool mayEndMarked = false; ///< True if the plant may stop in a marked state.
   /// The controller cannot forbid these actions, and must not wait for them if it has a move of its own.
   llvm::DenseSet<LabelId> disturbances;
 
@@ -50,12 +51,13 @@ struct ControlProblem {
 /// each fluent, which blocks nothing. An action that only a fluent has can happen at any time.
 Network gameNetwork(const ControlProblem &problem);
 
-/// How the environment wins: a graph that begins at position 0. No run that stays in it for ever reaches the goals.
+/// A winning strategy of the environment, as a graph that starts at position 0. No run that stays in it meets the
+/// goals.
 struct LosingPlay {
   enum class Turn {
-    Environment, ///< It makes the one move; tau stands for silent steps without end.
-    Controller,  ///< It has to allow one of the moves. If there is none, this is a deadlock.
-    Blocked,     ///< These are all moves, and only positions of a lower rank lead on to a marked state.
+    Environment, ///< The environment makes the only move. Tau stands for an infinite run of silent steps.
+    Controller, ///< The controller must allow one of the moves. If there is none, this is a deadlock.
+    Blocked, ///< All moves are listed, and only positions of a lower rank lead on to a marked state.
     Error,
   };
   struct Move {
@@ -65,8 +67,8 @@ struct LosingPlay {
   struct Position {
     Turn turn = Turn::Error;
     std::vector<Move> moves;
-    uint64_t rank = 0; ///< With a marking: it falls with each move, but may stay where the position is blocked.
-    std::vector<StateId> plantState; ///< For each component of the plant; empty if it is not known, or ERROR.
+    uint64_t rank = 0; ///< With a marking, decreases with each move, but may stay equal at a blocked position.
+    std::vector<StateId> plantState; ///< The state of each plant component. Empty if unknown, or for ERROR.
   };
   std::vector<Position> positions;
 };
@@ -79,8 +81,8 @@ struct Synthesis {
   /// It is filled only for controllers of up to 10,000 states.
   std::vector<std::vector<StateId>> plantStates;
   bool isMostPermissive = false;
-  /// Indices of goals in `liveness` that become unreachable after some run: there it wins only because an assumption
-  /// fails.
+  /// The indices of the goals in `liveness` that become unreachable after some run. From there the controller wins only
+  /// because an assumption fails.
   std::vector<size_t> abandoned;
   std::vector<size_t> neverTrue; ///< The goals that hold in no state, if the whole game was explored.
 
@@ -94,7 +96,7 @@ struct Synthesis {
 /// agree, the rest need not be explored.
 ///
 /// Safety takes time linear in the game. Marking (Ramadge and Wonham's supremal nonblocking supervisor) and GR(1)
-/// (Zielonka's recursion on attractors) take that for each round of their fixed points, of which there are mostly few.
+/// (Zielonka's recursion on attractors) take that time for each fixpoint iteration, of which there are usually few.
 /// Partial information is exponential in the worst case.
 Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64_t firstStates = 1 << 16);
 
@@ -111,16 +113,16 @@ std::optional<Lts> determinizedForControl(const Lts &plant, const llvm::DenseSet
 /// A list of changes that would make a problem solvable. The list is empty if nothing of its kind helps, or if it takes
 /// too long to find out.
 struct Remedy {
-  std::vector<std::string> names; ///< None of them can be left out.
-  bool isSmallest = false;        ///< No shorter list will do either.
+  std::vector<std::string> names; ///< The goals or actions to change. None of them can be left out.
+  bool isSmallest = false; ///< True if no shorter list works either.
 };
 /// These functions find a remedy by solving variants of the problem, each within about half a million states in total.
 /// `states` is the number of states that the original game took.
 Remedy goalsToDrop(const ControlProblem &problem, uint64_t states, const Budget &budget);
 Remedy actionsToControl(const ControlProblem &problem, uint64_t states, const Budget &budget);
 
-/// Whether a play shows that there is no controller. It is replayed by Search/Interpreter.h, and shares nothing with
-/// the solver. Nullopt if the budget ends.
+/// Returns true if the play proves that there is no controller, or nullopt if the budget runs out. The check replays it
+/// with Search/Interpreter.h, and shares no code with the solver.
 std::optional<bool> certifyLosingPlay(const ControlProblem &problem, const LosingPlay &play, const Budget &budget);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Core/Ltl/FluentValuations.h - The values that fluents take together -===//
+//===- tenon/Core/Ltl/FluentValuations.h - Reachable valuations of fluents -===//
 
 #ifndef TENON_CORE_LTL_FLUENTVALUATIONS_H
 #define TENON_CORE_LTL_FLUENTVALUATIONS_H
@@ -10,15 +10,15 @@
 
 namespace tenon {
 
-/// The combinations of values that the tracked fluents of a StepAlphabet can have in some system, the initial one
-/// included. A translation that is given these builds no states for any other. A sequence of steps *strays* if it leads
-/// to another.
+/// The valuations that the tracked fluents of a StepAlphabet can have in some system, including the initial one. An LTL
+/// translation that is given these builds no states for other valuations. A sequence of steps *strays* if it leads to a
+/// valuation outside the set.
 class FluentValuations {
 public:
   explicit FluentValuations(std::vector<llvm::BitVector> possible) : all(std::move(possible)) {}
 
-  /// Whether some combination agrees with `values` on the fluents in `support`. The first call for each support takes
-  /// time linear in the combinations, and later ones a look-up.
+  /// Returns true if some valuation agrees with `values` on the fluents in `support`. The first call for each support
+  /// is linear in the valuations, and later calls take one lookup.
   bool admits(llvm::BitVector values, const llvm::BitVector &support);
 
 private:

@@ -1,4 +1,4 @@
-//===- tenon/Core/Ltl/Tableau.h - A formula as an automaton, on demand ----===//
+//===- tenon/Core/Ltl/Tableau.h - On-the-fly automaton of an LTL formula --===//
 
 #ifndef TENON_CORE_LTL_TABLEAU_H
 #define TENON_CORE_LTL_TABLEAU_H
@@ -8,38 +8,38 @@
 
 namespace tenon {
 
-/// A generalized Büchi automaton with marks on transitions. Its states are clauses with the values of the fluents in
-/// them (Gastin and Oddoux, "Fast LTL to Büchi Automata Translation", 2001, §4), and it begins in state 0. A run
-/// accepts if each until is infinitely often not pending. Only the edges that are asked for cost anything.
+/// A transition-based generalized Büchi automaton with initial state 0. A state is a clause together with the values of
+/// its fluents (Gastin and Oddoux, "Fast LTL to Büchi Automata Translation", 2001, §4). A run is accepted if each until
+/// is infinitely often not pending. Edges are built only on demand.
 class Tableau {
 public:
-  /// The untils that an edge leaves unfulfilled, as a position in pendingSets().
+  /// The untils that an edge leaves unfulfilled, as an index into pendingSets().
   using PendingId = uint32_t;
   struct Edge {
     StateId target;
     PendingId pending;
   };
 
-  /// The caller knows the `given` fluents after each step by itself, so the states do not keep them. The pool and the
-  /// budget must outlive this.
+  /// States do not store the `given` fluents, whose values the caller supplies after each step. The pool and the budget
+  /// must outlive this object.
   Tableau(const LtlPool &pool, LtlId formula, const Budget &budget, llvm::BitVector given = llvm::BitVector());
 
-  /// The number of states so far.
+  /// Returns the number of states built so far.
   StateId size() const { return static_cast<StateId>(states.size()); }
-  /// The tracked fluents that a state depends on.
+  /// Returns the tracked fluents that a state depends on.
   llvm::BitVector support(StateId state) const { return progression.support(states[state].clause); }
-  /// The values of these after a step.
+  /// Returns the values of the fluents in support() after a step.
   llvm::BitVector valuesAfter(StateId state, Letter letter) const;
-  /// The edges for a step after which the fluents have these values. There is no result if the budget ends.
+  /// Returns the edges for a step after which the fluents have these values, or nullopt if the budget runs out.
   std::optional<std::vector<Edge>> edges(StateId state, Letter letter, const llvm::BitVector &values);
-  /// An edge after which everything is accepted.
+  /// Returns an edge to the state that accepts everything.
   Edge edgeToTruth() { return {number({}, pool.alphabet().initialValues()), numberPending({})}; }
   const std::vector<LtlClause> &pendingSets() const { return untils; }
 
 private:
   struct State {
     LtlClause clause;
-    llvm::BitVector values; ///< Those of the fluents that the clause depends on, the others false.
+    llvm::BitVector values; ///< The values of the fluents that the clause depends on. The others are false.
   };
   struct Move {
     LtlClause clause;

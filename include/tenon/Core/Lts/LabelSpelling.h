@@ -1,4 +1,4 @@
-//===- tenon/Core/Lts/LabelSpelling.h - Labels that were meant ------------===//
+//===- tenon/Core/Lts/LabelSpelling.h - Suggestions for misspelled labels -===//
 
 #ifndef TENON_CORE_LTS_LABELSPELLING_H
 #define TENON_CORE_LTS_LABELSPELLING_H
@@ -13,7 +13,7 @@
 
 namespace tenon {
 
-/// Finds slips in labels that are written to match those of an alphabet, by themselves or as prefixes up to a dot.
+/// Finds typos in labels that are meant to match an alphabet, either exactly or as a prefix up to a dot.
 class LabelSpelling {
 public:
   LabelSpelling() = default;
@@ -21,33 +21,33 @@ public:
   void add(const Alphabet &alphabet);
   void add(LabelPath label);
 
-  /// Whether a label of the alphabet starts with this path.
+  /// Returns true if a label of the alphabet starts with this path.
   bool matches(LabelPath path) const { return prefixes.contains(dottedText(path)); }
 
-  /// How likely it is that one name is a slip for another, the most likely first.
+  /// How likely it is that one name is a typo for another, the most likely first.
   enum class Likeness {
-    Typo,    ///< `aquire`, `gte`: a slip of the fingers.
+    Typo, ///< `aquire`, `gte`: a typing error.
     Related, ///< `opened` and `open`, `ping` and `pong`: both may be words.
-    Faint,   ///< `pot` and `put`: names so short that many are that near.
+    Faint, ///< `pot` and `put`: names so short that many are this similar.
     None,
   };
-  /// The labels and prefixes that differ from `path` by a letter or two in one part, the most likely
-  /// first. Each new part is compared with all names in the alphabet; there is no answer if these are more than 2,000,
-  /// or after 100 parts have resembled some.
+  /// Returns the labels and prefixes that differ from `path` by a letter or two in one part, the most likely first.
+  /// Each new part is compared with all names in the alphabet. Returns nothing if there are more than 2,000 names, or
+  /// once 100 parts have had a similar name.
   std::vector<std::pair<Likeness, llvm::StringRef>> respellings(LabelPath path) const;
-  /// The first of these, unless it is faint; otherwise empty.
+  /// Returns the first of respellings(), or an empty string if there is none or it is only Faint.
   llvm::StringRef nearest(LabelPath path) const;
 
-  /// "; did you mean 'X'?", or nothing.
+  /// Returns "; did you mean 'X'?", or an empty string.
   std::string suggestion(LabelPath path) const;
   /// Chooses which unmatched label a message should name: the first that has a suggestion, or else the first of all.
   LabelId mostTelling(llvm::ArrayRef<LabelId> labels, const LabelTable &table) const;
 
 private:
-  /// What rules out most pairs of names at once.
+  /// A summary of a name that quickly rules out most pairs of names.
   struct Traits {
     explicit Traits(llvm::StringRef name);
-    uint64_t letters = 0; ///< It has a bit for each character, whatever its case.
+    uint64_t letters = 0; ///< A bit for each character of the name, ignoring case.
     std::string stem;
   };
   static Likeness likenessOf(llvm::StringRef shorter, llvm::StringRef longer, bool haveOneStem);
@@ -61,7 +61,7 @@ private:
 /// A likely typo: a label of `written` that matches nothing, but resembles one that `written` lacks. Matching nothing
 /// is not a mistake in itself, because one list of labels may be written for several processes.
 struct LabelSlip {
-  size_t index; ///< In `written`.
+  size_t index; ///< The index of the label in `written`.
   std::string meant;
 };
 std::vector<LabelSlip> labelSlips(llvm::ArrayRef<LabelId> written, const Alphabet &alphabet);

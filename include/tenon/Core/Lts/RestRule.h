@@ -1,7 +1,8 @@
-//===- tenon/Core/Lts/RestRule.h - Where a system may stand still ---------===//
+//===- tenon/Core/Lts/RestRule.h - Telling valid end states from deadlocks -===//
 //
-// This is the one place that says whether a state without steps is a deadlock (docs/semantics.md, Idle states). It
-// knows neither transition systems nor programs, only a profile of each leaf and how each leaf stands in the state.
+// This is the only place that decides whether a state without steps is a deadlock, or whether the system may *rest*
+// there (docs/semantics.md, Idle states). It knows neither transition systems nor programs, only a profile of each leaf
+// (a process or component of the composition) and the leaf's status in the state.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,29 +17,31 @@
 
 namespace tenon {
 
-/// What the rule has to know of a leaf. Its labels are rules of synchronization, so a channel is one label.
+/// What RestRule needs to know about a leaf. The labels are synchronization rules, so a channel is one label.
 struct RestProfile {
   bool hasEnd = false;
   bool hasIdle = false;
-  bool needsMark = false;       ///< It uses a buffer or an operation, so that the end of others does not excuse it.
-  bool endCounts = true;        ///< This is false for LTSA's reading of a process that is nothing but END.
-  std::vector<LabelId> labels;  ///< At its END, it excuses those who wait for these.
-  std::vector<LabelId> awaited; ///< It may wait for these.
-  /// Of the awaited labels, these are inside a server, which is a nested composition that hides them and whose
-  /// processes have neither END nor idle states. They are sorted.
+  /// True if it uses a buffer or an operation, so that it may not rest just because others have ended.
+  bool needsMark = false;
+  bool endCounts = true; ///< False for LTSA's reading of a process that is nothing but END.
+  std::vector<LabelId> labels; ///< Once the leaf is at END, other leaves may rest while they wait for these labels.
+  std::vector<LabelId> awaited; ///< The labels that the leaf may wait for.
+  /// The awaited labels that are internal to a server, sorted. A server is a nested composition that hides them, and
+  /// whose processes have neither END nor idle states.
   std::vector<LabelId> inner;
-  std::vector<bool> serves; ///< In these states, a part of a server offers an action to the outside.
+  std::vector<bool> serves; ///< For each state, true if this part of a server offers an action to the outside there.
 };
 
-/// The profile of a process that is no part of a server.
+/// Returns the profile of a process that is not part of a server.
 RestProfile restProfileOf(const Lts &lts);
 
-/// The rule as conditions on states: it is possible, it allows the standing of each leaf, and each cover has a member
-/// that stands as the cover asks. Building it takes time linear in the profiles and the covers.
+/// The condition under which a system may rest, in conjunctive normal form: isPossible() holds, each leaf has an
+/// allowed() status, and in each cover (a clause) some leaf has the listed status. Building it takes time linear in the
+/// profiles and the covers.
 class RestRule {
 public:
   enum Standing : uint8_t { Busy = 1, AtEnd = 2, Idle = 4, Serving = 8 };
-  using Cover = std::vector<std::pair<uint32_t, Standing>>; ///< It is sorted by leaves.
+  using Cover = std::vector<std::pair<uint32_t, Standing>>; ///< A disjunction of leaves with a status, sorted by leaf.
 
   explicit RestRule(llvm::ArrayRef<RestProfile> leaves);
 
@@ -49,19 +52,19 @@ public:
     return standing(leaf, state, lts.end() == state, lts.isIdle(state));
   }
 
-  /// Whether a state without steps is no deadlock.
+  /// Returns true if a state without steps is not a deadlock.
   bool mayRest(llvm::function_ref<Standing(size_t leaf)> standingOf) const;
-  /// Whether such a state is even the END of the whole, and not only idle.
+  /// Returns true if a state without steps is the END of the whole system, and not merely idle.
   bool isEnd(llvm::function_ref<Standing(size_t leaf)> standingOf) const;
 
   bool isPossible() const { return possible; }
   bool canEnd() const { return possible && !ending.empty() && endsCoverIdle; }
-  /// Whether some leaf has an idle state.
+  /// Returns true if some leaf has an idle state.
   bool hasIdle() const { return someIdle; }
-  /// The standings in which a leaf may rest, as a set of bits.
+  /// Returns the statuses in which a leaf may rest, as a bit set.
   unsigned allowed(size_t leaf) const { return allowedStandings[leaf]; }
   bool constrains(size_t leaf) const { return (allowed(leaf) & Busy) == 0; }
-  /// There are none unless several leaves have both END and idle states, or make up a server.
+  /// Returns the covers. There are none unless several leaves have both END and idle states, or form a server.
   const std::set<Cover> &covers() const { return openCovers; }
 
 private:

@@ -10,7 +10,7 @@
 
 namespace tenon {
 
-/// Says whether a system has stopped in a state, in the sense that a comparison is about.
+/// A predicate for the states that a comparison counts as stopped.
 using StopTest = llvm::function_ref<bool(const Lts &, StateId)>;
 
 /// Finds a shortest trace after which `now` can stop, and `before` cannot. Both must have the same traces. The time is

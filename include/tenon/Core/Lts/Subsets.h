@@ -1,8 +1,8 @@
 //===- tenon/Core/Lts/Subsets.h - The subset construction -----------------===//
 //
-// The sets of states in which an LTS can be after a word (Rabin and Scott, "Finite automata and their decision
-// problems", 1959). Determinization, the comparison of traces, normal forms and projections differ in what they do with
-// these sets and in what they charge for them, so both are left to the caller.
+// Computes the sets of states in which an LTS can be after a word (Rabin and Scott, "Finite automata and their decision
+// problems", 1959). Determinization, trace comparison, normal forms and projections differ in how they use these sets
+// and how they count the work, so both are left to the caller.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,57 +16,57 @@
 
 namespace tenon {
 
-/// Sets of states that are closed under silent steps. They are made on demand, and numbered from 0 in the order in
-/// which they first occur. To build the whole automaton, of which there may be exponentially many states, call
-/// initial(), and then close the targets of all movesOf() each number below size(). Nothing here asks a budget.
+/// Sets of states that are closed under silent steps. They are built on demand, and numbered from 0 in order of first
+/// occurrence. To build the whole automaton, which may be exponentially large, call initial(), and then close() the
+/// targets of movesOf() for each id below size(). No function here checks a budget.
 class Subsets {
 public:
   using Id = StateId;
 
-  /// What becomes of a set that would have ERROR in it.
+  /// How to treat a set that would contain ERROR.
   enum class OnError {
-    Absorb, ///< It is ErrorState, which is not the number of a set.
-    Keep,   ///< It has ErrorState as its last member.
-    Drop,   ///< It has only its other members. Silent steps to ERROR are then among its moves.
+    Absorb, ///< The set becomes ErrorState, which is not the id of a set.
+    Keep, ///< The set has ErrorState as its last member.
+    Drop, ///< The set has only its other members. Silent steps to ERROR are then among its moves.
   };
 
   /// All steps of the members of a set with one action.
   struct Move {
     Action action;
-    llvm::ArrayRef<StateId> targets; ///< They ascend, so ERROR is last, and they may repeat. There is at least one.
+    llvm::ArrayRef<StateId> targets; ///< Sorted, so ERROR is last. Never empty, and may have duplicates.
   };
 
-  /// What a closure has looked at, for callers that count their work.
+  /// What a closure has visited, for callers that count their work.
   struct Effort {
-    llvm::ArrayRef<StateId> states; ///< There are none if it was absorbed before any silent step.
-    size_t silentSteps = 0;         ///< Those to ERROR do not count.
+    llvm::ArrayRef<StateId> states; ///< Empty if ERROR absorbed the set before any silent step.
+    size_t silentSteps = 0; ///< The number of silent steps, without those to ERROR.
   };
 
   /// `lts` must outlive the sets. `silent` has a flag for each action, and actions beyond its end are visible. By
   /// default only tau is silent. O(states).
   Subsets(const Lts &lts, OnError onError, llvm::BitVector silent = llvm::BitVector(1, true));
 
-  /// These states will be in no set, and their steps are not followed.
+  /// Excludes these states from all sets. Their steps are not followed.
   void leaveOut(const llvm::BitVector &states);
-  /// To come to one of these states will be the same as to come to ERROR.
+  /// Makes reaching one of these states equivalent to reaching ERROR.
   void treatAsError(const llvm::BitVector &states);
 
-  /// The set of these states, which may repeat, and of those that silent steps lead to. It takes the time to visit the
-  /// silent steps of the result, or all its steps if more than tau is silent, and to sort its members.
+  /// Returns the closure of these states, which may repeat, under silent steps. It visits the silent steps of the
+  /// result, or all its steps if more than tau is silent, and sorts its members.
   Id close(llvm::ArrayRef<StateId> states);
   Id initial() { return close(Lts::initial()); }
-  /// The set that a visible action leads to. It is empty if no member has the action.
+  /// Returns the set that a visible action leads to, which is empty if no member has the action.
   Id after(Id set, Action action);
-  /// The visible steps of a set, in the order of their actions. The result is valid until the next call. O(m log m) for
-  /// m steps.
+  /// Returns the visible steps of a set, sorted by action, in O(m log m) time for m steps. The result is valid until
+  /// the next call.
   llvm::ArrayRef<Move> movesOf(Id set);
 
-  /// The members in ascending order. They are valid until the next set is closed.
+  /// Returns the members in ascending order. They are valid until the next set is closed.
   llvm::ArrayRef<StateId> operator[](Id set) const { return sets[set]; }
   Id size() const { return sets.size(); }
-  /// Whether this is ErrorState, or a set that has kept it.
+  /// Returns true if `set` is ErrorState or contains it.
   bool hasError(Id set) const { return set == ErrorState || (!sets[set].empty() && sets[set].back() == ErrorState); }
-  /// The effort of the last call of close(), initial() or after(). It is valid until the next one.
+  /// Returns what the last call of close(), initial() or after() has visited. It is valid until the next such call.
   const Effort &lastEffort() const { return effort; }
 
 private:
@@ -82,15 +82,15 @@ private:
 
   const Lts &lts;
   OnError onError;
-  llvm::BitVector silent;     ///< It ends with the last silent action.
+  llvm::BitVector silent; ///< A flag for each action, up to the last silent one.
   std::vector<Status> status; ///< By state.
   SetStore<StateId> sets;
 
-  std::vector<StateId> members; ///< Of the set that is being made.
+  std::vector<StateId> members; ///< The members of the set under construction.
   bool meetsError = false;
   Effort effort;
 
-  std::vector<uint64_t> steps; ///< Each has its action in the upper half, and its target in the lower one.
+  std::vector<uint64_t> steps; ///< Packed steps, with the action in the upper 32 bits and the target in the lower.
   std::vector<StateId> targets;
   std::vector<Move> moves;
 };

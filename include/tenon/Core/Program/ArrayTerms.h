@@ -1,4 +1,4 @@
-//===- tenon/Core/Program/ArrayTerms.h - Arrays of given elements ---------===//
+//===- tenon/Core/Program/ArrayTerms.h - Converting between arrays and elements -===//
 
 #ifndef TENON_CORE_PROGRAM_ARRAYTERMS_H
 #define TENON_CORE_PROGRAM_ARRAYTERMS_H
@@ -9,13 +9,13 @@
 
 namespace tenon {
 
-/// The array with these elements, of which there is at least one. It stores into the array that has most of them in
-/// their places already, so that a step does not seem to write those. It treats all positions alike, so that it hides
-/// no symmetry. The time is linear.
+/// Returns the array term with these elements, of which there must be at least one. It is built by stores into the
+/// array that already has most of them in place, so that a step does not appear to write those. All positions are
+/// treated alike, so no symmetry is hidden. Takes linear time.
 Term arrayOfElements(llvm::ArrayRef<Term> elements, TermContext &terms);
 
-/// Gives the elements of arrays in terms of the variables' own elements, so that no engine has to build the arrays in
-/// between. It looks through stores and conditions, once for each array and index.
+/// Expresses an element of an array term by elements of variables, so that no engine has to build intermediate arrays.
+/// It looks through stores and conditionals, and caches the result for each array and index.
 class ArrayElements {
 public:
   explicit ArrayElements(TermContext &terms) : terms(terms) {}

@@ -10,23 +10,25 @@ namespace tenon {
 bool hasChoices(const Program &program);
 bool hasChoices(const ProgramSystem &system);
 
-/// How many choices the transitions of these movers have. They are the last inputs of a step or a move.
+/// Returns the total number of choices in the transitions of these movers. Choices are the last inputs of a step or
+/// move.
 size_t choiceCountOf(const ProgramSystem &system, llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers);
 
-/// The action with this value for its first choice, which it then lacks. Where the value is not between the bounds of
-/// the choice, it waits and cannot fail.
+/// Returns the action with its first choice replaced by `value`. Where the value is outside the bounds of the choice,
+/// the action is blocked and cannot fail.
 ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &terms);
 
-/// The same for all its choices.
+/// Like withFirstChoice(), for all choices of the action.
 ProgramAction withChoices(ProgramAction action, llvm::ArrayRef<int64_t> values, TermContext &terms);
 
-/// The condition that `condition` holds for some values of the choices of an action.
+/// Returns the condition that `condition` holds for some values of the action's choices.
 Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &terms);
 
-/// The copy of a transition for these values of its choices. `action` is what withFirstChoice() has made of them.
+/// Returns the copy of a transition for these values of its choices. `action` is the result of withFirstChoice() for
+/// them.
 ProgramTransition copyOf(const ProgramTransition &transition, llvm::ArrayRef<int64_t> values, ProgramAction action);
 
-/// The value of a choice, as the source writes it: `3`, `{2, ack}`.
+/// Returns the value of a choice in source syntax: `3`, `{2, ack}`.
 std::string chosenText(const StepChoice &choice, int64_t value, ValueWriter write = textOf);
 
 } // namespace tenon

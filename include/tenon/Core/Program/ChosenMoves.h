@@ -1,7 +1,8 @@
-//===- tenon/Core/Program/ChosenMoves.h - Runs with choices, and with copies -===//
+//===- tenon/Core/Program/ChosenMoves.h - Runs before and after expanding choices -===//
 //
-// A system has several forms: one with choices, and those in which they are written out (Expansion.h). All have the
-// same states. A move names a transition and values in the first form, and a copy in the others.
+// A system has several forms: one with choices, and others in which a transition is expanded into a copy for each value
+// of its choices (Expansion.h). All have the same states. A move names a transition and values in the first form, and a
+// copy in the others.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,17 +13,18 @@
 
 namespace tenon {
 
-/// A move of the form `from`, as one of the form `to`. There is none if that lacks a copy which the move takes. It
-/// takes a pass over the transitions of each mover whose choices are written out. The monitor's part stays as it is.
+/// Translates a move from the form `from` to the form `to`. Returns nullopt if `to` lacks a copy that the move takes.
+/// Takes a pass over the transitions of each mover whose choices are expanded. The monitor's part is unchanged.
 std::optional<ConcreteMove> sameMoveIn(const ProgramSystem &to, const ProgramSystem &from, const ConcreteMove &move);
 
-/// The same for a run that has replayed. Its replay has a problem if `to` cannot follow it.
+/// Like sameMoveIn(), for a replayed run. The replay of the result reports a problem if `to` cannot follow the run.
 ProgramRun sameRunIn(const ProgramSystem &to, const ProgramSystem &from, ProgramRun run);
 
-/// An excerpt of the copies of `system`, which is enough to tell a run, but not to search for others. It has those that
-/// these moves of the form `from` take, and for each transition with choices one that is ready when any copy is.
+/// Returns a partial expansion of `system`, which suffices to explain a run but not to search for others. It has the
+/// copies that these moves of the form `from` take, and for each transition with choices a placeholder that is ready
+/// whenever any copy is.
 ProgramSystem withCopiesFor(ProgramSystem system, const ProgramSystem &from, llvm::ArrayRef<ConcreteMove> moves);
-/// Whether a transition of such an excerpt only says when the copies are ready. No run may take it.
+/// Returns true if a transition is such a placeholder of withCopiesFor(). No run may take it.
 bool isStandIn(const ProgramTransition &transition);
 
 } // namespace tenon

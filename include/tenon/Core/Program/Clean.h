@@ -1,4 +1,4 @@
-//===- tenon/Core/Program/Clean.h - Removing what does not matter ---------===//
+//===- tenon/Core/Program/Clean.h - Simplifying programs and terms --------===//
 
 #ifndef TENON_CORE_PROGRAM_CLEAN_H
 #define TENON_CORE_PROGRAM_CLEAN_H
@@ -15,12 +15,12 @@ namespace tenon {
 /// in the program, except for transitions of one location, which are compared with each other.
 Program cleaned(Program program, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
-/// The least and the greatest value, where there are some.
+/// The lower and upper bound of a term, each if known.
 struct TermBounds {
   std::optional<Rational> low, high;
 };
 
-/// Bounds of an int by interval arithmetic, given that the indices in it are inside of their arrays.
+/// Bounds an integer term by interval arithmetic, assuming that its array indices are in range.
 TermBounds boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables);
 
 /// Folds the comparisons in `term` that interval arithmetic decides. The result equals `term` within the ranges.
@@ -28,16 +28,16 @@ Term simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, Te
 
 class TermIntervals;
 
-/// This is simplifiedByRanges() for terms that build on each other. It looks at each subterm once in all.
+/// A caching simplifiedByRanges() for terms that share subterms. It visits each subterm only once.
 class RangeSimplifier {
 public:
   RangeSimplifier(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
   ~RangeSimplifier();
   Term simplified(Term term);
-  /// boundsOf(), with the same memory.
+  /// Like boundsOf(), but uses the cache.
   TermBounds bounds(Term term);
-  /// Lets later results rely on these bounds of a number, or on the comparisons in a conjunction. They return false if
-  /// that leaves no value.
+  /// Lets later results assume these bounds of a number, or the comparisons in a conjunction. Both overloads return
+  /// false if no value remains.
   bool assume(Term number, const TermBounds &limits);
   bool assume(Term condition);
 

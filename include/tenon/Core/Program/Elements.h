@@ -1,4 +1,4 @@
-//===- tenon/Core/Program/Elements.h - The numbers of a value -------------===//
+//===- tenon/Core/Program/Elements.h - Copy-on-write rows of numbers ------===//
 
 #ifndef TENON_CORE_PROGRAM_ELEMENTS_H
 #define TENON_CORE_PROGRAM_ELEMENTS_H
@@ -12,9 +12,8 @@
 
 namespace tenon {
 
-/// A row of numbers whose copies share it until one of them is edited. A trace has a state for each step, and a long
-/// list would otherwise be copied with all its free places each time. Copying a long row takes constant time, and so
-/// does comparing it with its copy.
+/// A copy-on-write row of numbers. A trace has a state for each step, and would otherwise copy the full capacity of a
+/// long list each time. Copying a long row takes constant time, and so does comparing it with its copy.
 class Elements {
 public:
   Elements() = default;
@@ -26,8 +25,8 @@ public:
   Elements &operator=(Elements &&) = default;
   ~Elements();
 
-  /// The numbers of this row alone. Unless all of them have come from edits, the reference lasts only until the row is
-  /// copied.
+  /// Unshares the row, and returns its numbers for editing. The reference is valid only until the row is copied, unless
+  /// all the numbers have come from edits.
   std::vector<Rational> &edit();
 
   const std::vector<Rational> &all() const { return shared ? *shared : own; }
@@ -43,7 +42,7 @@ public:
   bool operator==(const Elements &other) const;
 
 private:
-  std::vector<Rational> own; ///< It is empty if there is a shared row.
+  std::vector<Rational> own; ///< The numbers, unless `shared` is set.
   std::shared_ptr<std::vector<Rational>> shared;
 };
 

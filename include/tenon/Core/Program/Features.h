@@ -1,4 +1,4 @@
-//===- tenon/Core/Program/Features.h - What a system asks of an algorithm -===//
+//===- tenon/Core/Program/Features.h - Features that an engine must support -===//
 //
 // An algorithm that overlooks a bound or a mark still gives an answer, which may be wrong. So each engine, rule,
 // reduction and export lists the features that it handles, and declines a system that uses any other. A new feature is
@@ -57,16 +57,17 @@ private:
   uint32_t bits = 0;
 };
 
-/// stepsFrom() builds these into its steps. Whoever decides safety or deadlock from those steps handles them.
+/// The features that stepsFrom() builds into its steps. Any algorithm that decides safety or deadlock from those steps
+/// handles them.
 constexpr FeatureSet FeaturesOfSteps{Feature::Bound,    Feature::Invariant,     Feature::Old,
                                      Feature::Fairness, Feature::StepArguments, Feature::StepValues};
 
-/// The features of a system and its monitor, in time linear in the transitions. Acceptance counts only with a monitor,
-/// since nothing else looks at it.
+/// Returns the features of a system and its monitor, in time linear in the transitions. Acceptance counts only with a
+/// monitor, since nothing else looks at it.
 FeatureSet featuresOf(const ProgramSystem &system);
 
-/// A clause that names the `used` features that are not `handled`, such as "the model uses `bound`". It is empty if
-/// there are none.
+/// Returns a clause that names the `used` features that are not `handled`, such as "the model uses `bound`", or an
+/// empty string if there are none.
 std::string whyDeclined(FeatureSet used, FeatureSet handled);
 
 } // namespace tenon

@@ -7,21 +7,22 @@
 
 namespace tenon {
 
-/// Whether the system has the same runs with this monitor as without, for as long as it does not violate. Such a
-/// monitor blocks nothing, and moves by itself only to violate. That of a target is none, because its system has
-/// lost its ways to ERROR.
+/// Returns true if the monitor leaves the runs of the system unchanged up to a violation: it blocks nothing, and moves
+/// by itself only to report a violation. This is false for the monitor of a target, whose system has lost its
+/// transitions to ERROR.
 bool onlyWatches(const Monitor &monitor, const ProgramSystem &system);
 
-/// Whether a run of the system can violate the monitor, as far as the alphabets tell.
+/// Returns true if a run of the system may violate the monitor, judging by the alphabets.
 bool mayNotice(const Monitor &monitor, const ProgramSystem &system);
 
-/// The system with the product of monitors that only watch, in the place of its own. It violates where it would with
-/// any of them. There is none if the product has more than `maxTransitions`, which also bounds the time.
+/// Replaces the system's monitor by the product of these monitors, which must satisfy onlyWatches(). The result has a
+/// violation wherever one of them has. Returns nullopt if the product exceeds `maxTransitions`, which also bounds the
+/// time.
 std::optional<ProgramSystem> watchedByAll(ProgramSystem system, llvm::ArrayRef<Monitor> monitors,
                                           size_t maxTransitions);
 
-/// The positions of the monitors that a step may have violated, which is the last of a violating run of `joint`, the
-/// result of watchedByAll(). A constraint belongs to one of them, and an event to all that watch it.
+/// Returns the indices of the monitors that the last step of a violating run may have violated. `joint` is the result
+/// of watchedByAll(). A constraint belongs to one monitor, and an event to all that watch it.
 llvm::SmallVector<size_t, 2> monitorsViolatedBy(llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers,
                                                 const ProgramSystem &joint, llvm::ArrayRef<Monitor> monitors);
 

@@ -7,13 +7,13 @@
 
 namespace tenon {
 
-/// What passes in a communication, as the source would write it.
+/// The contents of a communication, in source syntax.
 struct MessageText {
   std::string values; ///< The value of a channel, `{3, ack}`, or the arguments of a call, `0, 3`.
-  std::string result; ///< It is empty unless an operation has returned something.
+  std::string result; ///< The result of an operation, or empty if there is none.
 };
 
-/// `message` has the single values of a SystemStep that `action` leads, and whose delivery is not Undefined.
+/// Formats the scalar values of a SystemStep that `action` leads. The step's delivery must not be Undefined.
 MessageText messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message, ValueWriter write = textOf);
 
 } // namespace tenon

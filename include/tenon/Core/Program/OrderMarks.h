@@ -1,8 +1,8 @@
 //===- tenon/Core/Program/OrderMarks.h - Where the order of a set matters -===//
 //
-// A `set<T, N>` keeps its members sorted, which makes a proof of symmetry hard. But most operators are just as right
-// for members in any order. Two conditions that are always true tell the proof about that. Each is a binder, so whoever
-// writes binders out is rid of them.
+// A `set<T, N>` keeps its members sorted, which makes a symmetry proof hard. But most operators are also correct for
+// members in any order. Two marker conditions, which are always true, tell the proof where the order matters. Each is a
+// binder, so expanding the binders removes them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,8 +14,8 @@
 namespace tenon {
 
 enum class OrderMark : uint32_t {
-  Sorts = 1 << 29, ///< With false in its place, the operators give the same members, but do not sort them.
-  NeedsOrder,      ///< The term around it is right only for sorted members.
+  Sorts = 1 << 29, ///< If this mark is replaced by false, the operators give the same members, but unsorted.
+  NeedsOrder, ///< The enclosing term is correct only for sorted members.
 };
 
 Term termOfMark(OrderMark mark, TermContext &terms);
@@ -24,7 +24,7 @@ inline bool isMark(Term term, OrderMark mark) {
   return term->op() == TermOp::Exists && term->operand(0)->variable() == static_cast<uint32_t>(mark);
 }
 
-/// Whether a mark occurs in a term. The time is linear in its subterms with binders.
+/// Returns true if the mark occurs in the term, in time linear in its subterms with binders.
 bool hasMark(Term term, OrderMark mark);
 
 } // namespace tenon

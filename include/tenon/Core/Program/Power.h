@@ -1,4 +1,4 @@
-//===- tenon/Core/Program/Power.h - A program with itself -----------------===//
+//===- tenon/Core/Program/Power.h - A program composed with itself --------===//
 
 #ifndef TENON_CORE_PROGRAM_POWER_H
 #define TENON_CORE_PROGRAM_POWER_H

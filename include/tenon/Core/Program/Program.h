@@ -31,18 +31,20 @@ struct ProgramVariable {
   std::string name; ///< Qualified within a system: `Client.pw`, `c[1].pw`.
   Sort sort;
   std::optional<Rational> low, high; ///< The bounds of a range, or of an array's elements. Both are set or neither.
-  Term initial = nullptr;            ///< Null: arbitrary within the sort and the range.
+  Term initial = nullptr; ///< The initial value, or null for any value within the sort and the range.
   llvm::SMRange range;               ///< Its declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
   DataType item = {};                ///< The type of the scalars or the sets that it holds.
-  /// It is declared `shared`. A component by itself has these behind its own; in a system a memory owns them.
+  /// True if declared `shared`. A single component lists these after its own variables, and in a system a memory
+  /// (SharedMemory.h) owns them.
   bool isShared = false;
-  bool isScratch = false; ///< It is no data of the model, and people are not shown it.
-  /// It is shared only to start or to join threads. No use of it disables another, or changes the effect of one.
+  bool isScratch = false; ///< True for a temporary that is not part of the model's data, and is not shown to the user.
+  /// True if it is shared only to start or join threads. No use of it disables another, or changes another's effect.
   bool linksThreads = false;
-  std::optional<DataType> queues; ///< The first variable of a shared channel has the type of all of them.
-  std::shared_ptr<const WrittenVariable> written = {}; ///< It is null if the source has not declared it.
-  bool isLock = false; ///< It belongs to a lock or a condition variable, so a thread that polls may change it.
+  std::optional<DataType> queues; ///< In the first variable of a shared channel, the type of all its queues.
+  /// The variable as declared in the source, or null if it is not declared there.
+  std::shared_ptr<const WrittenVariable> written = {};
+  bool isLock = false; ///< True if it belongs to a lock or a condition variable, so a polling thread may change it.
 };
 
 /// The kind of a step. The last three kinds involve only one component, except for an event with a label.
@@ -56,12 +58,13 @@ enum class ActionKind : uint8_t {
 
 /// In the terms of a step, the variable FirstInput + i is the i-th value that it receives.
 constexpr VariableId FirstInput = VariableId(1) << 29;
-/// In the second half of a step, the variable FirstResumed + v is what the partners have left in the shared variable v.
+/// In the second half of a step (ProgramAction::halves), the variable FirstResumed + v is the value that the partners
+/// have left in the shared variable v.
 constexpr VariableId FirstResumed = FirstInput - (VariableId(1) << 24);
 constexpr bool isResumed(VariableId id) {
   return id >= FirstResumed && id < FirstInput;
 }
-/// The variable that is meant, in whichever half of a step.
+/// Returns the declared variable that an id refers to, in either half of a step.
 constexpr VariableId declaredVariable(VariableId id) {
   return isResumed(id) ? id - FirstResumed : id;
 }
@@ -74,22 +77,22 @@ struct StepInput {
 
   /// Narrows the bounds to the range of the variable, if it has one.
   void narrowTo(const ProgramVariable &variable);
-  /// The sort and the bounds, as those of a variable without a name.
+  /// Returns the sort and the bounds, as an unnamed variable.
   ProgramVariable type() const;
   /// Returns the condition under which the environment may send `value`.
   Term admits(TermContext &terms, Term value) const;
   friend bool operator==(const StepInput &, const StepInput &) = default;
 };
 
-/// The ways in which a step can go to ERROR, in the order in which it meets them. They only explain a run, so two
-/// actions that differ in nothing else are equal.
+/// The reasons why a step can go to ERROR, in evaluation order. They only explain a run, so they are ignored when
+/// actions are compared.
 struct FailureCauses {
   enum class Kind : uint8_t { Assertion, OutOfRange, Undefined };
   struct Cause {
     Kind kind = Kind::Undefined;
-    Term condition = nullptr; ///< The step fails in this way where it holds, unless an earlier cause applies.
+    Term condition = nullptr; ///< Where this holds, the step fails for this reason, unless an earlier cause applies.
     llvm::SMRange range;
-    Term value = nullptr; ///< For OutOfRange, this is what does not fit into `low..high`.
+    Term value = nullptr; ///< For OutOfRange, the value that lies outside `low..high`.
     Rational low = {}, high = {};
     llvm::StringRef detail = {}; ///< For Undefined, this may be the text of an ir::Op::Fail.
   };
@@ -98,11 +101,11 @@ struct FailureCauses {
   friend bool operator==(const FailureCauses &, const FailureCauses &) { return true; }
 };
 
-/// An index whose value a step chooses.
+/// An index variable whose value a step chooses nondeterministically.
 struct StepChoice {
   Term index = nullptr;
-  Term low = nullptr, high = nullptr; ///< They may mention variables and earlier choices, but no inputs.
-  std::string name = {};              ///< A trace does not show the choice if it is empty.
+  Term low = nullptr, high = nullptr; ///< The bounds. They may mention variables and earlier choices, but no inputs.
+  std::string name = {}; ///< The name in traces. If it is empty, the choice is not shown.
   /// The index is the position among the values of this type. If that is `int`, the index is the number itself.
   DataType type = {};
 
@@ -111,7 +114,7 @@ struct StepChoice {
   }
 };
 
-/// What one `weak` or `strong` statement asks for one row of values.
+/// A fairness obligation (a *duty*): what one `weak` or `strong` statement requires for one combination of values.
 struct StepDuty {
   llvm::SMLoc site;
   bool isStrong = false;
@@ -119,13 +122,13 @@ struct StepDuty {
   friend bool operator==(const StepDuty &, const StepDuty &) = default;
 };
 
-/// A read or a write of a shared place, as the source has it. Only the search for data races asks for these.
+/// A read or write of shared data, as written in the source. Only the search for data races uses these.
 struct PlaceAccess {
   std::shared_ptr<const ir::AccessSite> site;
   bool isWrite = false;
   Term condition = nullptr;
   Term offset = nullptr;                ///< The position of its first scalar within the variable.
-  std::vector<StepChoice> indices = {}; ///< It happens for each value of these, which are free in its terms.
+  std::vector<StepChoice> indices = {}; ///< The access happens for each value of these, which are free in its terms.
   friend bool operator==(const PlaceAccess &, const PlaceAccess &) = default;
 
   void rewrite(llvm::function_ref<Term(Term)> replacement);
@@ -139,7 +142,7 @@ struct PlaceAccess {
 /// `guard` does not. It does neither without its partners.
 struct ProgramAction {
   ActionKind kind = ActionKind::Event;
-  LabelId label = LabelTable::Tau; ///< Read, Write: the channel or operation. Event: the label.
+  LabelId label = LabelTable::Tau; ///< The channel or operation of a Read or Write, or the label of an Event.
   Term guard = nullptr;            ///< Not null for a Constraint.
   Term defined = nullptr; ///< Divisors are not zero, indices are inside, what is sent is within the channel's range.
   std::vector<Term> sent; ///< Write: the value or the arguments. Read: the result of an operation.
@@ -148,39 +151,41 @@ struct ProgramAction {
   Term guardAfter = nullptr, definedAfter = nullptr;
   struct Store {
     VariableId variable = 0;
-    Term index = nullptr; ///< Of the array's element; null where all of the variable is meant.
+    Term index = nullptr; ///< The index of the array element, or null to store the whole variable.
     Term value = nullptr;
     friend bool operator==(const Store &, const Store &) = default;
   };
   std::vector<Store> stores; ///< At most one for each variable. They happen at once.
-  /// Whether the action is more than one read, write, assignment, constraint or event of the paper. Then its conditions
-  /// check the ranges of the variables. Otherwise a store outside of a range goes to ERROR by itself.
+  /// True if the action is more than a single read, write, assignment, constraint or event of the paper. Its conditions
+  /// then check the ranges of the variables. Otherwise a store outside a range goes to ERROR implicitly.
   bool isCompound = false;
-  bool takesUndefined = true; ///< Event: it also goes with a message that cannot be computed.
-  bool isChoosy = false;      ///< Read: a value beyond the bounds of the inputs has to wait, and does not fail.
+  bool takesUndefined = true; ///< True if an Event also synchronizes with a message that cannot be computed.
+  bool isChoosy = false; ///< True if a Read blocks on a value outside the bounds of its inputs, instead of failing.
   std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
   FailureCauses causes = {};
-  /// A read of numbers: the input with only the bounds of the variable that gets it, and not those of the channel.
+  /// For a read of numbers, the input with only the bounds of the receiving variable, and not those of the channel.
   std::optional<StepInput> storable = {};
   /// The action stands for one copy for each combination of values of these indices, which are free in its terms.
   std::vector<StepChoice> choices = {};
-  /// The members above hold if no partner gets at the shared variables that the step uses. If one may, the step has two
-  /// halves. The first has the conditions and the stores to shared variables up to the communication or event. The
-  /// second is the whole action without these stores, and its later reads are from FirstResumed on. An operation has no
-  /// halves, because it runs in one piece. Each half has the choices that are made up to its end.
+  /// The step split at its communication or event, so that partners can access shared variables in between. The members
+  /// above apply only if no partner accesses the shared variables that the step uses. The first half has the conditions
+  /// and the stores to shared variables up to the communication. The second is the whole action without these stores,
+  /// and its later reads use the ids from FirstResumed on. An operation is atomic, so it has no halves. Each half has
+  /// the choices that are made up to its end.
   std::vector<ProgramAction> halves = {};
-  /// An action that `step` has named has the types and the scalars of its arguments. They are only shown, and so are
-  /// not among its terms(). It is an Event, or a Write that nobody reads if the arguments are a part of its labels.
+  /// The types and scalars of the arguments of an action that `step` has named. They are only for display, so they are
+  /// not among terms(). Such an action is an Event, or a Write without a reader if the arguments are part of its
+  /// labels.
   std::shared_ptr<const MessageType> signature = {};
   std::vector<Term> arguments = {};
   std::vector<StepDuty> duties = {};
-  /// In a system with a bound, this says that no value leaves its range. Where one does, the conditions above let the
-  /// step run to its end, and it goes to ERROR unless the bound cuts it.
+  /// In a system with a `bound`, the condition that no value leaves its range. Where one does, the conditions above let
+  /// the step run to its end, and it goes to ERROR unless the bound cuts it.
   Term fits = nullptr;
-  /// Where this holds, the step writes shared variables and reads none. So it is more than spinning, even if it changes
-  /// nothing. Only a silent or named step has it, and here null means never.
+  /// The condition under which the step writes shared variables and reads none. It then does not count as spinning,
+  /// even if it changes nothing. Only a silent or named step has it, and here null means false.
   Term overwrites = nullptr;
-  std::vector<PlaceAccess> accesses = {}; ///< They are not among its terms().
+  std::vector<PlaceAccess> accesses = {}; ///< The shared accesses. Their terms are not among terms().
 
   // The actions of the paper. `type` is the channel's.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
@@ -191,26 +196,26 @@ struct ProgramAction {
 
   bool communicates() const { return kind == ActionKind::Read || kind == ActionKind::Write; }
   bool isOperation() const { return message && message->isOperation; }
-  /// The form whose conditions, and whose stores to the component's own variables, hold beside any partner.
+  /// Returns the form whose conditions, and whose stores to the component's own variables, are valid with any partner.
   const ProgramAction &general() const { return halves.empty() ? *this : halves.back(); }
-  /// All terms that are not null.
+  /// Returns all terms that are not null.
   llvm::SmallVector<Term, 4> terms() const;
-  /// The variables that these mention, without the inputs.
+  /// Returns the variables that terms() mention, without the inputs.
   std::vector<VariableId> variablesRead() const;
-  /// The variables that it stores to, also if only its partners can see that.
+  /// Returns the variables that the action stores to, even if only its partners can see the store.
   std::vector<VariableId> variablesWritten() const;
   /// Replaces each term, also in the causes, the halves and the bounds of the choices.
   void rewrite(llvm::function_ref<Term(Term)> replacement);
-  /// Makes it speak of other variables of the same sorts.
+  /// Replaces each variable by another one of the same sort.
   void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId);
-  /// The same for one of many actions, which have most of their terms in common. `done` has the results so far.
+  /// Like the overload above, for one of many actions that share most of their terms. `done` caches the results.
   void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId,
                 llvm::DenseMap<Term, Term> &done);
 
   friend bool operator==(const ProgramAction &, const ProgramAction &) = default;
 };
 
-/// `term` with these values for the inputs; true if it is null.
+/// Returns `term` with these values substituted for the inputs, or the term `true` if it is null.
 Term withInputs(TermContext &terms, Term term, llvm::ArrayRef<Term> values);
 bool mentionsInputs(Term term);
 
@@ -226,37 +231,39 @@ struct ProgramTransition {
   /// The source text after `ch?` or `ch!`, within `[ ]`, or of an assignment, in the component's own names. It is empty
   /// if only the terms are known.
   std::string text;
-  llvm::StringRef remark = {}; ///< What a trace says beside the step: `lost`.
-  bool isBystander = false;    ///< It only lets a value pass that does not concern its process.
-  bool isUnfair = false;       ///< It belongs to an `unfair` statement.
-  bool isRestart = false;      ///< It is the step of `or restart`.
-  /// Where choices have been written out (Expansion.h), this is the position that the transition had before.
+  llvm::StringRef remark = {}; ///< A note that a trace shows beside the step, such as `lost`.
+  bool isBystander = false; ///< True if it only lets a value pass that does not concern its process.
+  bool isUnfair = false; ///< True if it belongs to an `unfair` statement.
+  bool isRestart = false; ///< True if it is the step of `or restart`.
+  /// After choices have been expanded (Expansion.h), the index of the original transition.
   std::optional<uint32_t> origin = {};
-  std::vector<int64_t> chosen = {}; ///< It is the copy for these values of the choices.
-  /// Within a system, these components own the shared variables that it uses. They are sorted.
+  std::vector<int64_t> chosen = {}; ///< The values of the choices that this copy stands for.
+  /// Within a system, the components that own the shared variables that it uses, sorted.
   llvm::SmallVector<uint32_t, 1> memories = {};
-  /// These stand in parentheses behind the text of a statement: `with i = 2`, and last the remark.
+  /// Notes that are shown in parentheses after the statement, such as `with i = 2`. The remark comes last.
   std::vector<std::string> asides = {};
-  bool hasOwnFairness = false; ///< Its component has `weak` or `strong`, so only the duties of its action count.
-  /// A monitor takes this transition along with any step for which this holds, and its action is never possible. The
-  /// term is over two rows of the system's variables: those after the step, and then those before it.
+  /// True if its component has `weak` or `strong`, so only the duties of its action count.
+  bool hasOwnFairness = false;
+  /// A violation condition on steps. A monitor takes this transition together with any step that satisfies it, and
+  /// never by its action. The term is over two copies of the system's variables: first those after the step, then those
+  /// before.
   Term breach = nullptr;
-  /// It is the test of an invariant or a target. The monitor also takes it along with a step that the bound cuts, if it
-  /// would be possible after that step (testAfterCut() in StepConditions.h).
+  /// True if this is the test of an invariant or a target. The monitor also takes it together with a step that the
+  /// bound cuts, if it would be enabled after that step (testAfterCut() in StepConditions.h).
   bool testsCutSteps = false;
-  std::vector<std::string> namedAsides = {}; ///< The same by namedTextOf(). It is empty unless that says more.
-  bool isSpurious = false;                   ///< It ends a wait without a signal.
-  /// It is no step, but only gets as far as the meeting with its partners, or as a read behind that. Only the search
-  /// for data races asks for these.
+  std::vector<std::string> namedAsides = {}; ///< Like `asides`, but by namedTextOf(). Empty unless that says more.
+  bool isSpurious = false; ///< True for a spurious wakeup, which ends a wait without a signal.
+  /// True for an incomplete step, which only gets as far as the synchronization with its partners, or a read after
+  /// that. Only the search for data races uses these.
   bool isAttempt = false;
-  /// It is a named step or the call of a lock, and its program may poll. Its label alone does not keep the thread from
-  /// being stuck.
+  /// True for a named step or a call of a lock, in a program that may poll. Its label alone does not keep the thread
+  /// from counting as stuck.
   bool isQuiet = false;
 
-  /// Returns some words for its statement, followed by the asides.
+  /// Returns `statement` followed by the `asides`.
   std::string withAsides(std::string statement) const;
   std::string shownText() const { return withAsides(text); }
-  /// Whether it uses shared variables, and has no communication or event.
+  /// Returns true if it uses shared variables, and has no communication or event.
   bool isAccess() const { return action.label == LabelTable::Tau && !memories.empty(); }
 };
 
@@ -265,29 +272,32 @@ struct ProgramLocation {
   bool accepting = true;
   bool end = false; ///< Successful termination.
   llvm::SMRange range;
-  bool idle = false; ///< Waiting here for ever is fine.
-  /// What the steps from here read before they wait, fail or meet a partner.
+  bool idle = false; ///< True if the component may wait here forever.
+  /// What the steps from here read before they block, fail or synchronize with a partner.
   std::vector<PlaceAccess> reads = {};
-  uint32_t point = 0; ///< The same location has the same number in all programs that are made of one component.
+  uint32_t point = 0; ///< Identifies the location across all programs that are lowered from one component.
 };
 
-/// What the code of a step with partners does with shared variables. Its transitions cannot tell that, because they are
-/// simplified, merged and dropped as if no partner came between and all values stayed in their ranges.
+/// How the source code of a synchronizing step uses shared variables. Its transitions cannot tell, because they are
+/// simplified, merged and dropped as if no partner interfered and all values stayed in range.
 struct JointStep {
   /// Why no partner may use these variables within the step.
   enum class Obstacle : uint8_t {
     None,
-    Range,   ///< Under a bound, the step may go on with a value outside of its range.
-    Control, ///< Its loops or actions are bounded only by what it has stored, so it has no halves.
+    Range, ///< Under a `bound`, the step may continue with a value outside its range.
+    /// Only values that the step has stored bound its loops or actions, so it cannot be split into
+    /// ProgramAction::halves.
+    Control,
   };
 
   LabelId label;
   ActionKind kind;
   llvm::SMRange range;
   Obstacle obstacle;
-  std::vector<VariableId> named = {}, stored = {}; ///< They have the ids of its own component.
-  /// Those that it may take out of their ranges and back. The passes drop what the ranges make needless, so a partner
-  /// may depend on these although its step no longer names them.
+  /// The shared variables that the step mentions, and those that it stores to, by the ids of its own component.
+  std::vector<VariableId> named = {}, stored = {};
+  /// The variables that may temporarily leave their ranges within the step. The passes drop code that the ranges make
+  /// redundant, so a partner may depend on these although its step no longer mentions them.
   std::vector<VariableId> returning = {};
 };
 
@@ -300,13 +310,13 @@ struct Program {
   Location initial = 0;          ///< May be ErrorLocation.
   std::vector<LabelId> channels; ///< Sorted. Also those that no transition uses.
   std::vector<LabelId> events;   ///< Sorted: the alphabet of plain labels, also those that no transition uses.
-  bool isLibrary = false;        ///< It is a component of the built-in library.
-  bool isBuffer = false;         ///< It is the buffer of a channel. Its first variable counts the messages.
-  std::string process = {};      ///< If it was made of an LTS, this is the name of that.
-  bool isShared = false;         ///< It is a memory: it has one idle location, and the others use its variables.
-  std::string shownName = {};    ///< As in SystemLeaf. It is empty if people see `name`.
-  bool isSpawned = false;        ///< It waits at `initial` until it is started, and never comes back there.
-  std::vector<JointStep> jointSteps = {}; ///< A system tests these, and then drops them.
+  bool isLibrary = false; ///< True for a component of the built-in library.
+  bool isBuffer = false; ///< True for the buffer of a channel. Its first variable counts the messages.
+  std::string process = {}; ///< The name of the LTS that the program was made from, if any.
+  bool isShared = false; ///< True for a memory: it has one idle location, and other programs use its variables.
+  std::string shownName = {}; ///< The user-visible name, as in SystemLeaf. Empty if that is `name`.
+  bool isSpawned = false; ///< True if it waits at `initial` until it is started, and never returns there.
+  std::vector<JointStep> jointSteps = {}; ///< Checked and then dropped when a system is built.
   bool mayPoll = false;                   ///< As in ComponentModel.
 
   /// Returns the transitions that leave a location, in O(log transitions) time.
@@ -318,41 +328,42 @@ struct Program {
 /// the same program whose range lies inside this one.
 Term withinRange(TermContext &terms, const ProgramVariable &variable, Term value, bool element = false);
 
-/// Of the values of a variable, the one nearest to zero.
+/// Returns the value of the variable's type that is nearest to zero.
 DataValue leastValue(const ProgramVariable &variable);
 
-/// A value as a term.
+/// Converts a value to a constant term.
 Term constantOf(TermContext &terms, const DataValue &value);
 
-/// This is textOf() or namedTextOf().
+/// A function that formats a value: textOf() or namedTextOf().
 using ValueWriter = std::string (*)(DataType, llvm::ArrayRef<Rational>);
 
-/// As printValue(), with the names of an enumeration or the members of a set, if the items are such.
+/// Like the plain printValue(), but prints enumerators by name and sets by their members, if `item` is such a type.
 std::string printValue(const DataValue &value, DataType item);
 
-/// How an action prints: `ch?x`, `ch!x+1`, `x := 2*x`, `[x > 3]`, `a`. `text` stands for the terms unless it is empty
-/// (ProgramTransition::text).
+/// Formats an action: `ch?x`, `ch!x+1`, `x := 2*x`, `[x > 3]`, `a`. A nonempty `text` (ProgramTransition::text) is
+/// printed instead of the terms.
 std::string describeAction(const ProgramAction &action, llvm::StringRef text, const LabelTable &labels,
                            llvm::function_ref<std::string(VariableId)> nameOf);
 
 /// Why the condition of an invariant or a target has its value in a state (Sema/DecisivePart.h).
 struct ConditionReason {
-  llvm::SMRange range; ///< Of the part that decides.
+  llvm::SMRange range; ///< The part of the condition that decides its value.
   std::string text;
   bool isTrue = false;
   std::vector<std::string> indices;
   std::vector<std::pair<VariableId, size_t>> reads = {}; ///< Variables and their elements, sorted.
-  llvm::StringRef failure = {};                          ///< As the detail of a cause.
+  llvm::StringRef failure = {}; ///< As in FailureCauses::Cause::detail.
 };
 
 /// A `property` or `observer` that watches a system. Its program has no variables of its own; its constraints are over
 /// the variables of the system (their ids), its other transitions are events named like channels or labels.
 struct Monitor {
   Program program;
-  bool partial = false; ///< An observer: what it does not list is blocked. Otherwise it goes to ERROR.
+  bool partial = false; ///< True for an observer, which blocks what it does not list. A property goes to ERROR instead.
   /// The monitor of an invariant or a target has one location, which it leaves only for ERROR, and it blocks nothing.
   enum class Role : uint8_t { Property, Invariant, Target } role = Role::Property;
-  /// For these two, it explains the constraint that begins at a place. It may be empty, and it refers to the model.
+  /// For an invariant or a target, explains the constraint that begins at a source location. It may be empty, and it
+  /// refers to the model.
   std::function<std::optional<ConditionReason>(llvm::SMLoc, llvm::ArrayRef<ProgramVariable>, llvm::ArrayRef<DataValue>)>
       explain = {};
 };

@@ -14,31 +14,31 @@
 
 namespace tenon {
 
-/// The term may be null.
+/// Returns true if the term, which may be null, mentions a shared variable.
 bool mentionsShared(Term term, llvm::ArrayRef<ProgramVariable> variables);
 bool storesShared(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> variables);
-/// The shared variables that an action reads, and then those that it writes. One may occur several times.
+/// Returns the shared variables that an action reads, and then those that it writes. There may be duplicates.
 std::vector<VariableId> sharedVariablesOf(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> variables);
 
-/// The conjuncts of a condition without shared variables, and the others. Neither is null.
+/// A condition split into the conjuncts without shared variables and those with them. Neither part is null.
 struct DividedCondition {
   Term own, shared;
 };
 DividedCondition divideCondition(Term condition, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
-/// The memories that any of the movers uses, in ascending order.
+/// Returns the memories that any of the movers uses, in ascending order.
 llvm::SmallVector<uint32_t, 2> memoriesOf(const ProgramSystem &system,
                                           llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers);
 
-/// The transitions of all components that use a memory. It takes a pass over the transitions of the system.
+/// Returns the transitions of all components that use a memory. Takes a pass over the transitions of the system.
 std::vector<const ProgramTransition *> usesOfMemory(const ProgramSystem &system, uint32_t memory);
 
-/// Which variables of a component are read before they are written, at each location. Those of a memory are live if any
-/// step reads them. The bits of other variables mean nothing.
+/// Returns for each location the variables of a component that may be read before they are written. A memory's
+/// variables are live if any step reads them. The bits of other components' variables are meaningless.
 std::vector<llvm::BitVector> liveVariables(const ProgramSystem &system, uint32_t component);
 
-/// The action of the mover at a position, given what its partners store within the step. Its terms are over its inputs
-/// and the variables before the step.
+/// Returns the action of `step.movers[position]`, taking into account what its partners store within the step. Its
+/// terms are over its inputs and the variables before the step.
 ProgramAction actionWithin(const ProgramSystem &system, const SystemStep &step, size_t position);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- tenon/Core/Program/StepConditions.h - Conditions on whole steps ----===//
 //
-// A bound and an invariant with `old` are about what all movers of a step do together. So they are no part of any
-// action, and stepsFrom() adds them to the guards of the steps. Neither needs a variable or a location.
+// A `bound` and an invariant with `old` constrain what all components of a step do together. So they are not part of
+// any action, and stepsFrom() adds them to the guards of the steps. Neither needs a variable or a location.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,27 +12,29 @@
 
 namespace tenon {
 
-/// Whether the monitor has a ProgramTransition::breach.
+/// Returns true if the monitor has a ProgramTransition::breach.
 bool watchesSteps(const ProgramSystem &system);
-/// Whether the system has a bound, and its monitor a ProgramTransition::testsCutSteps.
+/// Returns true if the system has a bound, and its monitor has a ProgramTransition::testsCutSteps.
 bool watchesCutSteps(const ProgramSystem &system);
-/// The condition on one or two rows of variables under which the monitor takes a transition along with a step that the
-/// bound cuts. It is null if it never does. It means nothing if one of its variables has left its range.
+/// Returns the condition under which the monitor takes this transition together with a step that the bound cuts, or
+/// null if it never does. The condition is over one or two copies of the variables, and is meaningless if one of its
+/// variables has left its range.
 Term testAfterCut(const ProgramTransition &transition, TermContext &terms);
-/// The variables that no state may forget, because the bound, `initially` or a breach reads them, or because they are
-/// ProgramSystem::observed. One may occur several times.
+/// Returns the variables that must never be reset as dead: those that the bound, `initially` or a
+/// ProgramTransition::breach reads, and ProgramSystem::observed. There may be duplicates.
 std::vector<VariableId> observedVariables(const ProgramSystem &system);
-/// The table that a breach speaks of.
+/// Returns two copies of the variables, which is the table that ProgramTransition::breach refers to.
 std::vector<ProgramVariable> twoRowsOf(llvm::ArrayRef<ProgramVariable> variables);
-/// The table that a bound speaks of, because it is tested before the ranges are.
+/// Returns the variables without their ranges. A bound refers to these, because it is tested before the ranges are.
 std::vector<ProgramVariable> withoutRanges(std::vector<ProgramVariable> variables);
 
-/// A condition over one or two rows of variables, as one over the variables and inputs before the step.
+/// Rewrites a condition over one or two copies of the variables to one over the inputs and the variables before the
+/// step.
 Term conditionAfter(Term condition, const SystemStep &step, const ProgramSystem &system);
-/// The conjuncts of `condition` that `known` does not have.
+/// Returns the conjuncts of `condition` that are not conjuncts of `known`.
 Term unlessKnown(Term condition, Term known, TermContext &terms);
 
-/// Whether `initially` holds for these values of all variables.
+/// Returns true if `initially` holds for these values of all variables.
 bool meetsInitially(const ProgramSystem &system, llvm::ArrayRef<DataValue> values);
 /// Gives the variables of ProgramSystem::initialRows the values of one row.
 void setInitialRow(const ProgramSystem &system, size_t row, llvm::MutableArrayRef<DataValue> values);

@@ -1,6 +1,6 @@
 //===- tenon/Core/Program/StepParts.h - The steps of one transition -------===//
 //
-// stepsFrom() in parts, for a search that keeps them. The monitor counts as the last component.
+// The parts of stepsFrom(), for a search that caches steps by transition. The monitor counts as the last component.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,16 +11,18 @@
 
 namespace tenon {
 
-/// The condition under which the monitor has no urgent constraint to take at this location, so that components move.
+/// Returns the condition under which the monitor has no urgent constraint to take at this location, so that components
+/// may move.
 Term monitorWaits(const ProgramSystem &system, Location location);
 
-/// Whether steps count as those of this action. If not, it only takes part in the steps of others.
+/// Returns true if this action *leads* steps, that is, steps are attributed to it. Otherwise it only joins the steps
+/// that other actions lead.
 bool leadsSteps(const ProgramSystem &system, uint32_t component, const ProgramAction &action);
 
-/// The steps of stepsFrom() that count as those of this transition. Of the other components, only those matter whose
-/// location has a read or an event with its label, and the monitor if it has constraints or the label. With a
-/// `reader`, a write goes to that component only.
-/// `reads` may list the transitions of the reader with that label, which saves a pass over all of them.
+/// Returns the steps of stepsFrom() that this transition leads. They depend only on the components whose location has a
+/// read or an event with its label, and on the monitor if that has constraints or the label. With a `reader`, a write
+/// goes only to that component. `reads` may list the reader's transitions with that label, which saves a pass over all
+/// of them.
 std::vector<SystemStep> stepsLedBy(const ProgramSystem &system, const Place &place, uint32_t component,
                                    const ProgramTransition &transition, std::optional<uint32_t> reader = {},
                                    llvm::ArrayRef<const ProgramTransition *> reads = {});

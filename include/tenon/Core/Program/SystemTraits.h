@@ -1,4 +1,4 @@
-//===- tenon/Core/Program/SystemTraits.h - What engines choose their way by -===//
+//===- tenon/Core/Program/SystemTraits.h - Heuristics for choosing an engine -===//
 
 #ifndef TENON_CORE_PROGRAM_SYSTEMTRAITS_H
 #define TENON_CORE_PROGRAM_SYSTEMTRAITS_H
@@ -7,15 +7,15 @@
 
 namespace tenon {
 
-/// Whether the system has buffers, operations or atomic blocks. Finite data in these makes large terms, on which the
-/// solvers are rarely faster than single states.
+/// Returns true if the system has buffers, operations or atomic blocks. With finite data these make large terms, on
+/// which solvers rarely beat an explicit-state search.
 bool hasCompoundSteps(const ProgramSystem &system);
 
-/// Whether the system has `spawn`, or shared variables and several copies of a component. It then mostly has many
-/// orders of steps and few values, also if its numbers are of the type `int`.
+/// Returns true if the system has `spawn`, or shared variables and several instances of a component. It then usually
+/// has many interleavings and few values, even if its numbers have the type `int`.
 bool hasThreads(const ProgramSystem &system);
 
-/// A search of single states visits at least so many before it runs the passes that reduce them.
+/// Returns the least number of states that an explicit-state search visits before it runs the reduction passes.
 uint64_t statesBeforePasses(const ProgramSystem &system);
 
 } // namespace tenon

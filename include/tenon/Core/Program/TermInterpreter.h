@@ -12,23 +12,23 @@
 
 namespace tenon {
 
-/// Evaluates terms in one state, as far as their values need it. A subterm is computed once for each combination of
-/// values of the indices around it, up to the innermost one that it mentions. It recurses as deep as the term is.
+/// Evaluates terms lazily in one state. A subterm is computed once for each combination of values of the enclosing
+/// indices, up to the innermost one that it mentions. The recursion is as deep as the term.
 class TermInterpreter {
 public:
-  /// All binders together may take `maxRounds` values. `valueOf` must outlive the interpreter.
+  /// All binders together may run `maxRounds` iterations. `valueOf` must outlive the interpreter.
   explicit TermInterpreter(llvm::function_ref<DataValue(VariableId)> valueOf, uint64_t maxRounds = UINT64_MAX)
       : valueOfVariable(valueOf), roundsLeft(maxRounds) {}
 
   DataValue valueOf(Term term);
-  /// The value of a term that is no array.
+  /// Returns the value of a term that is not an array.
   Rational numberOf(Term term);
   bool holds(Term condition) { return isTrue(numberOf(condition)); }
 
   /// Gives the index each of its values from `low` up to `high`, for as long as `visit` returns true.
   void forEach(Term index, Integer low, Integer high, llvm::function_ref<bool()> visit);
 
-  /// Whether the rounds have run out, or a number was not isComputable(). No value means anything then.
+  /// Returns true if the iterations have run out, or a number was not isComputable(). All values are then meaningless.
   bool hasGivenUp() const { return isLost; }
 
 private:
@@ -36,7 +36,7 @@ private:
     Term index = nullptr;
     llvm::DenseMap<Term, Rational> known{};
     DataValue array = {}; ///< The value of an index that is an array.
-    llvm::DenseMap<Term, std::vector<DataValue>> results = decltype(results)(); ///< Those of each loop.
+    llvm::DenseMap<Term, std::vector<DataValue>> results = decltype(results)(); ///< The results of each loop.
   };
 
   Scope &scopeOf(Term term);
@@ -48,15 +48,15 @@ private:
 
   llvm::function_ref<DataValue(VariableId)> valueOfVariable;
   std::vector<Scope> scopes{Scope()};
-  std::unordered_map<Term, DataValue> arrays; ///< Those that need no interpreter.
+  std::unordered_map<Term, DataValue> arrays; ///< The values of the arrays that need no interpreter.
   uint64_t roundsLeft;
   bool isLost = false;
 };
 
-/// How many different subterms these terms have together.
+/// Returns the number of distinct subterms of these terms together.
 size_t countSubterms(llvm::ArrayRef<Term> terms);
 
-/// Whether it could take very long, or be impossible, to compute all subterms from the leaves upwards.
+/// Returns true if evaluating all subterms bottom-up could take very long, or be impossible.
 inline bool needsInterpreter(Term term) {
   return term->hasBinders() || term->hasWideArithmetic() || !term->freeIndices().empty();
 }

@@ -1,8 +1,8 @@
-//===- tenon/Core/Search/NextState.h - Systems given by their steps -------===//
+//===- tenon/Core/Search/NextState.h - The next-state interface -----------===//
 //
-// The searches need no transition systems, only a function from a packed state to its successors, as with the
+// The searches need no explicit transition system, only a function from a packed state to its successors, as in the
 // next-state interface of LTSmin (Kant et al., "LTSmin: High-Performance Language-Independent Model Checking", 2015).
-// Programs with finite data are such a source (CompiledSteps/CompiledSteps.h).
+// Programs with finite data provide one (CompiledSteps/CompiledSteps.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -39,13 +39,13 @@ public:
       vectors.resize(actions.size() * words);
     }
   }
-  /// The vector to fill in.
+  /// Adds a successor, and returns its vector for the caller to fill in.
   uint64_t *append(uint32_t flaggedAction) {
     actions[count] = flaggedAction;
     return vectors.data() + count++ * words;
   }
   void dropLast() { --count; }
-  /// Keeps the first n.
+  /// Keeps only the first `n` successors.
   void truncate(size_t n) { count = n; }
   /// Puts successor `from` in the place of `to`, which comes before it.
   void move(size_t to, size_t from) {
@@ -55,7 +55,7 @@ public:
   void setAction(size_t i, Action action) { actions[i] = action; }
   void markError(size_t i) { actions[i] |= ErrorFlag; }
 
-  Work reductionWork = 0; ///< Reductions add what they have done, and the search takes it away.
+  Work reductionWork = 0; ///< The work done by reductions. They add to it, and the search collects and resets it.
 
 private:
   unsigned words;
@@ -67,7 +67,7 @@ private:
 /// A system whose states are vectors of 64-bit words. The vector of the initial state is zero. Threads share it.
 class NextState {
 public:
-  /// Each thread has one of its own, which shares no line of the cache.
+  /// Computes successors. Each thread has its own, aligned so that no two share a cache line.
   class alignas(64) Generator {
   public:
     virtual ~Generator() = default;
@@ -76,12 +76,12 @@ public:
   };
 
   virtual ~NextState() = default;
-  /// The vector that has the highest bit of each field. Stores cut vectors where fields end.
+  /// Returns a vector in which the highest bit of each field is set. State stores split vectors only between fields.
   virtual llvm::ArrayRef<uint64_t> endsOfFields() const = 0;
   virtual std::unique_ptr<Generator> generator() const = 0;
-  /// Whether a state without successors is no deadlock.
+  /// Returns true if this state is not a deadlock even if it has no successors.
   virtual bool mayRest(const uint64_t *state) const = 0;
-  /// What it takes to expand a state, apart from storing its successors.
+  /// Returns the work of expanding a state, apart from storing its successors.
   virtual Work workOfState() const = 0;
 };
 
@@ -91,7 +91,7 @@ struct StatePath {
   std::vector<Action> actions;
 };
 
-/// searchSafety() for such a system, in portions. It ends at the first fault that is wanted, and ignores
+/// A resumable searchSafety() for a NextState. It stops at the first wanted fault, and ignores
 /// SafetyOptions::maxStates. The system and the budget must outlive it.
 class StateSearch {
 public:
@@ -100,15 +100,16 @@ public:
   StateSearch(const NextState &system, const SafetyOptions &options, const Budget &budget);
   ~StateSearch();
 
-  /// Goes on for about so many transitions. After any other result than Paused, it must not be called again. With one
-  /// job and a limit, it tells the budget of its work at each pause, and else before each level.
+  /// Continues the search for about this many transitions. Do not call it again after a result other than Paused. With
+  /// one job and a limit, it reports its work to the budget at each pause, and otherwise before each level.
   Status advance(uint64_t transitions);
-  /// During a pause, the counts depend on the threads.
+  /// Returns the counts so far. During a pause, they depend on thread timing.
   SearchStatistics statistics() const;
-  /// These also tell of the fault that is not looked for.
+  /// These two also report the kind of fault that the search is not looking for.
   bool hasSeenError() const;
   bool hasSeenDeadlock() const;
-  /// After Found, and once: the shortest run with the least actions. There is none if the budget ends.
+  /// Returns the shortest run to the fault, with ties broken by the least actions, or nullopt if the budget runs out.
+  /// Call it once, after Found.
   std::optional<StatePath> path();
 
 private:

@@ -1,9 +1,9 @@
-//===- tenon/Core/Search/RunSearch.h - Accepted runs, on the fly ----------===//
+//===- tenon/Core/Search/RunSearch.h - On-the-fly search for accepting runs -===//
 //
-// The search goes depth first through the product of a source of states with an automaton, and builds both as it goes.
-// A duty is an until of a formula, or a thread that is able to move. Each step leaves some duties open, so a strongly
-// connected set has a fair and accepted run if no duty is open at all of its steps (Couvreur, "On-the-Fly Verification
-// of Linear Temporal Logic", 1999).
+// A depth-first search of the product of a system and an automaton, both built on the fly. A *duty* is an acceptance
+// condition: an until of a formula, or a thread that is able to move. Each step leaves some duties pending. A strongly
+// connected set has a fair and accepting run if no duty is pending at all of its steps (Couvreur, "On-the-Fly
+// Verification of Linear Temporal Logic", 1999).
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,14 +18,14 @@ namespace tenon {
 /// A set of up to 64 duties. The search tries those with higher bits first.
 using Duties = uint64_t;
 
-/// Says what the steps and states of a source mean, and what the automaton does with them. The search remembers each
-/// answer, and asks while no other thread runs. A missing answer ends it with Budget::Limit::States.
+/// Interprets the steps and states of a system for the automaton, and gives the automaton's moves. The search caches
+/// each answer, and asks only while no other thread runs. A nullopt answer ends the search with Budget::Limit::States.
 class RunJudge {
 public:
   struct StepKind {
     uint32_t letter = 0; ///< The automaton cannot tell steps with the same letter apart.
-    Duties due = 0;      ///< Where it is enabled, every step leaves these open,
-    Duties served = 0;   ///< except those that it serves itself.
+    Duties due = 0; ///< Where this step is enabled, these duties stay pending on every step that does not serve them.
+    Duties served = 0; ///< The duties that this step serves.
   };
   struct Move {
     uint32_t target;
@@ -34,31 +34,31 @@ public:
 
   virtual ~RunJudge() = default;
   virtual std::optional<StepKind> kindOf(Action action) = 0;
-  /// A small number for what the automaton sees of a state.
+  /// Returns a small number that identifies what the automaton sees of a state.
   virtual uint32_t valuationOf(const uint64_t *state) = 0;
-  /// The moves of the automaton with a step into a state of this valuation. It begins in its state 0.
+  /// Returns the automaton's moves for a step into a state with this valuation. Its initial state is 0.
   virtual std::optional<std::vector<Move>> movesOf(uint32_t from, uint32_t letter, uint32_t valuation) = 0;
 };
 
 struct RunSearchOptions {
-  bool mayRest = false;        ///< Where nothing is due, a run may stay for ever, with steps of letter 0.
-  bool skipsOnlyStart = false; ///< The automaton does not read the step from the zero vector, if there is just one.
-  unsigned jobs = 1;           ///< The result does not depend on them.
+  bool mayRest = false; ///< If set, a run may stay forever where no duty is due, with steps of letter 0.
+  bool skipsOnlyStart = false; ///< If set, the automaton skips the step from the zero vector if there is only one.
+  unsigned jobs = 1; ///< The number of threads, which does not affect the result.
 };
 
 struct RunSearch {
   bool isFound = false;
-  /// If a run was found, this part has the zero vector and its states.
+  /// If a run was found, the subgraph of the zero vector and the run's states.
   StateGraph part;
   bool reachesError = false;
-  bool hasSeenAll = false; ///< The automaton has let it expand every state of the source.
+  bool hasSeenAll = false; ///< True if the automaton has let the search expand every state of the system.
   Budget::Limit limit = Budget::Limit::None;
-  SearchStatistics statistics; ///< It counts pairs of a state of the source and one of the automaton.
+  SearchStatistics statistics; ///< Counts pairs of a system state and an automaton state.
 };
 
-/// Looks for a run on which no duty stays open for ever, and ends at the first. The time is linear in the transitions
-/// of the pairs that it visits. It keeps the states, 4 bytes for each pair, and its stacks. While there is memory to
-/// spare, all jobs also compute transitions ahead of it, at 8 bytes each.
+/// Looks for a run on which no duty stays pending forever, and stops at the first. The time is linear in the
+/// transitions of the visited pairs. It stores the states, 4 bytes for each pair, and its stacks. While memory is
+/// plentiful, all jobs also precompute transitions, at 8 bytes each.
 RunSearch searchRun(const NextState &source, RunJudge &judge, const RunSearchOptions &options, const Budget &budget);
 
 } // namespace tenon

@@ -8,20 +8,20 @@
 
 namespace tenon {
 
-/// What a check for simulation has found.
+/// The result of a simulation check.
 struct SimulationSearch {
   bool simulated = true;
-  /// If the simulation fails, this is a tree with short branches that the left can do and the right cannot.
+  /// If the simulation fails, a tree with short branches that the left side can do and the right side cannot.
   SpelledTree tree;
   Budget::Limit limit = Budget::Limit::None;
-  /// States are pairs: a state of the left with one of the right that may have to simulate it.
+  /// Counts pairs of a left state and a right state that may have to simulate it.
   SearchStatistics statistics;
 };
 
-/// Whether the initial state of `right` simulates that of `left`, on the fly: the pairs that matter are explored
-/// breadth first, with the states of the left as packed vectors, and those that fail are propagated backwards by sweeps
-/// over all pairs, which recompute their successors, so that nothing is stored for a transition. Where a few sweeps do
-/// not settle it, the moves of the undecided pairs count the answers that they have left.
+/// Checks on the fly whether the initial state of `right` simulates that of `left`. The relevant pairs are explored
+/// breadth first, with the left states as packed vectors. Failures are propagated backward by sweeps over all pairs,
+/// which recompute successors, so no transitions are stored. If a few sweeps do not reach the fixpoint, each move of an
+/// undecided pair gets a counter of its remaining answers (the matching moves of `right`).
 ///
 /// The search takes O(m) time for m moves of pairs and their answers. A pair takes 8 bytes for each word of its vector,
 /// 5 to 7 in the table and, once any pair has failed, 4 to record how it fails. The total is below 24 bytes for one

@@ -1,4 +1,4 @@
-//===- tenon/Core/Search/StateGraph.h - All states of a source ------------===//
+//===- tenon/Core/Search/StateGraph.h - The explicit state graph of a system -===//
 
 #ifndef TENON_CORE_SEARCH_STATEGRAPH_H
 #define TENON_CORE_SEARCH_STATEGRAPH_H
@@ -12,9 +12,10 @@ struct StateGraph {
   size_t words = 1;
   std::vector<uint64_t> vectors;
   std::vector<size_t> rowStart{0};     ///< The transitions of state s begin here, and end where those of s + 1 begin.
-  std::vector<Transition> transitions; ///< They have the actions that the source has given them.
-  Budget::Limit limit = Budget::Limit::None; ///< After a limit, the rest must not be used.
-  bool isPart = false; ///< It has only some states, with all their transitions. ERROR stands for the others.
+  std::vector<Transition> transitions; ///< The transitions, with the actions that the NextState has given them.
+  Budget::Limit limit = Budget::Limit::None; ///< If this is not None, the other members must not be used.
+  /// True if the graph has only some states, each with all its transitions. ERROR stands for the others.
+  bool isPart = false;
 
   StateId size() const { return static_cast<StateId>(rowStart.size() - 1); }
   const uint64_t *vector(StateId s) const { return vectors.data() + s * words; }
@@ -24,7 +25,8 @@ struct StateGraph {
 /// numbers of the states do not depend on the jobs, and the actions of a state may come in any fixed order. It keeps 8
 /// bytes for each transition, and the vector and 8 bytes for each state.
 ///
-/// `isEnough` gets parts of growing sizes, the first with about `firstPart` states. If it is true, the search gives up.
+/// `isEnough` is called with partial graphs of growing size, the first with about `firstPart` states. If it returns
+/// true, the search stops.
 StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs, const Budget &budget,
                       uint64_t firstPart = UINT64_MAX, llvm::function_ref<bool(StateGraph)> isEnough = {});
 

@@ -1,8 +1,8 @@
-//===- tenon/Core/Search/ThreadSearch.h - What single threads can do for ever -===//
+//===- tenon/Core/Search/ThreadSearch.h - Liveness searches that know threads -===//
 //
-// Weak fairness, stuck threads, spurious wakeups and bounds are about what steps mean for threads, where the searches
-// of Liveness.h see only labels. These searches go through the strongly connected components as those do, and cost a
-// few times as much.
+// Weak fairness, stuck threads, spurious wakeups and bounds depend on what steps mean for threads, while the searches
+// of Liveness.h see only labels. The searches here also go through the strongly connected components, and cost a few
+// times as much.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,35 +18,36 @@ namespace tenon {
 /// What the rules of a network mean for its threads. Each set has a bit for each thread.
 struct ThreadRoles {
   struct Role {
-    llvm::BitVector moves; ///< A step is a move of these.
-    llvm::BitVector due;   ///< Where it is enabled, these are able to move.
-    llvm::BitVector acts;  ///< With it, these do more than compute and read.
+    llvm::BitVector moves; ///< The threads that move in a step of this rule.
+    llvm::BitVector due; ///< The threads that count as able to move where the rule is enabled.
+    llvm::BitVector acts; ///< The threads that do more than compute and read in this step.
     bool isCrash = false;
-    bool isUnfair = false;   ///< Nobody has to take it, so a run may rest before it.
-    bool isSpurious = false; ///< It may happen at any time, or never, like the end of a wait without a signal.
-    bool isCut = false;      ///< The bound cuts it. It makes threads able to move, and leads to the state `beyond`.
+    bool isUnfair = false; ///< True if fairness does not force the step, so a run may rest before it.
+    bool isSpurious = false; ///< True if the step may happen at any time or never, like a spurious wakeup.
+    /// True if the bound cuts the step. It makes threads able to move, and leads to the state `beyond`.
+    bool isCut = false;
   };
   std::vector<std::string> names;
-  llvm::DenseMap<LabelId, Role> byRule; ///< A rule that is not here is nobody's.
-  /// Fairness makes these threads move if they are able to again and again, and not only if they stay able. Each duty
-  /// of a `weak` or `strong` statement counts as a thread.
+  llvm::DenseMap<LabelId, Role> byRule; ///< A rule that is missing here belongs to no thread.
+  /// The strongly fair threads, which must move if they are able to infinitely often, and not only if they stay able.
+  /// Each duty of a `weak` or `strong` statement counts as a thread.
   llvm::BitVector strong;
-  /// Whether a thread has ended, is idle or need not get on for another reason, given the state of each component.
+  /// Returns true if a thread has ended, is idle or need not progress for another reason, given each component's state.
   std::function<bool(uint32_t thread, llvm::ArrayRef<StateId> states)> mayRest;
 
-  /// If a bound cuts some step, the network has one component, with a state that stands for all that lies beyond the
-  /// bound. The steps into that state are seen as this label, and so is its only step, which is a loop.
+  /// If a bound cuts some step, the network has one component, with a sink state that stands for everything beyond the
+  /// bound. This is the visible label of the steps into that state, and of its only step, a self-loop.
   std::optional<LabelId> beyond;
   struct Freed {
-    llvm::BitVector surely;  ///< A run has been found for each of these.
-    llvm::BitVector perhaps; ///< For each of these, there is neither a run nor a proof that none exists.
+    llvm::BitVector surely; ///< The threads for which a run has been found.
+    llvm::BitVector perhaps; ///< The threads for which there is neither a run nor a proof that none exists.
   };
-  /// Which of the `waiting` threads could act or come to rest after a state in which a step is cut, if no step were cut
-  /// and no range tested. Crashes and spurious wakeups do not count. There is no result if the budget ends.
+  /// Returns which of the `waiting` threads could act or come to rest after a state in which a step is cut, if no step
+  /// were cut and no range checked. Crashes and spurious wakeups do not count. Returns nullopt if the budget runs out.
   std::function<std::optional<Freed>(StateId state, const llvm::BitVector &waiting, const Budget &budget)> freedBeyond;
 
   bool hasSpuriousSteps() const;
-  /// Whether the terminal sets of the network are not simply those in which fair choice ends.
+  /// Returns true if runs under fair choice can end in other sets than the network's terminal sets.
   bool changesTerminalSets() const { return beyond || hasSpuriousSteps(); }
 };
 
@@ -54,11 +55,11 @@ struct ThreadRoles {
 /// component that `onlyWatches` is never stuck, and moves only where it does an action alone.
 ThreadRoles separateThreads(Network &network, llvm::function_ref<bool(const Component &)> onlyWatches);
 
-/// This is searchAcceptance() for Choice::Weak. It looks for an accepting cycle on which each thread moves, or is
-/// unable to move in some state. A strongly connected component has one if its states and transitions together serve
-/// all threads, so unlike the counter of Spin, fairness does not multiply the states (Lichtenstein and Pnueli,
-/// "Checking that Finite State Concurrent Programs Satisfy Their Linear Specification", 1985). The cycle goes to the
-/// nearest place that serves another thread, again and again.
+/// The searchAcceptance() for Choice::Weak. It looks for an accepting cycle on which each thread moves, or is unable to
+/// move in some state. A strongly connected component has one if its states and transitions together satisfy this for
+/// all threads, so unlike Spin's counter, fairness does not multiply the states (Lichtenstein and Pnueli, "Checking
+/// that Finite State Concurrent Programs Satisfy Their Linear Specification", 1985). The cycle is built by repeatedly
+/// going to the nearest state or transition that satisfies another thread.
 AcceptanceSearch searchFairCycle(const Network &network, const std::vector<bool> &accepting, const ThreadRoles &threads,
                                  const Budget &budget, const LivenessOptions &options = {});
 
@@ -76,11 +77,12 @@ ProgressSearch searchStarvation(const Network &network, const ThreadRoles &threa
                                 llvm::ArrayRef<ProgressRequirement> requirements, const Budget &budget,
                                 const LivenessOptions &options = {});
 
+/// The result of searchStuck().
 struct StuckSearch {
-  /// It leads to where the `stuck` threads are. Its cycle has a move of each of them that can still compute or read.
+  /// A lasso to where the `stuck` threads are. Its cycle has a move of each of them that can still compute or read.
   std::optional<Lasso> found;
   llvm::BitVector stuck;
-  /// These wait in some terminal set, and it is not known whether the steps beyond the bound could free them.
+  /// The threads that wait in some terminal set, where it is unknown whether steps beyond the bound could free them.
   llvm::BitVector undecided;
   bool reachesError = false;
   Budget::Limit limit = Budget::Limit::None;

@@ -13,22 +13,22 @@
 namespace tenon {
 
 constexpr uint64_t DefaultSeed = 1;
-/// The work of shortening a trace, which a user does not notice.
+/// The default work for shortening a trace, which is too little for a user to notice.
 constexpr Work ShorteningWork = 60 * WorkPerMillisecond;
 
 struct WalkOptions {
   uint64_t seed = DefaultSeed; ///< The same seed gives the same walks on every machine.
-  Work maxWork = UINT64_MAX;   ///< Then the walks end with Budget::Limit::States.
-  /// They also end so if the system seems small, and they have long found no new state. Without it, they look for a
-  /// second kind of fault only about as long as they took for the first.
+  Work maxWork = UINT64_MAX; ///< After this much work, the walks end with Budget::Limit::States.
+  /// If set, the walks also end that way if the system seems small and they have long found no new state. Otherwise
+  /// they look for a second kind of fault only about as long as the first one took.
   bool mayTire = false;
 };
 
 struct WalkCounts {
   uint64_t walks = 0, steps = 0;
-  uint64_t depth = 0; ///< The farthest that a walk has got from the initial state, in steps.
+  uint64_t depth = 0; ///< The greatest distance of a walk from the initial state, in steps.
 
-  /// `12 walks with 3456 steps`
+  /// Returns a text such as `12 walks with 3456 steps`.
   std::string text() const;
   /// A state or transition counts each time that it is visited.
   SearchStatistics statistics() const { return {.states = steps + 1, .transitions = steps, .depth = depth}; }
@@ -38,9 +38,9 @@ struct WalkSearch : SafetySearch {
   WalkCounts counts;
 };
 
-/// Walks through a network until it has found what `wanted` asks for, whose other members do not matter. ERROR is not
-/// waited for if no component has it. If the network has an observer, which must be deterministic, only the ERROR of
-/// that is looked for. The traces are not shortened.
+/// Walks through a network until it has found the faults that `wanted` asks for, and ignores its other members. It does
+/// not look for ERROR if no component has it. If the network has an observer, which must be deterministic, only the
+/// observer's ERROR counts. The traces are not shortened.
 ///
 /// Setting up takes O(size of the components). A step takes time in proportion to the transitions of the local states
 /// that it leaves and enters, however many components there are.

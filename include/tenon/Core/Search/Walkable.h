@@ -23,12 +23,12 @@ inline uint64_t scramble(uint64_t x) {
   return x ^ x >> 31;
 }
 
-/// A system with a fault to look for, and its present state. A state is a row of cells, which are 0 at first. Each cell
-/// belongs to a part, and a rule looks at and changes only the cells of its own parts.
+/// A system with a current state, and a fault to look for. A state is a vector of cells, which are initially 0. Each
+/// cell belongs to a part (such as a component), and a rule reads and writes only the cells of its own parts.
 class Walkable {
 public:
   using State = std::vector<uint32_t>;
-  /// A step in terms that make sense in any state. The choice picks one of the ways to take the rule; see pick().
+  /// A step, described independently of the state. `choice` selects one alternative of the rule; see pick().
   struct Move {
     uint32_t rule;
     uint64_t choice;
@@ -39,15 +39,16 @@ public:
   };
   static constexpr uint64_t RandomChoice = uint64_t(1) << 63;
 
-  /// The budget may be gone before the system is, so only goesOn() and report() spend from it.
+  /// The budget may be destroyed before the system, so only goesOn() and report() spend from it.
   explicit Walkable(const Budget &budget) : meter(budget, {.spendsRest = false}) {}
   virtual ~Walkable() = default;
 
-  /// The rules that are worth trying, until the state changes. If one is sure to fail as wanted, it may be alone.
+  /// Returns the rules worth trying, valid until the state changes. A rule that is sure to cause a wanted fault may be
+  /// returned alone.
   virtual llvm::ArrayRef<uint32_t> enabled() = 0;
-  /// The number of ways to take an enabled rule.
+  /// Returns the number of alternatives of an enabled rule.
   virtual uint64_t choices(uint32_t rule) = 0;
-  /// Whether this is a deadlock, and one is wanted.
+  /// Returns true if the state is a deadlock, and deadlocks are wanted.
   virtual bool isDeadlock() = 0;
   virtual llvm::ArrayRef<uint32_t> partsOf(uint32_t rule) const = 0;
   virtual uint32_t ownerOf(uint32_t cell) const = 0;
@@ -57,37 +58,38 @@ public:
 
   /// Returns false, and changes nothing, if the move is impossible or leads to an ERROR that is not wanted.
   bool take(Move move);
-  /// Whether the last move has led to a wanted ERROR. No move is possible then.
+  /// Returns true if the last move has led to a wanted ERROR. No move is possible then.
   bool hasFailed() const { return failed; }
   bool isFault() { return failed || isDeadlock(); }
-  /// What the last take() has done.
+  /// Returns the cells that the last take() has changed.
   llvm::ArrayRef<Change> changes() const { return changed; }
   void undo();
-  /// Goes to a state that has not failed.
+  /// Sets the current state to one that has not failed.
   void load(const State &other);
   void restart();
   const State &state() const { return cells; }
   uint64_t hash() const { return cellHash; }
   static uint64_t hashOf(uint32_t cell, uint32_t value) { return scramble((uint64_t(cell) + 1) << 32 | value); }
 
-  /// Counts work. It is passed on to the budget in portions, by goesOn().
+  /// Counts work, which goesOn() passes on to the budget in batches.
   void count(Work more) { meter.count(more); }
   Work work() const { return meter.spent(); }
-  /// Whether the budget allows more. It is cheap enough to ask at each step.
+  /// Returns true if the budget allows more work. It is cheap enough to call at each step.
   bool goesOn() { return meter.spend(0); }
-  /// Passes all work on, and returns the limit that has been reached, if any.
+  /// Passes all counted work to the budget, and returns the limit that has been reached, if any.
   Budget::Limit report();
   const Budget &theBudget() const { return meter.budget; }
 
 protected:
-  /// Does what take() says, by set() and fail().
+  /// Implements take(), by calling set() and fail().
   virtual bool apply(Move move) = 0;
-  /// Takes one of `count` options from a choice. Its digits pick them, or it is a seed if it has the bit RandomChoice.
+  /// Extracts one of `count` options from a choice. The choice is a mixed-radix number, or a seed if it has the bit
+  /// RandomChoice.
   static uint64_t pick(uint64_t &choice, uint64_t count);
   void addCells(size_t count);
   void set(uint32_t cell, uint32_t value);
   void fail() { failed = true; }
-  /// The cells that have changed since the system last emptied this list, maybe more than once.
+  /// The cells that have changed since the subclass last cleared this list. There may be duplicates.
   std::vector<uint32_t> stale;
 
 private:
@@ -103,19 +105,19 @@ private:
 /// Walks at random until it meets a fault. The lengths of the walks follow Luby, Sinclair and Zuckerman ("Optimal
 /// Speedup of Las Vegas Algorithms", 1993).
 ///
-/// A uniform walk stays near the typical states, and never fills a long buffer. So each stretch of a walk has a bias of
-/// its own, as in swarm testing (Groce et al., 2012) and PCT (Burckhardt et al., 2010), and every other walk goes on
-/// from where a cell had its rarest value.
+/// A uniform walk stays near the typical states, and never fills a long buffer. So each stretch of a walk has its own
+/// bias, as in swarm testing (Groce et al., 2012) and PCT (Burckhardt et al., 2010), and every second walk starts from
+/// the state in which a cell had its rarest value.
 class Walker {
 public:
   Walker(Walkable &system, uint64_t seed) : system(system), generator(scramble(seed)) {}
 
-  /// Walks until the system has counted this much work in all, or its budget ends, and says whether it is at a fault.
-  /// With `mayTire`, it also ends when the system seems small, and the walks have long found no new state.
+  /// Walks until the system has counted `until` work in total, or its budget runs out. Returns true if it is at a
+  /// fault. With `mayTire`, it also stops if the system seems small and the walks have long found no new state.
   bool run(Work until, bool mayTire = false);
-  /// One walk from the present state, of at most `length` steps. It says whether it has ended at a fault.
+  /// Takes one walk of at most `length` steps from the current state. Returns true if it ends at a fault.
   bool walk(size_t length);
-  /// The way to the fault: from the initial state after run(), and from where it began after walk().
+  /// Returns the path to the fault: from the initial state after run(), and from the walk's start after walk().
   const Walkable::Path &path() const { return taken; }
   const WalkCounts &counts() const { return counted; }
 
@@ -124,10 +126,10 @@ private:
   /// having led to rarer values when it was last taken.
   enum class Bias { None, Rules, Parts, Words, Seldom, Novel };
   struct RuleInfo {
-    uint64_t stretch = 0; ///< In which `score` was drawn.
+    uint64_t stretch = 0; ///< The stretch in which `score` was drawn.
     int64_t score = 0, uses = 0, novelty = 0;
   };
-  /// A state in which a cell has a rare value, which is counted in `visits[slot]`.
+  /// A state to restart from, in which a cell has a rare value. That value is counted in `visits[slot]`.
   struct Outpost {
     Walkable::State state;
     size_t steps = 0, slot = 0;
@@ -154,23 +156,23 @@ private:
   Walkable::Path taken;
 
   Bias bias = Bias::None;
-  unsigned strength = 1; ///< The best of so many enabled rules is taken.
-  uint64_t stretch = 0;  ///< A random number, from which the weights of the present stretch follow.
+  unsigned strength = 1; ///< Each step takes the best of this many enabled rules.
+  uint64_t stretch = 0; ///< A random seed for the weights of the current stretch.
   std::vector<RuleInfo> infos;
 
-  std::vector<uint32_t> visits; ///< How often a cell has got a value, by their hash.
-  Outpost outpost, rarest;      ///< Of all walks, and of the present one.
+  std::vector<uint32_t> visits; ///< How often each cell has got each value, indexed by a hash of both.
+  Outpost outpost, rarest; ///< The rarest state of all walks, and that of the current walk.
   uint32_t rarestVisits = 0;
   Walkable::Path toOutpost;
 
   bool watchesStates = false;
   llvm::DenseSet<uint64_t> seen; ///< The hashes of the first states.
-  uint64_t lastNews = 0;         ///< The step that found the last of them.
+  uint64_t lastNews = 0; ///< The step that found the latest state in `seen`.
 };
 
-/// Returns a path to a fault that is no longer than the given one, which is returned itself if it leads to none. This
-/// takes about so much work, besides a few runs along the path, or less if a breadth-first search finds a shortest
-/// path. When the budget ends, the best path so far is the result.
+/// Returns a path to a fault that is no longer than `path`, or `path` itself if that leads to no fault. Spends about
+/// `work`, plus a few runs along the path, or less if a breadth-first search finds a shortest path. If the budget runs
+/// out, returns the best path so far.
 ///
 /// It cuts loops, keeps only the causal past of an ERROR, leaves out ever smaller pieces together with the steps that
 /// they had made possible (after Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002),

@@ -1,4 +1,4 @@
-//===- tenon/Services/Report/AnimationReport.h - An animation for programs -===//
+//===- tenon/Services/Report/AnimationReport.h - JSON output of an animation -===//
 
 #ifndef TENON_SERVICES_REPORT_ANIMATIONREPORT_H
 #define TENON_SERVICES_REPORT_ANIMATIONREPORT_H
@@ -11,15 +11,15 @@ namespace tenon {
 /// What one command has done to an animation.
 struct AnimationReply {
   std::string system;
-  std::optional<std::string> command = {}; ///< The reply that tells the initial state has none.
-  std::optional<std::string> refusal = {}; ///< Why the command was not carried out, or only in part.
-  std::vector<size_t> steps = {};          ///< The indices in the trace of the steps that it has taken or listed.
+  std::optional<std::string> command = {}; ///< The command. Not set in the reply that shows the initial state.
+  std::optional<std::string> refusal = {}; ///< Why the command was rejected, or carried out only in part.
+  std::vector<size_t> steps = {}; ///< The trace indices of the steps that the command has taken or listed.
   std::vector<size_t> moves = {};          ///< The indices of the moves that are offered now.
-  std::string text = {};                   ///< What a person would have been told.
-  std::vector<PlacedDiagnostic> diagnostics = {}; ///< Those that no earlier reply has had.
+  std::string text = {}; ///< The reply as the text interface would print it.
+  std::vector<PlacedDiagnostic> diagnostics = {}; ///< The diagnostics that no earlier reply has included.
 };
 
-/// Writes the object `animation` of docs/schema.json as one line, with the state that the animation is in.
+/// Writes the object `animation` of docs/schema.json on one line, with the animation's current state.
 void writeJson(const AnimationReply &reply, const Animation &animation, Lowering &lowering, llvm::raw_ostream &os);
 
 } // namespace tenon

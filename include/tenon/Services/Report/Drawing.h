@@ -12,7 +12,7 @@
 
 namespace tenon {
 
-/// The layout of an automaton, in pixels from the top left. Texts are in a font of fixed width.
+/// The layout of an automaton, in pixels from the top left. Texts are in a monospace font.
 struct Drawing {
   using Point = std::complex<double>;
   static constexpr double NodeHeight = 28, NodeFont = 13, ArrowHead = 10;
@@ -26,8 +26,8 @@ struct Drawing {
   struct Arrow {
     uint32_t from = 0, to = 0;
     std::vector<std::string> lines;
-    std::array<Point, 4> curve; ///< A cubic Bézier curve, which ends where the head begins.
-    Point label;                ///< The center of the lines.
+    std::array<Point, 4> curve; ///< A cubic Bézier curve, which ends where the arrowhead begins.
+    Point label; ///< The center of the label's `lines`.
   };
   std::vector<Node> nodes; ///< The states, and then ERROR if something leads there.
   std::vector<Arrow> arrows;
@@ -35,8 +35,9 @@ struct Drawing {
   double labelFont = 13; ///< Labels get smaller in a dense drawing, so that its shape shows.
 };
 
-/// A drawing in the proportions of a slide, in which states are as far apart as there are steps between them. `names`
-/// has one for each state, or is empty. Time is quadratic up to some hundred states, and about linear beyond.
+/// Lays out an LTS in the proportions of a slide, so that distances between states reflect the steps between them.
+/// `names` has a name for each state, or is empty. The time is quadratic up to a few hundred states, and about linear
+/// beyond.
 Drawing drawingOf(const Lts &lts, llvm::ArrayRef<std::string> names);
 
 /// Writes the result of drawingOf() as an SVG picture.

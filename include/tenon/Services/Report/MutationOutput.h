@@ -1,4 +1,4 @@
-//===- tenon/Services/Report/MutationOutput.h - Repairs by mutation, written out -===//
+//===- tenon/Services/Report/MutationOutput.h - Output of repairs by mutation -===//
 
 #ifndef TENON_SERVICES_REPORT_MUTATIONOUTPUT_H
 #define TENON_SERVICES_REPORT_MUTATIONOUTPUT_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Writes each repair as a unified diff, in their order, then what is known of others. Statistics appear only if
-/// verbose.
+/// Writes each repair as a unified diff, in order, and then what is known about further repairs. Statistics appear only
+/// in verbose output.
 void writeText(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
 /// Writes the report for when the first repair is chosen and its diff is shown elsewhere. The other repairs are only
 /// counted.
@@ -20,7 +20,7 @@ void writeTextOfFirst(const MutationReport &report, const ReportOptions &options
 void writeJson(llvm::ArrayRef<MutationReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                llvm::raw_ostream &os);
 
-/// Writes a single result of that object, for embedding in other JSON.
+/// Writes one result of that JSON object, for embedding in other JSON.
 void writeJson(const MutationReport &report, llvm::json::OStream &json);
 
 } // namespace tenon

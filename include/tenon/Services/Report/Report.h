@@ -1,4 +1,4 @@
-//===- tenon/Services/Report/Report.h - Results for people and for programs -===//
+//===- tenon/Services/Report/Report.h - Results as text and JSON ----------===//
 
 #ifndef TENON_SERVICES_REPORT_REPORT_H
 #define TENON_SERVICES_REPORT_REPORT_H
@@ -23,7 +23,7 @@ struct FileReport {
   std::string file;
   std::vector<Answer> results;
   std::optional<Coverage> coverage = {};
-  /// If text is written before all results are known, its columns are made for these.
+  /// The answers that the text columns are sized for, if text is written before all results are known.
   std::vector<Answer> outline = {};
 };
 
@@ -31,26 +31,26 @@ struct FileReport {
 struct DefinitionStatistics {
   std::string name;
   std::string kind;   ///< process, import, constraint, composite
-  bool known = false; ///< False: a budget ended before its LTS was built.
+  bool known = false; ///< False if the budget ran out before the LTS was built.
   std::string reason;
   size_t alphabet = 0;
   std::string states, transitions, deadlockStates, errorTransitions; ///< In decimal, since they can be of any size.
 };
 
 struct ReportOptions {
-  bool quiet = false;   ///< Show only the results that are not as wanted.
-  bool verbose = false; ///< Times, memory, search depth.
+  bool quiet = false; ///< Show only the results with an unwanted verdict.
+  bool verbose = false; ///< Also show times, memory and search depth.
   /// Write the report as a comment followed by the interfaces, so that the output is valid FSP. With `quiet`, only the
   /// interfaces are written.
   bool asSource = false;
-  size_t warnings = 0;     ///< The closing line says how many warnings there were.
-  bool hasSummary = true;  ///< Without this, there is no closing line.
-  bool namesFiles = false; ///< Even a single report begins with the name of its file.
-  /// The columns of the terminal. With 0, sentences are not wrapped, and the steps of a trace are laid out for 80.
+  size_t warnings = 0; ///< The number of warnings, for the summary line.
+  bool hasSummary = true; ///< Write the summary line at the end.
+  bool namesFiles = false; ///< Begin even a single report with the name of its file.
+  /// The width of the terminal. With 0, sentences are not wrapped, and traces are laid out for 80 columns.
   size_t width = 0;
 };
 
-/// Returns the end of a closing line, such as `; 2 warnings`, or nothing if there were none.
+/// Returns the end of a summary line, such as `; 2 warnings`, or an empty string if there were no warnings.
 std::string warningTally(const ReportOptions &options);
 
 /// Writes one line for each goal, with its system, kind, verdict and sizes. What went wrong follows, and then the trace
@@ -66,10 +66,10 @@ void writeJson(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnost
 
 /// Writes a single result of that object, for embedding in other JSON.
 void writeJson(const Answer &result, llvm::json::OStream &json);
-/// Writes variables and their values, as the results have them.
+/// Writes variables and their values, in the format of the results.
 void writeJson(llvm::ArrayRef<Valuation> values, llvm::json::OStream &json);
 
-/// Writes a whole output in JSON: an object that names the tool and its version, and then has these members.
+/// Writes a complete JSON document: an object with the tool's name and version, followed by these members.
 void writeDocument(llvm::raw_ostream &os, llvm::function_ref<void(llvm::json::OStream &)> members);
 
 /// Writes a member that is an array of texts, which may be in any encoding.
@@ -86,7 +86,7 @@ void writeObjects(llvm::json::OStream &json, llvm::StringRef key, Range &&items,
 
 /// Writes the member `diagnostics` of the object that is being written.
 void writeDiagnostics(llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::json::OStream &json);
-/// Writes a JSON object that has members already, with `diagnostics` as one more.
+/// Writes a nonempty JSON object, with `diagnostics` added as a further member.
 void writeWithDiagnostics(llvm::StringRef object, llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::raw_ostream &os);
 
 void writeStatisticsText(llvm::ArrayRef<DefinitionStatistics> rows, llvm::raw_ostream &os);

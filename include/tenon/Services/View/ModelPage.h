@@ -1,4 +1,4 @@
-//===- tenon/Services/View/ModelPage.h - What a page says about a model ---===//
+//===- tenon/Services/View/ModelPage.h - The data of a model's HTML page --===//
 
 #ifndef TENON_SERVICES_VIEW_MODELPAGE_H
 #define TENON_SERVICES_VIEW_MODELPAGE_H
@@ -14,13 +14,13 @@ namespace tenon {
 
 /// The event at which a log fails.
 struct RejectedEvent {
-  size_t result = 0; ///< The position of the log's answer.
+  size_t result = 0; ///< The index of the log's answer among the results.
   std::string file;
   uint64_t line = 0;
   std::string reason;
   std::vector<std::string> allowed; ///< What the model could do instead.
-  std::string refusal;              ///< What keeps the event from happening,
-  SourcePlace statement;            ///< and where that is written.
+  std::string refusal; ///< What keeps the event from happening.
+  SourcePlace statement; ///< The source of `refusal`.
   /// The lines of the log around the event, which begin at `firstLine`. There may be none.
   std::vector<std::string> lines = {};
   uint64_t firstLine = 0;
@@ -32,14 +32,14 @@ struct ModelPageOptions {
   /// A larger automaton is laid out by the browser when somebody opens it. A drawing takes time quadratic in its
   /// states.
   uint64_t maxDrawnStates = 400;
-  /// A system with data has no graph of the whole when one of its components by itself has more transitions.
+  /// A system with data gets no state graph if one of its components alone has more transitions than this.
   uint64_t maxPartTransitions = 2'000'000;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
-  std::string system;      ///< If set, the results are the default checks of this definition.
+  std::string system; ///< If set, the results are the default checks of this definition.
   bool withRepairs = true; ///< Whether the repair goals are carried out.
   RepairSettings repair;
-  std::vector<RejectedEvent> rejections; ///< Only the answers about logs have them.
+  std::vector<RejectedEvent> rejections; ///< The rejected events, which only answers about logs have.
   seq::MutationRepairOptions mutation;   ///< These apply to C programs, and to repair goals that ask for mutation.
 
   static constexpr uint64_t DefaultStates = 100'000;
@@ -55,7 +55,7 @@ struct ModelPageOptions {
 std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, llvm::ArrayRef<Answer> results,
                               const ModelPageOptions &options);
 
-/// Whether the `property` of an answer only says who has reached ERROR, and is nothing that was asked for.
+/// Returns true if the `property` of an answer only names the component that has reached ERROR, and was not asked for.
 bool namesCulprit(const Answer &result, const Model &model);
 
 struct ProgramPageOptions {
@@ -63,8 +63,8 @@ struct ProgramPageOptions {
   seq::MutationRepairOptions mutation;
 };
 
-/// The same for a C program that the front end has analyzed: the verdict, the run line by line with its values, and
-/// the repairs by mutation if an execution fails.
+/// Like modelPage(), for a C program that the front end has analyzed. The page has the verdict, the run line by line
+/// with its values, and the repairs by mutation if an execution fails.
 Page programPage(seq::ProgramReader &reader, llvm::ArrayRef<std::string> files, const ProgramPageOptions &options,
                  const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- tenon/Services/Workspace/ContractDrafts.h - Drafts -----------------===//
+//===- tenon/Services/Workspace/ContractDrafts.h - Drafting and proving contracts -===//
 
 #ifndef TENON_SERVICES_WORKSPACE_CONTRACTDRAFTS_H
 #define TENON_SERVICES_WORKSPACE_CONTRACTDRAFTS_H
@@ -9,12 +9,12 @@ namespace tenon {
 
 struct ContractDraft {
   std::string source;             ///< A formatted file that the model can include.
-  std::vector<Answer> proofs;     ///< What `using contracts` says then, to each question.
-  std::vector<std::string> notes; ///< They name each contract that fails as a goal by itself.
+  std::vector<Answer> proofs; ///< The answer to each question when it is asked `using contracts` with the draft.
+  std::vector<std::string> notes; ///< A note for each contract that fails as a goal by itself.
 };
 
-/// Drafts contracts for questions of which the first has this answer, reads them back beside the model, and proves all
-/// by them. It costs and fails as draftContracts() does.
+/// Drafts contracts for the questions, parses them together with the model, and proves all questions with them.
+/// `answer` is the answer to the first question. Costs and errors are those of draftContracts().
 llvm::Expected<ContractDraft> provedDraft(Workspace &workspace, llvm::ArrayRef<Question> questions,
                                           const Answer &answer);
 

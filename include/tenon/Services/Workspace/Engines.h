@@ -10,15 +10,15 @@
 
 namespace tenon {
 
-/// What tunes single engines. Nothing here turns one verdict into the opposite one.
+/// Tuning options of single engines. None of them can turn a verdict into its opposite.
 struct EngineOptions {
   SearchOptions search = {};
   VerifyOptions rules = {};
   InterfaceOptions interface = {};
-  uint64_t seed = DefaultSeed; ///< Of random walks.
+  uint64_t seed = DefaultSeed; ///< The seed of random walks.
 };
 
-/// All engines of Tenon, with their turns in `auto`.
+/// Returns all engines of Tenon, with their schedule for the method `auto`.
 std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options = {});
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Services/Workspace/ExitCodes.h - How a run has ended, in one word -===//
+//===- tenon/Services/Workspace/ExitCodes.h - Exit codes of results -------===//
 
 #ifndef TENON_SERVICES_WORKSPACE_EXITCODES_H
 #define TENON_SERVICES_WORKSPACE_EXITCODES_H
@@ -8,12 +8,13 @@
 
 namespace tenon {
 
-/// 0 if every result is as wanted, 1 if one is not or was not certified, 3 if one is unknown.
+/// Returns 0 if every result is as wanted, 1 if one is not, is unexpectedly vacuous or has failed certification, and
+/// otherwise 3 if one is unknown.
 ExitCode exitCodeOf(llvm::ArrayRef<Answer> results);
-/// 0 if the input is correct as it is or has a repair, 1 if it has none or is vacuous, 3 if that is not known.
+/// Returns 0 if the input is already correct or has a repair, 1 if it has none or is vacuous, and 3 if that is unknown.
 ExitCode exitCodeOf(const MutationReport &report);
 
-/// The code of a run with two such parts. A failure counts before what is not known.
+/// Combines the exit codes of two parts of a run. A failure takes precedence over an unknown result.
 ExitCode worseOf(ExitCode first, ExitCode second);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Services/Workspace/GivenNames.h - Names that a user gives ----===//
+//===- tenon/Services/Workspace/GivenNames.h - Checking names given by the user -===//
 
 #ifndef TENON_SERVICES_WORKSPACE_GIVENNAMES_H
 #define TENON_SERVICES_WORKSPACE_GIVENNAMES_H
@@ -9,13 +9,13 @@
 
 namespace tenon {
 
-/// The definition of that name, a process before a composite of the same name; an error with a suggestion otherwise.
+/// Returns the definition with this name, preferring a process to a composite, or an error with a suggestion.
 llvm::Expected<DefinitionRef> findDefinition(const Model &model, llvm::StringRef name);
 
-/// An error if `name` is neither that of a definition nor DEFAULT, of a model with processes.
+/// Returns an error unless `name` is a definition, or is DEFAULT in a model with processes.
 llvm::Error checkSystemName(const Model &model, llvm::StringRef name);
 
-/// An error if the definition of that name, which there must be, is not a `property`.
+/// Returns an error if the definition with this name, which must exist, is not a `property`.
 llvm::Error checkIsProperty(const Model &model, llvm::StringRef name);
 
 } // namespace tenon

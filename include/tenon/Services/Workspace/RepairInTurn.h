@@ -10,17 +10,18 @@ namespace tenon {
 
 struct RepairedModel {
   std::vector<Answer> results; ///< One for each task.
-  std::string text;            ///< With all repairs. It is the text as it was if there are none.
+  std::string text; ///< The text with all repairs applied, or the original if there are none.
 };
 
-/// For a caller that reports what is known if the run is ended from outside.
+/// Progress callbacks, for a caller that reports partial results if the run is interrupted.
 struct RepairListener {
   std::function<void(const RepairTask &)> begins = [](const RepairTask &) {};
-  std::function<void(const Answer &)> ends = [](const Answer &) {}; ///< It gets the first answer to each task.
+  std::function<void(const Answer &)> ends = [](const Answer &) {}; ///< Gets the first answer to each task.
 };
 
-/// Repairs for each task the text that the repairs before it have made, beginning with that of the workspace, or with
-/// that of `joined` if it is not null. A task is tried at most twice. It fails as Workspace::repair() does.
+/// Runs the tasks in order, each on the text that the earlier repairs have produced. It starts from the text of
+/// `joined`, or of the workspace if that is null. A task is tried at most twice. Errors are those of
+/// Workspace::repair().
 llvm::Expected<RepairedModel> repairInTurn(Workspace &workspace, llvm::ArrayRef<RepairTask> tasks,
                                            const RepairSettings &how, const JoinedSource *joined = nullptr,
                                            const RepairListener &listener = {});

@@ -1,4 +1,4 @@
-//===- tenon/Services/Workspace/RepairTasks.h - What a repair is asked about -===//
+//===- tenon/Services/Workspace/RepairTasks.h - Selecting what to repair --===//
 
 #ifndef TENON_SERVICES_WORKSPACE_REPAIRTASKS_H
 #define TENON_SERVICES_WORKSPACE_REPAIRTASKS_H
@@ -12,12 +12,13 @@ struct RepairScope {
   std::string system, property, component;
 };
 
-/// The `repair` goals and the violated checks that fit the scope, or what its names say where no goal fits. An error if
-/// they name what is not there, or do not say enough.
+/// Returns the `repair` goals and the violated checks that match the scope, or else the task that the scope's names
+/// describe. Returns an error if the names do not exist, or do not determine a task.
 llvm::Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope,
                                                     RepairMethod method = RepairMethod::Best);
 
-/// Says whether the tasks are for Workspace::mutate() or else for repairInTurn(). An error if they disagree.
+/// Returns true if the tasks are for Workspace::mutate(), false if they are for repairInTurn(), and an error if they
+/// are mixed.
 llvm::Expected<bool> asksForMutations(llvm::ArrayRef<RepairTask> tasks);
 
 } // namespace tenon

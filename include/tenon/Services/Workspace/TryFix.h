@@ -1,4 +1,4 @@
-//===- tenon/Services/Workspace/TryFix.h - A given fix, judged for all its tasks -===//
+//===- tenon/Services/Workspace/TryFix.h - Judging a fix that the user gives -===//
 
 #ifndef TENON_SERVICES_WORKSPACE_TRYFIX_H
 #define TENON_SERVICES_WORKSPACE_TRYFIX_H
@@ -9,8 +9,9 @@
 
 namespace tenon {
 
-/// Judges a new version of the workspace's text for each task that a repair would have. The text of the result is the
-/// new one only if all tasks take it. It fails as repairTasks() and tryRepair() do, and for a model with holes.
+/// Judges a new version of the workspace's text against each task that a repair would have. The result has the new text
+/// only if all tasks accept it. Errors are those of repairTasks() and tryRepair(), and a model with holes is an error
+/// too.
 llvm::Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, const RepairScope &scope,
                                      const RepairSettings &how, const RepairListener &listener = {});
 

@@ -1,4 +1,4 @@
-//===- tenon/Services/Workspace/Workspace.h - One way to ask --------------===//
+//===- tenon/Services/Workspace/Workspace.h - The entry point for questions about a model -===//
 //
 // The command line, the page and the editor get their answers from a Workspace, so they cannot disagree:
 //
@@ -24,31 +24,31 @@ namespace tenon {
 struct WorkspaceOptions {
   SemaOptions sema = {};
   CheckOptions check = {standardEngines()};
-  uint64_t maxStates = DefaultMaxStates; ///< Of a component with data, as a transition system.
+  uint64_t maxStates = DefaultMaxStates; ///< The state limit for the LTS of a component with data.
 };
 
 /// What is to be repaired, and how the source wants it done.
 struct RepairTask {
   RepairQuestion question;
   std::optional<RepairMethod> method = {};
-  bool isDefault = false; ///< It is a default check of a file without goals.
+  bool isDefault = false; ///< True for a default check of a file without goals.
 
-  /// What a goal asks. Only a `repair` goal names a component and a method.
+  /// Returns the task of a goal. Only a `repair` goal names a component and a method.
   static RepairTask of(const Goal &goal);
 };
 
-/// A model with all that it takes to answer questions about it. What has been lowered is kept for later questions.
+/// A model with everything needed to answer questions about it. Lowered systems are cached for later questions.
 ///
-/// Errors in the model go to diagnostics(), also those that show only when it is lowered. The answers are then
-/// incomplete. A budget that ends makes them Unknown.
+/// Errors in the model go to diagnostics(), including those that appear only during lowering. The answers are then
+/// incomplete. If the budget runs out, they are Unknown.
 class Workspace {
 public:
-  /// The budget has to outlive the workspace. So does `parsed`, which is for a caller that keeps its own front end.
+  /// The budget must outlive the workspace. So must `parsed`, which lets a caller supply its own front end.
   Workspace(WorkspaceOptions options, const Budget &budget, Frontend *parsed = nullptr);
   ~Workspace();
 
-  /// Reads a file, and analyzes all that has been parsed. Returns false after an error. The members below
-  /// diagnostics() need one of these two to have succeeded.
+  /// load() parses a file and calls analyze(), which analyzes all that has been parsed. Both return false after an
+  /// error. One of them must have succeeded before the members below diagnostics() are used.
   bool load(llvm::StringRef path) { return front.parse(path) && analyze(); }
   bool analyze();
 
@@ -57,18 +57,18 @@ public:
   DiagnosticEngine &diagnostics() const { return front.diagnosticEngine(); }
   const Model &model() const { return *front.model(); }
   Lowering &lowering() { return *lowered; }
-  /// The text of the last file that was read. For a benchmark, it is the translation.
+  /// Returns the text of the last file that was read, or its translation if it is a benchmark.
   llvm::StringRef text() const;
 
-  /// A question with the method and the meaning of the options. The arguments are those of its constructors.
+  /// Returns a Question with the method and the semantics of the options. The arguments go to its constructor.
   template <typename... Parts> Question question(const Parts &...parts) const { return {settings.check, parts...}; }
-  /// These four are Checker's. What is asked about all values of a constant is answered as in EverySize.h.
+  /// These four forward to Checker. Questions about all values of a constant are answered as in EverySize.h.
   std::vector<Answer> ask(const Question &question);
   std::vector<Answer> check(llvm::StringRef system = "", Checker::Listener listener = {});
   bool refusesGoals(llvm::StringRef system = "") { return checker->refusesGoals(system); }
   void diagnose() { checker->diagnose(); }
 
-  /// Answers by assumptions that are components of the model, as verifyWithData() does.
+  /// Answers a question with assumptions that are components of the model, as verifyWithData() does.
   std::optional<Answer> askAssuming(const Question &question, llvm::ArrayRef<const ComponentModel *> assumptions,
                                     VerifyOptions how);
   /// Computes an interface, or checks a given one. Returns nullopt after an error.
@@ -76,21 +76,21 @@ public:
   /// Builds a controller of any size, or shows that there is none. Returns nullopt after an error.
   std::optional<Answer> synthesize(const CompositeModel &controller);
 
-  /// Begins to step through a system, with the watchersOf() it. With `run`, which is one of that system, the animation
-  /// can follow() it.
+  /// Starts an animation of a system, together with its watchersOf(). If `run`, a run of that system, is given, the
+  /// animation can follow() it.
   OrFailure<std::unique_ptr<Animation>> animate(llvm::StringRef system, const Run *run = nullptr);
-  /// The same with each nested composition of processes as one component, as in runs that early releases saved.
+  /// Like animate(), but with each nested composition of processes as one component, as some saved runs have it.
   std::unique_ptr<Animation> animateComposedFirst(llvm::StringRef system);
 
-  /// Gives the settings of a repair those of this workspace.
+  /// Returns `how`, completed with the settings of this workspace.
   RepairSettings repairSettings(RepairSettings how = {}) const;
   /// Repairs the text, or a version of it that earlier repairs have made. It fails as repairSource() does.
   llvm::Expected<Answer> repair(const RepairTask &task, const RepairSettings &how, llvm::StringRef version = "");
   /// Lists the smallest repairs by mutation. It fails as searchMutations() does.
   llvm::Expected<MutationReport> mutate(const RepairTask &task, const RepairSettings &how,
                                         const MutationSearchOptions &search);
-  /// Reviews a result that ask() has not given (Review/Review.h). Unless it is about the model as written, there are
-  /// only warnings.
+  /// Reviews a result that does not come from ask() (Review/Review.h). Unless it is about the model as written, this
+  /// gives only warnings.
   void review(const RepairQuestion &about, Answer &result, bool isAsWritten);
 
 private:

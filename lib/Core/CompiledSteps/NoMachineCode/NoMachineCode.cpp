@@ -1,4 +1,4 @@
-//===- NoMachineCode.cpp - A host that only interprets flat code ----------===//
+//===- NoMachineCode.cpp - A host without JIT compilation -----------------===//
 
 #include "../MachineCode.h"
 

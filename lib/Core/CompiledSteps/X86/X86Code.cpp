@@ -1,8 +1,8 @@
-//===- X86Code.cpp - Flat code for x86-64 ---------------------------------===//
+//===- X86Code.cpp - JIT compilation of packed code for x86-64 ------------===//
 //
-// Each instruction is translated by itself, and the machine's registers stay in memory. The gain comes from having no
-// dispatch, and a branch of the processor for each test. Each routine has an entry with the calling convention of
-// System V. Among each other, routines keep the processor's registers as they are.
+// Each instruction is translated separately, and the virtual registers stay in memory. The speedup comes from having no
+// dispatch, and a native branch for each test. Each routine has an entry point with the System V calling convention.
+// Calls between routines leave the processor's registers as they are.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- NoSolver.cpp - The answers of a program without Z3 -----------------===//
+//===- NoSolver.cpp - Solver stubs for builds without Z3 ------------------===//
 
 #include "tenon/Core/Solver/Elimination.h"
 #include "tenon/Core/Solver/Horn.h"

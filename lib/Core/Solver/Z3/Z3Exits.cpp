@@ -1,9 +1,9 @@
-//===- Z3Exits.cpp - Z3 does not end the process --------------------------===//
+//===- Z3Exits.cpp - Keeping Z3 from ending the process -------------------===//
 //
 // Z3 calls exit() when one of its assertions fails, and has no setting against that. The linker's --wrap does not reach
-// into a shared library, and to define exit() would change it for a program that Tenon is a guest in. So the entries by
-// which Z3 alone finds exit() and abort() are pointed here. Z3 is compiled in the belief that these do not throw, so
-// the way back is a jump.
+// into a shared library, and defining exit() would also change it for a program that embeds Tenon. So only Z3's own
+// import entries for exit() and abort() are redirected here. Z3 is compiled on the assumption that these do not throw,
+// so control returns by a long jump.
 //
 //===----------------------------------------------------------------------===//
 
