@@ -1,8 +1,8 @@
-//===- AmongChannels.cpp - Processes beside the channels of a system ------===//
+//===- AmongChannels.cpp - Plain actions that match a system's channels ---===//
 //
-// In a process, a plain `c` stands for the values of the channel `c` that the process does not name. A composition or a
-// formula becomes one process, which then names the values of all its parts. So the part with the plain `c` has to get
-// these values before that happens, and the result depends on the channels that the system has.
+// In a process, a plain `c` matches the messages of the channel `c` that the process does not name explicitly. A
+// composition or a formula becomes one process, which names the messages of all its parts. So a part with a plain `c`
+// must be given these messages first, and the result depends on the system's channels.
 //
 //===----------------------------------------------------------------------===//
 

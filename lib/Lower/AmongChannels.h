@@ -1,4 +1,4 @@
-//===- AmongChannels.h - Processes beside the channels of a system --------===//
+//===- AmongChannels.h - Plain actions that match a system's channels -----===//
 
 #ifndef TENON_LIB_LOWER_AMONGCHANNELS_H
 #define TENON_LIB_LOWER_AMONGCHANNELS_H
@@ -9,34 +9,35 @@
 
 namespace tenon {
 
-/// Of some messages in a composition, returns those whose channel is among the `own` actions of a leaf. They get the
-/// names that they have inside of that leaf.
+/// Returns the messages of a composition whose channel is among the `own` actions of a leaf (a process or component),
+/// under the names that they have inside the leaf.
 ChannelValues valuesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own);
 
-/// Lets the plain actions of a specification's parts stand for the `outer` messages, whose channels only the system has
-/// that it watches.
+/// Makes the plain actions of a specification's parts also match the `outer` messages, whose channels exist only in the
+/// system that the specification monitors.
 Lowered<SystemParts> withOuterValues(SystemParts parts, const SystemModel &specification, const ChannelValues &outer,
                                      Lowering &lowering);
 
-/// The same for one leaf that is no component, beside the specification's own `channels`.
+/// Like withOuterValues(), for a single process. `channels` are the specification's own channels.
 LoweredLts processWithOuterValues(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
                                   Lowering &lowering);
 
-/// Gives a program the event `value`, which it then does wherever it does `event`.
+/// Adds the event `value` to a program, enabled wherever `event` is.
 void addValueOfEvent(Program &program, LabelId event, LabelId value);
 
-/// Whether one of these actions of a leaf has the longer label when its operation applies.
+/// Returns true if one of a leaf's actions has the `longer` label at the point where that label's operation applies.
 bool hasLongerLabel(const SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, const LongerLabel &longer,
                     LabelTable &labels);
 
-/// A relabelling or hiding of `c[1]` does nothing to an operand that has only a plain `c`. This takes such clauses out
-/// of a leaf with these actions, so that they do not catch the values that the leaf is given afterwards. The clauses
-/// for which `isOfChannel` holds stay.
+/// Removes the relabeling and hiding clauses that have no effect on a leaf with these actions, such as a clause for
+/// `c[1]` when the leaf has only a plain `c`. Otherwise they would capture the messages that the leaf is given later.
+/// Clauses that satisfy `isOfChannel` are kept.
 void dropUnusedClauses(SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, const Model &model,
                        llvm::function_ref<bool(const LongerLabel &)> isOfChannel = nullptr);
 
-/// The rules of processes whose leaves have got values from valuesInLeaf(). `plain` has the processes without these.
-/// Such a value takes part only in the rules of `values`. There is nothing if the budget ends.
+/// Returns the synchronization rules of processes that were given messages from valuesInLeaf(). `plain` holds the
+/// processes without those messages. An added message takes part only in the rules of `values`. Returns nothing if the
+/// budget runs out.
 std::optional<SyncRules> rulesWithValues(SystemModel system, llvm::ArrayRef<LeafAction> actions,
                                          llvm::ArrayRef<LtsRef> plain, const ChannelValues &values, const Model &model,
                                          const Budget &budget);

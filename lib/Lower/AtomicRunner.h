@@ -1,6 +1,9 @@
-//===- AtomicRunner.h - Runs the statements of a step on terms ------------===//
+//===- AtomicRunner.h - Symbolic execution of one step --------------------===//
 //
-// The functions have their comments where they are defined, which is AtomicSteps.cpp unless a heading names a file.
+// Executes the statements of a step on terms, along all paths at once. A *duty* is the fairness obligation of a `weak`
+// or `strong` statement. An *attempt* is a partial step for the race search (ProgramTransition::isAttempt).
+//
+// The functions are documented at their definitions, in AtomicSteps.cpp unless a heading names another file.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,26 +25,26 @@ namespace tenon {
 
 class AtomicRunner {
 public:
-  /// Each `weak` and `strong` has a temporary that counts its passes, and behind that one for each of its values.
+  /// Maps each `weak` and `strong` to a temporary that counts its executions. One temporary per value follows that.
   using DutyRecords = llvm::DenseMap<const ir::Stmt *, VariableId>;
 
-  /// What becomes of the loops that go through the members of a container and decide, without a label or fairness.
+  /// How to translate loops over the members of a container that make choices, but have no label or fairness.
   enum class MemberLoops {
-    AsEachSuits, ///< Each gets the form that is best if it is the only one.
-    WhileFew,    ///< The same, but the step is refused as soon as they have taken much effort together.
-    Compact,     ///< None is written out if it has a compact form.
+    AsEachSuits, ///< Each loop gets the form that would be best if it were the only one.
+    WhileFew, ///< Like the previous mode, but the step is refused once these loops together cost too much.
+    Compact, ///< A loop is never unrolled if it has a compact form.
   };
 
-  /// The variables are the own ones, the shared ones and the temporaries, in this order.
+  /// The context of a step. `variables` lists the component's own variables, then shared ones, then temporaries.
   struct Frame {
     llvm::ArrayRef<ProgramVariable> variables;
     VariableId firstShared, firstTemporary;
     VariableIds idOf;
     llvm::ArrayRef<ChannelModel> channels = {};
     StepRules rules = {};
-    bool rangesEndLoops = false;     ///< They do so even on a way on which a value may have left its range.
-    bool keepsLoops = true;          ///< Otherwise each is written out, which may make more of its results constant.
-    bool writesOutDecisions = false; ///< As in Model.
+    bool rangesEndLoops = false; ///< True if ranges end loops even on a path where a value may have left its range.
+    bool keepsLoops = true; ///< If false, every loop is unrolled, which may make more of its results constant.
+    bool writesOutDecisions = false; ///< See SemaOptions::writesOutDecisions.
     DutyRecords dutyRecords = DutyRecords();
     MemberLoops memberLoops = MemberLoops::AsEachSuits;
   };
@@ -52,16 +55,16 @@ public:
   ComputedBody compute(const ir::Stmt &body, const llvm::DenseMap<const ir::Variable *, VariableId> &own);
   std::vector<AtomicStep> steps(llvm::ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants);
 
-  std::vector<PlaceAccess> earlyReads; ///< As ProgramLocation::reads.
-  bool leavesRange = false;            ///< That is why the steps cannot have halves.
-  bool hasManyLoops = false;           ///< MemberLoops::WhileFew is why the step is refused.
-  std::set<VariableId> returning;      ///< As in JointStep.
+  std::vector<PlaceAccess> earlyReads; ///< The reads for ProgramLocation::reads.
+  bool leavesRange = false; ///< True if a value may leave its range, which rules out ProgramAction::halves.
+  bool hasManyLoops = false; ///< True if the step was refused because of MemberLoops::WhileFew.
+  std::set<VariableId> returning; ///< The variables that may leave their ranges and return (see JointStep).
 
 private:
   using Kind = ir::Stmt::Kind;
   using Cause = FailureCauses::Cause;
 
-  /// The conditions on one side of the communication.
+  /// The guard and the failure condition, either before or after the step's communication.
   struct Phase {
     std::vector<Term> guard;
     Term failure = nullptr;
@@ -75,23 +78,26 @@ private:
     bool operator==(const Stretched &other) const { return variable == other.variable && index == other.index; }
   };
 
-  /// Ways with the same `choice` exclude each other by their guards, and agree up to their communication.
+  /// The symbolic state of one path through the step. Paths with the same `choice` have mutually exclusive guards, and
+  /// agree up to their communication.
   struct Way {
     AtomicStep step;
     Phase before, now;
-    std::map<VariableId, Term> values; ///< Of what has been assigned.
+    std::map<VariableId, Term> values; ///< The current values of the assigned variables.
     unsigned choice = 0;
     bool surelyFails = false;
-    /// Under a bound, these say that some value has left its range, and that the step fails unless the bound cuts it.
+    /// Under a bound, `overflow` holds if a value has left its range, and `lateFailure` if the step fails unless the
+    /// bound cuts it.
     Term overflow = nullptr, lateFailure = nullptr;
     std::vector<Stretched> stretched;
-    /// The step has read a shared variable so far; and it has written one without reading any.
+    /// `hasRead` holds if the step has read a shared variable, and `overwrites` if it has written one without reading
+    /// any.
     Term hasRead = nullptr, overwrites = nullptr;
-    bool hasDecided = false; ///< It may have taken one of several branches of a `select`.
-    Term numbers = nullptr;  ///< While a round is counted, its decisions so far have at most so many outcomes.
+    bool hasDecided = false; ///< True if the path may have taken one of several branches of a `select`.
+    Term numbers = nullptr; ///< While an iteration's decisions are counted, an upper bound on their outcomes so far.
   };
 
-  /// A std::vector would copy its ways when it grows, because moving one may throw.
+  /// Not a std::vector, which would copy the paths when it grows, because their move constructor may throw.
   using Ways = llvm::SmallVector<Way, 0>;
 
   llvm::ArrayRef<ProgramVariable> trustedVariables() const;
@@ -161,7 +167,7 @@ private:
 
   // The forms of a loop (StepLoops.cpp)
 
-  /// What takeBack() restores.
+  /// A snapshot of the state that takeBack() restores.
   struct Mark {
     unsigned statements;
     uint64_t effortOverMembers;
@@ -169,12 +175,12 @@ private:
     size_t attempts;
   };
 
-  /// A loop with several ways through a round, in a form whose size does not depend on its rounds.
+  /// A loop with several paths through its body, in a form whose size is independent of the number of iterations.
   struct CompactLoop {
     Ways ways = {};
-    bool followsMembers = false; ///< Its cost depends on the members that a container has in a state.
-    int64_t capacity = 0;        ///< The most rounds in any state, if each of them multiplies the ways.
-    int64_t wastedNumbers = 0;   ///< At most about so many of its numbers are tried, and stand for no way.
+    bool followsMembers = false; ///< True if the cost depends on the number of members in the current state.
+    int64_t capacity = 0; ///< The maximum number of iterations in any state, if each one multiplies the paths.
+    int64_t wastedNumbers = 0; ///< A rough upper bound on the choice numbers that are tried but encode no path.
   };
 
   Mark mark() const { return {statements, effortOverMembers, earlyReads, attempts.size()}; }
@@ -197,37 +203,39 @@ private:
   std::optional<Ways> runLoopOverMembers(const ir::Stmt &loop, const Way &way);
   Ways runLoop(const ir::Stmt &loop, Way way);
 
-  // Loops that stay loops (KeptLoops.cpp)
+  // Loops that become Loop terms (KeptLoops.cpp)
 
-  /// The branch of each `select` that continues the way on which it is reached.
+  /// The branch of each `select` that continues the current path instead of starting a new one.
   enum class UsualBranch { None, First, Last };
 
-  /// What is known of the decisions of a round.
+  /// What is known about the decisions (`select` and `choose`) in one iteration.
   struct DecisionCount {
-    Term numbers = nullptr;                            ///< The greatest behind any decision.
-    std::optional<std::vector<Term>> commonGuard = {}; ///< These conditions hold at each decision.
-    bool hasGaps = false;                              ///< A way decides twice, so another may leave digits unused.
-    bool isComplete = true;                            ///< Each inner loop has been counted.
-    bool followsMembers = true;                        ///< No `choose` would have digits that it cannot use.
+    Term numbers = nullptr; ///< The maximum of PathState::numbers after any decision.
+    std::optional<std::vector<Term>> commonGuard = {}; ///< The conditions that hold at every decision.
+    bool hasGaps = false; ///< True if a path decides twice, so another may leave digits unused.
+    bool isComplete = true; ///< True if every inner loop has been counted.
+    bool followsMembers = true; ///< True if no `choose` would get digits that it cannot use.
   };
 
-  /// One round of a loop, which begins with an index in the place of each value that it may change.
+  /// One symbolic iteration of a loop. It starts with a placeholder (an Index term) for each value that it may change.
   struct Round {
     std::map<VariableId, Term> indices = {};
-    std::map<VariableId, Term> spareIndices = {}; ///< These are used only for the variables that turn out to change.
+    /// Placeholders for further variables, used only if these turn out to change.
+    std::map<VariableId, Term> spareIndices = {};
     bool countsDecisions = false;
     std::array<Term, 5> flagIndices = {};
     std::vector<Stretched> stretched = {};
 
     Term test = nullptr;
-    std::vector<CarriedValue> values = {}; ///< First come those of `indices`.
-    /// These leave the loop. The last is the way that goes on, with the values from before the round.
+    std::vector<CarriedValue> values = {}; ///< The loop-carried values, starting with those of `indices`.
+    /// The paths that leave the loop, followed by the one that continues, which has its values from before the
+    /// iteration.
     Ways ways = {};
-    bool hasOtherWays = false;                          ///< More ways go on, which `ways` lacks.
-    bool hasRivals = false;                             ///< Where that way is possible, another may be.
-    bool hasAttempts = false;                           ///< Some way ends an attempt behind the meeting.
-    bool hasAccesses = false;                           ///< On any way. `ways` lack them.
-    std::vector<PlaceAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the way that goes on.
+    bool hasOtherWays = false; ///< True if further paths continue the loop, which `ways` omits.
+    bool hasRivals = false; ///< True if another path may be enabled together with the continuing one.
+    bool hasAttempts = false; ///< True if some path ends an attempt after its communication.
+    bool hasAccesses = false; ///< True if any path has accesses. They are not recorded in `ways`.
+    std::vector<PlaceAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the continuing path.
     DecisionCount decisions = {};
   };
 
@@ -258,13 +266,13 @@ private:
 
   // Loops whose decisions are one choice (LoopChoices.cpp)
 
-  /// The temporaries that hold the parts of the number.
+  /// The temporaries that hold the digits of the number that encodes a loop's decisions.
   struct Digits {
     VariableId ofLaterRounds, ofRound;
-    VariableId unused; ///< The sum of what earlier rounds have left of their digits.
+    VariableId unused; ///< The sum of the digits that earlier iterations have left unused.
   };
 
-  /// The numbers among which a loop chooses in a state. `all` is `ofRound` to the power of `rounds`.
+  /// The count of numbers from which a loop chooses in a state. `all` is `ofRound` to the power of `rounds`.
   struct LoopNumbers {
     Term ofRound = nullptr, rounds = nullptr, all = nullptr;
     bool hasGaps = false, spansFollowMembers = true; ///< As in DecisionCount.
@@ -286,11 +294,11 @@ private:
 
   // Loops that ask for fairness (LoopDuties.cpp)
 
-  /// A `weak` or `strong` that only keeps a record in temporaries while its loop runs.
+  /// A `weak` or `strong` that, while its loop runs, only records its executions (passes) in temporaries.
   struct DeferredDuty {
     const ir::Stmt *statement;
     VariableId passes;
-    std::vector<VariableId> values = {}; ///< Those of the wanted pass. It is empty if all passes have the same.
+    std::vector<VariableId> values = {}; ///< The values of the chosen pass. Empty if all passes have the same values.
   };
 
   const DeferredDuty *deferred(const ir::Stmt &s) const;
@@ -315,9 +323,9 @@ private:
   void completeHalves(ProgramAction &action);
 
   static constexpr unsigned MaxStatements = 100'000;
-  /// The layout numbers the indices of binders from 0.
+  /// The first IDs of the runner's own Index terms. The layout pass numbers the indices of binders from 0.
   static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
-  /// Loops that lie deeper within each other are written out, and then have at most so many rounds.
+  /// Loops nested deeper than MaxLoopDepth are unrolled, for at most MaxRounds iterations.
   static constexpr unsigned MaxLoopDepth = 4, MaxRounds = 256;
   static constexpr uint32_t FirstRoundIndex = FirstOwnIndex - MaxLoopDepth, WantedPassIndex = FirstRoundIndex - 1;
 
@@ -327,42 +335,42 @@ private:
   bool makesAttempts, inColumns, rangesEndLoops, keepsLoops, writesOutDecisions;
   MemberLoops memberLoops;
   VariableId ownVariables;
-  VariableId stateVariables; ///< How many of `variables` are no temporaries.
+  VariableId stateVariables; ///< The number of `variables` that are not temporaries.
   llvm::ArrayRef<ProgramVariable> variables;
   TermContext &terms;
   mutable RangeSimplifier ranges{trustedVariables(), terms};
   RangeSimplifier declaredRanges{variables, terms};
   Term never = terms.boolean(false);
-  Term withheldFailure = never; ///< What evaluateBranch() has taken from the way at work.
+  Term withheldFailure = never; ///< The failure condition that evaluateBranch() has removed from the current path.
   std::optional<Diagnostic> &problem;
   DataTerms expressions, unranged;
   ArrayElements elements{terms};
   llvm::SMRange running; ///< The innermost statement that is being run.
   size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
-  uint64_t effortOverMembers = 0;   ///< The effort of the calls of runLoopOverMembers() that have not been taken back.
-  uint64_t effort = 0;              ///< The statements that have been run, with those that were taken back.
-  uint64_t mostEffort = UINT64_MAX; ///< Beyond it, the attempt to write a loop out is given up.
-  bool needsPartner = false;        ///< Some way through the step has a communication, a call or an action.
-  enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
+  uint64_t effortOverMembers = 0; ///< The part of `effort` spent in runLoopOverMembers() and not rolled back.
+  uint64_t effort = 0; ///< The number of statements executed, including those rolled back.
+  uint64_t mostEffort = UINT64_MAX; ///< The value of `effort` at which unrolling a loop is abandoned.
+  bool needsPartner = false; ///< True if some path through the step has a communication, a call or an action.
+  enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< Always Now, except during a store.
   Stretched storing{};
   Ways attempts;
   llvm::ArrayRef<StepPath::Piece> path;
-  std::optional<BoundSlice> boundSlice; ///< Few steps need it, so it is made on demand.
+  std::optional<BoundSlice> boundSlice; ///< Built on demand, since few steps need it.
   bool makesHalves = false;
-  bool isInLoopOverMembers = false;          ///< A round is being run whose test passes countsMembers().
-  bool seeksCompactForm = false;             ///< The rounds of a loop are being run for compactLoop().
-  const ir::Stmt *decidingLoop = nullptr;    ///< Its number decides each `select` that is being run.
-  const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that a way had when it got to that loop.
-  Term numbersOfRound = nullptr;             ///< If it is set, each round of that loop takes a digit to this base.
-  DecisionCount *counted = nullptr;          ///< Of the round at work, if that counts its decisions.
+  bool isInLoopOverMembers = false; ///< True while running an iteration whose test satisfies countsMembers().
+  bool seeksCompactForm = false; ///< True while running iterations for compactLoop().
+  const ir::Stmt *decidingLoop = nullptr; ///< The loop whose chosen number decides each `select` being run.
+  const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that the path had on entering `decidingLoop`.
+  Term numbersOfRound = nullptr; ///< If set, each iteration of `decidingLoop` consumes one digit in this base.
+  DecisionCount *counted = nullptr; ///< The decisions of the current iteration, if they are being counted.
   DutyRecords dutyRecords;
   std::vector<DeferredDuty> deferredDuties;
   UsualBranch usualBranch = UsualBranch::None;
-  bool mayLeaveEarly = false; ///< Within a loop, a `switch` or a function.
+  bool mayLeaveEarly = false; ///< True inside a loop, a `switch` or a function.
   bool hasReachedLimit = false;
-  bool cutsLoops = false;      ///< Within a Retest.
-  bool picksConstants = false; ///< Each value of a choice is a way of its own.
+  bool cutsLoops = false; ///< True inside a Retest, which drops paths with too many iterations.
+  bool picksConstants = false; ///< True if each value of a choice gets a separate path.
 };
 
 } // namespace tenon

@@ -1,11 +1,11 @@
 //===- AtomicSteps.h - Statements as one step -----------------------------===//
 //
-// Statements are run on terms instead of values. Ways that a condition has parted are joined again by conditional
-// terms, so there is one step for each communication, branch of a `select` and exit, however many `if`s there are.
+// Statements are executed symbolically, on terms. Paths that a condition has split are merged again with conditional
+// terms. So there is one step per communication, `select` branch and exit, however many `if`s there are.
 //
-// Under a bound, a value that leaves its range does not end the step, because the bound may still cut it. The step
-// then waits for no condition, and is either cut or an ERROR. Only a variable that the bound reads may also come
-// back into its range.
+// Under a `bound`, a value that leaves its range does not end the step, because the bound may still cut the step off.
+// The step then ignores further guards, and is either cut or goes to ERROR. Only a variable that the bound reads may
+// return to its range.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,42 +22,42 @@
 
 namespace tenon {
 
-/// When the steps of a component test ranges, and what is made beside them.
+/// Options for lowering the steps of a component: when ranges are checked, and what else is generated.
 struct StepRules {
   RangeTests tests = RangeTests::AtOnce;
   /// Under a bound, these variables may leave their ranges within a step, as long as they come back.
   llvm::BitVector elastic = {};
   bool makesAttempts = false;          ///< As in ProgramOptions.
-  bool inColumns = false;              ///< Long lists pass in columns, and come only from components.
-  llvm::BitVector ignoredByBound = {}; ///< These variables are known to be read by no bound.
-  /// If it is set, a long step asks it now and then. A step that it stops has a problem, which is not for the user.
+  bool inColumns = false; ///< True if long lists pass in columns (ColumnMessages.h), and only components send them.
+  llvm::BitVector ignoredByBound = {}; ///< The variables that no bound reads, as far as is known.
+  /// If set, a long step polls this and stops on false. The step then sets a `problem` that is not meant for the user.
   llvm::function_ref<bool(llvm::SMRange statement)> mayGoOn = {};
 };
 
-/// One transition of those that an `atomic` block stands for.
+/// One of the transitions that an `atomic` block is translated to.
 struct AtomicStep {
   ProgramAction action;
-  ir::Stmt::Kind exit = ir::Stmt::Kind::Block; ///< Break, Continue or Return; Block where it gets to its end.
+  ir::Stmt::Kind exit = ir::Stmt::Kind::Block; ///< Break, Continue or Return, or Block if it runs to the end.
   const ir::Stmt *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
   bool isAttempt = false;                      ///< As in ProgramTransition.
 };
 
-/// What atomicSteps() finds out beside the steps.
+/// Further results of atomicSteps().
 struct StepNotes {
-  std::vector<PlaceAccess> reads;                           ///< They belong into ProgramLocation::reads.
-  JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< It is None if the steps have their halves.
+  std::vector<PlaceAccess> reads; ///< The reads for ProgramLocation::reads.
+  JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< None if the steps have ProgramAction::halves.
   std::vector<VariableId> returning = {};                   ///< As in JointStep.
 };
 
-/// How an `assert` fails, without the condition.
+/// Returns the cause of failure for an `assert`, without the condition.
 FailureCauses::Cause causeOf(const ir::Stmt &assertion);
 
-/// Runs the body of an ir::Op::Do among the variables of `outer`, which also gets the problem if there is one.
+/// Executes the body of an ir::Op::Do over the variables of `outer`, which also receives any error.
 ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer);
 
-/// The steps that run the pieces of a path one after the other. `variables` are those of the component, followed by the
-/// shared ones that it uses and its temporaries. It sets `problem` if a way has two communications, or one and a shared
-/// variable, or if a loop has no bound.
+/// Returns the steps that run the pieces of a path in sequence. `variables` lists the component's own variables, the
+/// shared ones that it uses, and its temporaries. Sets `problem` if an execution has two communications, or a
+/// communication and a shared variable, or if a loop has no bound.
 std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,

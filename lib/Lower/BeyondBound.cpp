@@ -1,4 +1,4 @@
-//===- BeyondBound.cpp - What the steps that a bound cuts could lead to ---===//
+//===- BeyondBound.cpp - Whether a thread could move beyond a bound -------===//
 
 #include "BeyondBound.h"
 

@@ -1,8 +1,9 @@
-//===- BeyondBound.h - What the steps that a bound cuts could lead to -----===//
+//===- BeyondBound.h - Whether a thread could move beyond a bound ---------===//
 //
-// A thread that waits within a bound is stuck only if nothing beyond the bound could free it. There may be infinitely
-// many states there, so the question can stay open. A thread is freed only if a run shows that (BeyondRuns.h). It stays
-// stuck if all runs have been tried, or if intervals rule them out (BeyondIntervals.h).
+// A thread that waits within a `bound` is stuck only if nothing beyond the bound could unblock (*free*) it. There may
+// be infinitely many states beyond the bound, so the question can stay undecided. A thread counts as freed only if a
+// run shows it (BeyondRuns.h). It counts as stuck if all runs have been tried, or if interval analysis rules them out
+// (BeyondIntervals.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,12 +19,12 @@ namespace tenon {
 
 class BeyondBound {
 public:
-  /// lowerSystem() has made `bounded` of the source, and `passive` is as in ViewedSteps. This does no work yet.
+  /// `bounded` is lowerSystem() of `source`, and `passive` comes from passiveComponents(). All work is deferred.
   BeyondBound(std::shared_ptr<const ProgramSystem> bounded, const SystemModel &source, llvm::BitVector passive,
               Lowering &lowering)
       : bounded(std::move(bounded)), source(source), passive(std::move(passive)), lowering(lowering) {}
 
-  /// This is ThreadRoles::freedBeyond.
+  /// Implements ThreadRoles::freedBeyond.
   std::optional<ThreadRoles::Freed> freed(StateMeaning state, const llvm::BitVector &waiting, const Budget &budget);
 
 private:
@@ -34,10 +35,11 @@ private:
   llvm::BitVector passive;
   Lowering &lowering;
   bool isPrepared = false;
-  std::optional<ProgramSystem> system;          ///< It has the variables of `bounded`, but no bound and no ranges.
-  std::vector<std::vector<Location>> locations; ///< For each location of a component of `bounded`, that of `system`.
-  std::optional<BeyondIntervals> roughIntervals, intervals; ///< The first are only for systems with lists.
-  std::optional<BeyondRuns> runs;                           ///< There are none if the variables do not fit into words.
+  std::optional<ProgramSystem> system; ///< The system with the variables of `bounded`, but no bound and no ranges.
+  /// For each component, maps locations in `bounded` to those in `system`.
+  std::vector<std::vector<Location>> locations;
+  std::optional<BeyondIntervals> roughIntervals, intervals; ///< `roughIntervals` exists only for systems with lists.
+  std::optional<BeyondRuns> runs; ///< Empty if the variables do not fit into machine words.
 };
 
 } // namespace tenon

@@ -1,8 +1,8 @@
 //===- BeyondRuns.h - Runs beyond a bound ---------------------------------===//
 //
-// This is a breadth-first search of the system without its bound. It takes two states for the same if they differ only
-// in variables that decide no step, so a clock that nobody looks at does not keep it from ending. A thread
-// whose only way out is to change such a variable gets a second search, which compares them too.
+// This is a breadth-first search of the system without its bound. It merges states that differ only in variables that
+// control no step, so a clock that is never read does not prevent termination. If a thread can only make progress by
+// changing such a variable, a second search compares these variables too.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,22 +19,22 @@ namespace tenon {
 
 class BeyondRuns {
 public:
-  /// FiniteStates::canEnumerate() holds of the system, whose variables are the `declared` ones without their ranges.
-  /// `passive` is as in ViewedSteps. The arguments must outlive this.
+  /// The system must satisfy FiniteStates::canEnumerate(), and its variables are the `declared` ones without their
+  /// ranges. `passive` comes from passiveComponents(). The arguments must outlive this object.
   BeyondRuns(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> declared, llvm::ArrayRef<SystemLeaf> leaves,
              const llvm::BitVector &passive);
 
-  /// Which of the `waiting` threads act or come to rest in some run from a state. The search stops when all have, or
-  /// after `maxSteps`, and takes at most a few hundred thousand. There is no result if the budget ends.
+  /// Returns which of the `waiting` threads act or come to rest in some run from a state. The search stops when all
+  /// have, after `maxSteps` steps, or after a few hundred thousand. Returns nothing if the budget runs out.
   std::optional<ThreadRoles::Freed> freed(const StateMeaning &state, const llvm::BitVector &waiting,
                                           const Budget &budget, uint64_t maxSteps = UINT64_MAX);
 
 private:
   class Search;
 
-  /// Whether the value of a variable at this place can decide which steps are possible, then or later.
+  /// Returns true if the variable's value at this place can affect which steps are enabled, now or later.
   bool decidesSteps(const Place &place, VariableId variable) const;
-  /// Whether the lowered code means what the source does in this state (TrustedRanges.h).
+  /// Returns true if the lowered code agrees with the source in this state (TrustedRanges.h).
   bool isFaithful(const FiniteStates::Loose &state) const;
 
   const ProgramSystem &system;

@@ -1,7 +1,8 @@
 //===- BoundSlice.h - What decides whether a bound cuts a failed step -----===//
 //
-// A step that has failed under a bound is either cut or an ERROR. It waits for nothing and has no successor, so most of
-// what it still computes does not matter. The slice ignores the order of statements, which only makes it larger.
+// A step that has failed under a bound is either cut or goes to ERROR. It has no guard and no successor, so most of its
+// remaining computation is irrelevant. This program slice finds the relevant statements. It is flow-insensitive, which
+// can only make it larger.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,7 +22,7 @@ public:
   /// `seen` has a bit for each variable of the step, which is set if the bound or a partner may read it.
   BoundSlice(llvm::ArrayRef<StepPath::Piece> pieces, llvm::BitVector seen, VariableIds idOf);
 
-  /// Whether a statement of the step can affect these variables, its message, its duties or where it ends.
+  /// Returns true if a statement can affect the `seen` variables, or the step's message, fairness or exit.
   bool has(const ir::Stmt &statement) const { return statements.contains(&statement); }
 
 private:

@@ -10,18 +10,18 @@
 namespace tenon {
 
 struct ComponentLabels {
-  std::vector<LabelId> events, channels; ///< As in its Program.
-  llvm::DenseSet<LabelId> done;          ///< Some transition has each of these, even if no run gets there.
+  std::vector<LabelId> events, channels; ///< The same as in the component's Program.
+  llvm::DenseSet<LabelId> done; ///< The labels on some transition, even an unreachable one.
 };
 
-/// The review of a system asks for these, and its goals lower the same components.
+/// A cache of labels by component. The review of a system needs them, and its goals lower the same components.
 struct KnownLabels : llvm::DenseMap<const ComponentModel *, ComponentLabels> {
-  /// A leaf may own its component. These keep it alive, so that no other component gets the address of a key.
+  /// Keeps alive the components that leaves own, so that the address of a key is never reused.
   std::vector<std::shared_ptr<const void>> owners;
 };
 
-/// It lowers the leaf's component, unless that has been done for a system. There is no result if the budget ends, or if
-/// the component has an invalid step, whose action would look blocked.
+/// Returns the labels of a leaf's component, lowering it unless they are cached. Returns nothing if the budget runs
+/// out, or if the component has an invalid step, whose action would wrongly look blocked.
 std::optional<ComponentLabels> labelsOfComponent(const SystemLeaf &leaf, Lowering &lowering);
 
 } // namespace tenon

@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// This is Monitor::explain. The variables are those that lowerSystem() gives the system.
+/// Implements Monitor::explain. `variables` are those that lowerSystem() gives the system.
 std::optional<ConditionReason> reasonOfCondition(const ObserverModel *observer, const SystemModel *system,
                                                  llvm::SMLoc where, llvm::ArrayRef<ProgramVariable> variables,
                                                  llvm::ArrayRef<DataValue> values);

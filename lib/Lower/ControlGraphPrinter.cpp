@@ -1,4 +1,4 @@
-//===- ControlGraphPrinter.cpp - The flow of control as text --------------===//
+//===- ControlGraphPrinter.cpp - Printing a control-flow graph ------------===//
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Walk.h"

@@ -1,4 +1,4 @@
-//===- ControlGraphVerifier.cpp - The invariants of the flow of control ---===//
+//===- ControlGraphVerifier.cpp - Verifying a control-flow graph ----------===//
 
 #include "tenon/Lower/ControlGraph.h"
 

@@ -1,4 +1,4 @@
-//===- ControlLowering.cpp - A plant and its spec to a game ---------------===//
+//===- ControlLowering.cpp - Lowering a plant and its specification to a game -===//
 
 #include "tenon/Lower/ControlTask.h"
 

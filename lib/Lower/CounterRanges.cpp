@@ -1,7 +1,7 @@
-//===- CounterRanges.cpp - Ranges that a program shows --------------------===//
+//===- CounterRanges.cpp - Inferring the ranges of counters ---------------===//
 //
-// This is an analysis of intervals for one variable at a time. At the head of a loop, a bound that moves is widened to
-// the next number that the guards suggest.
+// An interval analysis of one variable at a time. At a loop head, an unstable bound is widened to the next threshold
+// that the guards suggest.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- CounterRanges.h - Ranges that a program shows ----------------------===//
+//===- CounterRanges.h - Inferring the ranges of counters -----------------===//
 
 #ifndef TENON_LIB_LOWER_COUNTERRANGES_H
 #define TENON_LIB_LOWER_COUNTERRANGES_H
@@ -10,15 +10,16 @@
 
 namespace tenon {
 
-/// The numbers within the bounds, unless they are too many for finite data.
+/// Returns the integers within the bounds, or nothing if they are too many to count as finite data.
 std::optional<SmallDomain> smallDomainWithin(const TermBounds &bounds);
 
 inline SmallDomain hullOf(SmallDomain a, SmallDomain b) {
   return {std::min(a.low, b.low), std::max(a.high, b.high)};
 }
 
-/// Gives a range to each `int` of its own that the program keeps within small bounds, whatever others do. The counter
-/// of `for (int i = 0; i < 3; i++)` gets `0..3`. No run changes. The program must still have its variables.
+/// Gives a range to each unshared `int` that the program keeps within small bounds, whatever other components do. The
+/// counter of `for (int i = 0; i < 3; i++)` gets `0..3`. Behavior is preserved. The program must still have its own
+/// variables.
 void boundCounters(Program &program, const ComponentModel &source, TermContext &terms);
 
 } // namespace tenon

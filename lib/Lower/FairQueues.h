@@ -1,9 +1,10 @@
 //===- FairQueues.h - Eager steps at queues under weak fairness -----------===//
 //
-// In a state with an eager step, a graph counts every thread as able to move. So its fair cycles are fair in the
-// system. Conversely, a fair run of the system takes each eager step sooner or later, because its thread stays able to.
-// The graph has the run that takes them at once, and all other steps in their old order. That run is fair if each
-// thread that moves only finitely often is still blocked again and again.
+// An *eager* step is one that the reduction takes at once, without interleaving. In a state with an eager step, the
+// graph counts every thread as enabled, so its fair cycles are fair in the system. Conversely, a fair run of the system
+// eventually takes each eager step, because its thread stays enabled. The graph has the run that takes these steps at
+// once, and all others in their original order. That run is fair if each thread that moves only finitely often is still
+// blocked infinitely often.
 //
 // Let such a thread be the only user of one end of a queue. After its last move, the queue only fills or only empties,
 // so from some point on it is the same in both runs, and blocks the thread in both or in neither. This fails if the end
@@ -19,10 +20,10 @@
 
 namespace tenon {
 
-/// Whether some buffer has exactly one user at each end.
+/// Returns true if some buffer has exactly one user at each end.
 bool hasExclusiveQueue(const ProgramSystem &system);
 
-/// Lets no component be eager at a location where it would use any other buffer.
+/// Disables eager steps at each location where a component would use a buffer without exactly one user at each end.
 void keepOrderAtContestedQueues(const ProgramSystem &system, StepPlan &plan);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- FittingRequirements.cpp - Which system a requirement is for --------===//
+//===- FittingRequirements.cpp - Matching requirements to systems ---------===//
 
 #include "tenon/Lower/FittingRequirements.h"
 

@@ -1,4 +1,4 @@
-//===- FormulaLabels.cpp - Other labels for a formula ---------------------===//
+//===- FormulaLabels.cpp - Replacing the labels in formulas and fluents ---===//
 
 #include "tenon/Lower/FormulaLabels.h"
 

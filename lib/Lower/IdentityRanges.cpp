@@ -1,4 +1,4 @@
-//===- IdentityRanges.cpp - Ranges for the numbers of threads -------------===//
+//===- IdentityRanges.cpp - Inferring the ranges of thread identities -----===//
 
 #include "IdentityRanges.h"
 

@@ -1,4 +1,4 @@
-//===- IdentityRanges.h - Ranges for the numbers of threads ---------------===//
+//===- IdentityRanges.h - Inferring the ranges of thread identities -------===//
 
 #ifndef TENON_LIB_LOWER_IDENTITYRANGES_H
 #define TENON_LIB_LOWER_IDENTITYRANGES_H
@@ -8,12 +8,12 @@
 
 namespace tenon {
 
-/// Gives a range to each `int` that only gets copies of constants, of numbers with a range, and of its like, also by
-/// way of arrays, lists and messages. `int owner = -1; owner = me;` becomes `-1..N-1`. The proof of symmetry then finds
-/// out which of these values are identities. All copies of a declaration get the same range.
+/// Gives a range to each `int` that is only assigned constants, values with a range, and other such `int`s, including
+/// through arrays, lists and messages. `int owner = -1; owner = me;` gets `-1..N-1`. The symmetry proof then determines
+/// which of these values are thread identities. All copies of a declaration get the same range.
 ///
-/// It does nothing unless `source` has copies of a component. No run changes, provided that nobody outside of the
-/// system writes its variables. The time is linear in the terms that are stored or sent.
+/// Does nothing unless `source` has several copies of a component. Behavior is preserved, provided that nothing outside
+/// the system writes its variables. The time is linear in the terms that are stored or sent.
 void boundIdentities(ProgramSystem &system, const SystemModel &source);
 
 } // namespace tenon

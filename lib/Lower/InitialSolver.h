@@ -1,7 +1,7 @@
 //===- InitialSolver.h - The solutions of `initially` ---------------------===//
 //
-// The solver tries the values of one element after the other, and gives a branch up as soon as the condition folds to
-// false. So `config[i] == config[0]` costs no more than it has solutions.
+// A backtracking search assigns one element after another, and prunes a branch as soon as the condition folds to false.
+// So the cost of `config[i] == config[0]` is proportional to its number of solutions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,12 +13,12 @@
 
 namespace tenon {
 
-/// The condition is ProgramSystem::initially, with its binders written out as far as possible. The result is null if
-/// there are too many values to try, or if the budget ends.
+/// Returns all solutions of the condition, which is ProgramSystem::initially with its binders expanded as far as
+/// possible. Returns null if there are too many values to try, or if the budget runs out.
 std::shared_ptr<const InitialRows> allInitialRows(const ProgramSystem &system, Term condition, const Budget &budget);
 
-/// Draws so many solutions, or fewer if the budget ends, always in the same order. They also have the variables without
-/// an initializer that the condition does not mention. The result is null if it has found none.
+/// Samples `most` solutions in a reproducible order, or fewer if the budget runs out. The samples also assign the
+/// uninitialized variables that the condition does not mention. Returns null if it finds no solution.
 std::shared_ptr<const InitialRows> randomInitialRows(const ProgramSystem &system, Term condition, size_t most,
                                                      const Budget &budget);
 

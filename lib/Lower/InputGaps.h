@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Lets a communication on this channel take only the inputs that avoid the gapsOf() their types. A partner may send
-/// the others, so this is for one whose partner is the environment.
+/// Restricts the inputs of a communication to values outside the gapsOf() their types. Use this only if the partner is
+/// the environment, since a component may send values in the gaps.
 void avoidGapsInInputs(ProgramAction &action, const ChannelModel &channel, TermContext &terms);
 
 } // namespace tenon

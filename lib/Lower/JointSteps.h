@@ -11,9 +11,10 @@
 
 namespace tenon {
 
-/// Lists a step for each communication, call and action in the code of a path, if the component has shared
-/// variables. The `notes` are those of the path. An operation needs no halves, because it runs in one piece, so it
-/// has an obstacle only if it `mayEndOutOfRange`. The time is the size of the code times the number of its meetings.
+/// Returns a JointStep for each communication, call and action in the code of a path, if the component uses shared
+/// variables. `notes` belong to the path. An operation runs in one piece and needs no ProgramAction::halves, so it has
+/// an obstacle only if it `mayEndOutOfRange`. The time is the size of the code times the number of these
+/// synchronizations.
 std::vector<JointStep> jointStepsOf(const StepPath &path, llvm::SMRange range, const StepNotes &notes,
                                     bool mayEndOutOfRange, const ComponentModel &component, const Model &model);
 

@@ -1,11 +1,11 @@
-//===- KeptLoops.cpp - Loops within a step that stay loops ----------------===//
+//===- KeptLoops.cpp - Translating loops within a step to Loop terms ------===//
 //
-// One round is run with an index in the place of each value that it changes, and becomes a Loop term.
+// One iteration is executed with a placeholder for each value that it changes, and becomes a Loop term.
 //
-// A Loop has only one way through a round. If a round has others, such as one with a label or one that takes another
-// branch of a `select`, the Loop runs the usual rounds, and the round at which it stops is then run for itself. A way
-// that goes on from there gets a Loop of its own. So `if (faults < 2 && any(bool)) faults++;` takes three Loops, and
-// chooses the two positions at which it strikes.
+// A Loop has only one path through its body. An iteration may have other paths, such as one with a label, or another
+// branch of a `select`. The Loop then runs the *usual* iterations, and the iteration at which it stops is executed
+// separately. A path that continues from there gets another Loop. So `if (faults < 2 && any(bool)) faults++;` needs
+// three Loops, and chooses the two iterations in which a fault occurs.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,6 +1,7 @@
 //===- LeafPrograms.h - Translating each part of a system only once -------===//
 //
-// Equal leaves, the goals about one system, and the versions of a model in a repair all share their programs.
+// Caches the programs of leaves (processes and components), so that identical leaves, the goals about one system, and
+// the versions of a model in a repair all share them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,17 +15,17 @@
 
 namespace tenon {
 
-/// All that the program of a component depends on, beside the options and the channels of its model.
+/// A cache key: all that a component's program depends on, apart from the options and the model's channels.
 struct PartSource {
-  const void *code = nullptr; ///< It identifies the code, or else the component. It is null for a process.
+  const void *code = nullptr; ///< Identifies the code, or else the component. Null for a process.
   llvm::BitVector elastic = {}, ignoredByBound = {};
 
   bool operator==(const PartSource &) const = default;
 };
 
-/// The parts of a system with what they were made of, so that equal ones need not be translated again.
+/// The parts of a system with their cache keys, so that identical parts are not translated again.
 struct TracedParts {
-  /// Appends a copy of a part of `known` that has an equal source, if there is one. Its terms must be among the own.
+  /// Appends a copy of the part in `known` with an equal key, if any. Its terms must be in this object's TermContext.
   bool takeFrom(const TracedParts &known, const PartSource &source);
   void add(PartSource source, Program program, ComponentLabels ownLabels);
 
@@ -34,23 +35,23 @@ struct TracedParts {
   llvm::DenseMap<const void *, std::vector<size_t>> positions{}; ///< By PartSource::code.
 };
 
-/// The goals about a system and their review all begin with the same parts.
+/// The parts of the most recently lowered system, which its goals and its review all start from.
 struct LatestParts : TracedParts {
   const SystemModel *system = nullptr;
   std::optional<ProgramSystem> connected = {};
 };
 
 LatestParts &latestPartsOf(Lowering &lowering, bool inColumns);
-/// Whether the parts of a system go there. The program of a process can be too large to keep twice.
+/// Returns true if a system's parts are cached in LatestParts. A process's program can be too large to keep twice.
 bool areKept(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options);
 
-/// lowerParts(), with long messages in columns or without.
+/// Like lowerParts(), but the caller decides whether long messages pass in columns (ColumnMessages.h).
 Lowered<SystemParts> partsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
                                  bool inColumns);
-/// Whether columns may fit. Only the rules of the connected parts tell for sure who sends a list.
+/// Returns true if columns may be usable. Only the rules of the connected parts say for certain who sends a list.
 bool triesColumns(const SystemModel &system, Lowering &lowering);
 
-/// Translates a component, and reports its errors. The options complete the rules.
+/// Translates a component, and reports its errors. `options` supplies the remaining fields of `rules`.
 Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
                                      const ProgramOptions &options, StepRules rules = {},
                                      ComponentLabels *labels = nullptr);

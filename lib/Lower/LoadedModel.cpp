@@ -1,4 +1,4 @@
-//===- LoadedModel.cpp - A text that is ready to be lowered ---------------===//
+//===- LoadedModel.cpp - A model with its front end and lowering ----------===//
 
 #include "tenon/Lower/LoadedModel.h"
 

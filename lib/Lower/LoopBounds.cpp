@@ -1,4 +1,4 @@
-//===- LoopBounds.cpp - What intervals show of a loop in a step -----------===//
+//===- LoopBounds.cpp - Interval analysis of a loop within a step ---------===//
 
 #include "LoopBounds.h"
 

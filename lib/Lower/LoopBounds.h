@@ -1,4 +1,4 @@
-//===- LoopBounds.h - What intervals show of a loop in a step -------------===//
+//===- LoopBounds.h - Interval analysis of a loop within a step -----------===//
 
 #ifndef TENON_LIB_LOWER_LOOPBOUNDS_H
 #define TENON_LIB_LOWER_LOOPBOUNDS_H
@@ -11,32 +11,33 @@ namespace tenon {
 Term greaterOf(Term a, Term b, TermContext &terms);
 Term lesserOf(Term a, Term b, TermContext &terms);
 
-/// Looks at one round of a loop, in the states in which its test holds.
+/// Analyzes one iteration of a loop, in the states in which the loop's test holds.
 class LoopBounds {
 public:
   /// `variables` has the ranges that can be trusted.
   LoopBounds(Term test, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
-  /// Those ends of the range of its index within which a value starts, and which no round takes it beyond.
+  /// Returns those bounds of a carried value's index that hold initially and that every iteration preserves.
   IndexRange keptRange(const CarriedValue &value);
-  /// If some value is a counter that each round moves towards a limit, there are at most so many rounds.
+  /// Returns an upper bound on the iterations, if some value is a counter that each iteration moves toward a limit.
   std::optional<llvm::DynamicAPInt> rounds(llvm::ArrayRef<CarriedValue> values);
-  /// Lets later results rely on these bounds of a number.
+  /// Adds the assumption that a number lies within these limits.
   void assume(Term number, const TermBounds &limits);
 
-  /// The test may compare two numbers that each round brings closer, as in `i < #q`. Their distance in front of the
-  /// loop then bounds the rounds that pass the test. The result is null if there are no such numbers.
+  /// Returns a term that bounds the iterations which pass the test. If the test compares two numbers that each
+  /// iteration brings closer, as in `i < #q`, that is their distance before the loop. Otherwise returns null.
   Term roundsInState(llvm::ArrayRef<CarriedValue> values) { return roundsBegun(values, test); }
-  /// The same for the rounds that get to a place at which `reached` holds. The last may fail the test behind it.
+  /// Like roundsInState(), for the iterations that get to a point where `reached` holds. The last may then fail the
+  /// test.
   Term roundsBegun(llvm::ArrayRef<CarriedValue> values, Term reached);
-  /// The greatest value of roundsInState(), if it has one.
+  /// Returns the maximum of roundsInState() over all states, if there is one.
   std::optional<llvm::DynamicAPInt> roundsByDistance(llvm::ArrayRef<CarriedValue> values);
-  /// A term without the indices of the loop that is at least as great as this number in any round. It may be null.
+  /// Returns a loop-invariant upper bound on a number over all iterations, or null.
   Term greatest(Term number, llvm::ArrayRef<CarriedValue> values) {
     return extreme(number, /*isGreatest=*/true, values);
   }
 
-  /// If it is set, this index may have any value in each round, whatever its `first` and `next` say.
+  /// If set, this index may have any value in each iteration, regardless of its `first` and `next`.
   Term arbitrary = nullptr;
 
 private:

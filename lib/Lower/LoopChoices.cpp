@@ -1,14 +1,15 @@
 //===- LoopChoices.cpp - The decisions of a loop as one choice ------------===//
 //
-// Written out, `for [m:net] if (any(bool)) net -= m;` has a way for each subset of the places of the set. So such a
-// loop chooses one number instead, whose digits are its decisions. Each round takes one digit, from the lowest on, and
-// each `select` or `choose` in it takes a smaller digit of that. What is not used has to be 0, so each way has one
-// number. A copy of the step for one number has constants for its decisions, but still tests where the loop ends.
+// Unrolled, `for [m:net] if (any(bool)) net -= m;` has one path for each subset of the set's slots. So such a loop
+// instead chooses one number, whose digits encode its decisions. Each iteration consumes one digit, starting with the
+// lowest, and each `select` or `choose` in it consumes a smaller digit of that. Unused digits must be 0, so each path
+// has exactly one number. A copy of the step for one number has constant decisions, but still tests where the loop
+// ends.
 //
-// One large choice makes saturation and the solver slower. So only a loop over a list, a buffer or a `set<T, N>` gets
-// this form by preference. The outcomes of any other loop are written out if they fit into a step, and so are those of
-// a loop over a short list, unless a step has many of these. If each round asks for a fairness of its own, the step has
-// one transition for each such round, and all of them lead to the same state.
+// One large choice slows down saturation and the solver. So this form is preferred only for a loop over a list, a
+// buffer or a `set<T, N>`. Any other loop is unrolled if it fits into a step. So is a loop over a short list, unless
+// the step has many of them. If each iteration has its own fairness obligation, the step has one transition per such
+// iteration, and all of them lead to the same state.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,12 +1,12 @@
 //===- LoopDuties.cpp - Loops that ask for fairness -----------------------===//
 //
-// Ways with different duties cannot be joined. So within a loop, a `weak` or `strong` only counts how often it is
-// passed, and behind the loop the ways part by whether it was. A way that meets its partner within the loop parts in
-// front of the meeting.
+// A *duty* is the fairness obligation of a `weak` or `strong` statement. Paths with different duties cannot be merged.
+// So inside a loop, the statement only counts its executions (*passes*), and after the loop the paths split by whether
+// there was a pass. A path that communicates inside the loop splits before the communication.
 //
-// In `for [m:q] f(m);` each pass may have other values, and so be another duty. The step then chooses one pass, and
-// serves only that. This changes no verdict: the choices lead to the same state, so the same duties are due, and a run
-// that takes the step again and again can make each choice in turn.
+// In `for [m:q] f(m);` each pass may have different values, and so be a different duty. The step then chooses one pass,
+// and serves only that duty. This changes no verdict: all choices lead to the same state, so the same duties are
+// pending, and a run that takes the step infinitely often can make each choice in turn.
 //
 //===----------------------------------------------------------------------===//
 

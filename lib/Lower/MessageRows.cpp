@@ -1,4 +1,4 @@
-//===- MessageRows.cpp - Between the columns and the scalars of a message -===//
+//===- MessageRows.cpp - Converting messages between columns and scalars --===//
 
 #include "MessageRows.h"
 

@@ -1,8 +1,8 @@
-//===- MessageRows.h - Between the columns and the scalars of a message ---===//
+//===- MessageRows.h - Converting messages between columns and scalars ----===//
 //
-// The row of a statement has, for each part of the message, either its scalars or its columns (IR/Code/LongMessages.h).
-// An action has the form of its system (Program/MessageColumns.h). Only where the two differ do these functions take
-// time in proportion to the scalars.
+// A statement holds a message as a *row*: for each part of the message, either its scalars or its columns, which are
+// whole arrays (IR/Code/LongMessages.h). An action uses the form that its system uses (Program/MessageColumns.h). These
+// functions take time proportional to the scalars only where the two forms differ.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,11 +14,11 @@
 
 namespace tenon {
 
-/// What an action sends of a message with these parts, from the values of a row.
+/// Converts the row of a message with these parts to the terms that an action sends.
 std::vector<Term> sentOfRow(llvm::ArrayRef<Term> row, llvm::ArrayRef<DataType> parts, bool inColumns,
                             TermContext &terms);
 
-/// A value for each place of a row, from the inputs of a message with these parts.
+/// Converts the inputs of a message with these parts to one value for each of the `places` that receive it.
 std::vector<Term> rowOfInputs(llvm::ArrayRef<Term> inputs, llvm::ArrayRef<DataType> parts,
                               llvm::ArrayRef<ir::ExprRef> places,
                               llvm::function_ref<Term(const ir::Variable &)> oldValueOf, TermContext &terms);

@@ -1,4 +1,4 @@
-//===- NetworkLowering.cpp - Leaves and rules to networks -----------------===//
+//===- NetworkLowering.cpp - Building networks from leaves and rules ------===//
 
 #include "AmongChannels.h"
 #include "CounterRanges.h"

@@ -8,16 +8,16 @@
 
 namespace tenon {
 
-/// Returns `inner` and `serves` for the parts of servers, by their numbers. `processes` has the LTS of each leaf, or
-/// null for a component, and `images` is SyncRules::byLeaf().
+/// Returns RestProfile::inner and RestProfile::serves for the leaves that belong to servers, by leaf number.
+/// `processes` has the LTS of each leaf, or null for a component. `images` is SyncRules::byLeaf().
 llvm::DenseMap<uint32_t, RestProfile> serverParts(const SyncRules &rules, const SystemModel &system,
                                                   llvm::ArrayRef<LtsRef> processes, llvm::ArrayRef<RuleLabels> images,
                                                   const Model &model);
 
-/// Puts the components of `inner`, which has no priority, in the place of one whose state i has a loop for each rule in
-/// which rule i of `inner` takes part, or a silent loop if that is hidden. The steps are those with the product of
-/// `inner` in this place. So are the deadlocks, if there is no other component, or if nothing in `inner` is END or
-/// idle.
+/// Replaces the placeholder component at `place` by the components of `inner`, which must have no priority. State i of
+/// the placeholder has a loop for each outer rule that includes rule i of `inner`, or a silent loop if that rule is
+/// hidden. The result has the same steps as with the product of `inner` at this place. It has the same deadlocks too,
+/// if there is no other component, or if nothing in `inner` is END or idle.
 void splice(Network &network, size_t place, const Network &inner);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
-//===- OpenAlphabets.cpp - Labels that two representatives cannot stand for -===//
+//===- OpenAlphabets.cpp - Labels that may collide for some N -------------===//
 //
-// Two different labels can be equal at some size only if they agree up to a place where one has a member index, and the
-// other a number or the index of another range.
+// Two distinct labels can be equal for some N only if they agree up to a part where one has a member's index, and the
+// other has a number or an index over another range.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,8 @@
-//===- OpenCounters.cpp - The counters of a process, as sums of changes ---===//
+//===- OpenCounters.cpp - Rewriting process indices as counters -----------===//
 //
-// In `IDLE = (enter -> BUSY[1]), BUSY[n:1..N] = (when (n == 1) leave -> IDLE | …)`, the first and the last step count
-// like all others. A prover sees that if the index is 0 where it is out of scope, and each step adds a difference.
+// In `IDLE = (enter -> BUSY[1]), BUSY[n:1..N] = (when (n == 1) leave -> IDLE | …)`, the first and last steps change the
+// count like all others. To let a prover see this, the index is 0 where it is out of scope, and each step adds a
+// difference to it.
 //
 //===----------------------------------------------------------------------===//
 

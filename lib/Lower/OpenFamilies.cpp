@@ -1,4 +1,4 @@
-//===- OpenFamilies.cpp - Which components make up the members ------------===//
+//===- OpenFamilies.cpp - Grouping components into family members ---------===//
 //
 // Components belong to one member if they have the same prefix, or an action that the other representative lacks.
 //

@@ -1,6 +1,6 @@
-//===- OpenLowering.h - The stages of lowerOpenSystem() -------------------===//
+//===- OpenLowering.h - The stages of lowering a parametric system --------===//
 //
-// Each stage reports its obstacles through the `decline` of the OpenConstant.
+// Each stage reports unsupported constructs through the `decline` callback of the OpenConstant.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,31 +14,32 @@
 
 namespace tenon {
 
-/// The own variables that a program gets if it belongs to a member, and if it runs a step in pieces.
+/// The names of two generated variables: a member's position in its family, and whether it is inside a split step.
 constexpr llvm::StringLiteral PositionName = "_position", HoldsStepName = "_holdsStep";
 
-/// A program for each leaf, over its own position and the other symbols. A process becomes a component of the
+/// Returns a program for each leaf, over its own position and the other symbols. A process becomes a component of the
 /// SystemModel (OpenParts.cpp).
 SystemParts lowerOpenParts(OpenConstant &open, Lowering &lowering, const LanguageOptions &language);
 
-/// A process whose indices over open ranges are variables (OpenProcesses.cpp).
+/// Lowers a process, turning its indices over parametric ranges into variables (OpenProcesses.cpp).
 Program lowerOpenProcess(const ProcessModel &process, const OpenLeaf &leaf, Lowering &lowering,
                          const LanguageOptions &language, TermContext &terms);
 
 /// The variables of a process that are in scope at each location.
 using ScopedVariables = llvm::DenseMap<Location, std::vector<VariableId>>;
 
-/// Lets a process add to its counters where it would set them to a constant (OpenCounters.cpp).
+/// Rewrites the assignments of constants to a process's counters as increments and decrements (OpenCounters.cpp).
 void countByChanges(Program &process, const ScopedVariables &scopes, TermContext &terms);
 
-/// Declines labels that differ here and may be equal at some size, and those that name values (OpenAlphabets.cpp).
+/// Declines distinct labels that may be equal for some N, and labels that name message values (OpenAlphabets.cpp).
 void checkOpenAlphabets(const OpenConstant &open, llvm::ArrayRef<Program> parts, const Model &model);
 
 /// Finds the families of the joined programs, and gives single processes the positions of their partners
 /// (OpenFamilies.cpp).
 void findFamilies(OpenSystem &system, const OpenConstant &open);
 
-/// Keeps the others out of the steps that run in pieces. Returns the condition that there is one (OpenPieces.cpp).
+/// Blocks other components during an atomic step that is split into pieces. Returns the condition that such a step is
+/// in progress (OpenPieces.cpp).
 Term guardPieces(OpenSystem &system, const OpenConstant &open);
 
 inline void sortByOrigin(Program &program) {
@@ -46,7 +47,7 @@ inline void sortByOrigin(Program &program) {
                     [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
 }
 
-/// One of the two variables above in a component of a system, or null.
+/// Returns a component's generated variable called PositionName or HoldsStepName, or null.
 inline Term addedVariableOf(const ProgramSystem &programs, uint32_t component, llvm::StringRef name) {
   for (auto [id, variable] : llvm::enumerate(programs.variables))
     if (variable.component == component && variable.isScratch && variable.written && variable.written->root == name)

@@ -1,4 +1,4 @@
-//===- OpenParts.cpp - The programs of the leaves of an open system -------===//
+//===- OpenParts.cpp - Lowering the leaves of a parametric system ---------===//
 
 #include "OpenLowering.h"
 

@@ -1,4 +1,4 @@
-//===- OpenPieces.cpp - Keeping the others out of a step that runs in pieces -===//
+//===- OpenPieces.cpp - Mutual exclusion for split atomic steps -----------===//
 
 #include "OpenLowering.h"
 

@@ -1,4 +1,4 @@
-//===- OpenPrinter.cpp - An open system as text ---------------------------===//
+//===- OpenPrinter.cpp - Printing a parametric system ---------------------===//
 
 #include "tenon/Lower/OpenPrinter.h"
 

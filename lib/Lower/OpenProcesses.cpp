@@ -1,9 +1,10 @@
-//===- OpenProcesses.cpp - Processes of FSP whose indices are variables ---===//
+//===- OpenProcesses.cpp - FSP processes with indices as variables --------===//
 //
-// A location is a place in the text with the values of its fixed indices. The other indices are variables.
+// A location is a position in the source together with the values of its fixed indices. The other indices are
+// variables.
 //
-// The alphabet has only the actions whose guards hold for some values of the indices. A few values are tried. Where
-// none of them shows that an action is in the alphabet, the process may also let it pass.
+// The alphabet has only the actions whose guards hold for some index values. A few values are sampled. If none shows
+// that an action is in the alphabet, the process may also ignore that action.
 //
 //===----------------------------------------------------------------------===//
 

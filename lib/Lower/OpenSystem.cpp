@@ -1,20 +1,19 @@
-//===- OpenSystem.cpp - A system for all values of a constant -------------===//
+//===- OpenSystem.cpp - A system for every N ------------------------------===//
 //
 // These constructs keep the symbol N:
 // - A constant, an argument or an initializer becomes an expression over N and the member's position.
-// - A range from a number to N plus a number becomes an `int` whose stores are tested. An array or a set over it
-//   becomes a column whose indices are tested against N.
-// - A `spawn` in a counted loop becomes a flag for each round, and a condition variable becomes its spurious wakeup.
+// - A range from a number to N plus a number becomes an `int` whose stores are checked. An array or a set over it
+//   becomes a flat array whose indices are checked against N.
+// - A `spawn` in a counted loop becomes one flag per iteration, and a wait on a condition variable a spurious wakeup.
 // - A quantifier, `count` or `sum` between steps becomes a loop that reads one value in each step.
-// - A loop over the threads within a step becomes binders if its rounds are independent, and else pieces under a lock.
+// - An atomic loop over the threads becomes binders if its iterations are independent, or else steps under a lock.
 // - `w[1..N]` becomes one label for each representative, and an index of a process up to N becomes a variable.
 //
-// Any other use is an obstacle. To the ordinary code, a name that depends on N has no value, so a use that nobody has
-// thought of is an error. But constants also decide some things without an error. For each of these, a file admits what
-// is the same at all sizes, and declines the rest: which threads exist (OpenPassable.cpp), the alphabet
-// (OpenNames.cpp), the calls and choices that count for it (OpenUses.cpp), whether an initializer holds from the start
-// (OpenInstances.cpp), whether a buffer is shared (OpenBuffers.cpp), and whether two labels are equal
-// (OpenAlphabets.cpp).
+// Any other use is an obstacle. The ordinary analysis sees no value for a name that depends on N, so an unforeseen use
+// is an error. But constants also influence some things silently. For each of these, one file accepts what is the same
+// for all N, and declines the rest: which threads exist (OpenPassable.cpp), the alphabet (OpenNames.cpp), the calls and
+// choices that contribute to it (OpenUses.cpp), whether an initializer holds from the start (OpenInstances.cpp),
+// whether a buffer is shared (OpenBuffers.cpp), and whether two labels are equal (OpenAlphabets.cpp).
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- OpenTerms.cpp - Terms over the symbols of an open system -----------===//
+//===- OpenTerms.cpp - Terms over the symbols of a parametric system ------===//
 
 #include "OpenTerms.h"
 

@@ -1,4 +1,4 @@
-//===- OpenTerms.h - Terms over the symbols of an open system -------------===//
+//===- OpenTerms.h - Terms over the symbols of a parametric system --------===//
 
 #ifndef TENON_LIB_LOWER_OPENTERMS_H
 #define TENON_LIB_LOWER_OPENTERMS_H
@@ -9,23 +9,23 @@
 
 namespace tenon {
 
-/// The free index that a symbol becomes.
+/// Returns the free Index term that represents a symbol.
 inline Term termOfSymbol(const ir::VariableRef &symbol, TermContext &terms) {
   return terms.index(symbol->number, std::nullopt, std::nullopt);
 }
 
-/// Decides the comparisons that follow from the least size and from the bounds of positions and binders, such as most
-/// tests of an index.
+/// Folds the comparisons that follow from the minimum of N and from the bounds of positions and binders. That removes
+/// most index checks.
 class OpenSimplifier {
 public:
-  /// `member` bounds the symbol for the position.
+  /// `member` gives the bounds of the position symbol.
   OpenSimplifier(TermContext &terms, const ir::OpenContext &open, std::optional<MemberIndex> member);
-  /// The argument may be null.
+  /// Returns the simplified term. The argument may be null.
   Term operator()(Term term);
 
 private:
   struct Limits {
-    Term index, low, high; ///< The upper one may be null. They mention only indices that come earlier.
+    Term index, low, high; ///< `high` may be null. The bounds mention only earlier indices.
   };
 
   Term compute(Term term);

@@ -9,18 +9,19 @@
 
 namespace tenon {
 
-/// Gives programs whose variables have been gathered the restrictions of their system. It is an error if these leave no
-/// initial state.
+/// Adds the system's `initially` and `bound` restrictions to its programs, after gatherVariables(). Reports an error if
+/// no initial state remains.
 LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
                                bool isHasty = false);
 
-/// Those variables of a leaf that a bound of the system reads. The leaf is a component.
+/// Returns the variables of a leaf, which must be a component, that a bound of the system reads.
 llvm::BitVector boundedVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
 
-/// Those of them that are StepRules::elastic.
+/// Returns the boundedVariablesOf() a leaf that may leave their ranges within a step (StepRules::elastic).
 llvm::BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
 
-/// The ProgramTransition::breach for the negation of an invariant with `old`. It also holds where that is undefined.
+/// Returns the ProgramTransition::breach for a negated invariant with `old`. It also holds where the invariant is
+/// undefined.
 Term breachOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs);
 
 } // namespace tenon

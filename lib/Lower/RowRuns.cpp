@@ -1,4 +1,4 @@
-//===- RowRuns.cpp - Rows as runs of equal numbers ------------------------===//
+//===- RowRuns.cpp - Run-length encoding of rows of values ----------------===//
 
 #include "RowRuns.h"
 

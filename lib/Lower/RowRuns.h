@@ -1,6 +1,6 @@
-//===- RowRuns.h - Rows as runs of equal numbers --------------------------===//
+//===- RowRuns.h - Run-length encoding of rows of values ------------------===//
 //
-// The free places of a list are one run, which takes a few bytes and is skipped block by block.
+// The unused slots of a list form one run, which takes a few bytes and is skipped block by block.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,13 +11,13 @@
 
 namespace tenon {
 
-/// Appends bytes that are the same only for the same row.
+/// Appends the encoding of a row. Different rows have different encodings.
 void appendRuns(ValueRow row, std::string &bytes);
 
-/// Fills a row from the bytes that appendRuns() has made for one of its length. Further bytes may follow them.
+/// Decodes the output of appendRuns() into a row of the same length. Trailing bytes are ignored.
 void readRuns(llvm::StringRef bytes, llvm::MutableArrayRef<int64_t> row);
 
-/// Whether a domain has all numbers of a row.
+/// Returns true if all numbers of a row lie in the domain.
 bool isWithin(ValueRow row, SmallDomain domain);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- SharedLists.cpp - Systems that are not worth dividing --------------===//
+//===- SharedLists.cpp - Systems that are not worth decomposing -----------===//
 
 #include "tenon/Lower/SharedLists.h"
 

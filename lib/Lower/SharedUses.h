@@ -9,11 +9,11 @@ namespace tenon {
 
 class Lowering;
 
-/// The component with code that has a Touch for each access to shared data. It must have `ports`.
+/// Returns the component with a Touch in its code for each access to shared data. The component must have `ports`.
 ComponentModel withSites(ComponentModel component, Lowering &lowering);
 
-/// Whether a component names a shared variable in code that constants do not rule out. Its program cannot tell, because
-/// a step that ranges make trivial or impossible no longer has the variable. The time is linear in its statements.
+/// Returns true if a component names a shared variable in code that constants do not make dead. Its program does not
+/// show this, because a step that ranges make trivial or impossible loses the variable. Takes linear time.
 bool usesSharedVariables(const ComponentModel &component, Lowering &lowering);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- ShownNames.cpp - Programs in the words of the source ---------------===//
+//===- ShownNames.cpp - User-visible names of variables and locations -----===//
 
 #include "tenon/Lower/ShownNames.h"
 

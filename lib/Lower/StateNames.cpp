@@ -1,4 +1,4 @@
-//===- StateNames.cpp - What the text calls states ------------------------===//
+//===- StateNames.cpp - The source names of states ------------------------===//
 
 #include "tenon/Lower/StateNames.h"
 

@@ -1,7 +1,7 @@
-//===- StepLoops.cpp - The forms of a loop within a step ------------------===//
+//===- StepLoops.cpp - Choosing the translation of a loop within a step ---===//
 //
-// A loop is written out if that is cheap. Otherwise it gets a form whose size does not depend on the capacity of the
-// containers that it goes through (KeptLoops.cpp, LoopChoices.cpp, LoopDuties.cpp).
+// A loop is unrolled if that is cheap. Otherwise it gets a form whose size does not depend on the capacity of the
+// containers that it iterates over (KeptLoops.cpp, LoopChoices.cpp, LoopDuties.cpp).
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- StepPaths.cpp - The paths of control that are steps ----------------===//
+//===- StepPaths.cpp - Cutting a control-flow graph into steps ------------===//
 
 #include "StepPaths.h"
 

@@ -1,8 +1,8 @@
-//===- StepPaths.h - The paths of control that are steps ------------------===//
+//===- StepPaths.h - Cutting a control-flow graph into steps --------------===//
 //
 // This is where a component is cut into steps (docs/semantics.md, Steps). A step follows edges until one of them ends
-// it, or until its second access would begin. So passing arguments, keeping an operand and using a value take no step
-// of their own, and each place is marked by what can be done from it.
+// it, or until a second access (a shared variable, call or communication) would begin. So passing arguments, saving an
+// operand and using a value take no step of their own. Each location is described by the steps that start there.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,26 +15,26 @@
 
 namespace tenon {
 
-/// Whether an action is only the name that `step` gives, for which nobody waits.
+/// Returns true if an action is only the name that `step` gives, and so needs no partner.
 inline bool isNameOfStep(const ir::Stmt &action) {
   return action.kind == ir::Stmt::Kind::Action && action.signature;
 }
 
 struct StepPath {
-  /// A Work edge, and the ways out of its action that the path takes.
+  /// A Work edge, and which exits of its action the path takes.
   struct Piece {
     enum class Ways { All, Returning, Others };
     const ControlEdge *edge;
     Ways ways = Ways::All;
   };
   llvm::SmallVector<Piece, 2> pieces;
-  std::optional<Point> to;    ///< Without one, the last piece ends the step, and says where it goes.
-  bool onlyFails = false;     ///< The path is a step only where it fails, as when an argument does not fit.
-  bool awaitsPartner = false; ///< It only fails, and a path that goes on from its end may have to wait for a partner.
+  std::optional<Point> to; ///< The target. If empty, the last piece ends the step and determines the target.
+  bool onlyFails = false; ///< True if the path is a step only when it fails, as when an argument is out of range.
+  bool awaitsPartner = false; ///< True if `onlyFails`, and a continuation of the path may have to wait for a partner.
   bool isUnfair = false;
 };
 
-/// All that can be done from a point at which control rests.
+/// A location: a point at which control rests between steps, with the steps that start there.
 struct RestPlace {
   std::vector<StepPath> paths;
   std::string name;
@@ -44,29 +44,29 @@ struct RestPlace {
 
 class StepFinder {
 public:
-  /// Whether an action has ways that leave it by `return`, and whether it has others.
+  /// Returns whether an action can exit by `return`, and whether it can exit otherwise.
   using WaysOut = std::function<std::pair<bool, bool>(const ir::Stmt &)>;
-  /// The paths of a component can have so many pieces together. That is quadratic in the accesses of one expression,
-  /// where each of them may be left out.
+  /// The limit on the total number of pieces in a component's paths. That number is quadratic in the accesses of an
+  /// expression if each access can be skipped.
   static constexpr size_t MaxPieces = 4'000'000;
 
   StepFinder(const ControlGraph &graph, WaysOut waysOut) : graph(graph), waysOut(std::move(waysOut)) {}
 
-  /// Where control comes to rest after a step that ends at this point.
+  /// Returns where control comes to rest after a step that ends at this point.
   Point restAfter(Point point);
-  /// There is nothing if the paths are too many.
+  /// Returns the steps that start at a point, or nothing if MaxPieces is exceeded.
   std::optional<RestPlace> stepsFrom(Point point);
 
 private:
   struct Progress {
-    uint32_t path = 0;                ///< It tells the present list of pieces from all others.
-    uint32_t laps = 0;                ///< The Repeat edges so far. A point may come again behind each of them.
-    uint32_t roundsWithoutAccess = 0; ///< So many have begun on this path, and behind its access if it has one.
+    uint32_t path = 0; ///< A unique ID of the current list of pieces.
+    uint32_t laps = 0; ///< The number of Repeat edges passed. After each, a point may be visited again.
+    uint32_t roundsWithoutAccess = 0; ///< The iterations begun since the path's access, or since its start.
     bool hasAccessed = false, hasBegun = false, hasChosen = false;
   };
 
   Point skip(Point point, llvm::DenseMap<Point, Point> &known, llvm::ArrayRef<ControlEdge::Kind> kinds) const;
-  /// Whether the function behind an Entry begins with `accept`, or with an `idle` that its call does not have.
+  /// Returns true if the function after an Entry begins with `accept`, or with an `idle` that its call lacks.
   bool addsMark(const ControlEdge &entry) const;
   void walk(Point at, Progress progress);
   void take(Point from, const ControlEdge &edge, Progress progress);
@@ -82,8 +82,8 @@ private:
   RestPlace place;
   llvm::SmallVector<StepPath::Piece, 2> pieces;
   uint32_t paths = 0;
-  bool isUnfair = false;                             ///< Of the path so far.
-  llvm::DenseSet<std::pair<Point, uint32_t>> onPath; ///< Each point has its Progress::laps.
+  bool isUnfair = false; ///< True if the current path is unfair so far.
+  llvm::DenseSet<std::pair<Point, uint32_t>> onPath; ///< The points on the current path, each with its Progress::laps.
   llvm::DenseSet<std::tuple<Point, uint32_t, uint8_t>> seen;
 };
 

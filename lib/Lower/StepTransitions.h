@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Turns paths into transitions, whose targets are still points. A path of one plain action becomes one of the paper's
-/// actions. Any other is run on terms, like an `atomic` block.
+/// Turns paths into transitions, whose targets are still control points. A path with one plain action becomes a basic
+/// read, write, assignment, constraint or event. Any other is executed symbolically, like an `atomic` block.
 class StepTransitions {
 public:
   /// `variables` are those of the component's program, and outlive this. `problem` gets the error of an invalid step.
@@ -17,12 +17,12 @@ public:
                   TermContext &terms, std::optional<Diagnostic> &problem);
 
   std::vector<ProgramTransition> of(const StepPath &path);
-  /// This is a StepFinder::WaysOut.
+  /// Implements StepFinder::WaysOut.
   std::pair<bool, bool> waysOut(const ir::Stmt &action);
 
   StepRules rules;
-  std::vector<PlaceAccess> reads;    ///< of() adds what belongs into ProgramLocation::reads.
-  std::vector<JointStep> jointSteps; ///< of() adds those of its path.
+  std::vector<PlaceAccess> reads; ///< The reads for ProgramLocation::reads, which of() collects.
+  std::vector<JointStep> jointSteps; ///< The joint steps of the paths, which of() collects.
 
 private:
   bool isPlain(const ControlEdge &edge) const;

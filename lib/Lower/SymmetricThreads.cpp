@@ -1,4 +1,4 @@
-//===- SymmetricThreads.cpp - No stuck thread, by symmetry ----------------===//
+//===- SymmetricThreads.cpp - Excluding stuck threads by symmetry ---------===//
 
 #include "tenon/Lower/SymmetricThreads.h"
 

@@ -11,48 +11,50 @@
 
 namespace tenon {
 
-/// The channels of a system's components, by the names that the system knows them by.
+/// The channels of a system's components, by their names in the system.
 class SystemChannels {
 public:
   SystemChannels(const SystemModel &system, const Model &model);
 
-  /// Gives the parts the labels of the system's rules. They keep their own variables, and events still name values.
-  /// There is nothing after an error or at a limit. With `isOpen`, the environment calls what nobody else does.
-  /// `outer` has the messages that withOuterValues() has given to the parts.
+  /// Relabels the parts with the labels of the system's synchronization rules. The parts keep their own variables, and
+  /// events still name values. Returns nothing after an error or at a limit. With `isOpen`, the environment calls the
+  /// operations that no component calls. `outer` has the messages that withOuterValues() added to the parts.
   Lowered<ProgramSystem> connect(SystemParts parts, Lowering &lowering, bool isOpen, const ChannelValues &outer = {});
-  /// The actions that connect() has found rules for.
+  /// Returns the actions for which connect() has found rules.
   llvm::ArrayRef<LeafAction> leafActions() const { return connected; }
 
-  /// After connect(), the rules of the channels are among them.
+  /// Returns the channel names. After connect(), they include the labels of the channels' rules.
   const ChannelNames &names() const { return known; }
 
-  /// False, with an error at `where`, if a process or property names a value of a channel that has too many, or a
-  /// property names a part of a message that is no action of the system's `parts` either.
+  /// Reports an error at `where` and returns false if a process or property names a value of a channel with too many
+  /// values, or if a property names a partial message that is not an action of the system's `parts` either.
   bool checkValues(const Program &program, bool isMonitor, const ProgramSystem &parts, llvm::SMRange where,
                    Lowering &lowering) const;
 
-  /// Makes each label `ch.v` of a program an event `ch` that picks this value. Where it has `ch`, too, that stands for
-  /// the other values; otherwise these pass it by. Its own reads and writes stay as they are.
+  /// Turns each label `ch.v` of a program into an event `ch` that is guarded by the value v. If the program also has a
+  /// plain `ch`, that matches the other values. Otherwise the program ignores them. Its own reads and writes are
+  /// unchanged.
   void followValues(Program &program, TermContext &terms, bool inColumns = false) const;
 
-  /// Whether components pass long lists, and no relabelling names single values beside them.
+  /// Returns true if components pass long lists, and no relabeling in the system names a single message.
   bool mayPassColumns() const;
-  /// Whether each long list that is received in the result of connect() comes from a component, with the same type.
+  /// Returns true if each long list received in the result of connect() is sent by a component, with the same type.
   bool arePartnersAlike(const ProgramSystem &connectedParts) const;
 
-  /// Spells the events that name values as the LTS of a component does, `c#1.3` for `c.3#1`, and adds them to `values`.
+  /// Renames the events that name values to the form in a component's LTS (`c#1.3` for `c.3#1`), and adds them to
+  /// `values`.
   void spellValues(Program &program, llvm::DenseSet<LabelId> &values) const;
 
 private:
-  /// Decides what depends on who else is there, given a program for each leaf. An operation that nobody calls does not
-  /// happen, unless the system `isOpen`. A call of a provider that is not there, `p[i].f()`, goes to ERROR. A buffer is
-  /// cleared by any one of those who can.
+  /// Resolves the calls whose meaning depends on the other components, given a program for each leaf. An operation
+  /// without a caller never happens, unless the system `isOpen`. A call of a missing provider, as in `p[i].f()`, goes
+  /// to ERROR. A buffer is cleared by any one of the components that can clear it.
   void settleCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const;
 
   struct Users {
     llvm::SmallVector<size_t, 2> readers, writers; ///< Numbers of leaves.
-    bool isShared = false;                         ///< Several leaves have its rule, so the environment does not.
-    /// For numbers, these bounds hold all that the leaves of the rule can write or read, by their own channels.
+    bool isShared = false; ///< True if several leaves share the channel's rule, which excludes the environment.
+    /// For a channel of numbers, bounds on all values that the rule's leaves can write or read, by their declarations.
     std::optional<ProgramVariable> passing;
   };
   void dropUnusedClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const;
@@ -67,7 +69,7 @@ private:
   bool addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics);
   ProgramVariable boundsOf(const SyncRule::Part &part) const;
   void admitPassing(ProgramAction &read) const;
-  /// The environment sends and answers only arbitrary values.
+  /// Restricts the environment's messages and replies to the values that an arbitrary choice could produce.
   void limitEnvironment(Program &program, TermContext &terms) const;
   void applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const;
   void renameJointSteps(uint32_t leaf, Program &program, const RuleLabels &images) const;
@@ -81,11 +83,11 @@ private:
   LabelTable &labels;
   ChannelNames known;
   llvm::DenseMap<LabelId, Users> channels;
-  llvm::DenseSet<LabelId> actions; ///< The plain ones of components.
+  llvm::DenseSet<LabelId> actions; ///< The plain actions of components.
 };
 
-/// Makes the action of a named step write its arguments. The message is undefined only where the step fails before it
-/// has them, which the `definedAfter` of its event says.
+/// Makes the action of a named step send its arguments. The message is undefined only where the step fails before
+/// computing them, as given by the `definedAfter` of its event.
 void sendArguments(ProgramAction &step, TermContext &terms);
 
 } // namespace tenon

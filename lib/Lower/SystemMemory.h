@@ -8,12 +8,12 @@
 
 namespace tenon {
 
-/// Takes the halves from each step whose partners neither write what it uses nor use what it writes. The programs have
-/// the labels of their rules, and still their own variables. It returns false, with an error, if a step needs halves
-/// and has none. The time is linear in the steps times the partners of each.
+/// Removes ProgramAction::halves from each step whose partners neither write what it uses nor use what it writes. The
+/// programs must have the labels of their rules, and still their own variables. Reports an error and returns false if a
+/// step needs halves and has none. The time is linear in the steps times the partners of each.
 bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics);
 
-/// Adds the memories that its action uses to those of a transition.
+/// Records in a transition which memories (owners of shared variables) its action uses.
 void noteMemories(ProgramTransition &step, const ProgramSystem &system);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- TrustedRanges.h - The ranges that lowered code relies on -----------===//
 //
-// The passes leave out the test of an index that the types settle, and limit a quantifier or a set by the types. So the
-// lowered code is right for a value outside of its range only if that value is just computed with and compared.
+// The passes drop index checks that the types make redundant, and bound quantifiers and sets by the types. So lowered
+// code is correct for an out-of-range value only if that value is merely used in arithmetic and comparisons.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,8 @@
 
 namespace tenon {
 
-/// The `variables` of a system whose values have to stay within their ranges, or its lowered code may go wrong. These
-/// are the containers, and those whose values can get into an index, a limit, a container or a message.
+/// Returns the `variables` of a system that must stay within their ranges for the lowered code to be correct:
+/// containers, and variables whose values can flow into an index, a limit, a container or a message.
 std::vector<VariableId> variablesWithTrustedRanges(llvm::ArrayRef<ProgramVariable> variables,
                                                    llvm::ArrayRef<SystemLeaf> leaves);
 

@@ -1,4 +1,4 @@
-//===- ViewedSteps.cpp - Compiled steps as liveness sees them -------------===//
+//===- ViewedSteps.cpp - Compiled steps for liveness searches -------------===//
 
 #include "tenon/Lower/ViewedSteps.h"
 

@@ -1,4 +1,4 @@
-//===- WholeSystem.cpp - A system with data, from outside -----------------===//
+//===- WholeSystem.cpp - The external behavior of a system with data ------===//
 
 #include "tenon/Lower/WholeSystem.h"
 

@@ -1,7 +1,7 @@
 //===- tenon/Lower/ChannelNames.h - Which labels are messages -------------===//
 //
-// `pay[1]` is a value of `pay` in a system that has such a channel, and an action like any other elsewhere. This is the
-// one place that decides it. The answer depends on that system alone, and not on what has been lowered or explored.
+// The label `pay[1]` is a message in a system that has a channel `pay`, and a plain action in any other system. This is
+// the only place that decides which. The answer depends only on the system, not on what has been lowered or explored.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,48 +15,49 @@
 
 namespace tenon {
 
-/// Some messages `ch.v` of each of some channels.
+/// Maps channels `ch` to some of their messages `ch.v`.
 using ChannelValues = llvm::MapVector<LabelId, std::vector<LabelId>>;
 
-/// The channels and operations of one system, by the names that they have in it. A hidden one has its scope.
+/// The channels and operations of one system, by their names in that system. A hidden name includes its scope.
 class ChannelNames {
 public:
-  /// A system without channels.
+  /// Creates the table of a system without channels.
   explicit ChannelNames(LabelTable &labels) : labels(&labels) {}
-  /// It takes time for each channel of each leaf, and each composition around that leaf.
+  /// Takes time for each channel of each process or component, and for each composition around it.
   ChannelNames(const SystemModel &system, const Model &model);
 
   void add(LabelId name, const ChannelModel &channel) { channels[name] = &channel; }
   const llvm::MapVector<LabelId, const ChannelModel *> &all() const { return channels; }
   bool empty() const { return channels.empty(); }
-  /// The declaration of the channel with this name, or null.
+  /// Returns the declaration of the channel with this name, or null.
   const ChannelModel *find(LabelId name) const { return channels.lookup(name); }
 
-  /// A label whose path goes on behind the name of a channel.
+  /// A label split into the name of a channel and the remaining parts, such as `c` and `3` for `c.3`.
   struct Suffix {
     LabelId name = 0;
     const ChannelModel *channel = nullptr;
     LabelPath parts;
-    std::optional<NamedMessage> message; ///< There is none if the parts do not fit the type, as in `c.close`.
+    std::optional<NamedMessage> message; ///< Empty if the parts do not fit the type, as in `c.close`.
 
     bool isWhole() const { return message && message->delivery == Delivery::Whole; }
     bool isFailure() const { return message && message->delivery != Delivery::Whole; }
   };
-  /// Takes the longest name of which the label is a message, or else the longest that it begins with. There is nothing
-  /// for a label that is a channel itself.
+  /// Splits a label at the longest channel of which it is a message, or else at the longest channel that is a prefix of
+  /// it. Returns nothing if the label is itself a channel.
   std::optional<Suffix> suffixOf(LabelId label) const;
-  /// The channel of which the label is a message, or else the label itself.
+  /// Returns the channel of which the label is a message, or else the label itself.
   LabelId channelOf(LabelId label) const;
-  /// The messages among the labels, in their order.
+  /// Returns the labels that are messages, grouped by channel and in their given order.
   ChannelValues valuesAmong(llvm::ArrayRef<LabelId> among) const;
 
-  /// Replaces the name of each channel by those of its messages that are `occurring`. Other labels stay, and so does a
-  /// name that has no such message or occurs itself. The time is about linear in the result.
+  /// Replaces each channel name by its messages in `occurring`. Other labels are kept, as is a channel name that has no
+  /// such message or is itself in `occurring`. The time is about linear in the result.
   std::vector<LabelId> overValues(llvm::ArrayRef<LabelId> named, const Alphabet &occurring) const;
-  /// Replaces the labels of a process in this way. A message that it names is left to the transitions that do.
+  /// Expands the labels of a process likewise. A message that the process names explicitly keeps only its own
+  /// transitions.
   Lts overValues(const Lts &lts, const Alphabet &occurring) const;
 
-  /// A value that gets a name without a value in it, `/{yes/c[1]}`, passes on this channel, which carries nothing.
+  /// Returns the channel without data that is used when a message is renamed to a plain name, as in `/{yes/c[1]}`.
   static const ChannelModel &signal();
 
 private:
@@ -66,8 +67,8 @@ private:
   llvm::MapVector<LabelId, const ChannelModel *> channels;
 };
 
-/// Lets the transitions of a process with the name of a channel also take those of its `values` that the process does
-/// not name. The states keep their numbers.
+/// Extends each transition that is labeled with a channel to those of the channel's `values` that the process does not
+/// name explicitly. The states keep their numbers.
 Lts withValues(const Lts &lts, const ChannelValues &values);
 
 } // namespace tenon

@@ -7,13 +7,13 @@
 
 namespace tenon {
 
-/// When a condition is defined and true. The term is over the four rows of Sema/ContractScope.h, of which each has as
-/// many variables as `programs`, which lowerSystem() has made of the system.
+/// Returns a term that holds where a contract's condition is defined and true. The term is over the four copies (rows)
+/// of the variables of `programs` that Sema/ContractScope.h describes. `programs` comes from lowerSystem().
 Lowered<Term> clauseTerm(const ir::Expr &condition, const SystemModel &system, const ProgramSystem &programs,
                          Lowering &lowering);
 
-/// Such a term with its binders and its wide arithmetic written out for the ranges of `variables`, which are those of
-/// one row. It fails if that reaches a limit.
+/// Expands the binders and the wide arithmetic of a clauseTerm() over the ranges of `variables`, which are the
+/// variables of one row. Fails if the expansion reaches a limit.
 Lowered<Term> writtenOutClause(Term clause, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms,
                                const Budget &budget);
 

@@ -1,8 +1,8 @@
-//===- tenon/Lower/ColumnMessages.h - Systems that pass lists whole -------===//
+//===- tenon/Lower/ColumnMessages.h - Passing long lists as arrays --------===//
 //
-// Whoever asks lowerSystem() to keep choices as loops also gets long lists in columns (Program/MessageColumns.h), so
-// that no term grows with their capacity. The exceptions are systems in which the environment sends such a list, or a
-// relabelling names its values or changes its type.
+// When lowerSystem() keeps choices as loops, it also passes long lists in *columns*: a few array terms instead of one
+// term per element (Program/MessageColumns.h). So no term grows with the capacity of a list. Columns are not used if
+// the environment sends such a list, or if a relabeling names its values or changes its type.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,13 +13,13 @@
 
 namespace tenon {
 
-/// Lowers the parts of a system in that form, and keeps them for the next search. It is false if lowerParts() fails.
+/// Lowers the parts of a system with columns, and caches them for the next search. Returns false if lowerParts() fails.
 bool prepareParts(const SystemModel &system, Lowering &lowering);
 
-/// Lowers a component in that form, only for the errors that Lowering::program() would report.
+/// Lowers a component with columns, only to report the errors that Lowering::program() would report.
 void reportErrorsOf(const ComponentModel &component, Lowering &lowering);
 
-/// This is followValues() for the monitor of programs whose messages may pass in columns.
+/// Applies followValues() to the monitor of a system whose messages may pass in columns.
 void followValuesInMonitor(ProgramSystem &programs, const SystemModel &system, const Model &model);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
-//===- tenon/Lower/ControlGraph.h - The flow of control in a component ----===//
+//===- tenon/Lower/ControlGraph.h - The control-flow graph of a component -===//
 //
-// Both forms of components become this graph first. An edge is less than a step: it is one action or test, or only says
-// where control goes. lib/Lower/StepPaths.h finds the paths that are steps.
+// A component, whether C-like or an automaton, is first translated to this graph. An edge is smaller than a step: it is
+// one action or test, or only a transfer of control. lib/Lower/StepPaths.h finds the paths that form steps.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,53 +15,54 @@
 
 namespace tenon {
 
-/// The number of a ControlPoint.
+/// The index of a ControlPoint in ControlGraph::points.
 using Point = uint32_t;
 constexpr Point ErrorPoint = ~Point(0);
 
-/// Whether a statement only keeps or checks a value.
+/// Returns true if a statement only stores or evaluates a value.
 inline bool onlyStores(const ir::Stmt &s) {
   return s.kind == ir::Stmt::Kind::Assign || s.kind == ir::Stmt::Kind::Store || s.kind == ir::Stmt::Kind::Evaluate;
 }
 
-/// Whether a statement is the action of one edge.
+/// Returns true if a statement can be the action of a Work edge.
 inline bool isWork(const ir::Stmt &s) {
   return onlyStores(s) || s.meetsPartner() || s.isAtomic() || s.kind == ir::Stmt::Kind::Assume;
 }
 
 struct ControlEdge {
   enum class Kind {
-    Pass,   ///< Nothing happens.
-    Gate,   ///< Nothing happens either, but only as part of the next step, so control does not rest behind it.
-    Choice, ///< It is the Gate to a branch of a `select`.
-    Accept, ///< The place where the step has begun accepts.
-    Access, ///< An access follows, so a step that has had one ends before this edge.
-    Entry,  ///< The body of a function follows, before which such a step ends, too.
-    Exit,   ///< A function has returned into an expression, which counts as an access.
-    Round,  ///< A round of a loop within an expression begins. A step passes at most one that has no access.
-    Repeat, ///< That round is over.
-    Finish, ///< The action of an automaton is over. That ends a step, even one that has done nothing.
+    Pass, ///< Transfers control, and does nothing else.
+    Gate, ///< Like Pass, but taken only as part of the next step, so control never rests after it.
+    Choice, ///< A Gate that enters a branch of a `select`.
+    Accept, ///< Marks the location at which the step began as accepting.
+    Access, ///< Precedes an access (a shared variable, call or communication). A step that has had one ends here.
+    Entry, ///< Precedes the body of a function. A step that has had an access ends here too.
+    Exit, ///< Returns from a function into an expression, which counts as an access.
+    Round, ///< Starts an iteration of a loop inside an expression. A step runs at most one without an access.
+    Repeat, ///< Ends the iteration that the previous kind starts.
+    Finish, ///< Ends the action of an automaton, and so ends the step, even an empty one.
     Work,   ///< An action, or one outcome of a test.
   };
   Kind kind = Kind::Pass;
   Point to = 0;
 
-  // The other members are for Work.
+  // The remaining members describe Work edges.
   const ir::Stmt *action = nullptr;
-  const ir::Stmt *test = nullptr; ///< A Test or an Assert stands in place of the action.
-  std::string chosen = {};        ///< The values of the copies of `choose` around it, as in `i = 1`.
+  const ir::Stmt *test = nullptr; ///< A Test or an Assert, which is set instead of `action`.
+  std::string chosen = {}; ///< The values of the enclosing unrolled `choose` statements, as in `i = 1`.
   bool isNegated = false;
-  bool isBranch = false; ///< The test goes on with its other outcome, too.
-  /// The test finds the `assume` false that begins at this point. The step that has come by there waits instead.
+  bool isBranch = false; ///< True if another edge takes the opposite outcome of the test.
+  /// Set if this outcome falsifies the `assume` that begins at the given point. A step that has passed that point
+  /// blocks instead.
   std::optional<Point> failsAssume = {};
-  /// An `atomic` block can also leave by a jump.
+  /// The targets of the jumps that can leave an `atomic` block.
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   bool endsStep = true, returnEndsStep = true;
-  bool joinsBranch = false; ///< It declares a variable with a constant, and ends no step that has taken a branch.
-  bool isIdle = false;      ///< It is fine to wait for this for ever. An Entry and a Pass have this member, too.
-  uint32_t order = 0;       ///< It counts the edges of this kind as the source is read.
+  bool joinsBranch = false; ///< True for a declaration with a constant, which does not end a step that has branched.
+  bool isIdle = false; ///< True if waiting here forever is no deadlock. Also used by Entry and Pass.
+  uint32_t order = 0; ///< The position of this edge among those of its kind, in source order.
 
-  bool isUnfair = false; ///< It leads into an `unfair` statement, or stands in one. A Gate and a Choice have this, too.
+  bool isUnfair = false; ///< True if the edge enters or is inside an `unfair` statement. Also used by Gate and Choice.
 
   bool isAtomic() const { return action && action->isAtomic(); }
   llvm::SMRange range() const { return test ? test->range : action->range; }
@@ -75,32 +76,33 @@ struct ControlEdge {
 
 struct ControlPoint {
   std::vector<ControlEdge> edges = {};
-  std::string name = {}; ///< What a location is called whose first step comes by here.
-  /// The first and last point of the innermost `choose` or `unfair` around it. A step that leaves these ends.
+  std::string name = {}; ///< The name given to a location whose first step passes this point.
+  /// The first and last point of the innermost enclosing `choose` or `unfair`. A step ends when it leaves that range.
   std::optional<std::pair<Point, Point>> confinement = {};
-  bool endsUnfair = false; ///< It follows an `unfair` statement that stands in no other.
+  bool endsUnfair = false; ///< True if the point follows an outermost `unfair` statement.
   llvm::SMRange range = {};
   bool isAccepting = false;
-  const ir::State *state = nullptr; ///< The state of the automaton form that it is.
-  /// In the middle of an `assume`, this step tests the whole condition.
+  const ir::State *state = nullptr; ///< The automaton state that this point represents, if any.
+  /// At a point in the middle of an `assume`, the edge that tests the whole condition again in one step.
   std::optional<ControlEdge> retest = {};
 };
 
 struct ControlGraph {
   std::vector<ControlPoint> points;
   Point initial = 0;
-  std::optional<Point> end;         ///< The end of the C-like form.
-  std::vector<Point> restPoints;    ///< A step can begin at each of these, even if no run gets there.
-  std::vector<ir::StmtRef> actions; ///< Those that edges refer to, and that the component does not have.
+  std::optional<Point> end; ///< The exit point of a C-like component.
+  std::vector<Point> restPoints; ///< The points at which a step can begin, including unreachable ones.
+  std::vector<ir::StmtRef> actions; ///< Owns the statements that edges refer to and the component does not own.
 };
 
-/// The graph of a component in either form, which refers to it. The time is linear in its statements.
+/// Builds the graph of a component, which must outlive the graph. The time is linear in the number of statements.
 ControlGraph controlGraphOf(const ComponentModel &component);
 
-/// The points of a graph with their edges, as docs/ir.md shows them.
+/// Returns the graph as text, in the format of docs/ir.md.
 std::string print(const ControlGraph &graph, const ir::PrintNames &names = {});
 
-/// The first invariant that a graph breaks, as a sentence. It is empty if there is none.
+/// Returns a sentence that describes the first invariant that the graph violates, or an empty string. The invariants
+/// are:
 ///
 /// - Each point that the graph or an edge names exists. Only an edge that ends a step leads to ErrorPoint.
 /// - A Work edge has either an action for which isWork() holds, or a Test or an Assert. No other edge has one of them.
@@ -108,7 +110,7 @@ std::string print(const ControlGraph &graph, const ir::PrintNames &names = {});
 /// - A test that is a branch has its other outcome beside it.
 /// - A point lies within its own confinement.
 ///
-/// It takes linear time. With hasExpensiveChecks(), controlGraphOf() asserts that there is no fault.
+/// Takes linear time. With hasExpensiveChecks(), controlGraphOf() asserts that the invariants hold.
 std::string findFault(const ControlGraph &graph);
 
 } // namespace tenon

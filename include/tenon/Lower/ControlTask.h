@@ -1,4 +1,4 @@
-//===- tenon/Lower/ControlTask.h - A request for a controller -------------===//
+//===- tenon/Lower/ControlTask.h - A controller synthesis problem ---------===//
 
 #ifndef TENON_LOWER_CONTROLTASK_H
 #define TENON_LOWER_CONTROLTASK_H
@@ -8,16 +8,16 @@
 
 namespace tenon {
 
-/// A composite with a `controllerSpec`, lowered.
+/// The lowered form of a composite with a `controllerSpec`.
 struct ControlTask {
   const CompositeModel &composite;
   const SpecModel &spec;
-  ControlProblem problem = {}; ///< Its plant has the name of the instance.
-  /// The requirement on infinite runs, as one formula over the fluents of the problem. It is null if there is none.
+  ControlProblem problem = {}; ///< The plant in it is named after the composite's instance.
+  /// The requirement on infinite runs, as one formula over the problem's fluents, or null.
   TemporalFormulaRef goal = {};
   std::optional<Synthesis> solution = {};
 
-  /// Solves the problem if that has not been done, and warns of goals that are not reached.
+  /// Solves the problem on the first call, and warns about goals that are not reached.
   const Synthesis &solve(Lowering &lowering);
 };
 

@@ -1,9 +1,9 @@
-//===- tenon/Lower/FittingRequirements.h - The system of a requirement ----===//
+//===- tenon/Lower/FittingRequirements.h - Matching requirements to systems -===//
 //
-// Sema gives `check S;` a part for each standalone requirement whose variables S has (Sema/Requirements.h). Whether the
-// actions fit is decided here, because an alphabet is known only after lowering. A requirement is meant for a system if
-// no other system on which it could be checked has more of its actions. So one that fits nowhere is still checked, and
-// turns out vacuous.
+// Sema adds a goal to `check S;` for each standalone requirement whose variables S has (Sema/Requirements.h). Whether
+// its actions match is decided here, because alphabets are known only after lowering. A requirement is *meant for* a
+// system if no other candidate system has more of the requirement's actions. So a requirement that matches no system is
+// still checked, and turns out to be vacuous.
 //
 // These functions lower the requirement and the processes of the systems, but compose no system.
 //
@@ -16,17 +16,17 @@
 
 namespace tenon {
 
-/// The actions that a requirement names when it is checked on a system.
+/// Returns the actions that a requirement names when it is checked on a system.
 std::vector<LabelId> actionsOfRequirement(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
 
-/// Whether `check S;` or the default checks take a requirement to be about this system.
+/// Returns true if `check S;` or the default checks apply the requirement to this system.
 bool isMeantFor(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
 
-/// False only for a part of `check S;` whose requirement is meant for another system. Such a goal has no answer.
+/// Returns false only for a goal of `check S;` whose requirement is meant for another system. Such a goal is skipped.
 bool isAsked(const Goal &goal, Lowering &lowering);
 
-/// The standalone properties and observers that the default checks of a system include. A model without components has
-/// none, as in LTSA.
+/// Returns the standalone properties and observers that the default checks of a system include. As in LTSA, a model
+/// without components has none.
 std::vector<llvm::StringRef> defaultPropertiesOf(llvm::StringRef system, Lowering &lowering);
 
 } // namespace tenon

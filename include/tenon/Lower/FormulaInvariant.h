@@ -7,15 +7,16 @@
 
 namespace tenon {
 
-/// Whether a formula only says that a condition on variables always holds, as `[]([x > 0] -> [y > 0])` and `!<>[x < 0]`
-/// do.
+/// Returns true if a formula only says that a condition on variables always holds, as `[]([x > 0] -> [y > 0])` and
+/// `!<>[x < 0]` do.
 bool isInvariantFormula(const TemporalFormula &formula, const Model &model);
 
-/// The conjuncts of a formula for which isInvariantFormula() holds. It is null if there are none.
+/// Returns the conjuncts of a formula that satisfy isInvariantFormula(), or null if there are none.
 TemporalFormulaRef invariantPartOf(const TemporalFormulaRef &formula, const Model &model);
 
-/// Makes such a formula watch what lowerSystem() has made of `system`, which must have its variables. The monitor goes
-/// to ERROR where the condition fails. With the role Target, the system itself no longer can.
+/// Adds an invariant formula as the monitor of `lowered`, which is lowerSystem() of `system`. The system must have the
+/// formula's variables. The monitor goes to ERROR where the condition is false. With the role Target, the system's own
+/// failures are blocked.
 void watchInvariantFormula(ProgramSystem &lowered, const SystemModel &system, const AssertionModel &assertion,
                            Monitor::Role role, Lowering &lowering);
 

@@ -1,4 +1,4 @@
-//===- tenon/Lower/FormulaLabels.h - Other labels for a formula -----------===//
+//===- tenon/Lower/FormulaLabels.h - Replacing the labels in formulas and fluents -===//
 
 #ifndef TENON_LOWER_FORMULALABELS_H
 #define TENON_LOWER_FORMULALABELS_H
@@ -7,14 +7,14 @@
 
 namespace tenon {
 
-/// The labels, followed by those of their `values` that are not among them.
+/// Returns the labels, followed by those of their `values` that are not already among them.
 std::vector<LabelId> withValues(llvm::ArrayRef<LabelId> labels, const ChannelValues &values);
 
-/// A copy of a formula, which may be null, with each set of labels changed.
+/// Returns a copy of a formula, which may be null, with `change` applied to each set of labels.
 TemporalFormulaRef withLabels(const TemporalFormula *formula, llvm::function_ref<void(std::vector<LabelId> &)> change);
 
-/// A copy of a fluent whose actions are replaced by what `change` makes of each. If a label would then both start and
-/// end it, the action with the longer path decides, so `<mode, mode[0]>` ends at `mode[0]`.
+/// Returns a copy of a fluent with `change` applied to each of its actions. If a label would then both start and end
+/// the fluent, the more specific action wins: `<mode, mode[0]>` ends at `mode[0]`.
 Fluent withLabels(const Fluent &fluent, const LabelTable &labels,
                   llvm::function_ref<void(std::vector<LabelId> &)> change);
 

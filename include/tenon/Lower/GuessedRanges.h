@@ -1,8 +1,9 @@
 //===- tenon/Lower/GuessedRanges.h - Ranges that a proof has to confirm ---===//
 //
-// A part becomes a transition system only if its variables have ranges. That of a shared `int` often follows from the
-// very protocol that is to be proved, so it is guessed. A part goes to ERROR where a value leaves its guessed range. A
-// proof that ERROR cannot be reached therefore confirms the guess, but a run to ERROR need not be one of the system.
+// A component can become a transition system only if its variables have ranges. The range of a shared `int` often
+// follows from the very protocol that is to be proved, so it is guessed. A component goes to ERROR when a value leaves
+// its guessed range. A proof that ERROR is unreachable therefore confirms the guess, but a counterexample may be
+// spurious.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,22 +17,22 @@ namespace tenon {
 
 struct GuessedRange {
   SmallDomain range;
-  /// Unless it is empty, a shared variable or a buffer has only these numbers of its range, as a balance has.
+  /// If not empty, the only values in `range` that a shared variable or buffer takes, as with an account balance.
   std::vector<int64_t> sparse = {};
 };
-/// By the qualified names of the variables.
+/// Maps the qualified names of variables to their guessed ranges.
 using GuessedRanges = llvm::StringMap<GuessedRange>;
 
-/// Whether the system has integers for which InferredRanges.h finds no range, and no other obstacle to its division.
+/// Returns true if the only obstacle to decomposing the system is integers without a range from InferredRanges.h.
 bool needsGuessedRanges(const SystemModel &system, Lowering &lowering);
 
-/// Takes the ranges from a search of about a million states at most. It fails with a clause about a variable that has
-/// too many values. No proof could confirm a guess about the start, so it also fails if a step or the `goal`, which may
-/// be null, can see an arbitrary initial value.
+/// Guesses the ranges from a search of at most about a million states. Fails, naming the variable, if one takes too
+/// many values. Also fails if a step or `goal` (which may be null) can read an arbitrary initial value, because no
+/// proof could confirm a guess about that.
 llvm::Expected<GuessedRanges> guessRanges(const SystemModel &system, const BoundObserver *goal, Lowering &lowering);
 
-/// Gives the ranges to parts that still have their own variables, for Lowering::extendedNetwork(). Each part then
-/// expects only the messages that its partners can make of such values. The time is linear in the parts.
+/// Applies the ranges to parts that still have their own variables, for Lowering::extendedNetwork(). Each part then
+/// expects only the messages that its partners can compute from such values. The time is linear in the parts.
 void imposeRanges(ProgramSystem &parts, const GuessedRanges &ranges);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- tenon/Lower/InferredRanges.h - The ranges of integers in a closed system -===//
 //
-// An `int` that counts the rounds of a loop, or that only holds the numbers of threads, takes few values. The methods
-// that divide a system need to know which before they translate its parts.
+// An `int` that counts the iterations of a loop, or only holds thread numbers, takes few values. Compositional methods
+// need to know these values before they translate the parts of a system.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,12 +12,12 @@
 
 namespace tenon {
 
-/// This is whyNotExplicit(), except that an `int` counts as finite if Tenon infers its range. The first call for such a
-/// system lowers it.
+/// Like whyNotExplicit(), but an `int` counts as finite if its range can be inferred. The first call for such a system
+/// lowers the system.
 std::string whyNotFiniteParts(const SystemModel &system, Lowering &lowering);
 
-/// Gives the parts of a system, which still have their own variables, the ranges of the whole. Nobody else may write
-/// its variables.
+/// Applies the ranges inferred for the whole system to its parts, which must still have their own variables. Nothing
+/// outside the system may write its variables.
 void addInferredRanges(ProgramSystem &parts, const SystemModel &system, Lowering &lowering);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Lower/LoadedModel.h - A text that is ready to be lowered -----===//
+//===- tenon/Lower/LoadedModel.h - A model with its front end and lowering -===//
 
 #ifndef TENON_LOWER_LOADEDMODEL_H
 #define TENON_LOWER_LOADEDMODEL_H
@@ -10,7 +10,7 @@
 
 namespace tenon {
 
-/// A model that was read from a text in memory, and what it takes to lower it.
+/// A model parsed from a text in memory, together with the objects needed to lower it.
 class LoadedModel {
 public:
   /// `file` is the name of the text, and is used to find includes.
@@ -22,14 +22,14 @@ public:
   Lowering &lowering() { return *lowerer; }
   Frontend &frontend() { return front; }
   const Frontend &frontend() const { return front; }
-  /// The buffer that the positions in the model are in.
+  /// Returns the source buffer into which the model's positions point.
   llvm::StringRef text() const;
   /// Returns all definitions, including those of included files.
   std::vector<const ast::Definition *> definitions() const;
-  /// The definition of a process, component or composite in this text; null if it is `given` or in an included file, or
-  /// there is none.
+  /// Returns the definition of a process, component or composite in this text. Returns null if it is `given`, is in an
+  /// included file, or does not exist.
   const ast::Definition *definitionOf(llvm::StringRef name) const;
-  /// What the diagnostics say, or which limit was reached.
+  /// Returns an error that holds the diagnostics, or names the limit that was reached.
   llvm::Error failure(const LoweringFailure &cause = {}) const;
 
 private:
@@ -38,7 +38,7 @@ private:
   std::unique_ptr<Lowering> lowerer;
 };
 
-/// Returns the definition that a component of a network stems from: `P` for `a:b.P(2)`.
+/// Returns the name of the definition that a component of a network instantiates: `P` for `a:b.P(2)`.
 llvm::StringRef definitionName(llvm::StringRef componentName);
 
 } // namespace tenon

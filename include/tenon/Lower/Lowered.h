@@ -1,7 +1,7 @@
 //===- tenon/Lower/Lowered.h - What lowering returns ----------------------===//
 //
-// Lowering gives a value, or reports errors to the diagnostics, or reaches a limit. Its result says which, so nothing
-// has to be remembered or cleared between two questions.
+// Lowering either produces a value, reports errors to the diagnostics, or reaches a limit. The result says which, so no
+// state has to be kept or cleared between two questions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,26 +19,26 @@
 
 namespace tenon {
 
-/// Why lowering gave no value. Without a limit, the diagnostics have the errors.
+/// The reason why lowering produced no value. If no limit was reached, the diagnostics hold the errors.
 struct LoweringFailure {
   Budget::Limit limit = Budget::Limit::None;
-  std::string reason = {};    ///< The sentence for the user about the limit, as it was when the limit was reached.
-  std::string progress = {};  ///< How far it has got, if that is known.
-  bool isIndivisible = false; ///< The system has no network of parts, because of how a step uses shared variables.
+  std::string reason = {}; ///< The user-visible description of the limit, taken when it was reached.
+  std::string progress = {}; ///< How far lowering got, if known.
+  bool isIndivisible = false; ///< True if a step's use of shared variables prevents a split into a network.
 
   bool isLimit() const { return limit != Budget::Limit::None; }
-  /// Whether only this form of the system is out of reach, so that the budget may still allow another.
+  /// Returns true if only this representation of the system is too large, so another may still fit the budget.
   bool hasTooManyStates() const { return limit == Budget::Limit::States; }
 
   static LoweringFailure at(Budget::Limit reached, const Budget &budget) { return {reached, budget.describe(reached)}; }
-  /// For an algorithm that has just failed for want of time or memory.
+  /// Returns the failure of an algorithm that has just run out of time or memory.
   static LoweringFailure outOf(const Budget &budget) { return at(budget.causeOfFailure(), budget); }
-  /// The same for one that fails with an error. The code `value_too_large` stands for too many states.
+  /// Converts an algorithm's error to a failure. The code `value_too_large` means too many states.
   static LoweringFailure of(llvm::Error error, const Budget &budget);
 };
 
-/// An optional or a smart pointer that says why it is empty. A caller that does not need the reason takes it as the
-/// plain type, and one that cannot go on returns failure(), which converts to any of these results.
+/// An optional or smart pointer that also records why it is empty. A caller that does not need the reason uses it as
+/// the plain type. A caller that cannot continue returns failure(), which converts to any OrFailure.
 template <typename Nullable> class OrFailure : public Nullable {
 public:
   OrFailure() = default;
@@ -49,7 +49,7 @@ public:
       : Nullable(std::forward<Value>(value)) {}
   OrFailure(LoweringFailure cause) : why(std::move(cause)) {}
 
-  /// It has no limit if there is a value.
+  /// Returns why there is no value. If there is a value, the result has no limit.
   const LoweringFailure &failure() const { return why; }
 
 private:
@@ -58,7 +58,7 @@ private:
 
 template <typename Value> using Lowered = OrFailure<std::optional<Value>>;
 using LoweredLts = OrFailure<LtsRef>;
-/// The result of a step that leaves what it has lowered elsewhere.
+/// The result of a lowering function that stores its output elsewhere.
 using LoweredInPlace = Lowered<std::monostate>;
 constexpr std::monostate IsLowered;
 

@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// The condition that one side of a Goal::Mapped is defined, and then its scalars. The programs, which lowerSystem()
-/// has made of the system, observe their variables from now on. There is nothing after an error.
+/// Returns the condition under which one side of a Goal::Mapped is defined, followed by that side's scalars. Marks the
+/// variables that they read as observed in `programs`, which comes from lowerSystem(). Returns nothing after an error.
 std::optional<std::vector<Term>> mappedTerms(const ir::Expr &tuple, const SystemModel &system, ProgramSystem &programs,
                                              DiagnosticEngine &diagnostics);
 

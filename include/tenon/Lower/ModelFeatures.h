@@ -8,15 +8,16 @@
 
 namespace tenon {
 
-/// The transition systems of single components keep all that matters of these for a property over actions.
+/// The features that are preserved, for a property over actions, when each component becomes a transition system.
 constexpr FeatureSet FeaturesOfParts{Feature::Fairness, Feature::StepArguments, Feature::StepValues};
 
-/// The features that a system uses, before it is lowered. The time is linear in its leaves, and in the code of those
-/// components that have named steps.
+/// Returns the features that a system uses, without lowering it. The time is linear in the number of processes and
+/// components, and in the code of components with named steps.
 FeatureSet featuresOf(const SystemModel &system);
-/// The features that an invariant adds to its system. Any other observer adds none.
+/// Returns the features that an invariant adds to its system. Other observers add none.
 FeatureSet featuresOf(const ObserverModel &observer);
-/// Both together, by their names. A system without components has none, and `property` may name anything.
+/// Returns the features of a system and a property together. A system without components has none. `property` may be
+/// any name.
 FeatureSet featuresOf(llvm::StringRef system, llvm::StringRef property, const Model &model);
 
 } // namespace tenon

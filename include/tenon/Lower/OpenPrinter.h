@@ -1,4 +1,4 @@
-//===- tenon/Lower/OpenPrinter.h - An open system as text -----------------===//
+//===- tenon/Lower/OpenPrinter.h - Printing a parametric system -----------===//
 
 #ifndef TENON_LOWER_OPENPRINTER_H
 #define TENON_LOWER_OPENPRINTER_H
@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// The families, variables and transitions, as docs/ir.md shows them. It leaves out the second representatives.
+/// Returns the families, variables and transitions as text (docs/ir.md), without each family's second representative.
 std::string print(const OpenSystem &system);
 
 } // namespace tenon

@@ -1,14 +1,14 @@
 //===- tenon/Lower/RaceSystem.h - Systems that fail at a data race --------===//
 //
-// The engines look for ERROR, so a race has to become that. In place of an access that is not atomic, a thread may
-// *claim* its place and stop for ever. What the others do afterwards they could also do beside a thread that is merely
-// slow. Beside each access they have a *probe*, which goes to ERROR if the access conflicts with the claim. All other
-// ways to ERROR are blocked.
+// The engines search for ERROR, so this transformation turns a data race into ERROR. Instead of making a non-atomic
+// access, a thread may *claim* the accessed place and stop forever. Whatever the other threads do afterwards, they
+// could also do while this one is merely slow. Next to each access they have a *probe*, which goes to ERROR if the
+// access conflicts with the claim. All other paths to ERROR are blocked.
 //
-// A provider that has claimed still takes calls, which withdraw the claim unless they are probes.
+// A provider of operations still accepts calls after it has claimed. A call withdraws the claim, unless it is a probe.
 //
-// A state has at most one claim, and accesses that conflict with none of another thread get neither. The result is a
-// system like any other, so all engines and reductions apply.
+// A state has at most one claim. An access that conflicts with no access of another thread gets neither a claim nor a
+// probe. The result is an ordinary system, so all engines and reductions apply.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,30 +19,31 @@
 
 namespace tenon {
 
-/// lowerSystem() with choices, whose actions and locations list their accesses.
+/// Runs lowerSystem() with choices kept as loops, and records the accesses of each action and location.
 Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lowering);
 
 struct RaceSystem {
-  /// What a transition stands for.
+  /// The meaning of a transition in terms of the original system.
   struct Origin {
     enum class Kind { Step, Claim, Probe };
     Kind kind = Kind::Step;
-    uint32_t position = 0; ///< A Step has this one in the given system.
-    /// The access of a Claim or a Probe. A Probe with halves also has it as its second half makes it.
+    uint32_t position = 0; ///< The index of a Step's transition in the original system.
+    /// The access of a Claim or a Probe. A Probe with ProgramAction::halves also lists the access as seen by its second
+    /// half.
     std::vector<PlaceAccess> accesses = {};
   };
 
-  /// It has one more memory than the given system, with two variables.
+  /// The original system plus one memory (an owner of shared variables) with two variables for the claim.
   ProgramSystem programs;
   std::vector<std::vector<Origin>> origins = {}; ///< By component and transition.
   VariableId claimedOffset = 0;
-  bool hasClaims = false; ///< Without any, the code alone shows that there is no race.
+  bool hasClaims = false; ///< False if the code alone shows that there is no race.
 
-  /// Lets a Probe happen only if its access has one of so many scalars from `first` on.
+  /// Restricts a Probe to accesses that touch one of the `count` scalars starting at `first`.
   void narrow(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const;
 };
 
-/// `system` comes from lowerWithAccesses(). The time is at most quadratic in the accesses of one variable.
+/// Transforms a result of lowerWithAccesses(). The time is at most quadratic in the accesses of one variable.
 RaceSystem raceSystemOf(ProgramSystem system);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Lower/SharedLists.h - Systems that are not worth dividing ----===//
+//===- tenon/Lower/SharedLists.h - Systems that are not worth decomposing -===//
 
 #ifndef TENON_LOWER_SHAREDLISTS_H
 #define TENON_LOWER_SHAREDLISTS_H
@@ -7,10 +7,10 @@
 
 namespace tenon {
 
-/// Whether a system has a list or a `set<T, N>` in a shared variable or a message, and is better searched without
-/// translating its parts. By itself, such a variable or a reader takes every content up to the capacity, and mostly has
-/// far more states than the system. The first call builds a graph of up to `maxStates`, because a larger system may
-/// still need its parts.
+/// Returns true if a system has a list or a `set<T, N>` in a shared variable or a message, and is better searched as a
+/// whole. In isolation, such a variable or its reader takes every content up to the capacity, which usually gives far
+/// more states than the whole system has. The first call explores up to `maxStates` states, because a larger system may
+/// still need to be decomposed.
 bool staysWhole(llvm::StringRef system, Lowering &lowering, uint64_t maxStates);
 
 } // namespace tenon

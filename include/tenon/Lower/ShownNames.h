@@ -1,7 +1,7 @@
-//===- tenon/Lower/ShownNames.h - Programs in the words of the source -----===//
+//===- tenon/Lower/ShownNames.h - User-visible names of variables and locations -===//
 //
-// Lowering invents names for locations, for the columns of variables and for its own variables. JSON and saved runs
-// keep these, and people are shown what the source has instead.
+// Lowering generates names for locations, for its own variables, and for *columns*, the scalars and flat arrays into
+// which it splits a variable. JSON and saved runs keep the generated names, while text output uses the source's names.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,30 +12,30 @@
 
 namespace tenon {
 
-/// An answer has one text of each proof, for people and for JSON alike. A command that writes for people sets this
-/// before it starts any work, and those texts then have no invented names.
+/// True if the texts of proofs use source names instead of generated ones. An answer has only one text per proof, for
+/// both text and JSON output, so a command that prints text sets this before it starts any work.
 inline bool proofsAreForPeople = false;
 
-/// Whether a variable is no data of the model, but part of how threads, buffers, locks or statements work.
+/// Returns true if a variable is not model data, but implements threads, buffers, locks or statements.
 bool isBookkeeping(const ProgramVariable &variable, const ProgramSystem &system);
 
-/// The variable of the source that a column belongs to, without its component. A scratch variable is known by the text
-/// that it was made for.
+/// Returns the source variable that a column belongs to, without its component. A scratch variable is named by the
+/// source text that it was created for.
 std::string declaredName(const ProgramVariable &column);
 
-/// A column as an expression of the source, without its component: `p.id`, `#jobs`, `jobs[..].id`, `(next != none)`.
+/// Returns a column as a source expression without its component: `p.id`, `#jobs`, `jobs[..].id`, `(next != none)`.
 std::string shownColumn(const ProgramVariable &column);
-/// The same behind the name of its component, unless it is shared: `#Client.jobs`.
+/// Returns a column as a source expression, qualified by its component unless it is shared: `#Client.jobs`.
 std::string shownColumn(const ProgramSystem &system, VariableId id);
 
-/// Where a program is: the name of its local process, its next statement in backquotes, or words such as `not started`.
+/// Describes a location by its local process, its next statement in backquotes, or a phrase such as `not started`.
 std::string shownLocation(const Program &program, Location location);
 
-/// Where the programs of a system are, as in "(Main: `spawn Lamp`, Lamp: not started)". It leaves out those that are
-/// always at one location. Of a single program, it has only the location.
+/// Describes the locations of all programs, as in "(Main: `spawn Lamp`, Lamp: not started)". Omits programs that are
+/// always at one location. For a single program, returns only the location.
 std::string shownPlace(const ProgramSystem &system, const Place &place);
 
-/// Returns a consequence of the condition that mentions no bookkeeping. The time is linear in its size as a text.
+/// Returns a consequence of the condition without isBookkeeping() variables. The time is linear in its printed size.
 Term withoutBookkeeping(Term condition, const ProgramSystem &system);
 
 } // namespace tenon

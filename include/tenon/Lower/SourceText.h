@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// What the source says at a place, on one line. An expression gets back the parentheses at its ends.
+/// Returns the source text of a range on one line, restoring the parentheses at the ends of an expression.
 std::string sourceText(llvm::SMRange range);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
-//===- tenon/Lower/StateNames.h - What the text calls states --------------===//
+//===- tenon/Lower/StateNames.h - The source names of states --------------===//
 //
-// A transition system has numbers for its states. Their names are found on demand, by expanding the process once more,
-// so that checks and repairs do not pay for them.
+// The states of a transition system are numbers. Their names are computed on demand, by expanding the process again, so
+// that checks and repairs do not pay for them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,27 +14,27 @@
 
 namespace tenon {
 
-/// Where a state of a process is written.
+/// The place in the source that defines a state of a process.
 struct WrittenState {
-  std::string name;    ///< As namesOfStates() has it.
+  std::string name; ///< The name from namesOfStates().
   std::string local;   ///< The local process that the state is, or lies within.
-  llvm::SMRange range; ///< The first action that it offers, or else its local process.
+  llvm::SMRange range; ///< The range of the state's first action, or else of its local process.
   struct Offer {
-    LabelId label = LabelTable::Tau; ///< After the process's own relabelling and hiding.
+    LabelId label = LabelTable::Tau; ///< The label after the process's own relabeling and hiding.
     llvm::SMRange range;
   };
-  std::vector<Offer> offers = {}; ///< Those of a process that it runs in sequence are left out.
+  std::vector<Offer> offers = {}; ///< The state's actions, except those of a process that runs in sequence.
 };
 
-/// Describes the states of the instance of a process whose LTS has this name and so many states. The result is empty
-/// where namesOfStates() is.
+/// Describes the states of the process instance whose LTS has this name and `count` states. The result is empty
+/// whenever that of namesOfStates() is.
 std::vector<WrittenState> writtenStates(llvm::StringRef instance, size_t count, Lowering &lowering);
 
-/// The statement at a place of the source, on one line. The middle of a long one is left out.
+/// Returns the statement at a source range on one line, with the middle elided if it is long.
 std::string quoteOf(llvm::SMRange range);
 
-/// The text of a transition for people. An assignment, an `assert` and an `assume` read as they do in the source, and
-/// any other stays as describeAction() has `described` it.
+/// Returns the user-visible text of a transition. An assignment, `assert` or `assume` is quoted from the source. Any
+/// other transition keeps the text `described`, which comes from describeAction().
 std::string asWritten(const ProgramTransition &transition, const std::string &described);
 
 /// Names the states of a process that `lowering` has made, even if it was relabelled. A state's name is its local
@@ -42,12 +42,12 @@ std::string asWritten(const ProgramTransition &transition, const std::string &de
 /// LTS that was composed, minimized or imported.
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering);
 
-/// Names the locations of programAt() in the same way. The result is empty for a component, whose locations already
-/// have names.
+/// Names the locations of programAt() as namesOfStates() names states. The result is empty for a component, whose
+/// locations already have names.
 std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t number, const SystemModel &model,
                                           Lowering &lowering);
 
-/// Whether the LTS is an instance of a definition with the word `property`.
+/// Returns true if the LTS instantiates a definition that is marked `property`.
 bool isDeclaredProperty(const Lts &lts, const Model &model);
 bool isDeclaredProperty(llvm::StringRef instance, const Model &model);
 

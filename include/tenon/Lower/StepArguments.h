@@ -1,7 +1,7 @@
 //===- tenon/Lower/StepArguments.h - The arguments of steps in labels -----===//
 //
-// The label of a step has its arguments only if the model names their values somewhere (ModelSource::spelledSteps). A
-// comparison names none, and still depends on them.
+// The label of a named step includes its arguments only if the model mentions their values somewhere
+// (ModelSource::spelledSteps). A comparison of two systems depends on the arguments without mentioning them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,11 +12,11 @@
 
 namespace tenon {
 
-/// The visible names of the steps that have arguments, and no values in their labels.
+/// Returns the visible names of the steps that have arguments, but whose labels omit them.
 llvm::DenseSet<LabelId> stepsWithArguments(const ProgramSystem &system);
 
-/// Makes the steps with these visible names write their arguments to a channel that nobody reads. The system comes from
-/// lowerSystem(), and the time is linear in it.
+/// Puts the arguments into the labels of the steps with these visible names, by sending them on a channel that has no
+/// reader. The system comes from lowerSystem(). The time is linear in its size.
 void spellArguments(ProgramSystem &system, const llvm::DenseSet<LabelId> &names);
 
 } // namespace tenon

@@ -7,7 +7,7 @@ namespace tenon {
 
 class Lowering;
 
-/// Whether its systems are those that the source describes, with their properties and without any substitute().
+/// Returns true if a lowering builds the systems as the source has them: with their properties, and no substitute().
 bool followsSource(Lowering &lowering);
 
 } // namespace tenon

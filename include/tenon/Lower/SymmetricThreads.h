@@ -1,8 +1,8 @@
-//===- tenon/Lower/SymmetricThreads.h - No stuck thread, by symmetry ------===//
+//===- tenon/Lower/SymmetricThreads.h - Excluding stuck threads by symmetry -===//
 //
-// The search keeps one state for all that differ by a permutation of equal threads. Each transition says where its
-// permutation has taken each thread, so one thread can be followed through the quotient while the others change places
-// (Emerson and Sistla, "Utilizing Symmetry when Model-Checking under Fairness Assumptions", 1997).
+// The search keeps one representative of all states that differ by a permutation of identical threads. Each transition
+// records its permutation, so one thread can be tracked through the quotient while the others change places (Emerson
+// and Sistla, "Utilizing Symmetry when Model-Checking under Fairness Assumptions", 1997).
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,9 +21,9 @@ struct FreeThreads {
   bool meetsBound = false, reachesError = false;
 };
 
-/// Proves that from each state of a system with finite data, each thread can still act or come to rest, as
-/// searchStuck() would. There is no result if the system has no symmetry, if some thread may be stuck, or if the budget
-/// ends. It keeps the transitions of the quotient, and a bit for each of its states and threads.
+/// Proves that from every state of a system with finite data, each thread can still act or come to rest, as
+/// searchStuck() would. Returns nothing if the system has no symmetry, a thread may be stuck, or the budget runs out.
+/// Stores the transitions of the quotient, and one bit per state and thread.
 std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes);
 
 } // namespace tenon

@@ -1,6 +1,7 @@
-//===- tenon/Lower/SystemParts.h - The leaves of a system, one by one -----===//
+//===- tenon/Lower/SystemParts.h - Lowering the parts of a system separately -===//
 //
-// This header splits lowerSystem() into two halves, so that an assumption can take the place of a leaf in between.
+// Splits lowerSystem() into lowerParts() and joinParts(). In between, an assumption can replace a *leaf*, which is one
+// process or component of the system.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,20 +19,21 @@ struct SystemParts {
 };
 
 Lowered<SystemParts> lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options = {});
-/// Lets a lowering copy the programs of components from that of an earlier version of its model, which has to outlive
-/// it. This holds for the system that was lowered last there, and for the code that analyzeAfterEdit() has taken over.
+/// Lets `lowering` copy the programs of components from `earlier`, the lowering of a previous version of the model,
+/// which must outlive it. This applies to the system that `earlier` lowered last, and to the code that
+/// analyzeAfterEdit() has reused.
 void reusePartsOf(Lowering &earlier, Lowering &lowering);
 Lowered<ProgramSystem> joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
                                  const ProgramOptions &options = {});
 
-/// Makes the variables of the programs those of the system, with qualified names. The users of a shared variable get
-/// that of its memory. This ends joinParts().
+/// Moves the variables of the programs into the system, under qualified names. All users of a shared variable get the
+/// one variable of its memory. This is the last stage of joinParts().
 void gatherVariables(ProgramSystem &system);
 
-/// Whether a user means this leaf by the name: its own, that of its definition, or that of a composite around it.
+/// Returns true if `name` denotes the leaf: it is the name of the leaf, its definition, or an enclosing composite.
 bool isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Model &model);
 
-/// printProgram() of a part, for a text that has the channels and operations of the model.
+/// Prints a part with printProgram(), for use in a text that declares the model's channels and operations.
 std::string printPart(Program part, const Model &model);
 
 } // namespace tenon

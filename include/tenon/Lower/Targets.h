@@ -1,7 +1,8 @@
 //===- tenon/Lower/Targets.h - Systems in which only a target counts ------===//
 //
-// The engines look for ERROR. To find a target with them, its property goes to ERROR there (Sema/Conditions.h), and the
-// system loses all other ways to ERROR. As ERROR ends a run, that changes nothing about what can be reached.
+// The engines search for ERROR. To search for a target instead, the target's property goes to ERROR there
+// (Sema/Conditions.h), and all other paths to ERROR are blocked. Since ERROR ends a run, this does not change which
+// states are reachable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,22 +14,22 @@
 
 namespace tenon {
 
-/// Makes the components suit the role of the monitor. Under an invariant or a target, they accept everywhere. Under a
-/// target, a step that would go to ERROR is impossible, unless it is itself an action of the target. Locations and
-/// transitions keep their numbers, so that each run is one of the system as it was. The time is linear. Under a
-/// property, it only calls letThreadsStayUnstarted().
+/// Adapts the components to the role of the monitor. Under an invariant or a target, all their locations become
+/// accepting. Under a target, a step that would go to ERROR is also blocked, unless it is an action of the target.
+/// Under a property, this only calls letThreadsStayUnstarted(). Locations and transitions keep their numbers, so each
+/// run is also a run of the original system. The time is linear.
 void suitToMonitor(ProgramSystem &system);
 
-/// Makes each step impossible that would go to ERROR, unless it takes the monitor there, too. If the system starts in
-/// ERROR, the monitor sees nothing.
+/// Blocks each step that would go to ERROR, unless it takes the monitor to ERROR too. If the system starts in ERROR,
+/// the monitor sees nothing.
 void blockFailures(ProgramSystem &system);
 
-/// Makes an action wait unless the condition, which may be null, holds. Its halves stay as they are.
+/// Adds a condition, which may be null, to the guard of an action. ProgramAction::halves is not changed.
 void addGuard(ProgramAction &action, Term condition, TermContext &terms);
 
-/// Blocks the failures of a network, without priority, that `property` is to watch, and of its operands. States keep
-/// their numbers. A component with data may still fail in an action of the target, because its LTS does not tell that
-/// from doing the action.
+/// Blocks the steps to ERROR in a network without priority that `property` will monitor, and in its operands. States
+/// keep their numbers. A component with data may still fail in an action of the target, because its LTS does not
+/// distinguish that failure from doing the action.
 void blockFailures(Network &network, const Lts &property, llvm::MutableArrayRef<Operand> operands = {});
 
 } // namespace tenon

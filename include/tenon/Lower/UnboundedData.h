@@ -7,12 +7,12 @@
 
 namespace tenon {
 
-/// Explains why the states of the whole system cannot be listed, in a phrase that names a variable. The result is empty
-/// if they can. Unlike whyInfinite(), it admits integers of any type that take few values in this system. That takes a
-/// short search, whose result the lowering keeps. Such a system has a graph, and a network of one component.
+/// Returns a phrase that names a variable and explains why the system's states cannot be enumerated, or an empty string
+/// if they can. Unlike whyInfinite(), this accepts integers of any type that take few values in this system, which it
+/// finds by a short, cached search. Such a system can be lowered to a graph, and to a network of one component.
 std::string whyUnbounded(const SystemModel &system, Lowering &lowering);
 
-/// Says that the variable has too many values, and what it would take.
+/// Returns a message saying that the variable has too many values, and how to fix that.
 std::string needsRange(const ProgramVariable &variable);
 
 } // namespace tenon

@@ -1,9 +1,9 @@
 //===- tenon/Lower/UnstartedThreads.h - Threads that a run never starts ---===//
 //
-// A violation counts only where all components accept. A thread with `accept` marks rejects from its `spawn` on, and
-// has no say before. But its location does not tell these two apart, and the engines know acceptance only by locations.
-// So a thread that has not been spawned may take a step after which it accepts, and its `spawn` is impossible. A run
-// can take these steps last, so it loses nothing by them.
+// A violation counts only in states where all components accept. A thread with `accept` marks should reject from its
+// `spawn` on, and be ignored before. But it is at the same location in both cases, and the engines define acceptance by
+// location. So a thread that has not been spawned gets an extra *stay-unstarted* step, after which it accepts and can
+// no longer be spawned. A run can take these steps last, so no behavior is lost.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,10 +14,10 @@
 
 namespace tenon {
 
-/// Gives that step to each thread that rejects before its start. For each, the time is linear in the system.
+/// Adds the stay-unstarted step to each thread that rejects before it starts. Takes linear time per thread.
 void letThreadsStayUnstarted(ProgramSystem &system);
 
-/// Whether a transition of the program is such a step. The source has nothing like it.
+/// Returns true if a transition is a stay-unstarted step, which has no counterpart in the source.
 bool staysUnstarted(const Program &program, const ProgramTransition &transition);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Lower/VariableTypes.h - Types as variables ---------*- C++ -*-===//
+//===- tenon/Lower/VariableTypes.h - Program variables for data types -----===//
 
 #ifndef TENON_LOWER_VARIABLETYPES_H
 #define TENON_LOWER_VARIABLETYPES_H
@@ -9,10 +9,10 @@
 
 namespace tenon {
 
-/// Name, sort and range of a variable of this type.
+/// Returns a variable with this name, and with the sort and range of the type.
 ProgramVariable variableOf(std::string name, const DataType &type);
 
-/// Whether all loops in the functions that a bound condition calls have bounds. If not, it says so.
+/// Reports an error and returns false if a condition from bindCondition() calls a function with an unbounded loop.
 bool checkLoopsOf(const ir::Expr &condition, DiagnosticEngine &diagnostics);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Lower/ViewedSteps.h - Compiled steps as liveness sees them ---===//
+//===- tenon/Lower/ViewedSteps.h - Compiled steps for liveness searches ---===//
 
 #ifndef TENON_LOWER_VIEWEDSTEPS_H
 #define TENON_LOWER_VIEWEDSTEPS_H
@@ -9,48 +9,47 @@
 
 namespace tenon {
 
-/// The rule of a step, with the values of its message.
+/// Returns the label of a step's rule, extended by the values of its message.
 LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named);
 
-/// What the world sees of a step. The two are the same unless it has a message.
+/// The externally visible label of a step, and its channel. The two are equal unless the step has a message.
 struct SeenStep {
   LabelId label, channel;
 };
 SeenStep seenAs(const ProgramSystem &system, const NamedStep &named);
-/// The same for a caller that has the ruleWithValues() already.
+/// An overload for a caller that has already computed ruleWithValues().
 SeenStep seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule);
 
-/// The buffers, properties and providers of shared variables.
+/// Returns the set of components that are buffers, properties or providers of shared variables.
 llvm::BitVector passiveComponents(const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves, const Model &model);
 
-/// Who moves and who acts in a step, before fairness has a say. `passive` is as in ViewedSteps.
+/// Returns which threads move and act in a step, ignoring fairness. `passive` comes from passiveComponents().
 ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves,
                               const llvm::BitVector &passive);
 
-/// Adds to ProgramSystem::observed the shared variables that no step reads, where only a change in them tells a write
-/// from spinning. One that starts with too many values is left out.
+/// Adds to ProgramSystem::observed the shared variables that no step reads, where only a change in their values
+/// distinguishes a write from spinning. Skips a variable that has too many initial values.
 void observeWrites(ProgramSystem &system);
 
-/// The compiled steps of a system after the passes that a view allows, with what they mean for its threads and
-/// conditions. Both the graph and the search on the fly read them. Only the compiled steps may be shared by threads.
+/// The compiled steps of a system after the reductions that a GraphView allows, with their effect on threads and
+/// conditions. Both lowerToGraph() and the on-the-fly search use them. Only `compiled` is safe to share among threads.
 class ViewedSteps {
 public:
-  /// lowerSystem() has made the programs of the source. Both must outlive this. With a budget for
-  /// `proofs`, a view of stuck threads also gets symmetry, and its steps then have NamedStep::images.
-  /// `room` is that of the StepPlan.
+  /// `programs` is lowerSystem() of `source`, and both must outlive this object. Given a budget for `proofs`, a search
+  /// for stuck threads also uses symmetry, and its steps then have NamedStep::images. `room` is passed to the StepPlan.
   ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphView &view,
               StateRoom room, const Budget *proofs = nullptr);
 
   ThreadRoles::Role roleOf(const NamedStep &named) const;
-  /// The position in `valuations` of the conditions that hold in a state. None hold at position 0.
+  /// Returns the index in `valuations` of the set of conditions that hold in a state. Index 0 is the empty set.
   uint32_t valuationOf(const uint64_t *state);
 
   const ProgramSystem &system;
-  std::shared_ptr<const CompiledSteps> compiled; ///< They are named.
-  llvm::BitVector passive; ///< These are buffers, properties and the providers of shared variables.
+  std::shared_ptr<const CompiledSteps> compiled; ///< The compiled steps, with their names.
+  llvm::BitVector passive; ///< The result of passiveComponents().
   bool isSymmetric = false;
   std::vector<llvm::BitVector> valuations;
-  /// It has a bit for each leaf, and then for each duty that roleOf() has met. Those of `strong` are set.
+  /// The bits for strong fairness: one per leaf, then one per fairness obligation (duty) that roleOf() has seen.
   mutable llvm::BitVector strong;
 
 private:
@@ -60,12 +59,12 @@ private:
 
   llvm::ArrayRef<SystemLeaf> leaves;
   bool isFair;
-  std::optional<ProgramSystem> planned; ///< The symmetries refer to it.
+  std::optional<ProgramSystem> planned; ///< The system that the symmetries refer to.
   mutable std::map<std::tuple<uint32_t, const char *, std::string>, unsigned> dutyNumbers;
   std::vector<Term> conditions;
   std::vector<std::function<bool(const uint64_t *)>> tests;
-  /// A tree with a level for each condition, and two entries for each node. An entry of the last level is a position in
-  /// `valuations`, and any other is that of a node.
+  /// A binary decision tree with one level per condition, stored as two entries per node. An entry on the last level is
+  /// an index into `valuations`. Any other entry is the index of a node.
   std::vector<std::optional<uint32_t>> tree;
 };
 

@@ -1,4 +1,4 @@
-//===- tenon/Lower/WholeSystem.h - A system with data, from outside -------===//
+//===- tenon/Lower/WholeSystem.h - The external behavior of a system with data -===//
 
 #ifndef TENON_LOWER_WHOLESYSTEM_H
 #define TENON_LOWER_WHOLESYSTEM_H
@@ -11,23 +11,23 @@ namespace tenon {
 
 class Lowering;
 
-/// The plain actions that the world may see, whether or not they happen.
+/// Returns the plain actions that are externally visible, whether or not they can happen.
 std::vector<LabelId> visibleEvents(const ProgramSystem &system);
 
-/// Whether a component begins with a silent step that chooses the values of variables without an initializer.
+/// Returns true if a component begins with a silent step that chooses values for its uninitialized variables.
 bool choosesValues(const Component &component);
 
-/// In a network, each component chooses its initial values in a silent step of its own, perhaps after others have
-/// moved. Traces do not notice that, but simulations and refusals do. In the result, one silent step chooses all values
-/// before anything else happens, as in the steps of the programs.
+/// Returns a network in which one silent step chooses all initial values before anything else happens, as in the
+/// programs. Normally each component chooses its values in a silent step of its own, possibly after others have moved.
+/// That makes no difference to traces, but does to simulations and refusals.
 ///
-/// The states keep their numbers, and the time is linear in the components that choose. It passes on a failure, and
-/// fails with Budget::Limit::States if there are many millions of initial states.
+/// The states keep their numbers, and the time is linear in the components that choose. Propagates a failure of
+/// `network`, and fails with Budget::Limit::States if there are many millions of initial states.
 Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budget);
 
-/// Returns `composed`, which is what lowering has made of the system `name`, unless a part by itself was too large for
-/// that. It then explores the compiled steps of the whole, up to the budget's limit on states or DefaultGraphStates.
-/// The alphabet of that result has only those values of a channel that are sent.
+/// Returns `composed`, the lowered form of the system `name`, unless lowering failed because one part was too large in
+/// isolation. In that case, explores the compiled steps of the whole system, up to the budget's state limit or
+/// DefaultGraphStates. The alphabet then has only the messages that are actually sent.
 LoweredLts orFromCompiledSteps(LoweredLts composed, llvm::StringRef name, Lowering &lowering);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Lower/WrittenOut.h - Expansion as a part of lowering ---------===//
+//===- tenon/Lower/WrittenOut.h - Expanding binders during lowering -------===//
 
 #ifndef TENON_LOWER_WRITTENOUT_H
 #define TENON_LOWER_WRITTENOUT_H
@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// Turns the result of expandBinders() into that of lowering. Its reason names the line.
+/// Converts the result of expandBinders() to a lowering result, whose failure reason names the source line.
 inline LoweredInPlace asLowered(const std::optional<ExpansionFailure> &failure, Lowering &lowering) {
   if (!failure)
     return IsLowered;
@@ -21,7 +21,7 @@ inline LoweredInPlace writeOut(ProgramSystem &system, Lowering &lowering, const 
   return asLowered(expandBinders(system, lowering.theBudget(), options), lowering);
 }
 
-/// The same for a program that has its own variables.
+/// Runs expandBinders() on a single program that has its own variables.
 inline LoweredInPlace writeOut(Program &program, TermContext &terms, Lowering &lowering) {
   return asLowered(expandBinders(program, program.variables, terms, lowering.theBudget()), lowering);
 }

@@ -35,7 +35,7 @@ struct Thread;
 } // namespace ir
 struct IndexDomain;
 
-/// A formula, progress test or fluent with quantifiers or sets may be expanded to this many instances.
+/// The maximum number of instances that a formula, progress test or fluent with quantifiers or sets can expand to.
 inline constexpr size_t MaxInstances = size_t(1) << 20;
 
 /// The processes that the language itself defines.
@@ -45,7 +45,7 @@ inline bool isReserved(llvm::StringRef name) {
 }
 
 constexpr uint32_t FewestSleepers = 2;
-/// The condition variables of a model need room for so many sleepers, which are at least FewestSleepers.
+/// Returns how many waiting threads the model's condition variables need room for, which is at least FewestSleepers.
 uint32_t sleepersOf(const Model &model);
 
 class Analyzer {
@@ -59,27 +59,28 @@ public:
   bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
                       std::vector<LabelId> &labels);
 
-  /// The channels that count as shared, by the steps that use several buffers. run() adds those that it finds, and
-  /// its result is of no use then.
+  /// The channels that count as shared because one step uses several buffers, each with that step. If run() adds any,
+  /// its result must be discarded.
   llvm::DenseMap<const char *, llvm::SMRange> sharedByUse;
-  /// So many threads can wait on a condition variable. If a system has more, run() has to be repeated.
+  /// The number of threads that can wait on a condition variable. If a system has more, run() must be repeated.
   uint32_t mostSleepers = FewestSleepers;
-  /// A function of the file is read by itself for only one copy of a component. Each copy reads its own calls of it.
+  /// The file-level functions checked in isolation, which happens for only one copy of a component. Each copy still
+  /// checks its own calls.
   llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
 
-  const Model *earlier = nullptr;       ///< As for analyzeAfterEdit(), or null.
-  bool reusesCode = false;              ///< The components of that model can be taken over.
-  llvm::StringSet<> changedDefinitions; ///< These cannot, because they are new or call a function that is.
+  const Model *earlier = nullptr; ///< The earlier model of analyzeAfterEdit(), or null.
+  bool reusesCode = false; ///< True if the components of `earlier` can be reused.
+  llvm::StringSet<> changedDefinitions; ///< The definitions that are new or call a new function, so cannot be reused.
 
-  llvm::StringSet<> changingOperations; ///< As ir::Ports::changesState() has them.
+  llvm::StringSet<> changingOperations; ///< The operations for which ir::Ports::changesState() is true.
 
   using Entry = Declarations::Entry;
   using Table = llvm::StringMap<Entry>;
 
   // Reanalysis.cpp
-  /// It is called when the declared channels are known, and before any component is checked.
+  /// Decides what can be reused. Runs after the channels are declared, and before any component is checked.
   void prepareReuse(llvm::ArrayRef<const ast::Definition *> definitions);
-  /// Fills in a checked component from the earlier model if it can, apart from its threads.
+  /// Fills in a checked component, except for its threads, from the earlier model. Returns false if it cannot.
   bool reuseCode(ComponentModel &component);
 
   // Sema.cpp
@@ -113,40 +114,41 @@ public:
   const SetPattern *resolve(const ast::LabelSet &set);
   llvm::ArrayRef<const RelabelPattern *> resolve(llvm::ArrayRef<const ast::RelabelClause *> clauses);
   std::optional<HidingPattern> resolve(const std::optional<ast::HidingClause> &hiding);
-  enum class UpperUse { Value, Values }; ///< A number or label, or what a variable ranges over.
+  enum class UpperUse { Value, Values }; ///< Whether a name is used as one value, or as the values of a variable.
   void reportUndefinedUpper(llvm::StringRef name, llvm::SMRange range, UpperUse use);
   bool hasNoVariables() const { return !whyNoVariables.empty(); }
   void reportUndefinedVariable(llvm::StringRef name, llvm::SMRange range);
 
   // ResolveConstants.cpp
   void defineConst(const ast::ConstDefinition &definition);
-  /// The single value that a component would compute. It is null if there is none, and reports nothing.
+  /// Evaluates an expression as a component would. Returns null, without a diagnostic, if it has no single value.
   ir::ExprRef computedAsData(const ast::Expr &e, std::optional<DataType> declared = {});
 
   // TypesInFsp.cpp
-  /// Reports an operator that takes a real, bits or a member of an `enum`, which FSP would compute in another way than
-  /// a component. The first `known` variables in scope have their values in the environment.
+  /// Reports an operator on a real, bits or a member of an `enum`, which FSP would evaluate differently from a
+  /// component. The first `known` variables in scope have their values in the environment.
   bool refusesTypedOperand(const Expression &e, size_t known);
-  /// As above, unless the value turns out to be the same. It also reports that FSP would wrap around what it computes
-  /// from an exact constant. `resolved` is what FSP makes of `e`.
+  /// Like refusesTypedOperand(), but accepts the expression if both evaluations agree. Also reports an FSP computation
+  /// on an exact constant that would wrap around. `resolved` is `e` as an FSP expression.
   bool refusesOtherValue(const ast::Expr &e, const Expression &resolved, size_t known);
-  /// The same for the indices of a label in a component.
+  /// Like refusesOtherValue(), for the indices of a label in a component.
   bool refusesOtherLabel(const ast::LabelElement &label, const LabelPattern &pattern, size_t known);
-  /// The number that a component would compute, where FSP's operators are allowed too. There is none after an error.
+  /// Evaluates a number as a component would, but also allows FSP's operators. Returns nothing after an error.
   std::optional<Rational> exactNumber(const ast::Expr &e);
 
   // ResolveEnums.cpp
   void collectEnum(const ast::SetDefinition &definition);
   void defineEnum(const ast::SetDefinition &definition);
-  /// Whether it is declared with `enum`, so that its members count as integers where those are needed.
+  /// Returns true if the type is declared with `enum`, so that its members convert to integers where needed.
   bool isEnumOfC(DataType type) const;
-  /// As resolve(), but `true`, `false` and the members of sets are values.
+  /// Like resolve(), but `true`, `false` and the members of sets are values.
   const Expression *resolveTyped(const ast::Expr &expr);
-  /// A value of FSP as a constant of a type. If it does not fit, the result is null, and the error names the `holder`.
+  /// Converts an FSP value to a constant of a type. If it does not fit, reports an error about `holder` and returns
+  /// null.
   ir::ExprRef asConstantOf(DataType type, const Value &value, const ast::Identifier &holder);
-  /// The reverse, for a scalar of 32 bits.
+  /// Converts a scalar constant of 32 bits to an FSP value.
   Value valueOfConstant(const ir::Expr &constant);
-  /// Whether a name in an expression means a constant, if no variable has it.
+  /// Returns true if a name in an expression denotes a constant, unless a variable has that name.
   bool mayBeConstant(llvm::StringRef name) const { return llvm::isUpper(name.front()) || constants.contains(name); }
 
   // ResolveThreads.cpp
@@ -155,10 +157,10 @@ public:
   std::optional<DataType> parameterType(const ast::ComponentDefinition &definition, const ast::Formal &parameter);
   /// Compiles the first instance of a component.
   void compileFirst(ComponentChecker &checker, ComponentModel &component);
-  /// Makes the instances of its threads. Returns false after an error.
+  /// Instantiates the threads of a component. Returns false after an error.
   bool instantiateThreads(ComponentModel &parent);
   const ComponentModel *threadInstance(const ir::Thread &thread);
-  /// Reports a component that is checked by itself, and cannot do without arguments.
+  /// Reports a component that is checked in isolation but requires arguments.
   bool checkRunsAlone(const ast::Identifier &name);
 
   // ResolveProcesses.cpp
@@ -169,7 +171,7 @@ public:
   void reportGlobalTarget(const ast::Identifier &target, const ProcessModel &process);
   void resolveTarget(const ast::ReferenceBody &body, const ProcessModel &process, BodyModel &reference);
   const AlternativeModel *resolve(const ast::Alternative &alternative, const ProcessModel &process);
-  /// What the model calls a composite. That is `||P` if the name `P` means another definition.
+  /// Returns the model's name for a composite, which is `||P` if `P` denotes another definition.
   Name compositeName(const ast::CompositeDefinition &definition);
   void defineComposite(const ast::CompositeDefinition &definition);
   const CompositeBodyModel *resolve(const ast::CompositeBody &body);
@@ -181,7 +183,7 @@ public:
 
   // ResolveProperties.cpp
   void defineProgress(const ast::ProgressDefinition &definition);
-  /// Notes what the names of a condition stand for in the present scope, and reports unknown ones.
+  /// Captures what the names of a condition denote in the current scope, and reports unknown ones.
   UnboundConstraint unboundConstraint(const ast::Expr &e, bool allowsOld = false);
   void resolveCondition(const ast::Expr &condition, FormulaPattern &pattern);
   void defineCondition(const FormulaPattern &pattern, Fluent fluent);
@@ -201,7 +203,7 @@ public:
   const ChannelModel *findChannel(LabelId label) const;
   const ChannelModel *findChannel(llvm::StringRef name) const;
   void declareOperation(const ast::FunctionStatement &operation);
-  /// False, with an error, if the label is what a channel or operation does with one of its values.
+  /// Reports an error and returns false if the label is a message of a channel or an operation.
   bool checkNoValue(LabelId label, llvm::SMRange range);
   bool isInLibrary(llvm::SMRange place) const;
   void defineComponent(const ast::ComponentDefinition &definition);
@@ -228,15 +230,15 @@ public:
   // ResolveTypes.cpp
   void defineRecord(const ast::StructDefinition &definition);
   void defineTypedef(const ast::TypedefDefinition &definition);
-  /// The entry of a record or a `typedef`, unless that is a second one of its name.
+  /// Returns the entry of a record or a `typedef`, unless this definition is a duplicate of the name.
   Entry *entryOfType(const ast::Identifier &name);
   DataType resolveMembers(llvm::StringRef name, llvm::ArrayRef<ast::Declaration> declarations, llvm::StringRef owner);
   std::optional<DataType> resolveContainer(const ast::TypeName &type, ExprChecker &checker);
   std::vector<DataType> unionsWith(llvm::StringRef tag) const;
-  /// The range or the enumeration of which an expression is the name, unless a constant has that name too.
+  /// Returns the range or enumeration that an expression names, unless a constant has that name too.
   std::optional<DataType> valuesNamed(const ast::Expr &e) const;
   std::optional<DataType> resolveType(const ast::TypeName &type, ExprChecker &checker);
-  /// Whether a type is the built-in one of this word, or an array of that.
+  /// Returns true if a type is the built-in type called `word`, or an array of it.
   bool isBuiltinType(const ast::TypeName &type, llvm::StringRef word) const {
     return type.name.name == word && !records.contains(word) && !sets.contains(word) && !ranges.contains(word);
   }
@@ -247,26 +249,28 @@ public:
                                   ExprChecker &checker);
   bool checkScalars(uint64_t count, llvm::SMRange where);
   std::optional<DataType> enumerationOf(llvm::StringRef name, const Entry &set) const;
-  /// Those that are visible, sorted by name.
+  /// Returns the visible enumerations that have this member, sorted by name.
   std::vector<DataType> enumerationsWith(llvm::StringRef member) const;
-  /// The member of a set that a name would mean: the label that is its value, or itself if it names nothing.
+  /// Returns the set member that a name would denote: the label that is its value, or the name itself if it is
+  /// undefined.
   std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const;
   bool isInSomeSet(llvm::StringRef name) const;
-  /// The values of a named range, a record or a set of labels.
+  /// Returns the values of a named range, a record or a set of labels.
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
-  /// The value of a constant, parameter or index variable; null with `found` if it is no number.
+  /// Returns the value of a constant, parameter or index variable. If that is not a number, returns null but sets
+  /// `found`.
   ir::ExprRef constantNamed(const ast::Identifier &name, bool &found);
   ir::ExprRef sizeOf(const ast::SetSizeExpr &size);
 
   // UnusedCode.cpp
-  /// Checks what has not been `reached`, and remarks on the mistakes in all code that is never used.
+  /// Checks the code that is not in `reached`, and reports the mistakes in all unused code as remarks.
   void checkUnusedCode(llvm::ArrayRef<const ast::Definition *> definitions);
 
   // SharedVariables.cpp
   void collectShared(const ast::SharedDefinition &definition);
   void defineShared(const ast::SharedDefinition &definition);
   bool checkSharedName(const ast::Identifier &name);
-  /// Whether the name means a shared variable, unless a component or a quantifier has one of its own.
+  /// Returns true if the name denotes a shared variable, unless a component or a quantifier shadows it.
   bool isShared(llvm::StringRef name) const {
     Slot slot;
     return shared->contains(name) && !scope.find(name, slot);
@@ -279,25 +283,26 @@ public:
   void collectQueues(const ast::ChannelDefinition &definition);
   void defineQueues(const ast::ChannelDefinition &definition, DataType queue);
   std::optional<DataType> indexOfQueue(const ast::LabelPart &part);
-  /// A shared variable with an empty queue for each channel that the label declares. It is null after an error.
+  /// Creates a shared variable with an empty queue for each channel that the label declares. Returns null after an
+  /// error.
   ir::VariableRef newQueues(const ast::LabelElement &label, DataType queue);
-  /// Reports a label that takes a shared channel for an action.
+  /// Reports a label that uses a shared channel as an action.
   void refuseQueue(const ast::LabelElement &label);
   void findSharedByUse(const ir::Stmt &statement);
   bool hasPrefixedUser(const ast::Definition &channel) const;
   void checkSharedByUse();
 
   // CheckLooks.cpp
-  /// Whether the name of some channel with a buffer that is not shared begins with this word.
+  /// Returns true if the name of some channel with an unshared buffer begins with this word.
   bool hasUnsharedBuffer(llvm::StringRef name) const;
-  /// The view of those buffers (BufferViews.h). It is null after an error.
+  /// Returns the mirror of those buffers (BufferViews.h), or null after an error.
   ir::VariableRef viewOf(const ast::Identifier &name);
   void refuseLateLooks();
   struct BufferedName {
-    std::vector<const ast::LabelElement *> labels; ///< Those in declarations that begin with the word.
+    std::vector<const ast::LabelElement *> labels; ///< The labels in declarations that begin with the word.
     DataType queue;
     size_t order = 0;
-    ir::VariableRef view; ///< It is made for the first look.
+    ir::VariableRef view; ///< The mirror, created at the first peek.
   };
   llvm::StringMap<BufferedName> bufferedNames;
 
@@ -305,7 +310,7 @@ public:
 
   void defineMacro(const ast::MacroDefinition &definition);
   const Expression *resolveCall(const ast::CallExpr &call);
-  /// The body of the `def` that is called, or null after an error.
+  /// Returns the body of the `def` that is called, or null after an error.
   const Expression *macroOf(const ast::CallExpr &call);
   void defineSpec(const ast::SpecDefinition &definition);
   void checkSpecCondition(const Name &name);
@@ -313,22 +318,22 @@ public:
 
   // Conditions.cpp
   void defineConditions(llvm::ArrayRef<const ast::Definition *> definitions);
-  /// The name of a target or of a condition in a formula. Two have the same name only if they mean the same.
+  /// Returns a name for a target or a condition in a formula. Two get the same name only if they mean the same.
   llvm::StringRef nameByText(llvm::StringRef prefix, llvm::SMRange range, bool isCondition);
   void defineInvariant(const ast::InvariantDefinition &definition);
-  /// Adds the property that stands for the target, and makes it the goal's. Returns false after an error.
+  /// Adds the property for a goal's target, and assigns it to the goal. Returns false after an error.
   bool defineTarget(const ast::GoalDefinition &definition, Goal &goal);
   bool expandTarget(const ast::GoalDefinition &definition, llvm::SetVector<uint32_t> &wanted,
                     std::vector<LabelId> &labels);
   void reportNoTarget(const ast::Identifier &name, llvm::StringRef system);
-  /// Reports the invariants and the fluents in brackets that are used where their variables are not.
+  /// Reports the invariants and bracketed fluents that are used on a system that lacks their variables.
   void checkConditions();
   void checkConditionsOf(const Goal &goal);
   void refuseConditionsIn(const Name &name, llvm::StringRef what);
 
   // ResolveSteps.cpp
   void collectSpelledSteps(llvm::ArrayRef<const ast::Definition *> definitions);
-  /// Whether an expression is `old(…)`, and no definition hides that word.
+  /// Returns true if an expression is `old(…)`, and no definition hides that word.
   bool isOld(const ast::Expr &e) const;
   /// Fills `namedByBounds`.
   void collectBoundNames(llvm::ArrayRef<const ast::Definition *> definitions);
@@ -338,16 +343,16 @@ public:
   bool defineMapping(const ast::GoalDefinition &definition, Goal &goal);
 
   // ResolveContracts.cpp
-  /// Gives the goal its contract and its name. Returns false after an error.
+  /// Sets the goal's contract and name. Returns false after an error.
   bool defineContract(const ast::GoalDefinition &definition, Goal &goal);
   std::vector<ContractModel::Clause> resolveClauses(llvm::ArrayRef<ast::GoalDefinition::Clause> clauses);
   bool isCondition(const ast::GoalDefinition::Clause &clause) const;
   void addConditions(llvm::ArrayRef<ast::GoalDefinition::Clause> clauses, bool areGuarantees, ContractModel &contract);
   void checkFitOfConditions(ContractModel &contract);
-  /// A condition in brackets, which sees the variables of the `owner` if there is one (ConditionChecker.cpp).
+  /// Captures a bracketed condition of a contract, which sees the variables of `owner`, if any (ConditionChecker.cpp).
   UnboundConstraint unboundClause(const ast::Expr &e, const ComponentModel *owner);
-  llvm::StringSet<> invariantsInContracts; ///< They need not fit any system.
-  /// How many parameters a process, component, composite or formula has, and where it is named.
+  llvm::StringSet<> invariantsInContracts; ///< The invariants used in contracts, which need not match any system.
+  /// Returns the number of parameters of a process, component, composite or formula, and the range of its name.
   std::pair<size_t, llvm::SMRange> parametersOf(llvm::StringRef name) const;
   /// Elaborates the components that the definition has with the contract's own arguments.
   void instantiate(const ContractModel &contract);
@@ -355,7 +360,7 @@ public:
   void isolate(std::vector<const ast::Definition *> &definitions);
 
   // Requirements.cpp
-  /// Gives each `check S;` a part for each standalone requirement whose variables S has.
+  /// Adds to each `check S;` a goal for each standalone requirement whose variables S has.
   void addRequirementsToGoals(llvm::ArrayRef<const ast::Definition *> definitions);
 
   // ResolveGoals.cpp
@@ -392,12 +397,12 @@ public:
     std::shared_ptr<const MessageType> message; ///< Null after an error.
   };
   llvm::StringMap<Signature> operations;
-  llvm::DenseMap<LabelId, uint32_t> operationNumbers; ///< Into Model::channels.
+  llvm::DenseMap<LabelId, uint32_t> operationNumbers; ///< Indices into Model::channels.
   std::vector<unsigned> libraryBuffers;
   llvm::StringMap<llvm::SMRange> progressNames, menuNames, specNames, &macroNames = declarations->macroNames;
   using Macro = Declarations::Macro;
   llvm::StringMap<Macro> &macros = declarations->macros;
-  uint64_t callCost = 0; ///< Of the calls in the macro at work.
+  uint64_t callCost = 0; ///< The length of the current macro with its calls so far expanded.
   llvm::StringMap<const ast::ProcessDefinition *> processes;
   llvm::StringMap<const ast::ImportDefinition *> imports;
   llvm::StringMap<const ast::CompositeDefinition *> composites;
@@ -406,27 +411,30 @@ public:
   llvm::StringMap<const ast::InvariantDefinition *> invariants;
   llvm::StringMap<const ast::ComponentDefinition *> componentDefinitions;
   llvm::StringMap<const ast::ProcessDefinition *> observerDefinitions;
-  llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Into Model::channels.
-  llvm::DenseMap<const ast::Definition *, size_t> orders; ///< Of channels, components and observers.
+  llvm::DenseMap<LabelId, uint32_t> channelNumbers; ///< Indices into Model::channels.
+  llvm::DenseMap<const ast::Definition *, size_t> orders; ///< The source order of channels, components and observers.
   llvm::StringMap<bool> compositeHasComponents;
-  llvm::StringMap<const ComponentModel *> threadInstances; ///< An entry is null while its instance is being made.
+  llvm::StringMap<const ComponentModel *> threadInstances; ///< An entry is null while its instance is being built.
   size_t spawnDepth = 0;
   bool readsTypedValue = false;    ///< See resolveTyped().
-  bool readsBitsAsNumbers = false; ///< As in C, constants of bits are numbers in a constant of another type.
-  llvm::DenseSet<const CompositeModel *> seenInside; ///< Flattened with default parameters as parts of others.
+  /// True where, as in C, bits constants count as numbers in a constant of another type.
+  bool readsBitsAsNumbers = false;
+  /// The composites flattened inside others, with default arguments.
+  llvm::DenseSet<const CompositeModel *> seenInside;
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> formulaDeclarations;
-  llvm::DenseMap<const ast::Expr *, size_t> conditionOrders; ///< Of the formulas that they stand in.
+  llvm::DenseMap<const ast::Expr *, size_t> conditionOrders; ///< The source order of each condition's formula.
   llvm::StringMap<std::vector<size_t>> meaningsOfText;       ///< See nameByText().
   llvm::StringSet<> usedOverrides;
   llvm::StringSet<> propertyNames; ///< The processes that are properties.
 
-  size_t order = 0; ///< Of the definition at work.
+  size_t order = 0; ///< The position of the current definition in source order.
   Scope scope;
-  Environment environment;               ///< Values of the scope's variables where they are known (formulas).
-  llvm::StringRef whyNoVariables;        ///< A note, where no variable can be used: in a `set` definition.
-  llvm::StringMap<uint32_t> localGroups; ///< Of the process at work, by name.
-  llvm::EquivalenceClasses<llvm::StringRef> joinedProcesses; ///< Those that an error has proposed to make one.
+  Environment environment; ///< The values of the variables in scope, where known (in formulas).
+  llvm::StringRef whyNoVariables; ///< If set, the note on why no variable can be used here, as in a `set` definition.
+  llvm::StringMap<uint32_t> localGroups; ///< The groups of local processes in the current process, by name.
+  /// The processes that an error message has suggested merging.
+  llvm::EquivalenceClasses<llvm::StringRef> joinedProcesses;
 };
 
 } // namespace tenon

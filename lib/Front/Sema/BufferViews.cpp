@@ -1,4 +1,4 @@
-//===- BufferViews.cpp - The views of the buffers in a system -------------===//
+//===- BufferViews.cpp - The mirrors of the buffers in a system -----------===//
 
 #include "tenon/Front/Sema/BufferViews.h"
 

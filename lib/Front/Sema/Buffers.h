@@ -8,27 +8,27 @@
 
 namespace tenon {
 
-/// The component between two channels of the model, `c` and `c.out`. Its only plain action is `c.clear`. Free places
+/// Builds the buffer component between the channels `c` and `c.out`. Its only plain action is `c.clear`. Unused slots
 /// hold the least value, so that equal contents are one state.
 std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t input, uint32_t output, DataType queue,
                                                  const ast::ChannelDefinition &definition,
                                                  DiagnosticEngine &diagnostics);
 
-/// Where one copy of a view has the contents of a buffer (BufferViews.h).
+/// The place in one copy of a mirror variable that holds the contents of a buffer (BufferViews.h).
 struct ViewPlace {
   ir::VariableRef view;
   unsigned copy = 0;
   std::vector<uint32_t> positions; ///< One for each index of the channel.
 };
 
-/// The same buffer, but each of its steps also stores its contents into these places.
+/// Returns the buffer with each step extended to copy its contents into these places.
 ComponentModel withViews(ComponentModel buffer, llvm::ArrayRef<ViewPlace> places, DiagnosticEngine &diagnostics);
 
-/// Makes the shared variable `root` of a component this copy of a view.
+/// Renames the shared variable `root` of a component to this copy of a mirror.
 void nameView(ComponentModel &component, llvm::StringRef root, const ir::Variable &view, unsigned copy);
 
-/// The steps that look into a buffer behind a statement that `isUse` picks. The buffer is a partner in such a step, so
-/// it may or may not have changed when the step goes on.
+/// Returns the steps that peek into a buffer after a statement that satisfies `isUse`. The buffer takes part in such a
+/// step, so it is undefined whether the peek sees the change.
 std::vector<llvm::SMRange> lateLooksOf(const ComponentModel &component,
                                        llvm::function_ref<bool(const ir::Stmt &)> isUse);
 

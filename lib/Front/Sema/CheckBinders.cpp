@@ -1,7 +1,8 @@
 //===- CheckBinders.cpp - Quantifiers and aggregates ----------------------===//
 //
-// A quantifier is checked once, and becomes a binder. But an index that takes part in names, as in `t[i].x`, or that
-// ranges over labels, gives each instance other declarations and types. Such a quantifier is checked for each value.
+// A quantifier is normally checked once, and becomes a binder. But an index that occurs in names, as in `t[i].x`, or
+// that ranges over labels, gives each instance different declarations and types. Such a quantifier is checked for each
+// value.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
-//===- CheckBraces.cpp - The type that braces take from their place -------===//
+//===- CheckBraces.cpp - Inferring the type of braces from context --------===//
 //
-// Braces take the type that is expected of the whole expression, or else the declared type of the operand beside them.
-// The value of `{}` depends on that type, so it is refused where two types have a claim and give different values.
+// Braces take the type that is expected of the whole expression, or else the declared type of the neighboring operand.
+// The value of `{}` depends on that type, so it is rejected where two candidate types give different values.
 //
 //===----------------------------------------------------------------------===//
 

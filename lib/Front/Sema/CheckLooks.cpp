@@ -1,4 +1,4 @@
-//===- CheckLooks.cpp - The code that looks into unshared buffers ---------===//
+//===- CheckLooks.cpp - Checking code that peeks into unshared buffers ----===//
 
 #include "Buffers.h"
 #include "ComponentChecker.h"

@@ -1,4 +1,4 @@
-//===- CheckNames.cpp - What names and paths mean -------------------------===//
+//===- CheckNames.cpp - Resolving names and paths -------------------------===//
 
 #include "ExprChecker.h"
 #include "OpenAnalysis.h"

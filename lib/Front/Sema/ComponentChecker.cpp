@@ -1,4 +1,4 @@
-//===- ComponentChecker.cpp - One component with its parameters' values ---===//
+//===- ComponentChecker.cpp - Checking one instance of a component --------===//
 
 #include "ComponentChecker.h"
 

@@ -1,4 +1,4 @@
-//===- ComponentChecker.h - One component with its parameters' values -----===//
+//===- ComponentChecker.h - Checking one instance of a component ----------===//
 
 #ifndef TENON_LIB_FRONT_SEMA_COMPONENTCHECKER_H
 #define TENON_LIB_FRONT_SEMA_COMPONENTCHECKER_H
@@ -10,15 +10,14 @@ namespace tenon {
 
 class ComponentChecker final : public UnitChecker {
 public:
-  /// The parameters are in the analyzer's scope, and their values in its environment.
+  /// The parameters must be in the analyzer's scope, and their values in its environment.
   ComponentChecker(Analyzer &analyzer, const ast::ComponentDefinition &definition, ComponentModel &component)
       : UnitChecker(analyzer, analyzer.diagnostics), definition(definition), component(component),
         ownPorts(analyzer, component) {}
 
-  /// Sets ComponentModel::checked, unless there is a mistake.
+  /// Checks the component, and sets ComponentModel::checked unless there is an error.
   void run();
-  /// Runs the passes, which need all definitions to be checked, and completes the component. It is false after an
-  /// error.
+  /// Runs the passes and completes the component. All definitions must have been checked. Returns false after an error.
   bool compile();
 
   const DataSymbol *ownVariable(llvm::StringRef name) const override;
@@ -37,19 +36,19 @@ public:
 private:
   void declareParameters(const ast::FunctionStatement &function) override;
   void noteShared(const ir::VariableRef &variable, const Situation &situation);
-  /// The value of `c.length` or `c.item[i]`, for a buffer that is not shared (CheckLooks.cpp).
+  /// Returns the value of `c.length` or `c.item[i]` for an unshared buffer (CheckLooks.cpp).
   ir::ExprRef lookIntoBuffer(const ast::PathExpr &path, ExprChecker &checker);
-  /// The names of the variables that code can use, without the shared ones (ComponentMistakes.cpp).
+  /// Returns the names of the unshared variables in scope (ComponentMistakes.cpp).
   std::vector<llvm::StringRef> visibleVariables(const ExprChecker &checker) const;
-  /// The mutex, condition variable or thread that a call misspells, as `dor.lock()` does `door`. It is empty if there
-  /// is none (ComponentMistakes.cpp).
+  /// Returns the mutex, condition variable or thread that a call misspells, such as `door` for `dor.lock()`, or an
+  /// empty string (ComponentMistakes.cpp).
   std::string meantObjectOf(const ast::LabelElement &callee, const ExprChecker &checker);
   void declareFunctions();
   bool declareTypedParameters();
-  /// The same, for code that may use a fixed parameter.
+  /// Returns the context, adjusted for code that may use a parameter with a constant argument.
   Situation within(Situation situation) const;
   ir::StmtRef checkBody();
-  /// `isAtBeginning` says that only constants have been declared so far, and is kept up to date.
+  /// Declares a top-level variable. `isAtBeginning` is true while only constants have been declared, and is updated.
   ir::StmtRef declareOwn(const ast::Declaration &declaration, const ast::Declarator &item, bool &isAtBeginning);
   bool offer(const ast::FunctionStatement &operation);
   bool checkFunctions();
@@ -60,13 +59,13 @@ private:
   ComponentPorts ownPorts;
   ir::Unit unit{component.name};
   llvm::StringMap<DataSymbol> variables;
-  std::vector<ir::VariableRef> parameters; ///< It has null for those that are constants.
+  std::vector<ir::VariableRef> parameters; ///< Null for the parameters that are constants.
   bool hasFixedParameter = false;
   llvm::StringMap<const ast::FunctionStatement *> functions;
-  llvm::StringSet<> undeclared; ///< The names that have been reported.
+  llvm::StringSet<> undeclared; ///< The unknown names that have already been reported.
 };
 
-/// The states of the automaton form. There are none after a mistake in an action.
+/// Checks a component that is written as an automaton, and returns its states, or nothing after an error in an action.
 std::optional<std::vector<ir::State>> checkAutomaton(const ast::ComponentDefinition &definition, UnitChecker &unit);
 
 } // namespace tenon

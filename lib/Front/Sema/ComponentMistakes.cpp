@@ -1,4 +1,4 @@
-//===- ComponentMistakes.cpp - Names that a component does not have -------===//
+//===- ComponentMistakes.cpp - Reporting unknown names in a component -----===//
 
 #include "ComponentChecker.h"
 

@@ -9,23 +9,23 @@
 
 namespace tenon {
 
-/// Knows what labels mean in a model, and collects those that the passes find in one component.
+/// Resolves labels against the model, and collects those that the passes find in one component.
 class ComponentPorts final : public ir::Ports {
 public:
   ComponentPorts(Analyzer &analyzer, ComponentModel &component) : analyzer(analyzer), component(component) {}
 
-  /// These return false after an error. The labels of a name with data in it are checked when the passes know them.
+  /// These return false after an error. The labels of a name with data in it are checked once the passes know them.
   bool checkAction(const ir::Name &name);
   bool checkAction(LabelId label, llvm::SMRange range);
-  /// Gives a name its signature and its site.
+  /// Sets the signature and the call site of a name.
   bool addCall(ir::Name &name, llvm::StringRef operation);
   std::optional<uint32_t> operationChannel(LabelId label, llvm::SMRange range);
-  /// The channels that a name may mean.
+  /// Returns the channels that a name may denote.
   llvm::SmallVector<const ChannelModel *, 1> findChannels(const ir::Name &name) const;
   void reportNoChannel(const ir::Name &name, bool isVariable) const;
   /// Adds the labels of `+ {…}`, where the name of a channel counts as both of its ends.
   void extendAlphabet(const ast::LabelSet &extension);
-  /// Sorts what has been collected.
+  /// Sorts the collected labels.
   void finish();
 
   bool action(LabelId label, const ir::Name &name) override;
@@ -44,10 +44,10 @@ private:
     bool isUsed = false;
   };
 
-  /// The channel that one of the labels of a name means.
+  /// Returns the channel that one of the labels of a name denotes.
   const ChannelModel *channelMeant(LabelId label, const ir::Name &name) const;
-  /// What a channel's label has where each part of a name begins, if the name may mean that channel. The
-  /// `label` is that of the channel, or of its clearing.
+  /// If the name may denote the channel, returns the element of `label` at the start of each part of the name. `label`
+  /// is the channel's label, or that of its `clear` action.
   std::optional<PathBuffer> indicesIn(const ChannelModel &channel, LabelId label, const ir::Name &name) const;
   void refuseIfOfChannel(LabelPath action, llvm::SMRange range);
 

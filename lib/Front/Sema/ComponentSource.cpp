@@ -1,4 +1,4 @@
-//===- ComponentSource.cpp - How components are written -------------------===//
+//===- ComponentSource.cpp - Queries on a component's source --------------===//
 
 #include "tenon/Front/Sema/ComponentSource.h"
 

@@ -1,4 +1,4 @@
-//===- ComponentSummary.cpp - What the rest of Tenon asks about a component -===//
+//===- ComponentSummary.cpp - Summarizing a compiled component ------------===//
 
 #include "ComponentSummary.h"
 

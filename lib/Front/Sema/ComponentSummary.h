@@ -1,4 +1,4 @@
-//===- ComponentSummary.h - What the rest of Tenon asks about a component -===//
+//===- ComponentSummary.h - Summarizing a compiled component --------------===//
 
 #ifndef TENON_LIB_FRONT_SEMA_COMPONENTSUMMARY_H
 #define TENON_LIB_FRONT_SEMA_COMPONENTSUMMARY_H
@@ -8,10 +8,10 @@
 
 namespace tenon {
 
-/// Gives a component its code after all passes, and the columns of that.
+/// Stores the fully lowered code, and its columns, in a component.
 void adoptCode(ComponentModel &component, ir::Unit unit);
 
-/// Reads the members of ComponentModel off its code that tell of marks, operations and shared variables.
+/// Computes the members of ComponentModel that describe the marks, operations and shared variables in its code.
 void summarize(ComponentModel &component, Model &model);
 
 } // namespace tenon

@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// A condition with what its names mean, except for those of components, which depend on the system.
+/// A condition with the scope needed to resolve its names, except for names of components, which depend on the system.
 struct UnboundConstraint {
   const ast::Expr *expression = nullptr;
   std::shared_ptr<Declarations> declarations;
@@ -19,31 +19,32 @@ struct UnboundConstraint {
   Scope scope;
   Environment environment;
   bool allowsOld = false;
-  bool isClause = false; ///< It stands in the brackets of a contract.
-  bool hasOwner = false; ///< It sees the variables of the first leaf by their own names.
+  bool isClause = false; ///< True if it is a bracketed clause of a contract.
+  bool hasOwner = false; ///< True if it can name the variables of the first leaf without qualification.
   std::vector<ast::Identifier> sharedUses = {};
-  bool isBound = false;    ///< It is tested before the ranges are, so its variables may be outside of them.
-  bool namesPeers = false; ///< It is a clause that needs the other parts of a system (ContractScope.h).
+  /// True for a `bound`, which is tested before ranges are, so its variables may be out of range.
+  bool isBound = false;
+  bool namesPeers = false; ///< True for a clause that names other parts of a system (ContractScope.h).
 };
 
 struct CheckedCondition {
-  ir::ExprRef value;                       ///< It is null after an error.
-  std::vector<ast::Identifier> sharedUses; ///< The shared variables that it names, with those of its callees.
+  ir::ExprRef value; ///< Null after an error.
+  std::vector<ast::Identifier> sharedUses; ///< The shared variables that it or its callees name.
 };
 
-/// `what` names it in a message.
+/// Resolves and type-checks a condition against a system. `what` names the condition in messages.
 CheckedCondition checkCondition(const UnboundConstraint &condition, const SystemModel &system,
                                 DiagnosticEngine &diagnostics, llvm::StringRef what = "a condition");
 
-/// The same for a value of any type, or of the one that is `wanted`.
+/// Like checkCondition(), for a value of any type, or of the `wanted` type.
 CheckedCondition checkValue(const UnboundConstraint &value, const SystemModel &system, DiagnosticEngine &diagnostics,
                             std::optional<DataType> wanted, llvm::StringRef what);
-/// Whether the system has the variables of a condition. If not, it reports why.
+/// Returns true if the system has the variables of a condition. Otherwise reports what is missing.
 bool fitsSystem(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics);
-/// Runs the passes. The argument may be null, and the result is null after an error.
+/// Runs the passes on a condition, which may be null. Returns null after an error.
 ir::ExprRef compileCondition(const ir::ExprRef &checked, DiagnosticEngine &diagnostics);
 
-/// Whether the paths to the variables of a leaf begin with this name.
+/// Returns true if the paths to the variables of a leaf begin with this name.
 bool isRootOf(const SystemLeaf &leaf, llvm::StringRef name);
 
 } // namespace tenon

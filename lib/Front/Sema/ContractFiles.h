@@ -11,8 +11,9 @@
 
 namespace tenon {
 
-/// Included files come first. But one that has only contracts and their properties is about the model that includes it,
-/// so this moves it to the end if it names a constant, an enumerator or a tag of a later file.
+/// Moves the definitions of an included contract file to the end, if it names a constant, an enumerator or a tag of a
+/// later file. Included files normally come first, but one with only contracts and their properties is about the model
+/// that includes it.
 void deferContractFiles(std::vector<const ast::Definition *> &definitions, const llvm::SourceMgr &sources);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- ContractScope.cpp - What a contract sees ---------------------------===//
+//===- ContractScope.cpp - The variables that a contract sees -------------===//
 
 #include "tenon/Front/Sema/ContractScope.h"
 

@@ -1,4 +1,4 @@
-//===- DataSyntax.cpp - What an AST tells about data ----------------------===//
+//===- DataSyntax.cpp - Recognizing data in the syntax tree ---------------===//
 
 #include "DataSyntax.h"
 

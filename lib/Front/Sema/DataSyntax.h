@@ -1,4 +1,4 @@
-//===- DataSyntax.h - What an AST tells about data, before any name is known ===//
+//===- DataSyntax.h - Recognizing data in the syntax tree -----------------===//
 
 #ifndef TENON_LIB_FRONT_SEMA_DATASYNTAX_H
 #define TENON_LIB_FRONT_SEMA_DATASYNTAX_H
@@ -10,15 +10,16 @@
 
 namespace tenon {
 
-/// Whether the outermost part of an expression is one that FSP's own expressions do not have.
+/// Returns true if the outermost operator of an expression does not exist in plain FSP.
 bool isDataOnly(const ast::Expr &e);
 
-/// Whether something that has to be known during compilation depends on data, which is then reported. `what` names it.
+/// Reports an error and returns true if an expression that must be a compile-time value depends on data. `what` names
+/// it.
 bool refuseDataIn(const ast::Expr &e, llvm::function_ref<bool(const ast::Expr &)> isData, llvm::StringRef what,
                   llvm::StringRef note, DiagnosticEngine &diagnostics);
 
-/// Whether a process has constraints (with qualified names or shared variables) or marked states, which FSP's own do
-/// not have.
+/// Returns true if a process has constraints (with qualified names or shared variables) or marked states, which plain
+/// FSP does not have.
 bool hasData(const ast::ProcessDefinition &process, llvm::function_ref<bool(llvm::StringRef)> isShared);
 
 } // namespace tenon

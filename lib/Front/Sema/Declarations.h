@@ -16,40 +16,40 @@ namespace tenon {
 
 class OpenAnalysis;
 
-/// The names that expressions can use. They outlast the analysis, because a condition is checked again for each system.
+/// The names that expressions can use. They outlive the analysis, because a condition is checked again for each system.
 struct Declarations {
-  /// A constant, range, set or record. It is visible to definitions of a higher order only.
+  /// A constant, range, set or record. It is visible only to later definitions, which have a higher `order`.
   struct Entry {
     llvm::SMRange range;
     size_t order = 0;
     bool valid = false;   ///< Evaluated without problems.
-    bool isExact = false; ///< It is a constant with a type or a `#define`, whose numbers do not wrap around.
+    bool isExact = false; ///< True for a typed constant or a `#define`, whose numbers do not wrap around.
     Value constant;
     int32_t low = 0, high = 0;
-    llvm::ArrayRef<LabelId> labels; ///< Of a set, or of a range with gaps.
-    DataType type;                  ///< Of a record, a `typedef`, a constant, or a range that is not empty.
-    /// What components see of a constant, unless that is the same int. Where FSP has no such number, `constant` is a
-    /// label with its text.
+    llvm::ArrayRef<LabelId> labels; ///< The members of a set, or of a range with gaps.
+    DataType type; ///< The type of a record, a `typedef`, a constant, or a nonempty range.
+    /// A constant's value as components see it, unless that is the same int. If FSP cannot represent the number,
+    /// `constant` is a label with its text.
     ir::ExprRef typed;
   };
   struct Macro {
     const Expression *body;
     size_t formals;
     Slot slots;
-    uint64_t cost; ///< The length of its text with all calls written out.
+    uint64_t cost; ///< The length of its text with all calls expanded.
   };
 
   /// A `typedef` is among the records. One that names a range or an enumeration is also among the ranges or the sets.
   llvm::StringMap<Entry> constants, ranges, sets, records;
   llvm::StringSet<> typedefNames;
-  llvm::StringMap<const ast::FunctionStatement *> functions; ///< Those outside of components.
+  llvm::StringMap<const ast::FunctionStatement *> functions; ///< The functions outside of components.
   llvm::DenseMap<const ast::FunctionStatement *, size_t> functionOrders;
   SharedDeclarations shared;
-  /// The names in the conditions of `bound`, and in the functions that these call. No other variable is stretched.
+  /// The names in `bound` conditions and their callees. No other variable may leave its range (Passes/Stretching.h).
   llvm::StringSet<> namedByBounds;
   llvm::StringMap<llvm::SMRange> macroNames;
-  llvm::StringMap<Macro> macros; ///< Those defined so far.
-  OpenAnalysis *open = nullptr;  ///< It is set while a constant stays a symbol.
+  llvm::StringMap<Macro> macros; ///< The macros defined so far.
+  OpenAnalysis *open = nullptr; ///< Set during an analysis with a symbolic N.
 };
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- Effects.cpp - What written code reads, writes and waits for --------===//
+//===- Effects.cpp - The effects of source code ---------------------------===//
 
 #include "tenon/Front/Sema/Effects.h"
 

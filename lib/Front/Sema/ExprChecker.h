@@ -10,19 +10,19 @@
 
 namespace tenon {
 
-/// The values of an index: those of a domain of the IR, or else those that a set of labels lists.
+/// The values of an index: an IR domain, or else the members of a set of labels.
 struct IndexDomain {
   ir::ExprRef domain;
   std::vector<DataSymbol> listed = {};
   ir::Values::Form form = ir::Values::Form::Members;
 };
 
-/// Checks the expressions of one body, and has the names that this declares.
+/// Checks the expressions of one body, and holds the names that the body declares.
 class ExprChecker {
 public:
   using Expected = std::optional<DataType>;
 
-  /// A scope, at whose end the names and the situation are again as they were.
+  /// A lexical scope, whose destructor restores `symbols` and `situation`.
   class Region {
   public:
     explicit Region(ExprChecker &owner)
@@ -44,88 +44,88 @@ public:
   ExprChecker(UnitChecker &unit, Situation situation) : unit(unit), situation(std::move(situation)) {}
 
   // CheckExpressions.cpp
-  /// Members of sets and lists in braces may have no type by themselves, and take the one that is `expected`.
+  /// Checks an expression. Set members and braces may have no type of their own, and then take the `expected` one.
   ir::ExprRef check(const ast::Expr &e, Expected expected = {});
-  /// `what` names the place in a message: "the condition of 'while'", or "variable 'x'".
+  /// Checks a condition. `what` names the place in messages: "the condition of 'while'", or "variable 'x'".
   ir::ExprRef condition(const ast::Expr &e, const llvm::Twine &what);
   ir::ExprRef checkAs(const ast::Expr &e, DataType wanted, const llvm::Twine &what);
-  /// As checkAs(), but one value can stand for all elements of an array.
+  /// Like checkAs(), but one value can initialize all elements of an array.
   ir::ExprRef initializer(const ast::Expr &e, DataType wanted, llvm::StringRef name);
-  /// The constant of an initializer, if it fits. `otherwise` tells what to do with one that is not constant.
+  /// Returns the constant value of an initializer, if it fits. `otherwise` is the advice for one that is not constant.
   ir::ConstantRef initialValue(const ir::ExprRef &value, DataType type, const ast::Declarator &item,
                                const llvm::Twine &otherwise);
   std::optional<llvm::DynamicAPInt> constant(const ast::Expr &e, const llvm::Twine &what);
-  /// A constant that a range does not have is legal, and hardly meant.
+  /// Warns about a constant outside a range, which is legal but probably unintended.
   void warnOutside(const ir::ExprRef &value, DataType type);
   OperatorChecker operators() const;
-  /// Checks code that has no effect on the model, and so must not make it invalid. Its mistakes become remarks.
+  /// Checks code that has no effect on the model, and so must not make it invalid. Its errors become remarks.
   void checkUnused(llvm::function_ref<void()> run);
-  /// Checks code on trial, and returns what that would have reported.
+  /// Checks code tentatively, and returns the diagnostics instead of reporting them.
   std::vector<Diagnostic> attempt(llvm::function_ref<void()> run);
 
   // CheckBraces.cpp
-  /// The type that an operand is expected to have. `value` is that of its `neighbor`, and `outer` is what is expected
-  /// of both. If that does not settle what a `{}` in the operand is, this reports an error.
+  /// Returns the expected type of an operand, given the `value` of its `neighbor` and the `outer` type expected of
+  /// both. Reports an error if that leaves a `{}` in the operand ambiguous.
   Expected typeBeside(const ast::Expr &operand, const ast::Expr &neighbor, const ir::ExprRef &value,
                       Expected outer = {});
   /// Reports a `{}` in an expression whose value depends on which of two types is expected.
   bool refusesEmpty(const ast::Expr &e, Expected one, Expected other);
 
   // CheckNames.cpp
-  /// Returns false after an error.
+  /// Declares a name in the current scope. Returns false after an error.
   bool declare(const DataSymbol &symbol);
   bool checkNewName(const ast::Identifier &name, const DataSymbol *earlier);
   const DataSymbol *find(llvm::StringRef name) const;
-  /// Reports the name of a `typedef` if a variable of that name could be meant as well. That is a constant where the
-  /// name `isSize` of an array, and a set or a list elsewhere.
+  /// Reports the name of a `typedef` if a variable of that name could be meant as well: a constant if the name is the
+  /// size of an array (`isSize`), and otherwise a set or a list.
   bool refusesNamesake(const ast::Identifier &name, bool isSize);
-  /// The declaration, if the name means a shared variable here.
+  /// Returns the declaration, if the name denotes a shared variable here.
   const SharedDeclaration *findShared(llvm::StringRef name) const;
   bool isMutex(llvm::StringRef name) const;
   bool isCond(llvm::StringRef name) const { return variableNamed(name) && variableNamed(name)->isCond; }
   bool isQueue(llvm::StringRef name) const { return findShared(name) && findShared(name)->channel; }
   /// Reports a use of a mutex that neither takes nor releases it.
   void refuseMutex(llvm::StringRef name, llvm::SMRange range, llvm::StringRef problem);
-  /// Goes from a value to its part. `root` is how the whole is written, and `range` is that of the result.
+  /// Applies indices and members to a value. `root` is the source text of the value, and `range` that of the result.
   ir::ExprRef follow(ir::ExprRef whole, llvm::ArrayRef<ast::PathStep> steps, llvm::StringRef root, llvm::SMRange range,
                      llvm::ArrayRef<DataType> indexTypes = {});
   ir::ExprRef follow(const ir::ExprRef &whole, const ast::LabelElement &label);
-  /// What a statement changes. It is meant for values of the type `wanted`.
+  /// Checks the target of a statement, which is to hold values of the type `wanted`.
   ir::ExprRef place(const ast::LabelElement &label, Expected wanted = {});
-  /// The label that an index stands for, if it is no number.
+  /// Returns the label that an index denotes, if it is not a number.
   std::optional<llvm::StringRef> labelOf(const ast::Expr &index) const;
-  /// Whether the outermost part of an expression is a variable, or what only data has.
+  /// Returns true if an expression is a variable, or has an outermost operator that plain FSP lacks.
   bool isData(const ast::Expr &e) const;
   bool isDataIndex(const ast::LabelPart &part) const;
 
   // CheckBinders.cpp
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
-  /// The tag and the filter of the index that was declared last, or null. Returns false after an error.
+  /// Sets `filter` to the tag test and filter of the last declared index, or null. Returns false after an error.
   bool checkFilter(const ast::IndexSpec &index, ir::ExprRef &filter);
 
   // CheckReferences.cpp
-  /// The variable that a name means, or of which it is a reference to a part. It may be null.
+  /// Returns the variable that a name denotes, or into which it is a reference. May return null.
   const ir::Variable *variableNamed(llvm::StringRef name) const;
-  /// What a name means, even if that is a mutex or a condition variable.
+  /// Returns what a name denotes, even if that is a mutex or a condition variable.
   ir::ExprRef wholeNamed(const ast::Identifier &name);
-  /// A mutex and a condition variable are passed by reference even without `&`.
+  /// Returns true for a reference parameter. A mutex or a condition variable is one even without `&`.
   bool isReference(const ast::Formal &formal) const;
-  /// The symbol of such a parameter. Without a call, `argument` is null.
+  /// Returns the symbol of a reference parameter. `argument` is null if the function is checked without a call.
   DataSymbol referenceFor(const ast::Formal &formal, ir::ExprRef argument);
-  /// The place that an argument by reference names.
+  /// Returns the place that a reference argument names.
   ir::ExprRef lend(const ast::Expr &argument, bool isChanged);
-  /// The same place with the position of each `last` as an index, so that it stays where it is when its list changes.
+  /// Replaces each `last` in a place by its current index, so that the place stays the same when its list changes.
   ir::ExprRef withLastAsIndex(const ir::ExprRef &place) const;
-  /// Reports a change of something that is no variable, or that a condition must leave alone.
+  /// Reports an error and returns false if the name is not a variable, or is one that a condition must not change.
   bool allowsChange(const ast::Identifier &name);
 
-  /// A bool and a member of an `enum` as an integer. Other values stay as they are.
+  /// Converts a bool or a member of an `enum` to an integer. Other values are unchanged.
   ir::ExprRef promoted(const ir::ExprRef &e) const;
-  /// An integer as the condition that it is not zero. Other values stay as they are.
+  /// Converts an integer to the condition that it is not zero. Other values are unchanged.
   ir::ExprRef asTruth(const ir::ExprRef &e) const;
 
   // CheckCalls.cpp
-  /// The name that these parts spell, without the prefix of the call around it.
+  /// Returns the name that a label spells, without the prefix of the enclosing call.
   std::shared_ptr<ir::Name> nameOf(const ast::LabelElement &label);
   std::shared_ptr<ir::Name> withPrefix(const ir::NameRef &name) const;
   ir::ExprRef call(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
@@ -135,7 +135,7 @@ public:
   Analyzer &analyzer = unit.analyzer;
   DiagnosticEngine &diagnostics = unit.diagnostics;
   Situation situation;
-  std::vector<DataSymbol> symbols; ///< The innermost is last.
+  std::vector<DataSymbol> symbols; ///< The names in scope, innermost last.
 
 private:
   // CheckExpressions.cpp
@@ -162,7 +162,7 @@ private:
   bool refusesEmptyBeside(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value);
 
   // CheckNames.cpp
-  /// As find(), but an index of the automaton form hides a variable of the component.
+  /// Like find(), but an index of the automaton form shadows a variable of the component.
   const DataSymbol *findValue(llvm::StringRef name) const;
   ir::ExprRef named(const ast::NameExpr &e, Expected expected);
   ir::ExprRef member(llvm::StringRef name, llvm::SMRange range, Expected expected);
@@ -214,11 +214,11 @@ private:
   ir::ExprRef extremeOfTwo(const ast::CallExpr &e);
   std::optional<ir::ExprRef> builtinValue(const ast::NameExpr &e, Expected expected);
 
-  /// While refusesEmpty() is at work, each `{}` leaves the text of its value here.
+  /// While refusesEmpty() runs, each `{}` records the text of its value here.
   std::map<const ast::Expr *, std::string> *emptyValues = nullptr;
   size_t regionStart = 0;
-  size_t shortLists = 0; ///< How many it has checked so far.
-  size_t instances = 0;  ///< Of the outermost quantifier at work, as far as they are checked one by one.
+  size_t shortLists = 0; ///< The number of array initializers so far that omit their last elements.
+  size_t instances = 0; ///< The instances of the current outermost quantifier that were checked one by one.
 };
 
 inline ExprChecker::Expected unlessOption(ExprChecker::Expected type) {
@@ -230,16 +230,16 @@ inline const ast::Expr &withinParentheses(const ast::Expr &e) {
   return paren ? withinParentheses(*paren->inner) : e;
 }
 
-/// Whether a part of a label is one value in brackets.
+/// Returns true if a part of a label is one value in brackets.
 inline bool isSingleIndex(const ast::LabelPart &part) {
   return part.kind == ast::LabelPart::Kind::Index && part.index.kind == ast::IndexSpec::Kind::Expression &&
          !part.index.variable;
 }
 
-/// Whether the values of an index are those of a named range or a set of labels.
+/// Returns true if an index ranges over a named range or a set of labels.
 bool hasNamedDomain(const ast::IndexSpec &index);
 
-/// A call as it is written.
+/// The syntax of a call.
 struct WrittenCall {
   const ast::LabelElement &callee;
   llvm::ArrayRef<const ast::Expr *> arguments;
@@ -251,16 +251,16 @@ struct WrittenCall {
 /// Checks the call if it is built in (CheckBuiltins.cpp).
 std::optional<ir::ExprRef> checkBuiltin(const WrittenCall &call, ExprChecker &values);
 
-/// A call of the `def` with this body.
+/// Expands a call of the `def` with this body.
 ir::ExprRef expandMacro(const Expression &body, llvm::ArrayRef<ir::ExprRef> arguments, DiagnosticEngine &diagnostics);
 
-/// Braces whose numbers may lie outside of their range, as a set or list of any integers. It is null for other values.
+/// Retypes braces whose numbers may be out of range as a set or list of `int`. Returns null for other values.
 ir::ExprRef withAnyIntegers(const ast::Expr &written, const ir::ExprRef &value, const Analyzer &analyzer);
 
-/// The members of a set that fit into a type of flags, as a value of that type.
+/// Returns the members of a set that fit into a set type of flags, as a value of that type.
 ir::ExprRef fittingMembersOf(const ir::ExprRef &set, DataType flags);
 
-/// Whether constants keep a condition from having any other outcome, even if it reads variables.
+/// Returns true if constants force a condition to have this outcome, even though it may read variables.
 bool alwaysGives(bool outcome, const ir::ExprRef &condition);
 
 inline llvm::StringRef writtenText(llvm::SMRange range) {

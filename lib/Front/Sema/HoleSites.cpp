@@ -1,7 +1,7 @@
 //===- HoleSites.cpp - What a `??` stands for -----------------------------===//
 //
-// The parser reads a hole as a name. Its place gives it a role, and perhaps a type. The checkers then take it for an
-// unknown value, and note the type that they expect.
+// The parser reads a hole as a name. Its context gives it a role, and perhaps a type. The checkers then treat it as an
+// unknown value, and record the type that they expect.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- InitialValues.cpp - The arbitrary values with which variables start -===//
+//===- InitialValues.cpp - Restricting arbitrary initial values -----------===//
 
 #include "InitialValues.h"
 

@@ -1,4 +1,4 @@
-//===- InitialValues.h - The arbitrary values with which variables start --===//
+//===- InitialValues.h - Restricting arbitrary initial values -------------===//
 
 #ifndef TENON_LIB_FRONT_SEMA_INITIALVALUES_H
 #define TENON_LIB_FRONT_SEMA_INITIALVALUES_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Engines let each column without an initial value start with any number. This gives the system a restriction for
-/// each variable of which only some such rows are arbitrary values, because its type has variants or gaps.
+/// Adds a restriction for each uninitialized variable whose type has variants or gaps. Engines let each uninitialized
+/// column start with any number, but for such a type only some combinations are valid arbitrary values.
 void restrictInitialValues(SystemModel &system, DiagnosticEngine &diagnostics);
 
 } // namespace tenon

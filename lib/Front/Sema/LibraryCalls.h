@@ -14,24 +14,24 @@ namespace tenon {
 class Analyzer;
 class DiagnosticEngine;
 
-/// Takes those primitives and their functions out of the library whose names another definition has.
+/// Removes from the library the primitives, and their functions, whose names another definition uses.
 void hideLibraryNames(std::deque<ast::SourceFile> &files);
 
-/// Whether a function of the library takes a primitive first, or makes one.
+/// Returns true if a library function takes a primitive as its first argument, or creates one.
 bool isOfPrimitive(const ast::FunctionStatement &function, const Analyzer &analyzer);
 
 /// Checks the places that a thread passes by reference to such a function.
 bool checkLentPlaces(const ast::FunctionStatement &function, llvm::ArrayRef<ir::ExprRef> places,
                      DiagnosticEngine &diagnostics);
 
-/// Checks that a value which is assigned is no copy of a primitive. In Go or Java, both names would then mean one.
+/// Checks that an assigned value does not copy a primitive. In Go or Java, both names would refer to the same object.
 bool checkCopiesNoPrimitive(const ir::Expr &value, DiagnosticEngine &diagnostics);
 
-/// Lets those diagnostics from the number `mark` on that point into the library point at the call instead.
+/// Redirects the diagnostics from number `mark` on that point into the library, so that they point at the call.
 void moveDiagnosticsToCall(size_t mark, llvm::SMRange call, const Analyzer &analyzer, DiagnosticEngine &diagnostics);
 
-/// Returns the code of such a function as if all of it were written at `call`, where traces and messages then show it.
-/// Its ast::PollFlag gets the value `isPoll`.
+/// Returns the code of a library function with all source ranges replaced by `call`, so that traces and messages show
+/// the call. Its ast::PollFlag gets the value `isPoll`.
 ir::FunctionRef shownAtCall(const ir::Function &function, llvm::SMRange call, bool isPoll, const Analyzer &analyzer);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- MeaningRecorder.cpp - What the checkers publish --------------------===//
+//===- MeaningRecorder.cpp - Recording the checkers' results in Meanings --===//
 
 #include "MeaningRecorder.h"
 

@@ -1,4 +1,4 @@
-//===- MeaningRecorder.h - What the checkers publish ----------------------===//
+//===- MeaningRecorder.h - Recording the checkers' results in Meanings ----===//
 
 #ifndef TENON_LIB_FRONT_SEMA_MEANINGRECORDER_H
 #define TENON_LIB_FRONT_SEMA_MEANINGRECORDER_H
@@ -10,19 +10,19 @@ namespace tenon {
 
 class Analyzer;
 
-/// Writes what the checkers find into the Meanings, and does nothing if nobody has asked for these. Code may be checked
-/// several times, and keeps its first type. The functions hand on the result that they are given, which may be null.
+/// Writes the checkers' results into the Meanings, and does nothing if that is null. Code may be checked several times,
+/// and keeps its first type. The functions return the result that they are given, which may be null.
 class MeaningRecorder {
 public:
   explicit MeaningRecorder(Meanings *meanings) : meanings(meanings) {}
 
   ir::ExprRef expression(const ast::Expr &e, ir::ExprRef value) const;
-  /// Notes what is expected of a hole, and returns an unknown value of that type.
+  /// Records the expected type of a hole, and returns an unknown value of that type.
   ir::ExprRef hole(const ast::Expr &e, std::optional<DataType> expected) const;
   std::optional<DataType> type(const ast::TypeName &written, std::optional<DataType> found) const;
   std::optional<DataType> declaration(llvm::SMRange name, std::optional<DataType> found) const;
   void domain(const ast::IndexSpec &index, const ir::ExprRef &values) const;
-  /// `declared` is the place of the name in its declaration.
+  /// Records a use of a name. `declared` is the range of the name in its declaration.
   void use(llvm::SMRange name, llvm::SMRange declared) const;
   void member(const ast::Identifier &name, DataType record) const;
   void channel(const ast::LabelElement &label, llvm::SMRange declared) const;

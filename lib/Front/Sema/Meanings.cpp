@@ -1,4 +1,4 @@
-//===- Meanings.cpp - What names and expressions mean ---------------------===//
+//===- Meanings.cpp - Resolved names and types for tools ------------------===//
 
 #include "tenon/Front/Sema/Meanings.h"
 

@@ -1,7 +1,7 @@
 //===- Misreadings.h - Text that does not mean what it seems to -----------===//
 //
-// If a model means something other than its author thinks, a verdict says nothing about the faults of what was meant.
-// These functions refuse such text, unless a comment allows it. They expect definitions that are free of other errors.
+// If a model means something other than its author thinks, a verdict says nothing about the intended design. These
+// functions reject such text, unless a comment allows it. They expect definitions that are free of other errors.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +15,9 @@ namespace tenon {
 
 class Analyzer;
 
-/// A `#define` is a constant or a function, while C puts its text in place. This refuses the first use of each at which
-/// the operators of that text would group differently, or an argument would take other steps (MacroText.cpp).
+/// Rejects the first use of each `#define` that C's textual substitution would treat differently: its operators would
+/// group differently, or an argument would take other steps. Here a `#define` is a constant or a function
+/// (MacroText.cpp).
 void refuseMacroText(llvm::ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics);
 
 /// Refuses a `select` that has several statements, and no `or` between them (SingleBranches.cpp).
@@ -28,8 +29,8 @@ void refuseCopiedArrays(llvm::ArrayRef<const ast::Definition *> definitions, Dia
 /// Refuses the overflows of FSP's arithmetic on which a component or a condition depends (WrappedNumbers.cpp).
 void refuseWrappedNumbers(llvm::ArrayRef<const ast::Definition *> definitions, Analyzer &analyzer);
 
-/// The parser only warns of text that it loses or may misread, because the formatter and LTSA accept it. This turns
-/// those warnings into refusals, and refuses a comment that runs into the next one (LostText.cpp).
+/// Turns the parser's warnings about lost or possibly misread text into errors, and rejects a comment that runs into
+/// the next one. The parser only warns, because the formatter and LTSA accept such text (LostText.cpp).
 void refuseLostText(llvm::ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, DiagnosticEngine &diagnostics);
 
 } // namespace tenon

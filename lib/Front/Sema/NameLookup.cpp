@@ -1,7 +1,7 @@
-//===- NameLookup.cpp - The declaration that a name has by its place ------===//
+//===- NameLookup.cpp - Finding the declaration of a name -----------------===//
 //
-// A name also gets its declaration where it cannot be used, as in front of its definition, so that the editor can
-// follow it in a text with errors.
+// A name is resolved even where it cannot be used, such as before its definition, so that the editor can follow it in a
+// text with errors.
 //
 // Most kinds of definition have their own name space, and the place decides which is tried first:
 // - an index, `a[N]`: variable, set, range, parameter, constant

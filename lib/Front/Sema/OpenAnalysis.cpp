@@ -1,4 +1,4 @@
-//===- OpenAnalysis.cpp - The analysis of one system with an open constant -===//
+//===- OpenAnalysis.cpp - Analyzing one system with a symbolic N ----------===//
 
 #include "OpenAnalysis.h"
 

@@ -1,7 +1,7 @@
-//===- OpenAnalysis.h - The analysis of one system with an open constant --===//
+//===- OpenAnalysis.h - Analyzing one system with a symbolic N ------------===//
 //
-// It drives an Analyzer over the definitions that the system needs, and the checkers call it where a symbol can stand.
-// Everywhere else, a name that depends on the constant has no value, so that its use is an error.
+// This class runs an Analyzer over the definitions that the system needs, and the checkers call it wherever a symbol
+// may occur. Everywhere else, a name that depends on N has no value, so using it is an error.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,21 +15,21 @@
 
 namespace tenon {
 
-/// The definitions that the roots name, directly or not, with the roots and in their order (OpenSlice.cpp).
+/// Returns the roots and the definitions that they name, transitively, in source order (OpenSlice.cpp).
 std::vector<const ast::Definition *> neededDefinitions(llvm::ArrayRef<const ast::Definition *> all,
                                                        llvm::function_ref<bool(const ast::Definition &)> isRoot);
 
-/// The place of a step that may send or receive more than once. It is invalid if there is none (OpenBuffers.cpp).
+/// Returns the range of a step that may send or receive more than once, or an invalid range (OpenBuffers.cpp).
 llvm::SMRange stepWithSeveralMessages(llvm::ArrayRef<const ast::Definition *> all);
 
-/// A component while it is checked and compiled for one leaf.
+/// The state of a component while it is checked and compiled for one leaf.
 struct OpenInstance {
   std::optional<MemberIndex> member = {};
   const ir::SpawnSite *site = nullptr;
-  ir::ExprRef position = {}; ///< Among the threads of its site.
+  ir::ExprRef position = {}; ///< Its position among the threads of its site.
   ir::OpenUnit unit = {};
-  std::vector<ir::StmtRef> initial = {}, restart = {}; ///< They store the initial values that are no constants.
-  bool hasUnknownStart = false;                        ///< An initializer may or may not be a constant in the model.
+  std::vector<ir::StmtRef> initial = {}, restart = {}; ///< The statements that store the non-constant initial values.
+  bool hasUnknownStart = false; ///< True if an initializer may or may not be constant in the model.
 };
 
 class OpenAnalysis {
@@ -43,41 +43,41 @@ public:
   // OpenAnalysis.cpp
   std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
   void declineDependent(llvm::SMRange range, const llvm::Twine &what) const;
-  /// The index of the first representative, if the names of members go on with one behind this path, and the number may
-  /// be that of a member.
+  /// Returns the index of the first representative, if the names of members continue with a member index after this
+  /// path, and `number` may be that of a member.
   std::optional<PathPart> memberBehind(LabelPath path, const ir::Expr &number) const;
-  /// What a value of the first representative is for the member with this number. The value may be null.
+  /// Maps a value of the first representative, which may be null, to the same value of the member with this number.
   ir::ExprRef ofAnyMember(const ir::ExprRef &value, PathPart first, const ir::ExprRef &number);
 
-  // OpenDefinitions.cpp. Each of these gives nothing where no symbol is involved.
+  // OpenDefinitions.cpp. Each of these returns nothing if no symbol is involved.
   ir::ExprRef valueNamed(llvm::StringRef name, const Analyzer &place) const;
   ir::ExprRef spanNamed(llvm::StringRef name) const { return spans.lookup(name); }
   const SetPattern *setNamed(llvm::StringRef name) const { return sets.lookup(name); }
   std::optional<DataType> rangeNamed(llvm::StringRef name) const;
-  /// A named range as the set of its values.
+  /// Returns a named range as the set of its values.
   ir::ExprRef membersOf(const ast::NameExpr &name) const;
   bool resolveNamedIndex(const ast::NameExpr &name, IndexPattern &pattern);
   std::optional<DataType> rangeOf(const ast::TypeName &type, ExprChecker &checker);
   std::optional<DataType> indexOfSize(const ast::Expr &size, ExprChecker &checker);
   std::optional<DataType> setOf(DataType member, const ast::TypeName &written, ExprChecker &checker);
 
-  /// The channels that a label declares. Returns false after an error.
+  /// Expands a label to the channels that it declares. Returns false after an error.
   bool expandChannels(const ast::LabelElement &name, std::vector<LabelId> &channels);
-  /// An expression that only an OpenEvaluator can compute.
+  /// Wraps a symbolic value in an expression that only an OpenEvaluator can evaluate.
   const Expression *expressionOf(const ir::ExprRef &value, llvm::SMRange range);
   Value defaultOf(const ast::Identifier &parameter, const Expression &written, std::optional<Value> overridden);
-  /// The position in an array over `own`. A shared channel may be `declared` with fewer indices.
+  /// Returns the position of an index in an array over `own`. A shared channel may be `declared` with fewer indices.
   static ir::ExprRef positionIn(DataType own, DataType declared, const ir::ExprRef &index);
 
-  // OpenInstances.cpp. The first three return whether the checker has nothing more to do.
+  // OpenInstances.cpp. The first three return true if the checker has nothing more to do.
   bool bindParameter(DataSymbol &symbol, Value argument, ComponentModel &component);
   bool initializeOwn(const std::shared_ptr<ir::Variable> &variable, const ir::ExprRef &value, bool &isAtBeginning);
   bool initializeShared(const ir::VariableRef &variable, const ir::ExprRef &value);
-  /// Whether a value that depends on the symbols is a constant of this type for all their values.
+  /// Returns true if a value that depends on the symbols is a constant of this type for all their values.
   static bool surelyFits(const ir::Expr &value, DataType type);
   void completeUnit(ir::Unit &unit, llvm::ArrayRef<ir::VariableRef> parameters, llvm::SMRange range);
   bool runPasses(ir::Unit &unit, const ir::PassContext &context);
-  /// Both give null after an error, and the second also without statements.
+  /// Both functions return null after an error. initializerOf() also does so if there are no statements.
   const ComponentModel *instantiate(llvm::StringRef name, llvm::ArrayRef<Value> arguments, OpenInstance &wanted);
   const ComponentModel *initializerOf(llvm::ArrayRef<ir::StmtRef> statements);
 
@@ -85,7 +85,7 @@ public:
   Analyzer analyzer;
   LabelTable &labels = *analyzer.model->labels;
   OpenEvaluator evaluator{result, labels, analyzer.evaluator};
-  llvm::StringSet<> unnumbered; ///< The numbers of these components' threads are not sure.
+  llvm::StringSet<> unnumbered; ///< The components whose threads have no reliable numbering.
 
 private:
   // OpenAnalysis.cpp
@@ -110,7 +110,7 @@ private:
   llvm::StringSet<> dependent; ///< The names of the constants, ranges, sets and macros that may depend on N.
   llvm::StringMap<ir::ExprRef> spans;
   llvm::StringMap<const SetPattern *> sets;
-  std::vector<ir::StmtRef> sharedInitial; ///< They also test the constants that may fail.
+  std::vector<ir::StmtRef> sharedInitial; ///< Initializes shared variables, and tests the constants that may fail.
   OpenInstance *instance = nullptr;
 };
 

@@ -1,7 +1,7 @@
-//===- OpenBuffers.cpp - Buffers that may count as shared at some sizes ---===//
+//===- OpenBuffers.cpp - Buffers that may count as shared for some N ------===//
 //
-// A step that uses several buffers makes them shared, in whichever component of the file it stands. Constants decide
-// which of its statements count, so this looks at the syntax tree, which is the same at all sizes.
+// A step that uses several buffers makes them shared, whichever component of the file it is in. Constants decide which
+// of its statements count, so this check uses the syntax tree, which is the same for every N.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- OpenDefinitions.cpp - Constants, ranges, sets and types with an open constant -===//
+//===- OpenDefinitions.cpp - Definitions that depend on a symbolic N ------===//
 
 #include "OpenAnalysis.h"
 #include "tenon/IR/Code/Containers.h"

@@ -1,4 +1,4 @@
-//===- OpenEvaluator.cpp - Expressions and labels of FSP with symbols -----===//
+//===- OpenEvaluator.cpp - Evaluating FSP with a symbolic N ---------------===//
 
 #include "tenon/Front/Sema/OpenEvaluator.h"
 

@@ -1,6 +1,6 @@
-//===- OpenFlattener.cpp - The leaves of a system with families -----------===//
+//===- OpenFlattener.cpp - Flattening a system with families --------------===//
 //
-// A `forall`, a prefix or a loop of `spawn` over an open range makes its leaves twice, once for each representative.
+// A `forall`, a prefix or a loop of `spawn` over a parametric range creates its leaves once for each representative.
 //
 //===----------------------------------------------------------------------===//
 

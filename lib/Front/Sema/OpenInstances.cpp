@@ -1,7 +1,7 @@
-//===- OpenInstances.cpp - Components whose arguments and initial values are symbols -===//
+//===- OpenInstances.cpp - Components with symbolic arguments -------------===//
 //
 // Invariants and operations see a constant initializer from the start, and any other only after it has run. Where that
-// may differ from thread to thread, the variable starts with any value.
+// may differ from thread to thread, the variable starts with an arbitrary value.
 //
 //===----------------------------------------------------------------------===//
 

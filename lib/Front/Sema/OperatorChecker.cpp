@@ -1,4 +1,4 @@
-//===- OperatorChecker.cpp - The types that operators take ----------------===//
+//===- OperatorChecker.cpp - Type checking of operators -------------------===//
 
 #include "OperatorChecker.h"
 

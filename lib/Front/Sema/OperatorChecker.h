@@ -1,4 +1,4 @@
-//===- OperatorChecker.h - The types that operators take ------------------===//
+//===- OperatorChecker.h - Type checking of operators ---------------------===//
 
 #ifndef TENON_LIB_FRONT_SEMA_OPERATORCHECKER_H
 #define TENON_LIB_FRONT_SEMA_OPERATORCHECKER_H
@@ -11,18 +11,18 @@
 
 namespace tenon {
 
-/// Operands may be null, and then so is the result.
+/// Type-checks operators and builds their nodes. If an operand is null, so is the result.
 struct OperatorChecker {
-  /// `what` names the place in a message, as in "variable 'x'". `isNeeded` says that the place asks for this type, and
-  /// has not been declared with it.
+  /// Converts a value implicitly. `what` names the place in messages, as in "variable 'x'". `isNeeded` is true if the
+  /// place requires this type, rather than being declared with it.
   ir::ExprRef convert(const ir::ExprRef &e, DataType wanted, const llvm::Twine &what, bool isNeeded = false) const;
-  /// `int(e)`, `real(e)` and `bits[N](e)`.
+  /// Checks `int(e)`, `real(e)` or `bits[N](e)`.
   ir::ExprRef cast(const ir::ExprRef &e, DataType wanted, llvm::SMRange range) const;
   ir::ExprRef unary(ast::UnaryOperator op, const ir::ExprRef &operand, llvm::SMRange range) const;
-  /// Any operator but `in`. The operator of the source stands at `where`.
+  /// Checks any binary operator except `in`. `where` is the range of the operator.
   ir::ExprRef binary(ast::BinaryOperator op, llvm::SMRange where, ir::ExprRef a, ir::ExprRef b) const;
   ir::ExprRef conditional(const ir::ExprRef &condition, ir::ExprRef a, ir::ExprRef b, llvm::SMRange range) const;
-  /// `user` names what needs a set or a list.
+  /// Requires a set or a list. `user` names the construct that needs it, for messages.
   ir::ExprRef asSet(const ir::ExprRef &e, llvm::StringRef user) const;
   ir::ExprRef reject(llvm::SMRange where, const llvm::Twine &message, const llvm::Twine &note = {}) const;
 

@@ -1,4 +1,4 @@
-//===- Reanalysis.cpp - Taking compiled components from an earlier model --===//
+//===- Reanalysis.cpp - Reusing compiled components of an earlier model ---===//
 
 #include "Analyzer.h"
 

@@ -1,4 +1,4 @@
-//===- Requirements.cpp - What is there to be checked ---------------------===//
+//===- Requirements.cpp - Finding the requirements to check ---------------===//
 
 #include "tenon/Front/Sema/Requirements.h"
 

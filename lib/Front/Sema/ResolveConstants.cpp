@@ -1,8 +1,8 @@
 //===- ResolveConstants.cpp - The constants of a file ---------------------===//
 //
-// `const N = e` is a value of FSP, whose numbers wrap around at 32 bits. A constant with a type, and a `#define`, are
-// computed as within a component. What only FSP can compute, such as the element of a set, is left to FSP, and must
-// not wrap around or take a typed operand then.
+// `const N = e` is an FSP value, whose numbers wrap around at 32 bits. A typed constant and a `#define` are evaluated
+// as in a component. What only FSP can evaluate, such as the element of a set, is left to FSP, and must then neither
+// wrap around nor have a typed operand.
 //
 //===----------------------------------------------------------------------===//
 

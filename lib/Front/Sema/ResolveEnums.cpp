@@ -1,6 +1,6 @@
 //===- ResolveEnums.cpp - `enum`, and values of FSP that have a type ------===//
 //
-// The members of an `enum` are constants. Their values are their own names, or numbers if it is written with some.
+// The members of an `enum` are constants. Their values are their own names, or numbers if the `enum` specifies any.
 //
 //===----------------------------------------------------------------------===//
 

@@ -11,23 +11,23 @@
 namespace tenon {
 
 struct SharedDeclaration {
-  llvm::SMRange range;                             ///< Of its name.
-  ir::VariableRef variable = {};                   ///< It is null before it is defined, and after an error.
-  bool isMutex = false;                            ///< Its variable is a bool that is true while it is held.
-  const ast::ChannelDefinition *channel = nullptr; ///< Its variable has the queues of this shared channel.
+  llvm::SMRange range; ///< The range of its name.
+  ir::VariableRef variable = {}; ///< Null before its definition, and after an error.
+  bool isMutex = false; ///< True for a mutex, whose variable is true while it is held.
+  const ast::ChannelDefinition *channel = nullptr; ///< Set if the variable holds the queues of this shared channel.
 };
 using SharedDeclarations = llvm::StringMap<SharedDeclaration>;
 
-/// The name that a variable was declared with, which is `p` for the member `p.id` of a record.
+/// Returns the name that a variable was declared with, which is `p` for the member `p.id` of a record.
 inline llvm::StringRef declaredNameOf(const VariableModel &variable) {
   return variable.written.root;
 }
 
-/// Adds the providers of the shared variables that the leaves use. Variables have one provider only if one step uses
-/// them together, which keeps each small for the methods that look at components one by one. A provider is named after
-/// its first variable, and has the place and the operand of its first user. Lowering gives it its operations.
+/// Adds *providers*: the leaves that own the shared variables which the other leaves use. Variables share a provider
+/// only if one step uses them together, which keeps providers small for compositional methods. A provider is named
+/// after its first variable, and has the source range and the operand of its first user. Lowering adds its operations.
 void addProviders(SystemModel &system);
-/// The provider of these variables, with a name that is not `taken`.
+/// Returns the provider of these variables, with a name that is not in `taken`.
 SystemLeaf providerOf(std::vector<VariableModel> variables, const llvm::StringSet<> &taken);
 
 } // namespace tenon

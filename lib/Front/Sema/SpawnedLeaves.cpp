@@ -1,7 +1,7 @@
 //===- SpawnedLeaves.cpp - The threads of a system as its leaves ----------===//
 //
-// A thread stands behind its parent, within the same prefixes, relabellings and hidings. Its own name is a further
-// prefix of its plain actions. Each leaf gets a copy of its component, in which the links have names of their own.
+// A thread's leaf follows its parent's, within the same prefixes, relabelings and hidings. Its own name is an extra
+// prefix of its plain actions. Each leaf gets a copy of its component, in which the ir::ThreadLinks have unique names.
 //
 //===----------------------------------------------------------------------===//
 

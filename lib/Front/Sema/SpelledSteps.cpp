@@ -1,8 +1,8 @@
-//===- SpelledSteps.cpp - The steps whose labels have their arguments -----===//
+//===- SpelledSteps.cpp - The steps whose labels include their arguments --===//
 //
 // Components are compiled before the systems that rename their steps, and before the labels of properties are expanded.
-// So this collects every word that a label may go on behind, from the syntax tree. A goal is refused if it names a
-// value of a step in a way that is missed here (Check/Goals/MessageLabels.h).
+// So this file collects, from the syntax tree, every word that further parts may follow in a label. A goal is rejected
+// if it names a step's argument in a way that is missed here (Check/Goals/MessageLabels.h).
 //
 //===----------------------------------------------------------------------===//
 

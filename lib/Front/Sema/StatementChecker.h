@@ -10,7 +10,7 @@ namespace tenon {
 /// Checks the statements of a component or of one function.
 class StatementChecker {
 public:
-  /// A statement, and whether what stands behind it can be reached through it.
+  /// A checked statement, and whether control can fall through it.
   struct Flow {
     ir::StmtRef statement;
     bool completes = true;
@@ -21,23 +21,23 @@ public:
       : values(values), isInAutomaton(isInAutomaton) {}
 
   // CheckStatements.cpp
-  /// The first parameters are given, and those of the source follow. The references among these stand for `places`.
+  /// Checks a function. Its declared parameters follow the given `parameters`. Its references stand for `places`.
   ir::FunctionRef function(const ast::FunctionStatement &written, std::vector<ir::VariableRef> parameters,
                            llvm::ArrayRef<ir::ExprRef> places);
-  /// The same for a function whose parameters are in scope.
+  /// Checks the body of a function whose parameters are already in scope.
   ir::FunctionRef body(const ast::FunctionStatement &written, ir::Function head);
-  /// They stand in the present scope. The outermost block of a component has its own way to declare.
+  /// Checks statements in the current scope. `declareOwn` handles the declarations of a component's outermost block.
   Flow sequence(llvm::ArrayRef<const ast::Statement *> items, llvm::SMRange range, Declarer declareOwn = {});
-  /// It has a scope of its own.
+  /// Checks a statement in a new scope.
   Flow nested(const ast::Statement &statement);
   std::optional<DataType> declaredType(const ast::Declaration &declaration, const ast::Declarator &item);
 
-  /// Gives a `const` its value, if that is a constant. It then needs no variable. Returns false after an error.
+  /// Gives a `const` its value if that is constant, so that it needs no variable. Returns false after an error.
   bool markConst(DataSymbol &symbol, const ir::ExprRef &value, const ast::Declarator &item);
 
   // CheckSteps.cpp
   ir::StmtRef step(const ast::SimpleStatement &written, llvm::SMRange range);
-  /// A read or a write on the channel that has this name.
+  /// Checks a read or a write on the channel with this name.
   ir::StmtRef communication(const ast::SimpleStatement &written, const ir::NameRef &name);
 
 private:
@@ -64,7 +64,7 @@ private:
   ir::StmtRef action(const ast::SimpleStatement &written);
   ir::StmtRef assignment(const ast::SimpleStatement &written);
   ir::StmtRef changeMember(const ast::SimpleStatement &written, const ir::ExprRef &set);
-  /// Gives a communication its target or its value.
+  /// Adds the target or the value to a communication.
   ir::StmtRef withMessage(ir::Stmt use, const ast::SimpleStatement &written, const ChannelModel &channel);
   ir::StmtRef useQueue(const ast::SimpleStatement &written);
 
@@ -93,18 +93,18 @@ private:
   DiagnosticEngine &diagnostics = values.diagnostics;
   const ast::FunctionStatement *owner = nullptr; ///< The function whose body this is.
   std::optional<DataType> result;
-  std::vector<bool> loops; ///< For each loop and `switch` around the statement at work, whether it has a `break`.
-  size_t switches = 0;     ///< So many of these are no loops.
+  std::vector<bool> loops; ///< For each enclosing loop and `switch`, whether it has a `break`.
+  size_t switches = 0; ///< The number of entries in `loops` that are switches.
 };
 
-/// The declaration of a variable with this initializer, which may be null.
+/// Returns the declaration of a variable with this initializer, which may be null.
 ir::StmtRef declarationOf(const ir::VariableRef &variable, const ast::Declarator &item, const ir::ExprRef &value);
 
-/// Whether a simple statement calls a function that takes steps of its own. An `atomic` block does not.
+/// Returns true if a simple statement calls a function that takes steps of its own. False for an `atomic` block.
 bool callsSteps(const ir::Stmt &simple);
 
-/// The statement behind a guard, which is one step with all of it, or else with its first step. The guard must not act
-/// in the second case. The result is null after an error.
+/// Returns a guarded statement. The guard forms one step with the whole body if `isOneStep`. Otherwise it joins the
+/// body's first step, and must have no side effects. Returns null after an error.
 ir::StmtRef behindGuard(llvm::SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
                         DiagnosticEngine &diagnostics);
 

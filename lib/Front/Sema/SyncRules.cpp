@@ -1,8 +1,8 @@
-//===- SyncRules.cpp - Who does what together -----------------------------===//
+//===- SyncRules.cpp - Synchronization rules ------------------------------===//
 //
-// Actions that have one name in the system make up one rule. The exception is a nested composite of which several
-// labels get that name from outside: only one of these labels takes part at a time, so each makes a rule with those
-// outside.
+// Actions with the same name in the system form one rule. The exception is a nested composite in which several labels
+// are renamed to that name from outside. Only one of these labels takes part at a time, so each forms a separate rule
+// with the actions outside.
 //
 //===----------------------------------------------------------------------===//
 

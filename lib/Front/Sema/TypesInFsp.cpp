@@ -1,8 +1,8 @@
 //===- TypesInFsp.cpp - Typed constants in the expressions of FSP ---------===//
 //
-// FSP's evaluator knows no types: `/` rounds a real, bits do not wrap around, and a member of an `enum` equals no
-// number. Where it computes for a component, an expression must not silently get another value than it has in code.
-// So a guard is computed as data then, and an index or an argument is refused.
+// FSP's evaluator has no types: `/` rounds a real, bits do not wrap around, and a member of an `enum` equals no number.
+// Where it evaluates an expression for a component, the result must not silently differ from that in the component's
+// code. In such a case, a guard is evaluated as data, and an index or an argument is rejected.
 //
 //===----------------------------------------------------------------------===//
 

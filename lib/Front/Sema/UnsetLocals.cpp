@@ -3,8 +3,8 @@
 // A local variable without an initializer has an arbitrary value only if its declaration runs once, outside of an
 // atomic step. Elsewhere it is zero or keeps an old value, so a read before it is set could hide a fault.
 //
-// This is the analysis of definite assignment, for each scalar of a variable. It propagates constants and unrolls the
-// loops that these decide, so it sees that a counting loop fills an array.
+// This is a definite assignment analysis, for each scalar of a variable. It propagates constants and unrolls loops with
+// constant bounds, so it sees that a counting loop fills an array.
 //
 //===----------------------------------------------------------------------===//
 

@@ -8,15 +8,15 @@
 
 namespace tenon {
 
-/// Where the names of these variables of blocks and functions begin.
+/// Returns the source positions of the names of a component's uninitialized local variables.
 std::vector<llvm::SMLoc> localsWithoutInitializer(const ComponentModel &component);
 
-/// Refuses each read of a local variable that some path has not set, unless the variable then has an arbitrary value.
-/// That case gets a warning. Returns false after an error. The unit must be as Sema has checked it. The time is linear
-/// in its code with all calls inlined, apart from a limited number of loop iterations.
+/// Rejects each read of a local variable that is unassigned on some path. If the variable then has an arbitrary value,
+/// only warns. Returns false after an error. No pass may have run on the unit. The time is linear in its code with all
+/// calls inlined, apart from a limited number of loop iterations.
 bool checkUnsetLocals(const ir::Unit &unit, DiagnosticEngine &diagnostics);
 
-/// The same for the functions that a condition or a constant calls.
+/// Runs the same check on the functions that a condition or a constant calls.
 bool checkUnsetLocals(const ir::ExprRef &value, DiagnosticEngine &diagnostics);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- UnusedCode.cpp - The check of code that the model never uses -------===//
 //
-// The checkers reach a function of the file through its calls, and an action of the automaton form through the values
-// of indices and guards. What they have not reached at the end is checked here, once. A mistake in it is only a remark.
+// The checkers reach a file-level function through its calls, and an action of an automaton through the values of
+// indices and guards. Whatever they have not reached by the end is checked here, once. An error in it is only a remark.
 //
 //===----------------------------------------------------------------------===//
 

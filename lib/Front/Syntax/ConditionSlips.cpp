@@ -1,4 +1,4 @@
-//===- ConditionSlips.cpp - Slips in conditions on variables, and in their goals ===//
+//===- ConditionSlips.cpp - Common mistakes in conditions and their goals -===//
 
 #include "SyntaxErrors.h"
 

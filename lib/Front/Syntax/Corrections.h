@@ -1,7 +1,7 @@
 //===- Corrections.h - Advice that is tested before it is given -----------===//
 //
-// A rule for slips guesses what was meant from a few tokens, and may be wrong. So the text that it suggests is held
-// back while the parser reads the mended tokens, and is shown only if that succeeds.
+// A recovery rule guesses from a few tokens what was meant, and may be wrong. So its suggestion is held back while the
+// parser reads the corrected tokens, and is shown only if that succeeds.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,28 +16,28 @@ class Corrections {
 public:
   Corrections(const TokenBuffer &buffer, DiagnosticEngine &engine) : tokens(buffer), diagnostics(engine) {}
 
-  /// Reports a slip that the caller mends in the tokens. Until that is tested, the error only calls the text
-  /// unexpected. Without a `problem`, the advice is to become the message, and otherwise its note.
+  /// Reports a mistake that the caller corrects in the tokens. Until the correction is confirmed, the error only says
+  /// that the text is unexpected. The advice then becomes the message if `problem` is empty, and otherwise its note.
   void propose(llvm::SMRange where, const llvm::Twine &problem, const llvm::Twine &advice);
 
-  /// The definition has been read with all that was proposed.
+  /// Confirms all proposals, after the definition has parsed with them.
   void confirm();
-  /// The parser has stopped again, at token `wrong`. That confirms what was proposed for the statements before it.
-  /// Returns false if it has not got beyond the last proposal, which is then a wrong guess.
+  /// Records that the parser stopped again, at token `wrong`, which confirms the proposals for the statements before
+  /// it. Returns false if the parser did not get past the last proposal, which was then a wrong guess.
   bool stoppedAt(size_t wrong, bool inStatements);
-  /// What is not confirmed yet, from byte `from` on, never will be.
+  /// Discards the unconfirmed proposals from byte `from` on.
   void abandon(size_t from = 0);
 
-  /// Tests advice that spells out whole definitions.
+  /// Returns true if advice that consists of whole definitions parses.
   static bool parses(llvm::StringRef definitions);
-  /// The type of the one token that this text is.
+  /// Returns the token type of a text that is a single token.
   static size_t typeOf(llvm::StringRef word);
 
 private:
   struct Proposal {
     Diagnostic *error;
     std::string problem, advice;
-    size_t begin, end; ///< Bytes.
+    size_t begin, end; ///< Byte offsets.
 
     void showProblem() const;
     void showAll() const;

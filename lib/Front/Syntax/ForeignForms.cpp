@@ -1,7 +1,7 @@
-//===- ForeignForms.cpp - What is written as in C, Go or Java -------------===//
+//===- ForeignForms.cpp - Diagnosing the syntax of C, Go and Java ---------===//
 //
-// The parser stops anywhere within such a form. So these rules look at the whole phrase around that place, which is a
-// statement or the head of a definition. It gets one message, and reading goes on behind it.
+// The parser may stop anywhere within such a construct. So these rules look at the whole enclosing statement or
+// definition head. It gets one message, and parsing resumes after it.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- Polling.cpp - The names that mean polling --------------------------===//
+//===- Polling.cpp - Recognizing locks and polling by name ----------------===//
 
 #include "tenon/Front/Syntax/Polling.h"
 

@@ -1,4 +1,4 @@
-//===- TlaForms.cpp - What is written as in TLA+ --------------------------===//
+//===- TlaForms.cpp - Diagnosing the syntax of TLA+ -----------------------===//
 
 #include "SyntaxErrors.h"
 

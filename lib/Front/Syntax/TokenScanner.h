@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// The base of the passes that give contextual words their types.
+/// The base of the passes that assign token types to contextual keywords.
 class TokenScanner {
 protected:
   using T = TokenType;
@@ -21,7 +21,7 @@ protected:
   bool is(size_t i, std::initializer_list<size_t> types) const { return llvm::is_contained(types, type(i)); }
   bool isUpper(size_t i) const { return is(i, {T::Upper, T::Next, T::Until, T::WeakUntil}); }
   bool touchesPrevious(size_t i) const { return tokens.at(i - 1).end == tokens.at(i).begin; }
-  /// Whether `++` or `--` begins at token `i`.
+  /// Returns true if `++` or `--` begins at token `i`.
   bool isDoubleSign(size_t i) const {
     return is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && touchesPrevious(i + 1);
   }
@@ -36,7 +36,7 @@ protected:
     return own == T::RightBracket || own == T::RightParen || own == T::RightBrace || own == T::SetEnd;
   }
 
-  /// The token behind the bracket that closes the one at `i`.
+  /// Returns the index of the token after the bracket that closes the one at `i`.
   size_t closing(size_t i) const {
     size_t depth = 0;
     for (; i < tokens.last(); ++i) {
@@ -54,7 +54,8 @@ protected:
     return i;
   }
 
-  /// Whether an index that binds a variable begins at token `i`. A tag may stand before that.
+  /// Returns true if an index that binds a variable, such as `[i:`, begins at token `i`. A tag may precede the
+  /// variable.
   bool binds(size_t i) const {
     size_t name = i + 1 + (type(i + 2) == T::Lower && (isUpper(i + 1) || is(i + 1, {T::Lower, T::Tag})));
     return type(i) == T::LeftBracket && type(name) == T::Lower && type(name + 1) == T::Colon;

@@ -1,7 +1,7 @@
 //===- UnknownKeywords.cpp - Misspelt keywords, and those of MTSA ---------===//
 //
-// The parser takes such a word for more of the definition before it, and cannot know what follows it. So these
-// constructs are found by their place among the tokens, and taken out as a whole.
+// The parser reads such a word as a continuation of the previous definition, and cannot know what follows it. So these
+// constructs are found by their position among the tokens, and removed as a whole.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,8 @@
-//===- WordsOfC.cpp - The words that come from C, and those of threads ----===//
+//===- WordsOfC.cpp - Contextual keywords from C and for threads ----------===//
 //
-// A word becomes a keyword only where a name could not stand, so `spawn;` and `switch;` stay actions. The grammar tells
-// the names of definitions by their case. As in a parser for C, a name that is declared in the other case gets the type
-// of token that its declaration asks for.
+// A word becomes a keyword only where a name is not allowed, so `spawn;` and `switch;` stay actions. The grammar
+// recognizes the names of definitions by their case. As in a C parser, a name that is declared in the other case gets
+// the token type that its declaration requires.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,6 +1,6 @@
-//===- WordsOfData.cpp - The words of lists, sets, options and unions -----===//
+//===- WordsOfData.cpp - Contextual keywords for containers and unions ----===//
 //
-// As with the other contextual words, each becomes a keyword only where a name or a label could not stand.
+// As with the other contextual keywords, each is a keyword only where a name or a label is not allowed.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
 //===- WordsOfIncludedTypes.cpp - Types that another file defines ---------===//
 //
-// A file is parsed without those that it includes. So a type of theirs in lower case is known only by its place: it is
-// a word that no pass has recognized, and that stands where nothing but a type could.
+// A file is parsed without the files that it includes. So a lower-case type from one of them is recognized only by its
+// position: a word that no pass has classified, in a place where only a type is allowed.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,6 +1,6 @@
-//===- Accumulation.cpp - Containers that a loop puts together ------------===//
+//===- Accumulation.cpp - Building containers in a loop -------------------===//
 //
-// A union, a difference and their like become statements that change a temporary one member at a time.
+// Union, difference and similar operators become statements that update a temporary one member at a time.
 //
 //===----------------------------------------------------------------------===//
 

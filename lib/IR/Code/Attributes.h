@@ -1,4 +1,4 @@
-//===- Attributes.h - What follows from a node and its parts --------------===//
+//===- Attributes.h - Computing the attributes of a node ------------------===//
 
 #ifndef TENON_LIB_IR_CODE_ATTRIBUTES_H
 #define TENON_LIB_IR_CODE_ATTRIBUTES_H
@@ -7,17 +7,17 @@
 
 namespace tenon::ir {
 
-/// Each of these reads the attributes of the parts, and does not go deeper.
+/// These functions read only the attributes of a node's direct parts, and do not recurse.
 std::optional<Interval> boundsOf(const Expr &e);
 Effects effectsOf(const Expr &e);
 Effects effectsOf(const Stmt &s);
 Effects effectsOf(const Function &function);
 
-/// Whether a Convert can fail. A set of flags has no place for a member outside of its type, at whatever depth it
-/// stands. Any other value has to fit only when it is stored.
+/// Returns true if a Convert can fail. That needs a set of flags, at any depth, since it cannot represent a member
+/// outside its type. Any other value has to fit only when it is stored.
 bool conversionMayFail(DataType from, DataType to);
 
-/// The operator that joins two instances of a binder.
+/// Returns the operator that combines two instances of a binder, such as And for Forall.
 inline Op joinOf(Op binder) {
   constexpr Op Joins[] = {Op::And, Op::Or, Op::Add, Op::Lesser, Op::Larger, Op::Union, Op::Lesser};
   return Joins[static_cast<int>(binder) - static_cast<int>(Op::Forall)];

@@ -1,4 +1,4 @@
-//===- Bounds.cpp - What types say about values ---------------------------===//
+//===- Bounds.cpp - The bounds of values that follow from types -----------===//
 //
 // The bounds of an index decide which actions a component has, so making them narrower changes what models mean.
 //

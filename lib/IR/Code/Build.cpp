@@ -1,4 +1,4 @@
-//===- Build.cpp - Making nodes -------------------------------------------===//
+//===- Build.cpp - Building IR nodes --------------------------------------===//
 
 #include "Attributes.h"
 

@@ -1,4 +1,4 @@
-//===- Containers.cpp - Making nodes for lists, sets, options and unions --===//
+//===- Containers.cpp - Nodes for lists, sets, options and unions ---------===//
 
 #include "tenon/IR/Code/Containers.h"
 

@@ -1,4 +1,4 @@
-//===- Cursor.cpp - Going through the values of an index ------------------===//
+//===- Cursor.cpp - Iterating over the values of an index -----------------===//
 
 #include "tenon/IR/Code/Cursor.h"
 

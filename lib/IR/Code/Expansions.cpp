@@ -1,4 +1,4 @@
-//===- Expansions.cpp - What the operators of containers amount to --------===//
+//===- Expansions.cpp - Expanding container operators into simpler nodes --===//
 
 #include "Attributes.h"
 #include "Sequences.h"

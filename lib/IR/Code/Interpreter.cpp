@@ -1,4 +1,4 @@
-//===- Interpreter.cpp - The values of constants --------------------------===//
+//===- Interpreter.cpp - Evaluating constant expressions ------------------===//
 
 #include "Attributes.h"
 #include "Operators.h"

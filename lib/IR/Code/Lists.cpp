@@ -1,6 +1,6 @@
 //===- Lists.cpp - The operators of lists ---------------------------------===//
 //
-// They copy runs of items, and loop over the items that a list has.
+// The operators copy contiguous ranges of items, and loop only over the items in use.
 //
 //===----------------------------------------------------------------------===//
 

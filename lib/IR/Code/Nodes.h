@@ -21,7 +21,7 @@ struct NodeShape {
   static constexpr PartCount Any{0, SIZE_MAX};
   llvm::StringRef word;
   PartCount operands = 0, children = 0;
-  Stage first = Stage::Checked, last = Stage::Layout; ///< The stages that can have it.
+  Stage first = Stage::Checked, last = Stage::Layout; ///< The first and last stage at which it may occur.
 };
 
 NodeShape shapeOf(Op op);

@@ -1,4 +1,4 @@
-//===- OpenValues.cpp - Values that depend on an open constant ------------===//
+//===- OpenValues.cpp - Values that depend on a symbolic N ----------------===//
 
 #include "tenon/IR/Code/OpenValues.h"
 

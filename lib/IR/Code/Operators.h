@@ -7,7 +7,7 @@
 
 namespace tenon::ir {
 
-/// The value of a node that only computes with the values of its operands, or null if it fails.
+/// Applies a node's operator to constant operands. Returns null if the operation fails.
 ConstantRef applyOperator(const Expr &e, llvm::ArrayRef<ConstantRef> operands);
 
 } // namespace tenon::ir

@@ -1,4 +1,4 @@
-//===- Rewriter.cpp - Making new code from old ----------------------------===//
+//===- Rewriter.cpp - Rewriting the IR ------------------------------------===//
 
 #include "tenon/IR/Code/Rewriter.h"
 

@@ -1,6 +1,7 @@
 //===- Sequences.h - The expansions for lists and sorted sets -------------===//
 //
-// Both are a length and an array, whose free places hold the least value. So equal contents are one state.
+// A *sequence* is a list or a sorted set. It consists of a length and an array whose unused slots hold the least value,
+// so that equal contents are one state.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,21 +19,21 @@ inline ExprRef lengthOf(const ExprRef &sequence) {
 }
 // Lists.cpp
 
-/// The number of items that it keeps. Under a bound, a step goes on with further ones, which are only counted.
+/// Returns the number of stored items. Under a bound, a step may add items beyond the capacity, which are only counted.
 ExprRef keptLengthOf(const ExprRef &sequence);
-/// The place has to be within the capacity.
+/// Returns the item in a slot, which must be within the capacity.
 ExprRef itemAt(const ExprRef &sequence, const ExprRef &place);
 ExprRef isFilled(const ExprRef &sequence, uint32_t place);
 ExprRef sequenceOf(DataType type, const ExprRef &length, const ExprRef &items);
-/// A binder over the places of the items that a sequence keeps.
+/// Returns a binder over the slots of a sequence's stored items.
 ExprRef overPlaces(Op binder, const ExprRef &sequence, llvm::function_ref<ExprRef(const ExprRef &place)> instance);
 
 ExprRef hasItem(const ExprRef &sequence, const ExprRef &value);
-/// The items of a sequence, with one more at a place up to its keptLengthOf().
+/// Returns the items of a sequence with `value` inserted at `place`, which is at most keptLengthOf().
 ExprRef itemsWith(const ExprRef &sequence, const ExprRef &place, const ExprRef &value);
 ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast);
 ExprRef appended(const ExprRef &sequence, const ExprRef &value);
-/// The same items in a type that differs only in its capacity or its ranges.
+/// Returns the same items in a type that differs only in its capacity or its ranges.
 ExprRef resized(DataType type, const ExprRef &sequence);
 ExprRef listOf(DataType type, llvm::ArrayRef<ExprRef> items);
 ExprRef concatenated(DataType type, const ExprRef &a, const ExprRef &b);
@@ -45,7 +46,7 @@ ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts)
 
 // Accumulation.cpp
 
-/// The value of an operator that puts a list or a sorted set together member by member.
+/// Expands an operator that builds a list or a sorted set member by member.
 ExprRef accumulated(const Expr &e, const ExprRef &sorts);
 
 } // namespace tenon::ir

@@ -1,4 +1,4 @@
-//===- SortedSets.cpp - The order of values, and sets that keep to it -----===//
+//===- SortedSets.cpp - The order of values, and sorted sets --------------===//
 
 #include "Sequences.h"
 

@@ -1,4 +1,4 @@
-//===- Unit.cpp - What the passes work on ---------------------------------===//
+//===- Unit.cpp - The unit of compilation ---------------------------------===//
 
 #include "tenon/IR/Code/Unit.h"
 #include "tenon/IR/Code/Walk.h"

@@ -1,4 +1,4 @@
-//===- Walk.cpp - Reading all nodes ---------------------------------------===//
+//===- Walk.cpp - Traversing the IR ---------------------------------------===//
 
 #include "tenon/IR/Code/Walk.h"
 

@@ -1,4 +1,4 @@
-//===- AccessSites.cpp - Code that says what it accesses ------------------===//
+//===- AccessSites.cpp - Recording accesses for race detection ------------===//
 
 #include "tenon/IR/Passes/AccessSites.h"
 

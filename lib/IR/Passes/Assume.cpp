@@ -1,8 +1,8 @@
 //===- Assume.cpp - How an `assume` with several accesses waits -----------===//
 //
-// A value that an earlier step has read must not keep an `assume` waiting (docs/semantics.md, assume). But one that
-// cannot pass must come to rest, or it would hide a deadlock. A condition that only reads becomes an Await, which can
-// also test it as a whole. One whose later steps need old values becomes Rounds, and starts over.
+// A stale value from an earlier step must not keep an `assume` waiting (docs/semantics.md, assume). But an `assume`
+// that cannot pass must block, or it would hide a deadlock. A condition that only reads becomes an Await, which can
+// also test it in one step. A condition whose later steps need earlier values becomes a retry loop (`Rounds`).
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,11 +1,12 @@
 //===- Builtins.cpp - The code of the built-in calls ----------------------===//
 //
-// A condition variable counts its sleepers, and those of them that have been woken and have not noticed yet. Nobody
-// falls asleep while there are such, so a signal cannot go to a later thread. Since it knows no identities, it keeps
-// threads symmetric.
+// A condition variable counts its waiting threads, and those of them that were signaled but have not woken yet. No
+// thread starts to wait while a signal is pending, so a signal cannot go to a later thread. Since only counts are
+// stored, threads stay symmetric.
 //
-// A wait decides at its beginning whether it will need a signal. Others cannot tell that from a later decision, because
-// the thread may take any time to get the lock again. But a sleeper has no step, so a lost signal shows as a deadlock.
+// A wait decides at its start whether it will need a signal. Other threads cannot distinguish that from a later
+// decision, because the thread may take any time to reacquire the lock. But a thread that needs a signal has no step,
+// so a lost signal shows as a deadlock.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,10 +1,10 @@
 //===- Calls.cpp - Arguments and results ----------------------------------===//
 //
-// An argument stands for its parameter if it cannot fail and neither of them changes during the call. Any other is
-// assigned as a part of the function's first step. A `return` becomes an assignment and a jump.
+// An argument replaces its parameter if it cannot fail and neither of them changes during the call. Any other argument
+// is assigned as part of the function's first step. A `return` becomes an assignment and a jump.
 //
-// An `int` in the state would make finite data infinite. So a variable that a pass has made for one gets the range of
-// what is stored in it, which is known once the arguments are in their places.
+// An `int` in the state would make finite data infinite. So a generated `int` variable gets the range of the values
+// stored in it, which is known once the arguments have been substituted.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,9 +1,9 @@
 //===- ContainerLowering.cpp - Containers as records and arrays -----------===//
 //
-// Each operator on lists, sorted sets, options and unions is replaced by its expansion. What can fail is tested once in
-// front of it, and not in each of its places.
+// Each operator on lists, sorted sets, options and unions is replaced by its expansion. Its failure condition is tested
+// once before it, not for each slot.
 //
-// Unused places get a fixed value, so that equal values have equal bits.
+// Unused slots get a fixed value, so that equal values have equal bits.
 //
 //===----------------------------------------------------------------------===//
 

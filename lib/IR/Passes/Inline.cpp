@@ -1,7 +1,8 @@
-//===- Inline.cpp - A copy of the function for each call ------------------===//
+//===- Inline.cpp - Inlining function calls -------------------------------===//
 //
-// A formula becomes an expression. Any other call gets its own body, in which constant arguments stand for their
-// parameters. Only now is it known which declarations run within one step, and their variables become temporaries.
+// A call of a formula (Function::Form) becomes an expression. Any other call gets its own copy of the body, with
+// constant arguments substituted. Only then is it known which declarations run within one step. Their variables become
+// temporaries.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
-//===- Labels.cpp - What names stand for ----------------------------------===//
+//===- Labels.cpp - Resolving names to labels -----------------------------===//
 //
 // A name with data in it becomes one step with a branch for each value. A branch whose channel is not declared fails.
-// Code that never runs has added to the alphabet then, and is dropped.
+// Unreachable code has now contributed to the alphabet, and is dropped.
 //
 //===----------------------------------------------------------------------===//
 

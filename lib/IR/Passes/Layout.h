@@ -1,8 +1,8 @@
-//===- Layout.h - Values as columns ---------------------------------------===//
+//===- Layout.h - Splitting values into columns ---------------------------===//
 //
-// Engines know scalars and arrays of them. So each variable becomes its columns (DataType::columns()), and a value with
-// parts is only ever asked for the element of one column at one position. That position can be the variable of a
-// binder, so that operations on large sets and arrays stay loops.
+// Engines know only scalars and arrays of scalars, which are called *columns*. So each variable is split into its
+// columns (DataType::columns()), and a compound value is only ever asked for one element of one column. The position of
+// that element can be the variable of a binder, so that operations on large sets and arrays stay loops.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,10 +17,10 @@
 
 namespace tenon::ir {
 
-/// The field of a type that has a column, and the number of that column within the field.
+/// Returns the field of a type that contains a column, and the column's number within that field.
 std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column);
 
-/// Gives the variables of a unit their columns.
+/// Assigns columns to the variables of a unit.
 class ColumnTable {
 public:
   explicit ColumnTable(Unit &unit);
@@ -31,16 +31,17 @@ private:
 
   Columns &columns;
   llvm::DenseMap<const Variable *, std::pair<VariableRef, std::vector<VariableRef>>> known;
-  llvm::StringMap<unsigned> names; ///< For each name that is taken, the last number that was put behind it.
+  llvm::StringMap<unsigned> names; ///< For each name in use, the last numeric suffix given to it.
 };
 
-/// All of these take expressions from before the layout, and positions and results from after it.
+/// Translates values to columns. The functions take expressions from before the layout. Positions and results are from
+/// after it.
 class ValueLayout {
 public:
-  /// A column with at most so many elements is written out, which is no longer than a loop.
+  /// A column with at most this many elements is expanded element by element, which is no larger than a loop.
   static constexpr uint32_t ShortColumn = 64;
 
-  /// The columns that a place lies in. If arrays are around it, it is the one with this index among all like it.
+  /// The columns that contain a place. If it is inside arrays, `index` is its flattened index in them.
   struct Place {
     llvm::ArrayRef<VariableRef> columns;
     ExprRef index;
@@ -54,31 +55,31 @@ public:
   explicit ValueLayout(Unit &unit) : table(unit) {}
 
   ExprRef scalar(const ExprRef &e);
-  /// An element of a column. It need not fail where the whole value would.
+  /// Returns one element of a column. It need not fail where the whole value would.
   ExprRef elementAt(const ExprRef &e, uint32_t column, const ExprRef &position);
-  /// A whole column, for which the same goes.
+  /// Returns a whole column. It need not fail where the whole value would.
   ExprRef columnOf(const ExprRef &e, uint32_t column);
-  /// How many elements at the front of a column are in use, if it has the items of one sequence. Otherwise it is null.
+  /// Returns the number of used elements at the front of a column that holds the items of one sequence, or else null.
   ExprRef usedLengthOf(const ExprRef &e, uint32_t column);
-  /// The array `whole`, which has a column of `e` from the position `first` on. Of that, it takes `count` elements.
+  /// Returns the array `whole`, overwritten from position `first` on with `count` elements of a column of `e`.
   ExprRef overwritten(const ExprRef &whole, const ExprRef &first, const ExprRef &count, const ExprRef &e,
                       uint32_t column);
-  /// A column with a usedLengthOf(), as a copy of so many elements.
+  /// Returns a column that has a usedLengthOf() as a Copy of only its used elements.
   ExprRef usedPartOf(const ExprRef &e, uint32_t column);
-  /// All elements, in the order of DataType::scalars().
+  /// Returns all elements, in the order of DataType::scalars().
   std::vector<ExprRef> scalarsOf(const ExprRef &e);
-  /// `value`, which fails if `e` does.
+  /// Returns `value`, made to fail if `e` does.
   ExprRef checked(const ExprRef &e, const ExprRef &value);
   std::optional<Place> placeOf(const ExprRef &e);
   Domain domainOf(const ExprRef &domain, llvm::StringRef name, Storage storage);
-  /// A binder over the positions below `count`, which may have a filter.
+  /// Returns a binder over the positions below `count`, with an optional filter.
   ExprRef overPositions(Op op, uint32_t count, ExprMapper body, ExprMapper filter = {});
-  /// Whether a value fits a finite type, and its position among the values of that type if it does.
+  /// Returns the condition that a value fits a finite type, and its position among that type's values if it does.
   std::pair<ExprRef, ExprRef> positionOf(const ExprRef &value, DataType type);
 
-  /// Lays out a statement. It is in LayoutStatements.cpp.
+  /// Lays out a statement (LayoutStatements.cpp).
   StmtRef statement(const StmtRef &s);
-  /// These change an open array or set. They are in LayoutOpen.cpp, like the private functions for such values.
+  /// These two change a parametric array or set (LayoutOpen.cpp, like the private functions for such values).
   StmtRef openStore(llvm::SMRange range, const ExprRef &target, const ExprRef &value);
   StmtRef openRemoval(const Stmt &s);
 
@@ -100,7 +101,7 @@ private:
   ExprRef comparison(const Expr &e);
   ExprRef binder(const Expr &e);
   ExprRef hasValue(const ExprRef &e);
-  /// The domain of a binder, and its body with the new index in it.
+  /// Returns the domain of a binder, and its body with the new index substituted.
   std::pair<Domain, ExprRef> opened(const Expr &e);
   ExprRef within(const Expr &computation, const ExprRef &value);
   ExprRef newIndex(llvm::StringRef name, DataType type, Storage storage);
@@ -110,7 +111,7 @@ private:
   ExprRef openScalar(const Expr &e);
 
   ColumnTable table;
-  /// These keep their keys alive.
+  /// Caches of results. Each entry also keeps its key alive.
   llvm::DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> scalars;
   llvm::DenseMap<std::pair<const Expr *, uint32_t>, std::pair<ExprRef, ExprRef>> wholeColumns;
   llvm::DenseMap<const Stmt *, std::pair<StmtRef, StmtRef>> bodies;

@@ -1,6 +1,6 @@
 //===- LayoutCopies.cpp - The columns of lists and sorted sets ------------===//
 //
-// A column of items is long, and mostly free. So it is made of copies of the runs that are in use, and never of single
+// A column of items is long, and mostly unused. So it is built from copies of the ranges in use, never from single
 // elements.
 //
 //===----------------------------------------------------------------------===//

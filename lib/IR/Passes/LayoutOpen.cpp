@@ -1,6 +1,6 @@
-//===- LayoutOpen.cpp - The layout of open arrays and sets ----------------===//
+//===- LayoutOpen.cpp - The layout of parametric arrays and sets ----------===//
 //
-// Their types have a size that means nothing. So each index carries its own test, and each loop runs up to N.
+// The sizes of these types are meaningless. So each index is checked explicitly, and each loop runs up to N.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
 //===- Locks.cpp - The steps of mutexes and `synchronized` ----------------===//
 //
-// A mutex is a shared bool. `synchronized` becomes the step that takes its lock, and a Locked statement, which Lower
-// gives the release on each way out. The first step also remembers the indices of the lock.
+// A mutex is a shared bool. `synchronized` becomes the step that takes the lock, followed by a Locked statement, to
+// which Lower adds the release on every exit. The first step also saves the indices of the lock.
 //
 //===----------------------------------------------------------------------===//
 

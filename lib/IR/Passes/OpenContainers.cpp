@@ -1,6 +1,6 @@
-//===- OpenContainers.cpp - The uses of open arrays and sets that the layout knows -===//
+//===- OpenContainers.cpp - Checking uses of parametric arrays and sets ---===//
 //
-// Any other use would take the size of their types for real, and is declined.
+// Declines each use that the layout does not support, since it would rely on the meaningless size of the type.
 //
 //===----------------------------------------------------------------------===//
 

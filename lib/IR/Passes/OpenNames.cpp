@@ -1,8 +1,8 @@
 //===- OpenNames.cpp - Labels whose indices depend on the symbols ---------===//
 //
-// The bounds of an index decide the alphabet, and a larger alphabet blocks more. They are wider with symbols than with
-// their values. So an index must have the same bounds in both cases, be the number of its own member, or belong to an
-// action that nobody else sees.
+// The bounds of an index determine the alphabet, and a larger alphabet blocks more. The bounds are wider with symbols
+// than with concrete values. So an index must have the same bounds in both cases, be the number of its own member, or
+// belong to an action that no other component sees.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- OpenPassList.h - The single passes for an open constant ------------===//
+//===- OpenPassList.h - The individual passes for a symbolic N ------------===//
 
 #ifndef TENON_LIB_IR_PASSES_OPENPASSLIST_H
 #define TENON_LIB_IR_PASSES_OPENPASSLIST_H
@@ -23,47 +23,47 @@ void lowerOpenReads(Unit &unit, OpenContext &open);
 void lowerOpenNames(Unit &unit, LabelTable &labels, OpenContext &open, const OpenUnit &own);
 void checkOpenContainers(const Unit &unit, OpenContext &open);
 
-/// Whether the count of threads gets past a statement at each size (OpenPassable.cpp).
+/// Returns true if the thread analysis (ThreadPlan.cpp) continues past a statement for every N (OpenPassable.cpp).
 bool isPassable(const Stmt &s);
-/// The Spawn or Join that a built-in call consists of, or null (OpenThreads.cpp).
+/// Returns the Spawn or Join that a built-in call consists of, or null (OpenThreads.cpp).
 const Stmt *builtinOf(const Expr &e, Kind kind);
 
 // OpenNames.cpp
 /// Fills OpenUnit::indexRanges.
 void noteIndexRanges(const Unit &unit, OpenUnit &own);
-/// The open range whose values a `choose` is copied for in the model.
+/// Returns the parametric range over which the model unrolls a `choose`, if any.
 std::optional<DataType> openRangeOfChoice(const Stmt &choice);
-/// Whether a value has the same bounds here and at each size.
+/// Returns true if a value has the same bounds with symbols as for every concrete N.
 bool hasSameBounds(const Expr &e, const OpenUnit &own);
 
-/// A loop that runs its body for each value from `low` to `high`, provided that the body leaves these bounds alone.
+/// A loop that runs its body for each value from `low` to `high`, provided that the body does not change these bounds.
 struct CountedLoop {
   VariableRef counter;
   ExprRef low, high;
   bool ascends = true;
-  StmtRef body = {}; ///< It does not change the counter.
+  StmtRef body = {}; ///< Does not change the counter.
 };
 
-/// `startOf` gives the value that a variable has before the loop, or null.
+/// Recognizes a counted loop. `startOf` returns the value that a variable has before the loop, or null.
 std::optional<CountedLoop> asCountedLoop(const Stmt &loop, llvm::function_ref<ExprRef(const Variable &)> startOf);
-/// The loop at the end of a block that declares its counter, and perhaps its last value.
+/// Recognizes a counted loop at the end of a block that declares its counter, and perhaps its last value.
 std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s);
-/// The loop that declares an int `counter`, and counts it up. It evaluates its bounds once.
+/// Builds a loop that declares an int `counter` and counts it up over a Span, whose bounds are evaluated once.
 StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, llvm::SMRange range);
-/// What a loop within a step does, without a loop. It is null unless the rounds are independent (OpenRounds.cpp).
+/// Returns a loop-free equivalent of a loop within a step, or null if its iterations are dependent (OpenRounds.cpp).
 StmtRef withoutRounds(const CountedLoop &loop, llvm::SMRange range);
 
-/// The variables that a statement or its functions may change.
+/// Returns the variables that a statement or its callees may change.
 std::vector<VariableRef> changedBy(const Stmt &s);
-/// Whether a statement or one of its functions has such a statement.
+/// Returns true if a statement or one of its callees contains a statement that satisfies `isSought`.
 bool reaches(const Stmt &s, llvm::function_ref<bool(const Stmt &)> isSought);
-/// The statements of nested blocks in one row.
+/// Flattens nested blocks into one list of statements.
 std::vector<StmtRef> itemsOf(const StmtRef &s);
 ExprRef callOf(Function function, std::vector<ExprRef> arguments);
-/// A local variable that people are not shown.
+/// Creates a local variable that is not user-visible.
 VariableRef newHelper(llvm::StringRef name, DataType type, llvm::SMRange range);
 
-/// A rewriter for code before the pass `inline`, which also rewrites the functions.
+/// A rewriter for code before the `inline` pass, which also rewrites the called functions.
 class CallRewriter : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override;

@@ -1,7 +1,7 @@
-//===- OpenPassable.cpp - What may stand in front of a certain `spawn` ----===//
+//===- OpenPassable.cpp - Statements that never hide a later `spawn` ------===//
 //
-// The count of threads (ThreadPlan.cpp) leaves out a `spawn` that it finds unreachable, and it finds more with a value
-// for N than with the symbol. This file lists the statements that it gets past whatever it knows.
+// The thread analysis (ThreadPlan.cpp) omits a `spawn` that it finds unreachable, and it finds more of those with a
+// concrete N than with the symbol. This file lists the statements that it always continues past.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- OpenPasses.cpp - The order of the passes for an open constant ------===//
+//===- OpenPasses.cpp - The order of the passes for a symbolic N ----------===//
 
 #include "OpenPassList.h"
 

@@ -1,7 +1,7 @@
-//===- OpenReads.cpp - Reading open arrays and sets between steps ---------===//
+//===- OpenReads.cpp - Reading parametric arrays and sets between steps ---===//
 //
-// A quantifier whose values take steps cannot be copied for each of N values, so it becomes a function with a loop. A
-// statement with several accesses keeps only what it needs of an open set, because a thread has no room for a copy.
+// A quantifier whose instances take steps cannot be unrolled N times, so it becomes a function with a loop. A statement
+// with several accesses saves only what it needs of a parametric set, because a thread has no room for a copy.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,8 @@
-//===- OpenRounds.cpp - Loops within a step whose rounds are independent --===//
+//===- OpenRounds.cpp - Atomic loops with independent iterations ----------===//
 //
-// A round may change the elements of open arrays and sets at its own counter, add to a sum, and set a flag to a
-// constant. If it reads nothing that another round changes, it is run once with a symbol for the counter. The arrays
-// then become a Tabulate, the sums a Sum and the flags an Exists.
+// An iteration may change the elements of parametric arrays and sets at its own counter, add to a sum, and set a flag
+// to a constant. If it reads nothing that another iteration changes, it is executed once with a symbol for the counter.
+// The arrays then become a Tabulate, the sums a Sum and the flags an Exists.
 //
 //===----------------------------------------------------------------------===//
 

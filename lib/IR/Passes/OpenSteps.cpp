@@ -1,8 +1,8 @@
 //===- OpenSteps.cpp - Atomic steps that loop over the threads ------------===//
 //
-// If its rounds are independent, such a loop becomes binders. Otherwise the step runs in pieces under a mutex, and
-// Lower keeps the others from moving while that is held. A step that would have to wait gets stuck halfway, where no
-// invariant is tested.
+// If its iterations are independent, such a loop becomes binders. Otherwise the step is split into several steps under
+// a mutex, and Lower blocks the other components while that is held. A step that would have to wait gets stuck halfway,
+// where no invariant is tested.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,8 @@
 //===- OpenThreads.cpp - Starting and joining families of threads ---------===//
 //
-// A `spawn` runs at most once, or at most once in each round of a counted loop that does. It sets the flag of its
-// thread, in an array at the position of the round. A thread whose parent joins any clears its flag at its end.
+// A `spawn` must run at most once, or at most once per iteration of a counted loop that runs at most once. It sets its
+// thread's flag, in an array indexed by the iteration. If the parent joins any thread, each thread clears its flag when
+// it ends.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,8 @@
-//===- OpenUses.cpp - The code whose meaning no constant decides ----------===//
+//===- OpenUses.cpp - Checking where symbols may occur --------------------===//
 //
-// A symbol acts like a variable that nobody writes. That keeps all runs of the model, except where the language treats
-// a constant in a way of its own. This pass admits only the places in which it does not, and never asks what a
-// particular N would make of the others.
+// A symbol acts like a variable that is never written. That preserves all runs of the model, except where the language
+// treats constants specially. This pass accepts symbols only where it does not, and never considers what a particular N
+// would do in the other places.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,6 +1,6 @@
-//===- OpenWaits.cpp - Condition variables that count nobody --------------===//
+//===- OpenWaits.cpp - Condition variables without a count of waiters -----===//
 //
-// A wait may always end without a signal, and a sleeper can do nothing that it could not do after such an end.
+// A wait may always end spuriously, and a waiting thread can do nothing that it could not do after a spurious wakeup.
 //
 //===----------------------------------------------------------------------===//
 

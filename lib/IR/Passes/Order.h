@@ -1,9 +1,9 @@
 //===- Order.h - Expressions that take steps ------------------------------===//
 //
-// A step has at most one access: a read or write of a shared variable, a call or a communication. This pass goes
-// through the values of each statement from left to right. Each access adds a statement to the prelude, and leaves its
-// value in a scratch variable. The last one needs none if the statement only computes, because it is a part of the
-// statement's own step. Afterwards, expressions only compute. Lower cuts the prelude where a second access begins.
+// A step has at most one *access*: a read or write of a shared variable, a call or a communication. This pass visits
+// the values of each statement from left to right. Each access adds a statement to the *prelude*, which runs first and
+// leaves the value in a scratch variable. The last access needs none if the statement only computes, because it joins
+// the statement's own step. Afterwards, expressions only compute. Lower cuts the prelude where a second access begins.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,70 +16,70 @@
 
 namespace tenon::ir {
 
-/// Where a statement stands.
+/// The context of a statement.
 struct Surroundings {
-  bool isProvider = false; ///< Operations can change the variables of the component between its steps.
+  bool isProvider = false; ///< True if operations can change the component's variables between its steps.
   bool isWithinStep = false;
-  bool isPlainAccess = false;     ///< An Atomic around it is plain, so it gets no Read.
-  bool followsAccess = false;     ///< Its step may have had an access before it.
-  bool notesReads = false;        ///< It is a part of Rounds that do so.
-  llvm::SMRange libraryCall = {}; ///< In a function of the library, this is the call that the user has written.
+  bool isPlainAccess = false; ///< True inside an Atomic that is Stmt::isPlain, which gets no Read.
+  bool followsAccess = false; ///< True if the current step may already have had an access.
+  bool notesReads = false; ///< True inside Rounds with Stmt::notesReads.
+  llvm::SMRange libraryCall = {}; ///< Inside a library function, the call that the user wrote.
 };
 
 StmtRef orderStatement(const StmtRef &s, const Surroundings &around);
 
-/// An expression that is computed within one step, with each of its calls as a Do, and without Let.
+/// Rewrites an expression that is computed within one step: each call becomes a Do, and each Let is eliminated.
 ExprRef settled(const ExprRef &e);
 
-/// The Read that stands in front of these values within an atomic step. It is null if they read no shared variable.
+/// Returns the Read that precedes these values in an atomic step, or null if they read no shared variable.
 StmtRef readOf(llvm::ArrayRef<ExprRef> values);
 
-/// What a statement does beside computing its values.
+/// What a statement does apart from computing its values.
 enum class Use {
-  Local,     ///< It only computes, and so shares its step with the last access.
-  Access,    ///< It is one access.
-  Accesses,  ///< It reads or receives a value, and writes that to a shared variable.
-  Arguments, ///< It passes its values to a function.
-  Call,      ///< It calls a function, and needs a value again during that call or after it.
+  Local, ///< Only computes, and so shares its step with the last access.
+  Access, ///< Is one access.
+  Accesses, ///< Reads or receives a value, and writes it to a shared variable.
+  Arguments, ///< Passes its values to a function.
+  Call, ///< Calls a function, and needs a value again during or after that call.
 };
 
-/// What has to happen before one statement can use its values.
+/// Builds the statements that must run before one statement can use its values.
 class Prelude {
 public:
-  /// `range` is what its steps show. The parts of expressions that never run are added to `unreached`.
+  /// `range` is the source text that its steps show. Subexpressions that never run are added to `unreached`.
   Prelude(llvm::SMRange range, llvm::ArrayRef<ExprRef> values, Use use, const Surroundings &around,
           std::vector<StmtRef> &unreached);
 
-  /// Each of the values is passed here once, in order.
+  /// Lowers the next value. Each of the values must be passed once, in order.
   ExprRef next(const ExprRef &value);
-  /// The value that a place has now. Its indices have been computed.
+  /// Returns the current value of a place whose indices have been computed.
   ExprRef load(const ExprRef &place, bool isLast = false);
-  /// The statement for an Inlined or an Invoke, without its target. `evaluate` computes its values.
+  /// Returns the statement for an Inlined or an Invoke, without its target. `evaluate` computes its values.
   Stmt callOf(const Expr &call, llvm::SMRange shown, ExprMapper evaluate);
-  /// Such a statement as one step, if its function only computes.
+  /// Returns a statement from callOf(), made into one step if its function only computes.
   StmtRef finishCall(Stmt call) const;
   void add(const StmtRef &part) { parts.push_back(part); }
   void markAccess();
-  /// If the value fails, it does so at this point, although it is used at a later one.
+  /// Makes a failure of the value happen at this point, although the value is used later.
   void failNow(const ExprRef &value);
-  /// It is null if nothing has to happen.
+  /// Returns the prelude, or null if it is empty.
   StmtRef statement() const;
 
 private:
-  /// `isTail` says that the statement shares its step with the last access of `e`.
+  /// Lowers an expression. `isTail` is true if the statement shares its step with the last access of `e`.
   ExprRef lower(const ExprRef &e, bool isTail);
-  /// Computes one of several values, which are passed in order. `pending` counts those with accesses that are left.
+  /// Lowers one of several values, which are passed in order. `pending` counts the remaining ones with accesses.
   ExprRef lowerNext(const ExprRef &e, bool isTail, size_t &pending);
   ExprRef lowerLazily(const ExprRef &e, bool isTail);
   ExprRef lowerLet(const Expr &e, bool isTail);
   ExprRef lowerCall(const Expr &call, bool isTail);
-  /// A binder whose values need statements (OrderLoops.cpp).
+  /// Lowers a binder whose instances need statements (OrderLoops.cpp).
   ExprRef lowerAsLoop(const Expr &binder);
-  /// An operand that is evaluated only if the condition has the value `when`. The condition may become a variable.
+  /// Lowers an operand that is evaluated only if the condition equals `when`. The condition may become a variable.
   ExprRef onlyIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail);
   bool hasWork(const Expr &e) const;
   ExprRef atOnce(const ExprRef &e) const { return substitute(settled(e), bound); }
-  /// The value as it is at this point of the expression, for a use at a later one.
+  /// Saves a value at this point of the expression, for later use.
   ExprRef keep(const ExprRef &value);
   ExprRef newScratch(DataType type, llvm::SMRange where);
 
@@ -92,10 +92,10 @@ private:
   Bindings bound;
   size_t pendingValues = 0, accesses = 0;
   unsigned unstable = 0; ///< Effects::ReadsOwn and ReadsShared, if such variables can change before the statement.
-  /// Something can still happen between the operand at work and its use: the end of a step or, within one, a call.
+  /// True if the step can end, or a call within it can happen, between the current operand and its use.
   bool isSplit = false;
-  bool marksAccesses = false; ///< There may be several accesses, so each has to be marked.
-  bool isConditional = false; ///< The operand at work may be left out.
+  bool marksAccesses = false; ///< True if there may be several accesses, so each must be marked.
+  bool isConditional = false; ///< True if the current operand may be skipped.
 };
 
 } // namespace tenon::ir

@@ -1,8 +1,8 @@
-//===- OrderLoops.cpp - Quantifiers whose values take steps ---------------===//
+//===- OrderLoops.cpp - Quantifiers whose instances take steps ------------===//
 //
-// `forall [x:s] (up[x])` reads one flag in each step. It becomes a loop over the positions of `s`, which keeps the
-// result so far. A round may also have no access, as in `x == me || up[x]`, and any number of such rounds belong to one
-// step. So the loop begins each round with a binder that computes them, up to the next one that has an access.
+// `forall [x:s] (up[x])` reads one flag per step. It becomes a loop over the positions of `s` that accumulates the
+// result. An iteration may also have no access, as in `x == me || up[x]`, and any number of those belong to one step.
+// So each iteration begins with a binder that evaluates them, up to the next one that has an access.
 //
 //===----------------------------------------------------------------------===//
 

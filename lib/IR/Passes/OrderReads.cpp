@@ -1,7 +1,7 @@
 //===- OrderReads.cpp - Where an atomic step reads shared variables -------===//
 //
-// A step that reads shared variables and changes none may only be spinning, whatever it stores. Later passes drop the
-// reads whose values do not matter, and add others to write a part of a variable. So a Read keeps what the source does.
+// A step that reads shared variables and changes none may be mere spinning, whatever else it stores. Later passes drop
+// reads whose values are unused, and add reads to write part of a variable. So a Read records the source's own reads.
 //
 //===----------------------------------------------------------------------===//
 

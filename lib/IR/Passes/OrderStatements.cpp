@@ -1,4 +1,4 @@
-//===- OrderStatements.cpp - Statements behind their preludes -------------===//
+//===- OrderStatements.cpp - Adding preludes to statements ----------------===//
 
 #include "Order.h"
 #include "UpdatedPlace.h"

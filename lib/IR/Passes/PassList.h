@@ -1,4 +1,4 @@
-//===- PassList.h - The single passes -------------------------------------===//
+//===- PassList.h - The individual passes ---------------------------------===//
 
 #ifndef TENON_LIB_IR_PASSES_PASSLIST_H
 #define TENON_LIB_IR_PASSES_PASSLIST_H
@@ -27,24 +27,24 @@ bool layOut(Unit &unit, const PassContext &context);
 
 using Kind = Stmt::Kind;
 
-/// The threads that a checked unit may start, without their links (ThreadPlan.cpp). There is no list after an error.
+/// Returns the threads that a checked unit may start, without their links, or nothing after an error (ThreadPlan.cpp).
 std::optional<std::vector<Thread>> planThreads(const Unit &unit, DiagnosticEngine &diagnostics);
 
-/// Whether the bounds of its operands let a condition have this outcome.
+/// Returns true if the bounds of its operands allow a condition to have this outcome.
 bool mayGive(bool outcome, const Expr &e);
 
-/// Whether an `assume` between steps starts over if it finds its condition false, and so repeats its calls.
+/// Returns true if an `assume` between steps starts over when its condition is false, and so repeats its calls.
 bool startsOver(const Stmt &assumption);
 
-/// Whether the body of a binder has effects or takes steps, so that no expression can go through its values.
+/// Returns true if a binder's body has effects or takes steps, so that the binder cannot stay an expression.
 inline bool needsStatements(const Expr &instance, bool isWithinStep) {
   return !instance.effects.isPure() || (!isWithinStep && instance.effects.accesses != 0);
 }
 
-/// How many accesses a statement is by itself, beside those of its values.
+/// Returns the number of accesses that a statement makes itself, apart from those of its values.
 unsigned ownAccessesOf(const Stmt &s);
 
-/// Whether the unit has a statement of one of these kinds. A pass asks first, since reading is cheaper than rewriting.
+/// Returns true if the unit has a statement of one of these kinds. Passes check this first, to avoid rewriting.
 bool hasStatement(const Unit &unit, llvm::ArrayRef<Kind> kinds);
 
 } // namespace tenon::ir

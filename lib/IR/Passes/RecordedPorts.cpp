@@ -1,4 +1,4 @@
-//===- RecordedPorts.cpp - Ports that outlast a front end -----------------===//
+//===- RecordedPorts.cpp - Ports that outlive the front end ---------------===//
 
 #include "tenon/IR/Passes/RecordedPorts.h"
 

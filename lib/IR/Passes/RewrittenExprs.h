@@ -1,4 +1,4 @@
-//===- RewrittenExprs.h - What a pass has made of expressions -------------===//
+//===- RewrittenExprs.h - A cache of rewritten expressions ----------------===//
 //
 // Expressions share their parts, so a pass that rewrote each occurrence could take exponential time.
 //
@@ -13,7 +13,7 @@ namespace tenon::ir {
 
 class RewrittenExprs {
 public:
-  /// What `rewrite` returns, which is called only the first time for each node.
+  /// Returns the result of `rewrite`, which is called only the first time for each node.
   ExprRef once(const ExprRef &e, llvm::function_ref<ExprRef()> rewrite) {
     if (auto known = results.find(e.get()); known != results.end())
       return known->second.second;
@@ -23,7 +23,7 @@ public:
   }
 
 private:
-  llvm::DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> results; ///< It keeps its keys alive.
+  llvm::DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> results; ///< Each entry also keeps its key alive.
 };
 
 } // namespace tenon::ir

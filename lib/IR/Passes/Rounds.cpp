@@ -1,7 +1,7 @@
-//===- Rounds.cpp - What an `assume` remembers between its rounds ---------===//
+//===- Rounds.cpp - What an `assume` remembers between retries ------------===//
 //
-// Each read of a shared variable and each call with a result is a reading. A round remembers its readings. After a
-// round that has found the condition false, the thread waits until one of them would give another value.
+// Each read of a shared variable and each call with a result is a *reading*. An attempt to pass the `assume` records
+// its readings. If it finds the condition false, the thread waits until one of them would give another value.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
-//===- Scratch.cpp - Statements take turns with scratch variables ---------===//
+//===- Scratch.cpp - Reusing scratch variables ----------------------------===//
 //
-// Earlier passes make a new variable for each value that they keep. Such a variable lives within the smallest statement
-// that has all its uses. Those of one type whose statements do not overlap become one, so that states stay short.
+// Earlier passes create a new variable for each value that they save. Such a variable is live within the smallest
+// statement that contains all its uses. Variables of one type with disjoint lifetimes are merged, to keep states small.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,11 +1,11 @@
 //===- ThreadPlan.cpp - How many threads a component can start ------------===//
 //
-// The code runs on intervals for the component's own scalars, along all ways that these leave open. Shared variables
-// and messages have any value of their types. Each `spawn` gets as many threads as it has starts on one way. A loop
-// with a `spawn` goes round until nothing new comes of it, and any other forgets what it changes.
+// Interprets the code with intervals for the component's own scalars, along all paths that the intervals allow. Shared
+// variables and messages have any value of their types. Each `spawn` gets as many threads as it starts on any one path.
+// A loop with a `spawn` is iterated to a fixpoint, and any other loop forgets the values that it changes.
 //
-// An argument is fixed if it is known at each start, and if telling threads apart by it makes no more of them. If the
-// ways get too many, the run begins again without the variable that has the most values.
+// An argument is *fixed* if it is known at each start, and if distinguishing threads by it does not increase their
+// number. If there are too many paths, the analysis restarts without the variable that has the most values.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,8 @@
 //===- Threads.cpp - Starting and joining threads -------------------------===//
 //
-// Every thread that may start is a part of the system from the beginning, and waits for a shared flag. A `spawn` sets
-// that of the first thread which belongs to it, has the same fixed arguments and has not started yet. Each step uses
-// few of these flags, so that the methods which take a system apart get small parts.
+// Every thread that may start is part of the system from the beginning, and waits for a shared flag. A `spawn` sets the
+// flag of the first of its threads that has the same fixed arguments and has not started yet. Each step uses few of
+// these flags, so that compositional methods get small parts.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
 //===- UnionQuantifiers.cpp - Quantifiers over a union of sorted sets -----===//
 //
-// It takes far longer to put `a | b` together than to go through both sets. But a quantifier stops at its first
-// deciding member, so their order matters if the condition fails for one of them. Only then is the union needed.
+// Building `a | b` takes far longer than iterating over both sets. But a quantifier short-circuits, so the order of the
+// members matters if the condition fails for one of them. Only then is the union built.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,12 +1,12 @@
-//===- Unroll.cpp - Copies of the binders that cannot stay loops ----------===//
+//===- Unroll.cpp - Unrolling the binders that cannot stay loops ----------===//
 //
-// A quantifier is copied if it is a part of a label. So is one whose values take steps or have effects, unless it has a
-// domain that the state decides and would have many copies. The pass `order` then makes a loop of it. But a solver
+// A quantifier is unrolled if it is part of a label. So is one whose instances take steps or have effects, unless its
+// domain depends on the state and it would have many copies. The `order` pass then turns it into a loop. But a solver
 // needs the copies where it would otherwise have to multiply or divide an unbounded number by a variable.
 //
-// A `choose` of one step stays a loop, unless it has a short and fixed range. One with labels or further steps is
-// copied if it has few values, because reductions see more in constants, or if the steps or the alphabet depend on its
-// variable being a constant. Otherwise it keeps its value in a scratch variable.
+// A `choose` of one step stays a loop, unless it has a short, fixed range. One with labels or further steps is unrolled
+// if it has few values, because reductions work better with constants, or if the steps or the alphabet depend on its
+// variable being constant. Otherwise it keeps its value in a scratch variable.
 //
 //===----------------------------------------------------------------------===//
 

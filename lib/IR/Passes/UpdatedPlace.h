@@ -7,15 +7,16 @@
 
 namespace tenon::ir {
 
-/// A place that is read, and written later. Its variable can change in between. The write still goes to the element
-/// that `last` has meant at the read, and an option gets its value even if it has become `none`.
+/// A place that is read now and written later, and whose variable can change in between. The write still goes to the
+/// element that `last` denoted at the read, and an option gets its value even if it has become `none`.
 class UpdatedPlace {
 public:
   explicit UpdatedPlace(const ExprRef &written);
 
-  /// What has to be read. It is the outermost list whose `last` the place names, or else the place.
+  /// Returns what must be read: the outermost list whose `last` the place names, or else the place itself.
   const ExprRef &source() const { return outermost; }
-  /// These take the value that source() had. The first gives the old value of the place, which is no option.
+  /// These two take the value that source() had. valueIn() returns the old value of the place, with an option
+  /// unwrapped.
   ExprRef valueIn(const ExprRef &read) const { return within(place, read); }
   ExprRef targetAfter(const ExprRef &read) const;
 

@@ -1,4 +1,4 @@
-//===- DataType.cpp - The tree of types -----------------------------------===//
+//===- DataType.cpp - The types of data -----------------------------------===//
 
 #include "tenon/IR/Types/DataType.h"
 #include "tenon/Support/Numbers.h"

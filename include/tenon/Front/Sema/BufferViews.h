@@ -1,10 +1,10 @@
-//===- tenon/Front/Sema/BufferViews.h - Looks into unshared buffers -------===//
+//===- tenon/Front/Sema/BufferViews.h - Peeking into unshared buffers -----===//
 //
-// A component *looks* into a buffer if it reads `c.length` or `c.item[i]`. The buffer stays a component, with its
-// actions and its environment. The look reads a *view*, which is a shared variable that people are not shown. Each step
-// of the buffer copies its contents there, so all engines and reductions see what a look depends on.
+// A component *peeks* into a buffer if it reads `c.length` or `c.item[i]`. The buffer stays a component, with its
+// actions and its environment. The peek reads a *mirror*, which is a hidden shared variable. Each step of the buffer
+// copies its contents to the mirror, so all engines and reductions see what a peek depends on.
 //
-// The functions on a system take time O(leaves² × channels), and linear time if nobody looks.
+// The functions on a system take time O(leaves² × channels), or linear time if no component peeks.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,18 +15,18 @@
 
 namespace tenon {
 
-/// Whether the column of a shared variable belongs to a view.
+/// Returns true if the column of a shared variable belongs to a mirror.
 bool isView(const VariableModel &column);
 
 bool looksIntoBuffers(const SystemModel &system);
 
-/// A clause that says why the looks of a system have no meaning in it, or nothing if they have one. They have none if a
-/// channel has several buffers or one of another type, if a look follows an action of its step in which the buffer
-/// takes part, or if the environment stands for the buffer.
+/// Explains why a system's peeks are undefined, or returns an empty string. They are undefined if a channel has several
+/// buffers or one of another type, if a peek follows an action of the buffer in the same step, or if the environment
+/// takes the buffer's place.
 std::string whyLooksUndefined(const SystemModel &system, const Model &model);
 
-/// A clause that names a buffer which the system looks into and lacks, although some component of the model uses it.
-/// It is empty if there is none.
+/// Returns a phrase that names a buffer which the system peeks into but does not contain, although some component of
+/// the model uses it. Returns an empty string if there is none.
 std::string whyLooksOutside(const SystemModel &system, const Model &model);
 
 } // namespace tenon

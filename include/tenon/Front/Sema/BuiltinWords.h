@@ -16,12 +16,12 @@ namespace tenon {
 struct BuiltinWord {
   enum class Kind {
     Effect,     ///< A function that only a component can call: `cas(x, 0, 1)`.
-    Function,   ///< One that a condition can call too: `min(a, b)`.
+    Function, ///< A function that a condition can call too: `min(a, b)`.
     Quantifier, ///< `count [i:R] (e)`
     Value,      ///< A constant or an operator: `none`, `is`.
     Statement,
     Type,
-    // These follow a dot.
+    // The remaining kinds are members, which follow a dot.
     OfMutex,
     OfCond,
     OfThread,
@@ -30,8 +30,8 @@ struct BuiltinWord {
   };
   Kind kind;
   llvm::StringRef name;
-  llvm::StringRef usage;   ///< How it is written: `bool cas(T &x, T old, T new)`.
-  llvm::StringRef meaning; ///< Whole sentences, with code in backquotes.
+  llvm::StringRef usage; ///< The syntax, such as `bool cas(T &x, T old, T new)`.
+  llvm::StringRef meaning; ///< The documentation, in whole sentences with code in backquotes.
 };
 
 llvm::ArrayRef<BuiltinWord> builtinWords();

@@ -1,4 +1,4 @@
-//===- tenon/Front/Sema/ComponentSource.h - How components are written ----===//
+//===- tenon/Front/Sema/ComponentSource.h - Queries on a component's source -===//
 
 #ifndef TENON_FRONT_SEMA_COMPONENTSOURCE_H
 #define TENON_FRONT_SEMA_COMPONENTSOURCE_H
@@ -7,12 +7,12 @@
 
 namespace tenon {
 
-/// Whether the component has an alphabet extension that can stand for the label, if an index may have any value. It
-/// reads Model::source, in time linear in the number of definitions and the size of the extension.
+/// Returns true if the component's alphabet extension can match the label, assuming that indices may have any value.
+/// Reads Model::source, in time linear in the number of definitions and the size of the extension.
 bool mayBeInExtension(LabelId label, const ComponentModel &component, const Model &model);
 
-/// The call of a function that stores the argument at this place in a parameter. The range is invalid if there is none.
-/// The time is linear in the size of all components.
+/// Returns the range of the call that passes the argument at this range to a parameter, or an invalid range. The time
+/// is linear in the size of all components.
 llvm::SMRange callWithArgument(llvm::SMRange argument, const Model &model);
 
 } // namespace tenon

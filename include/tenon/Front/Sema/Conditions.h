@@ -1,9 +1,9 @@
 //===- tenon/Front/Sema/Conditions.h - Invariants and targets -------------===//
 //
-// An invariant, and what a goal wants to be reached, become properties that the engines know already. An invariant is
-// an observer that goes to ERROR where the condition fails. A target is an observer that does so where its condition
-// holds, or else a property process that forbids its actions. Model::findObserver() and Model::findDefinition() find
-// them.
+// Invariants, and the *targets* that a goal wants to reach, are translated to ordinary properties. An invariant becomes
+// an observer that goes to ERROR where its condition is false. A target becomes an observer that goes to ERROR where
+// its condition holds, or else a property process that forbids its actions. Model::findObserver() and
+// Model::findDefinition() find them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +14,7 @@
 
 namespace tenon {
 
-/// The names of the properties that stand for targets begin with this, so that no definition has them.
+/// The prefix of the names of the properties generated for targets. No user definition can have such a name.
 constexpr llvm::StringLiteral TargetPrefix = "reaches ";
 
 inline bool isTarget(llvm::StringRef property) {
@@ -26,15 +26,15 @@ inline bool isInvariant(llvm::StringRef property, const Model &model) {
   return observer && observer->isInvariant;
 }
 
-/// What bindObserver() makes of an invariant or a target: one state, with a constraint into ERROR for each condition.
+/// Implements bindObserver() for an invariant or a target: one state, with a constraint into ERROR for each condition.
 std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observer, const SystemModel &system,
                                                     DiagnosticEngine &diagnostics);
 
-/// The invariants whose variables the system has, in textual order. It reports nothing.
+/// Returns the invariants whose variables the system has, in source order. Reports no diagnostics.
 std::vector<const ObserverModel *> invariantsOf(llvm::StringRef system, const Model &model,
                                                 const llvm::SourceMgr &sources);
 
-/// Whether one of these systems has the variables of the invariant. If none has, it reports what the nearest lacks.
+/// Returns true if one of the systems has the invariant's variables. Otherwise reports what the closest match lacks.
 bool checkFitsAny(const ObserverModel &invariant, llvm::ArrayRef<llvm::StringRef> systems, const Model &model,
                   DiagnosticEngine &diagnostics);
 

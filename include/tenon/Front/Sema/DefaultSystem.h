@@ -7,19 +7,19 @@
 
 namespace tenon {
 
-/// The name of the composition of all processes and components. It is that of no definition.
+/// Returns the name of the composition of all processes and components. It never clashes with a definition.
 inline llvm::StringRef defaultSystemName(const Model &model) {
   return !model.findDefinition("DEFAULT") ? "DEFAULT" : "(DEFAULT)";
 }
 
-/// What the source calls a system that has got another name because a definition hides it: `P` for `||P`.
+/// Returns the source name of a system that was renamed because another definition hides it: `P` for `||P`.
 inline llvm::StringRef unqualifiedName(llvm::StringRef system) {
   system.consume_front("||");
   return system == "(DEFAULT)" ? "DEFAULT" : system;
 }
 
-/// Whether an entry of Model::systems is the DEFAULT of a file that has composites. A command may name it, but it says
-/// nothing about how the author has meant the components to be composed.
+/// Returns true if an entry of Model::systems is the DEFAULT of a file that has composites. A command may name it, but
+/// it does not reflect how the author meant the components to be composed.
 inline bool isOnlyOnRequest(const SystemModel &system, const Model &model) {
   return system.name == defaultSystemName(model) && !model.composites.empty();
 }

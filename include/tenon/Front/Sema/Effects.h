@@ -1,6 +1,6 @@
-//===- tenon/Front/Sema/Effects.h - What written code reads, writes and waits for -===//
+//===- tenon/Front/Sema/Effects.h - The effects of source code ------------===//
 //
-// These effects name the variables, stores and calls as the source has them, for those who edit it. The passes need
+// These effects name variables, stores and calls as the source does, for code that edits the source. The passes need
 // only the flags of ir::Effects.
 //
 //===----------------------------------------------------------------------===//
@@ -14,50 +14,50 @@
 
 namespace tenon {
 
-/// The language gives these operations to a mutex, and `synchronized` calls them.
+/// The built-in operations of a mutex, which `synchronized` calls.
 constexpr llvm::StringLiteral MutexLock = "lock", MutexUnlock = "unlock";
 
 /// A call of an operation, or a use of a `shared mutex` or of a primitive of the library.
 struct OperationCall {
-  std::string prefix;   ///< It selects the provider, as `cond[i].` does. It has no white space.
-  llvm::StringRef name; ///< Of the operation.
+  std::string prefix; ///< Selects the provider, as `cond[i].` does. Has no white space.
+  llvm::StringRef name; ///< The name of the operation.
   const ast::FunctionStatement *operation = nullptr;  ///< Null for a mutex, and where the system has no provider.
   const ast::ComponentDefinition *provider = nullptr; ///< Null in the same cases.
   bool isOfMutex = false;
-  bool isOfCond = false; ///< It waits on a condition variable or signals one, perhaps that of a mutex.
-  /// For a primitive, this is the name of its type, and the prefix is the first argument. It has no operation.
+  bool isOfCond = false; ///< True if it waits on or signals a condition variable, perhaps that of a mutex.
+  /// For a primitive, the name of its type. `prefix` is then the first argument, and `operation` is null.
   llvm::StringRef primitive = {};
 };
 
-/// What some code may do, with the functions that it calls. An element or a field counts as its whole variable.
+/// What some code may do, including its callees. An element or a field counts as its whole variable.
 struct Effects {
-  std::set<llvm::StringRef> reads, writes; ///< These also have constants, parameters, buffers and declared variables.
-  std::set<llvm::StringRef> shared; ///< The shared variables among them, with those of the operations that it calls.
+  std::set<llvm::StringRef> reads, writes; ///< Includes constants, parameters, buffers and declared variables.
+  std::set<llvm::StringRef> shared; ///< The shared variables among these, plus those of the called operations.
   std::vector<const ast::SimpleStatement *> stores; ///< The assignments, with `++` and `--`.
-  std::vector<OperationCall> calls;                 ///< In the order of the text.
+  std::vector<OperationCall> calls; ///< In source order.
   bool readsShared = false, writesShared = false;
-  bool acts = false;         ///< It does a plain action.
-  bool communicates = false; ///< It sends or receives.
-  bool waits = false;        ///< It may wait for a message, a partner or a shared variable. Calls do not count here.
+  bool acts = false; ///< True if the code does a plain action.
+  bool communicates = false; ///< True if the code sends or receives.
+  bool waits = false; ///< True if the code may wait for a message, a partner or a shared variable. Calls do not count.
   bool asserts = false;
-  bool jumps = false; ///< A `return`, `break` or `continue` may leave it.
+  bool jumps = false; ///< True if a `return`, `break` or `continue` may leave the code.
   bool callsFunction = false;
-  bool isEndless = false; ///< It has a loop that nothing ends.
-  size_t statements = 0;  ///< It consists of so many.
+  bool isEndless = false; ///< True if the code has a loop without an exit.
+  size_t statements = 0; ///< The number of statements in the code.
 
-  /// Whether another thread could notice it, or change its course.
+  /// Returns true if another thread could observe the code or influence it.
   bool isShared() const { return readsShared || writesShared || communicates || !calls.empty(); }
   bool isVisible() const { return acts || communicates; }
 };
 
-/// Each question takes time linear in the code and in what it calls.
+/// Computes the Effects of source code. Each query takes time linear in the code and its callees.
 class EffectFinder {
 public:
-  /// The meanings must be checked. `system` has the definitions among which the providers of operations are.
+  /// Meanings::check() must have run. `system` has the definitions in which the providers of operations are looked up.
   EffectFinder(const Meanings &meanings, llvm::ArrayRef<const ast::Definition *> system)
       : meanings(meanings), system(system) {}
 
-  /// The code is a statement or an expression. A function has effects only where it is called.
+  /// Returns the effects of a statement or an expression. A function has effects only where it is called.
   Effects of(ast::Node code) const;
 
 private:
@@ -66,12 +66,12 @@ private:
   llvm::ArrayRef<const ast::Definition *> system;
 };
 
-/// Returns the statement that does the same as an action, which must have a label.
+/// Returns the statement that is equivalent to an action, which must have a label.
 ast::SimpleStatement asSimpleStatement(const ast::Action &action);
-/// Whether a loop has no condition, or the condition `true`.
+/// Returns true if a loop has no condition, or the condition `true`.
 bool isEndlessLoop(const ast::LoopStatement &loop);
 const ast::Expr &withoutParentheses(const ast::Expr &expression);
-/// Returns the operations of a component in the order of the text.
+/// Returns the operations of a component in source order.
 std::vector<const ast::FunctionStatement *> operationsOf(const ast::ComponentDefinition &provider);
 
 } // namespace tenon

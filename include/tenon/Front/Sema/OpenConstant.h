@@ -1,7 +1,7 @@
-//===- tenon/Front/Sema/OpenConstant.h - What the analysis makes of an open constant -===//
+//===- tenon/Front/Sema/OpenConstant.h - The result of analysis with a symbolic N -===//
 //
-// In a label, the number of a representative is a word that no source can write. Labels with such *member indices* are
-// prefixed, renamed, hidden and synchronized like all others.
+// In a label, the number of a family's representative is a reserved word, called a *member index*. Labels with member
+// indices are prefixed, renamed, hidden and synchronized like all others.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,28 +13,28 @@
 
 namespace tenon {
 
-/// The first or second representative, as the values of an open range number the members.
+/// Representative 0 or 1 (`side`) of a family whose members are numbered by a parametric range.
 struct MemberIndex {
   DataType range;
   unsigned side = 0;
   friend bool operator==(const MemberIndex &, const MemberIndex &) = default;
 };
 
-/// A value of FSP that may depend on the symbols, or on the state of a process.
+/// An FSP value that may depend on the symbols, or on the state of a process.
 struct OpenValue {
   Value fixed = {};
-  ir::ExprRef symbolic = {};          ///< If it is set, it is an int, and `fixed` means nothing.
-  std::optional<DataType> range = {}; ///< It is an index that takes all values of this open range.
+  ir::ExprRef symbolic = {}; ///< If set, the value is this int, and `fixed` is unused.
+  std::optional<DataType> range = {}; ///< Set for an index that takes all values of this parametric range.
 
   ir::ExprRef number() const { return symbolic ? symbolic : ir::number(fixed.number()); }
 };
 
-/// What an open system knows about a leaf, beside its SystemLeaf.
+/// The extra information about a SystemLeaf in a parametric system.
 struct OpenLeaf {
   std::optional<MemberIndex> member = {};
-  std::vector<OpenValue> arguments = {}; ///< A process has one for each parameter.
-  /// Its one step stores the initial values that are no constants, in variables of the same names. It fails where one
-  /// is undefined or does not fit.
+  std::vector<OpenValue> arguments = {}; ///< For a process, one per parameter.
+  /// A component whose single step stores the non-constant initial values, in variables of the same names. The step
+  /// fails if a value is undefined or out of range.
   const ComponentModel *initializer = nullptr;
 };
 
@@ -45,22 +45,22 @@ struct OpenConstant {
   ir::OpenContext code;
 
   // The analysis sets the rest.
-  SystemModel system; ///< A property is one of its leaves. The last is a memory whose first variable is N.
+  SystemModel system; ///< Includes the property as a leaf. The last leaf is a memory whose first variable is N.
   std::vector<OpenLeaf> leaves;
   const ComponentModel *sharedInitializer = nullptr;
-  /// These are laid out. Their variables in the second row of leaves are arrays over all members.
+  /// The invariant, after the layout pass. Its variables in the second row of leaves are arrays over all members.
   ir::ExprRef invariant;
   llvm::StringMap<MemberIndex> memberIndices;
-  std::map<LabelId, llvm::SMRange> writtenLabels; ///< All that an OpenEvaluator has expanded.
-  /// A Value cannot be symbolic, so one of these labels stands for it.
+  std::map<LabelId, llvm::SMRange> writtenLabels; ///< All labels that an OpenEvaluator has expanded.
+  /// Placeholder labels for symbolic values, since a Value cannot be symbolic.
   llvm::DenseMap<LabelId, ir::ExprRef> symbolicValues;
 
   PathPart partFor(MemberIndex index);
-  /// The first member index in a path.
+  /// Returns the first member index in a path.
   std::optional<MemberIndex> memberIn(LabelPath path) const;
   Value packed(const OpenValue &value, LabelTable &labels);
   OpenValue unpacked(Value value) const;
-  /// Runs the passes over an expression. The result is null after an error.
+  /// Runs the passes on an expression. Returns null after an error.
   ir::ExprRef compile(const ir::ExprRef &checked, DiagnosticEngine &diagnostics);
 };
 

@@ -1,4 +1,4 @@
-//===- tenon/Front/Sema/OpenEvaluator.h - Expressions and labels of FSP with symbols -===//
+//===- tenon/Front/Sema/OpenEvaluator.h - Evaluating FSP with a symbolic N -===//
 
 #ifndef TENON_FRONT_SEMA_OPENEVALUATOR_H
 #define TENON_FRONT_SEMA_OPENEVALUATOR_H
@@ -13,11 +13,11 @@ using OpenEnvironment = std::vector<OpenValue>;
 struct GuardedLabel {
   LabelId label = LabelTable::Tau;
   ir::ExprRef condition;
-  OpenEnvironment environment; ///< It has the variables that the pattern binds.
+  OpenEnvironment environment; ///< Includes the variables that the pattern binds.
 };
 
-/// It is like Evaluator. An open range in a label stands for the two representatives. After a problem, which goes to
-/// the diagnostics, the results mean nothing.
+/// An Evaluator that supports symbols. A parametric range in a label expands to the two representatives of its family.
+/// Errors go to the diagnostics, and the results are meaningless after one.
 class OpenEvaluator {
 public:
   OpenEvaluator(OpenConstant &open, LabelTable &labels, Evaluator &plain) : open(open), labels(labels), plain(plain) {}
@@ -25,24 +25,24 @@ public:
   OpenValue evaluate(const Expression &e, const OpenEnvironment &env);
   ir::ExprRef number(const Expression &e, const OpenEnvironment &env);
   ir::ExprRef condition(const Expression &e, const OpenEnvironment &env);
-  /// The bounds of a range as a Span. It is null if they are constants, and for other indices.
+  /// Returns the bounds of a range as a Span. Returns null if they are constant, or if the index is not a range.
   ir::ExprRef symbolicSpanOf(const IndexPattern &index, const OpenEnvironment &env);
   std::vector<OpenValue> valuesOf(const IndexPattern &index, const OpenEnvironment &env);
-  /// An environment for each combination of values.
+  /// Returns an environment for each combination of values.
   std::vector<OpenEnvironment> combinationsOf(llvm::ArrayRef<IndexPattern> indices, const OpenEnvironment &env);
   std::vector<GuardedLabel> expand(const LabelPattern &pattern, const OpenEnvironment &env);
-  /// The labels of a set that has no conditions.
+  /// Returns the labels of a set that has no conditions.
   std::vector<LabelId> labelsOf(const SetPattern &set, const OpenEnvironment &env);
-  /// The pairs (old, new).
+  /// Returns the (old, new) pairs of a relabeling.
   std::vector<std::pair<LabelId, LabelId>> pairsOf(llvm::ArrayRef<const RelabelPattern *> clauses,
                                                    const OpenEnvironment &env);
-  /// The representative of which a value is the number, as a single process sees it.
+  /// Returns the representative whose number a value is, as seen by a single process.
   static std::optional<MemberIndex> partnerOf(const OpenValue &value);
   static OpenValue numberOf(MemberIndex partner);
 
   bool hasFailed() const { return plain.diagnosticEngine().hasErrors(); }
 
-  /// It is set within the code of a member, whose labels can name no other member.
+  /// Set while evaluating the code of a member, whose labels cannot name another member.
   std::optional<MemberIndex> member;
 
 private:

@@ -9,8 +9,8 @@ namespace tenon {
 
 class Model;
 
-/// Whether -D with the value that a constant has would leave the model as it is. That is not certain if a parameter
-/// has the same name, because -D also sets its default.
+/// Returns true if overriding a constant with its current value (-D) would leave the model unchanged. That is not
+/// certain if a parameter has the same name, because -D also sets the parameter's default.
 bool isSameWithOverride(const Model &model, llvm::StringRef constant);
 
 } // namespace tenon

@@ -7,10 +7,10 @@
 
 namespace tenon {
 
-/// Does what analyze() does, for files that share most of their definitions' nodes with an `earlier` model. The passes
-/// run only for the components that are new, unless something has changed that the others depend on. So the warnings of
-/// the passes about the others are missing. Both models must have the same options. The earlier one must outlive the
-/// result, and helps only if the options have its table of labels.
+/// An incremental analyze(), for files that share most of their definitions' syntax nodes with an `earlier` model. The
+/// passes run only on new components, unless something has changed that the others depend on. So the passes' warnings
+/// about the others are missing. Both models must have the same options. The earlier one must outlive the result, and
+/// is reused only if the options have its label table.
 std::unique_ptr<Model> analyzeAfterEdit(llvm::ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
                                         DiagnosticEngine &diagnostics, const Model &earlier);
 

@@ -1,4 +1,4 @@
-//===- tenon/Front/Sema/Requirements.h - What is there to be checked -----===//
+//===- tenon/Front/Sema/Requirements.h - Finding the requirements to check -===//
 //
 // A requirement is a property, an observer, an assertion, a progress test or an invariant. It is standalone unless the
 // model uses it as a building block: in a composition, a formula, a contract, an interface or a comparison. `check S;`
@@ -13,19 +13,19 @@
 
 namespace tenon {
 
-/// The names of the definitions that this one is built from, or asks about.
+/// Returns the names of the definitions that this one is built from, or asks about.
 std::vector<llvm::StringRef> definitionsNamedBy(const ast::Definition &definition);
 
-/// What messages call a requirement, such as `progress test`. It is empty for all other definitions.
+/// Returns the user-visible kind of a requirement, such as `progress test`. Empty for other definitions.
 llvm::StringRef requirementKind(const ast::Definition &definition);
 
-/// The standalone requirements among the definitions, apart from invariants and those of the library. A model with a
-/// `controllerSpec` has none. The time is linear in the text.
+/// Returns the standalone requirements among the definitions, except invariants and those of the library. A model with
+/// a `controllerSpec` has none. The time is linear in the text.
 std::vector<const ast::Definition *> standaloneRequirements(llvm::ArrayRef<const ast::Definition *> definitions,
                                                             const Model &model);
 
-/// Whether a system has the variables that an observer or an assertion reads. It is true for other requirements, and
-/// reports nothing.
+/// Returns true if a system has the variables that an observer or an assertion reads, and always for other
+/// requirements. Reports no diagnostics.
 bool hasVariablesFor(llvm::StringRef requirement, llvm::StringRef system, const Model &model,
                      const llvm::SourceMgr &sources);
 

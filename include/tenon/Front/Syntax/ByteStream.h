@@ -1,4 +1,4 @@
-//===- tenon/Front/Syntax/ByteStream.h - What all parsers share -----------===//
+//===- tenon/Front/Syntax/ByteStream.h - ANTLR support shared by all parsers -===//
 //
 // Only code that links a generated parser can include this header.
 //
@@ -19,17 +19,17 @@ namespace tenon {
 
 /// The bytes of a buffer as characters, so that the lexer's positions are byte offsets.
 ///
-/// ANTLR remembers its decisions for ASCII only and is thirty times slower on the rest, so all bytes beyond ASCII
-/// arrive as one character.
+/// ANTLR caches its decisions only for ASCII, and is thirty times slower on other characters. So all non-ASCII bytes
+/// are mapped to one character.
 class ByteStream final : public antlr4::CharStream {
 public:
   static constexpr unsigned char BeyondAscii = 0x7f;
-  /// The lexer does not see this byte, even within a token. Sources have none of their own.
+  /// A byte that the lexer skips, even within a token. Source files never contain it.
   static constexpr char Hidden = '\0';
 
   explicit ByteStream(llvm::StringRef bytes) : bytes(bytes) { skipHidden(); }
 
-  /// Where the last token ends, without the hidden bytes behind it.
+  /// Returns where the last token ends, excluding the hidden bytes after it.
   size_t tokenEnd() const { return bytes.take_front(position).rtrim(Hidden).size(); }
 
   void consume() override {
@@ -59,21 +59,21 @@ private:
   size_t position = 0;
 };
 
-/// Leaves it to the caller to make tokens.
+/// A lexer that creates no token objects, and leaves that to the caller.
 template <typename Lexer> class ByteLexer final : public Lexer {
 public:
   using Lexer::Lexer;
   antlr4::Token *emit() override { return nullptr; }
 };
 
-/// ANTLR's stream over tokens that have all been read before parsing starts.
+/// An ANTLR token stream over tokens that have all been read before parsing starts.
 template <typename StoredToken> class TokenList : public antlr4::TokenStream {
 public:
   const StoredToken &at(size_t i) const { return *tokens[std::min(i, last())]; }
-  /// The index of the token EOF.
+  /// Returns the index of the EOF token.
   size_t last() const { return tokens.size() - 1; }
 
-  /// Edits move tokens, so a token learns its index when it is asked for.
+  /// Returns a token and updates its stored index, since edits move tokens.
   antlr4::Token *get(size_t i) const final {
     tokens[i]->index = i;
     return tokens[i];
@@ -108,11 +108,11 @@ protected:
   size_t position = 0;
 };
 
-/// The tokens of a lexer that are spelled with letters only, in order.
+/// Returns the lexer's tokens that consist only of letters, in order.
 std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary);
 
-/// Leaves the parser at a syntax error; caught by who runs the parser. It is no RecognitionException, so that the rules
-/// of the parser let it pass.
+/// The exception that aborts parsing at a syntax error, for the parser's caller to catch. It is not a
+/// RecognitionException, so the parser's rules do not catch it.
 struct SyntaxErrorFound {
   size_t token;                     ///< The index of the token that does not fit.
   std::vector<size_t> rules;        ///< The rules that were being read, innermost first.

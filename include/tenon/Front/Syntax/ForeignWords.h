@@ -1,7 +1,7 @@
 //===- tenon/Front/Syntax/ForeignWords.h - Words of other languages -------===//
 //
-// What a model has in place of a word of C, pthreads, Go, Java or Promela. None of these words is reserved, so the
-// advice is only for a place that is known to be wrong.
+// Advice on what to write instead of a word of C, pthreads, Go, Java or Promela. None of these words is reserved, so
+// the advice is given only where there is already an error.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +15,8 @@ namespace tenon {
 /// How a word is used.
 enum class WordUse { Definition, Statement, Qualifier, Type, Call, Value };
 
-/// The text of a note that gives Tenon's way, or nothing for an unknown word. The case of types, calls and values does
-/// not matter.
+/// Returns a note that gives Tenon's equivalent of the word, or an empty string for an unknown word. Types, calls and
+/// values are matched case-insensitively.
 llvm::StringRef foreignAdvice(WordUse use, llvm::StringRef word);
 
 } // namespace tenon

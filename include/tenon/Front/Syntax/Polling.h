@@ -1,4 +1,4 @@
-//===- tenon/Front/Syntax/Polling.h - The names that mean polling ---------===//
+//===- tenon/Front/Syntax/Polling.h - Recognizing locks and polling by name -===//
 //
 // Sema and the reference interpreter both read these conventions of the library from the syntax tree.
 //
@@ -15,17 +15,17 @@
 
 namespace tenon::ast {
 
-/// Whether an operation of this name only takes or releases a lock, as those do that `synchronized` calls. The two
-/// operations of a semaphore count if the caller uses both. `isCalled` says whether it calls a name with the same
-/// prefix.
+/// Returns true if an operation of this name only takes or releases a lock, like those that `synchronized` calls. The
+/// two operations of a semaphore count if the caller uses both. `isCalled` tells whether the caller calls another name
+/// with the same prefix.
 bool isLockOperation(llvm::StringRef name, llvm::function_ref<bool(llvm::StringRef)> isCalled);
 
-/// A function of the library can declare a variable of this name. It is true if the call is one of pollsOf().
+/// The name of a variable that a library function can declare. The variable is true if the call is one of pollsOf().
 constexpr llvm::StringLiteral PollFlag = "isPoll";
 
-/// The callees of the sends and receives that begin the branches of a `select` with Go's `default`, and so never wait.
-/// A `default` is a branch whose guard only says that some of these calls would wait, as `!canSend(c)` does. The time
-/// is linear in the first statements of the branches, times their number.
+/// Returns the callees of the sends and receives that begin the branches of a `select` with a Go-style `default`, and
+/// so never wait. A `default` is a branch whose guard only says that some of these calls would wait, as `!canSend(c)`
+/// does. The time is linear in the first statements of the branches, times their number.
 std::vector<const LabelElement *> pollsOf(const SelectStatement &select);
 
 } // namespace tenon::ast

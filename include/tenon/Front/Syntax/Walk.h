@@ -25,8 +25,8 @@
 
 namespace tenon::ast {
 
-/// A pointer to a node of any family. Smaller pieces, such as a name, a PathStep or the branch of an `if`, are no
-/// nodes: what they hold are children of the node around them.
+/// A pointer to a syntax node of any family. Smaller pieces, such as a name, a PathStep or the branch of an `if`, are
+/// not nodes. Their contents count as children of the enclosing node.
 class Node {
 public:
   using Pointer = std::variant<const Definition *, const Parameter *, const LocalProcess *, const ProcessBody *,
@@ -38,31 +38,31 @@ public:
   /// The pointer must not be null.
   template <typename Class> Node(const Class *node) : pointer(node) {}
 
-  /// The node if it belongs to this family, such as `Expr`, or to this class, such as `CallExpr`. Otherwise null.
+  /// Returns the node if it belongs to this family, such as `Expr`, or this class, such as `CallExpr`, or else null.
   template <typename Class> const Class *as() const {
     constexpr size_t Family = Pointer(static_cast<const Class *>(nullptr)).index();
     const auto *held = std::get_if<Family>(&pointer);
     return held ? llvm::dyn_cast<Class>(*held) : nullptr;
   }
-  /// Whether it belongs to one of these families or classes.
+  /// Returns true if the node belongs to one of these families or classes.
   template <typename... Classes> bool is() const { return (... || (as<Classes>() != nullptr)); }
 
   Pointer pointer;
 };
 
-/// Visits the nodes right within a node, in the order of the text.
+/// Visits the direct children of a node, in source order.
 void forEachChild(Node node, llvm::function_ref<void(Node)> visit);
 
-/// Visits a node and all within it, in the order of the text. `enter` comes before the children of a node, and `leave`
-/// after them. If `enter` returns false, the children of that node and its `leave` are skipped.
+/// Visits a node and its descendants, in source order. `enter` is called before the children of a node, and `leave`
+/// after them. If `enter` returns false, the node's children and its `leave` are skipped.
 void walk(Node root, llvm::function_ref<bool(Node)> enter, llvm::function_ref<void(Node)> leave = {});
 
-/// The expressions right within one, in the order of the text. They include the indices of a callee and the bounds and
-/// sets of a quantifier, but nothing within a label constant or a set of labels, which belong to plain FSP.
+/// Returns the direct subexpressions, in source order. They include the indices of a callee and the bounds and sets of
+/// a quantifier, but nothing within a label constant or a set of labels, which belong to plain FSP.
 llvm::SmallVector<const Expr *, 4> subexpressionsOf(const Expr &e);
 
-/// Whether `isSought` holds for an expression or for one of its subexpressions, at any depth. It is asked from the
-/// outside in and from left to right, up to the first for which it holds.
+/// Returns true if an expression or one of its subexpressions, at any depth, satisfies `isSought`. Searches in
+/// preorder, and stops at the first match.
 bool anyPart(const Expr &e, llvm::function_ref<bool(const Expr &)> isSought);
 
 } // namespace tenon::ast

@@ -1,7 +1,7 @@
-//===- tenon/IR/Code/Cursor.h - Going through the values of an index ------===//
+//===- tenon/IR/Code/Cursor.h - Iterating over the values of an index -----===//
 //
-// A binder ranges over a Span, over Every or over a set of flags. An index over anything else becomes a binder over
-// positions, from which its value is computed.
+// A binder (a quantifier or aggregate) ranges over a Span, over Every, or over a set of flags. An index over anything
+// else becomes a binder over positions, and its value is computed from the position.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,51 +12,53 @@
 
 namespace tenon::ir {
 
-/// The values of an index.
+/// The values that an index ranges over.
 struct Values {
   enum class Form { Members, Subsets, Permutations };
   ExprRef whole; ///< A Span, Every, or a container.
   Form form = Form::Members;
 
   DataType type() const;
-  /// Whether `whole` is the domain of a binder with just these values.
+  /// Returns true if `whole` can serve directly as the domain of a binder over these values.
   bool areDomain() const;
-  /// How many there can be, if the types bound that.
+  /// Returns the maximum number of values, if the types bound it.
   std::optional<llvm::DynamicAPInt> capacity() const;
 };
 
-/// The body of a binder for the values that pass a filter, which may be null.
+/// Returns the body of a binder, restricted to the values that pass a filter. The filter may be null.
 ExprRef filtered(Op binder, const ExprRef &filter, const ExprRef &body);
-/// A binder whose body uses the Bound `variable`. It evaluates the values once.
+/// Returns a binder whose body uses the Bound `variable`. The values are evaluated once.
 ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, const ExprRef &body,
                  llvm::SMRange range = {});
-/// The same binder over a Span. If it ranges over a set of flags, the Span has the positions of the flags.
+/// Rewrites a binder over a set of flags as one over the Span of the flags' positions.
 ExprRef overPositions(const ExprRef &binder);
-/// The first value that passes the filter. `finish` makes the result of the condition that there is one, and of that
-/// value.
+/// Finds the first value that passes the filter. `finish` builds the result from the condition that such a value
+/// exists, and from that value.
 ExprRef firstOf(const Values &values, const VariableRef &variable, const ExprRef &filter,
                 llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);
-/// The least member of a set for Min, or its greatest for Max, in the order of its type. `finish` is as above.
+/// Finds the least member of a set for Min, or the greatest for Max, in its type's order. `finish` is as in firstOf().
 ExprRef extremeMemberOf(Op binder, const ExprRef &set,
                         llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);
 
-/// What `choose` and `for` have for each index. The filter may be null.
+/// One index of a `choose` or `for`. The filter may be null.
 struct Loop {
   Values values;
   VariableRef variable;
   ExprRef filter;
 };
-/// Whether the variable of a `choose` over these is Bound. Otherwise its first step stores the value.
+/// Returns true if a `choose` over these values has a Bound variable. Otherwise its first step stores the value.
 bool choosesDirectly(const Values &values);
 StmtRef chooseAmong(const Loop &index, const StmtRef &body, llvm::SMRange range, bool isWithinStep);
 struct LoopTraits {
   bool hasBreak = false, isWithinStep = false;
-  Storage storage = Storage::Local; ///< That of the variables which keep the positions.
+  Storage storage = Storage::Local; ///< The storage of the variables that hold the positions.
 };
-/// The body for each value in turn. Outside of a step, the head reads like any other expression. A `break` in the body
-/// leaves all the indices. The `type` of each While is that of its positions, of which it takes each at most once. If
-/// the body can choose, the operand of the While says how often it runs at most. The pass `order` keeps that only
-/// within a step, and adds two temporaries as the target, in which the translation keeps track of the choices.
+/// Returns nested loops that run the body for each combination of values. Outside an atomic step, the loop head reads
+/// variables like any other expression. A `break` in the body leaves all the loops.
+///
+/// The `type` of each While is the type of its positions, each of which it visits at most once. If the body can make
+/// choices, the While's operand bounds its iterations. The `order` pass keeps that operand only within a step, and sets
+/// the target to two temporaries in which Lower tracks the choices.
 StmtRef forEach(llvm::ArrayRef<Loop> indices, const StmtRef &body, llvm::SMRange range, LoopTraits traits);
 
 } // namespace tenon::ir

@@ -15,63 +15,64 @@
 
 namespace tenon::ir {
 
-/// The scalars of a value. There are none for the minimum or maximum of nothing.
+/// The scalars of a constant value. The vector is empty for the minimum or maximum of an empty domain.
 using ConstantRef = std::shared_ptr<const std::vector<Rational>>;
 
 enum class Storage {
-  Own, ///< It is declared in the outermost block of a component.
+  Own, ///< Declared in the outermost block of a component.
   Shared,
-  Local,     ///< It belongs to an inner block or a function, and is a part of the state.
-  Scratch,   ///< A pass has made it, to hold a value between the steps of one statement.
-  Temporary, ///< It lasts for one step.
-  Bound,     ///< A binder gives it its value.
-  Prefix,    ///< A parameter that is never copied: an index of `m[i].f()` or of a reference, or one of Builtins.h.
-  Observed,  ///< A condition reads it from a leaf of a system.
+  Local, ///< Declared in an inner block or a function, and part of the state.
+  Scratch, ///< Created by a pass, to hold a value between the steps of one statement.
+  Temporary, ///< Lives for one step, and is not part of the state.
+  Bound, ///< Bound by a binder, such as a quantifier.
+  Prefix, ///< A parameter that is never copied: an index of `m[i].f()` or of a reference, or a parameter in Builtins.h.
+  Observed, ///< Belongs to a component of a system, and is read by a condition.
 };
 
-/// A variable is known by its address. Its name is for people.
+/// A variable is identified by its address. Its name is only for display.
 struct Variable {
   std::string name;
   DataType type;
   Storage storage = Storage::Local;
   llvm::SMRange range = {};
-  ConstantRef initial = {};      ///< Without one, it starts with any value.
+  ConstantRef initial = {}; ///< The initial value. If null, the variable starts with any value.
   llvm::StringRef function = {}; ///< The name of the function that declares it.
-  bool isAssigned = false;       ///< A statement other than its declaration changes it.
-  bool isLent = false;           ///< It is passed by reference, so a call can change it.
+  bool isAssigned = false; ///< True if a statement other than its declaration changes it.
+  bool isLent = false; ///< True if it is passed by reference, so a call can change it.
   bool isDurable = false, isMutex = false, isCond = false;
-  bool isCursor = false;                 ///< A `for` over an index keeps its position or its values in it.
-  bool isAnyPosition = false;            ///< A quantifier or a `choose` gives it each position in a container.
-  bool isChosen = false;                 ///< A `choose` keeps the value of its index in it.
-  bool isOpen = false;                   ///< It is a parameter without an argument, so even its variants are arbitrary.
-  bool linksThreads = false;             ///< The pass `threads` has made it.
-  VariableRef waiters = {};              ///< A mutex has this condition variable of its own.
-  std::vector<DataType> indexTypes = {}; ///< A shared channel declares the types of its indices.
-  /// The number of its first column (VariableModel.h), if it is Observed or laid out, and the leaf that has it.
+  bool isCursor = false; ///< True if a `for` over an index keeps its position or its values here.
+  bool isAnyPosition = false; ///< True if a quantifier or a `choose` runs it over the positions of a container.
+  bool isChosen = false; ///< True if a `choose` keeps the value of its index here.
+  bool isOpen = false; ///< True for a parameter without an argument, of which even the variant is arbitrary.
+  bool linksThreads = false; ///< True if the `threads` pass created it.
+  VariableRef waiters = {}; ///< The built-in condition variable of a mutex.
+  std::vector<DataType> indexTypes = {}; ///< The declared index types of a shared channel.
+  /// The number of its first column (VariableModel.h), if it is Observed or laid out, and the leaf that owns it.
   uint32_t number = 0, leaf = 0;
 };
 
-/// What code may do, with all that it calls. Parts that never run count too.
+/// What code may do, including everything that it calls. Unreachable parts count too.
 struct Effects {
   enum Kind : uint16_t {
-    Acts = 1 << 0,     ///< It communicates, has marks, or assigns an own or shared variable.
-    HasSteps = 1 << 1, ///< It has more than initialized declarations, assignments, `if` and `return`.
+    Acts = 1 << 0, ///< Communicates, has marks, or assigns an own or shared variable.
+    HasSteps = 1 << 1, ///< Has statements other than initialized declarations, assignments, `if` and `return`.
     ReadsShared = 1 << 2,
-    ChecksRanges = 1 << 3, ///< It declares a variable whose type is a range, or no scalar.
+    ChecksRanges = 1 << 3, ///< Declares a variable whose type is a range or is not scalar.
     ReadsOwn = 1 << 4,
     WritesOwn = 1 << 5,
-    MayVary = 1 << 6, ///< A second run may differ, although shared variables and calls give the same values.
-    Waits = 1 << 7,   ///< It may wait or choose.
+    /// May behave differently in a second run, even if shared variables and calls give the same values.
+    MayVary = 1 << 6,
+    Waits = 1 << 7, ///< May wait or choose.
     Loops = 1 << 8,
-    Calls = 1 << 9,  ///< An expression in it calls something, or has statements.
-    Binds = 1 << 10, ///< It has a quantifier or an aggregate.
+    Calls = 1 << 9, ///< Has an expression that contains a call or statements.
+    Binds = 1 << 10, ///< Has a quantifier or an aggregate.
   };
   uint16_t kinds = 0;
-  /// How many reads of shared variables and calls with steps an expression has. The number 2 stands for several.
+  /// The number of reads of shared variables and calls with steps in an expression, saturating at 2.
   uint8_t accesses = 0;
 
   bool has(unsigned some) const { return (kinds & some) != 0; }
-  /// Whether it can be a part of a condition.
+  /// Returns true if the code may be part of a condition.
   bool isPure() const { return !has(Acts | Waits); }
   void add(Effects more) {
     kinds |= more.kinds;
@@ -83,26 +84,26 @@ struct Effects {
 enum class Op : uint8_t {
   Constant,
   Variable,
-  Element,   ///< `a[b]`, for an array, a sequence or a queue. It fails if b is outside.
+  Element, ///< `a[b]`, for an array, a sequence or a queue. Fails if b is out of bounds.
   Member,    ///< The field of a that has the number `field`.
   Aggregate, ///< The value whose parts are the operands.
   Fill,      ///< The array whose elements are all a.
-  SetOf,     ///< The set or the list of the operands. It fails if one does not fit.
-  ToInt,     ///< From bits, a bool or an enumeration.
+  SetOf, ///< The set or list of the operands. Fails if one is out of range.
+  ToInt, ///< Converts bits, a bool or an enumeration to an int.
   ToReal,
-  ToBits, ///< It wraps around.
-  ToEnum, ///< The number is known to fit.
+  ToBits, ///< Converts to bits, wrapping around.
+  ToEnum, ///< Converts a number that is known to be in range.
   Negate,
   Not,
   Complement,
-  Or, ///< It evaluates b only if needed, and so does And.
+  Or, ///< Or and And evaluate b only if needed.
   And,
-  BitOr, ///< This and the next two also take bools, and evaluate both.
+  BitOr, ///< BitOr, BitXor and BitAnd also take bools, and evaluate both operands.
   BitXor,
   BitAnd,
   Equal,
   NotEqual,
-  Less, ///< This and the next three compare sets by inclusion, lists as prefixes, and records member by member.
+  Less, ///< The four orderings compare sets by inclusion, lists as prefixes, and records member by member.
   LessEqual,
   Greater,
   GreaterEqual,
@@ -111,7 +112,7 @@ enum class Op : uint8_t {
   Add,
   Subtract,
   Multiply,
-  Divide, ///< It truncates, except for reals. It fails if b is zero, and so does Remainder.
+  Divide, ///< Truncates, except for reals. Divide and Remainder fail if b is zero.
   Remainder,
   Power,
   Conditional,
@@ -121,45 +122,44 @@ enum class Op : uint8_t {
   Intersection,
   Difference,
   Concat,
-  Slice,       ///< The elements of the list a from b to c. It fails if there are some, and one is outside.
-  Convert,     ///< The option or container a with another type. Only a set of flags tests at once that it fits.
-  Subset,      ///< The subset of the sorted set a that has the number b.
-  Permutation, ///< Likewise, a list of all that a holds.
-  ValueAt,     ///< The value with the position b. The constant a is an option of its type, which may be a range.
-  /// The array a, in which each of the c positions from b on has the element that lies e further in the array d. It is
-  /// known that all of these exist.
+  Slice, ///< The elements of the list a from b to c. Fails if that range is not empty and is out of bounds.
+  Convert, ///< Converts the option or container a. Only a conversion to a set of flags checks the range at once.
+  Subset, ///< The b-th subset of the sorted set a.
+  Permutation, ///< The b-th permutation of the members of a, as a list.
+  ValueAt, ///< The b-th value of a type. The constant a is an option of that type, which may be a range.
+  /// The array a with `a[i] = d[i + e]` for the c positions i from b on. All these positions are known to exist.
   Copy,
-  Sorts, ///< This and the next are true. Program/OrderMarks.h says what they tell the proof of symmetry.
+  Sorts, ///< Sorts and NeedsOrder are always true. They are hints for the symmetry proof (Program/OrderMarks.h).
   NeedsOrder,
 
-  // A binder joins the values of b for all values of `variable` in the domain a, in ascending order. A domain is a set,
-  // a Span or Every. Forall and Exists stop as soon as they know their value.
+  // A *binder* combines the values of b for all values of `variable` in the domain a, in ascending order. A domain is a
+  // set, a Span or Every. Forall and Exists short-circuit.
   Forall,
   Exists,
   Sum,
-  Min, ///< Min and Max may have no value, and pass over a b that has none. After the layout, they give 0 then.
+  Min, ///< Min and Max skip a b without a value, and may have no value themselves. After the layout, they then give 0.
   Max,
   Collect,  ///< The union of sets.
-  First,    ///< The first number of a Span for which b holds. It stops there, and may have no value.
-  Tabulate, ///< The array of the values. Only the layout makes it.
-  Span,     ///< The numbers from a to b. After the layout, c says which of them count.
+  First, ///< The first number of a Span for which b holds. Stops there, and may have no value.
+  Tabulate, ///< The array of the values. Only the layout pass creates it.
+  Span, ///< The numbers from a to b. After the layout, c is a filter on them.
   Every,    ///< All values of its type.
   Lesser,   ///< The minimum of a and b, each of which may have no value.
   Larger,
   HasValue,
   Sure,     ///< The value of a, which is known not to fail.
-  Succeeds, ///< Whether a can be computed. It does not fail itself.
-  Present,  ///< The value of a. It fails if that has none.
+  Succeeds, ///< True if evaluating a does not fail. Never fails itself.
+  Present, ///< The value of a. Fails if a has no value.
 
   Let,     ///< b, where `variable` has the value of a.
-  Then,    ///< b, after a has been evaluated for the sake of its failure.
-  Fail,    ///< It fails, and `text` may say why.
+  Then, ///< b, after evaluating a only to see whether it fails.
+  Fail, ///< Always fails. `text` may say why.
   Call,    ///< `function` with the operands as its arguments.
-  Inlined, ///< The same, with a `body` of its own.
+  Inlined, ///< A Call with its own copy of the function's `body`.
   Invoke,  ///< A call of the operation `name`.
-  Do,      ///< a, after `body` has run. That changes only temporaries of its own, and neither waits nor chooses.
-  Touch,   ///< It is true, and says that the `site` is read or written, from its scalar at an offset on.
-  Tuple,   ///< Several values or places side by side. Its type means nothing.
+  Do, ///< a, after running `body`, which changes only its own temporaries and neither waits nor chooses.
+  Touch, ///< Always true. Records a read or write of the `site`, starting at the scalar with offset a.
+  Tuple, ///< Several values or places side by side. Its type is meaningless.
 };
 
 inline bool isBinder(Op op) {
@@ -176,41 +176,41 @@ struct Interval {
 
 /// The name of an action, a channel or an operation, whose indices may be data.
 struct Name {
-  /// Any of the labels, or else the value of the index.
+  /// One part of the name: any of the `labels`, or else the value of `index`.
   struct Part {
     std::vector<LabelId> labels;
     ExprRef index = {};
   };
   std::vector<Part> parts;
   llvm::SMRange range;
-  std::shared_ptr<const MessageType> signature = {}; ///< Of an operation or a `step`.
-  uint32_t site = 0;                                 ///< The copies of one call of an operation have the same number.
-  size_t prefixParts = 0; ///< So many parts are the prefix of a call, which a shared channel does not take.
+  std::shared_ptr<const MessageType> signature = {}; ///< Set for an operation or a `step`.
+  uint32_t site = 0; ///< Identifies a call of an operation. All copies of the call share the number.
+  size_t prefixParts = 0; ///< The number of parts that form the prefix of a call. A shared channel ignores them.
 };
 
 struct Expr {
   Op op = Op::Constant;
-  DataType type; ///< It is a DataType::valueType().
+  DataType type; ///< Always a DataType::valueType().
   std::vector<ExprRef> operands = {};
-  llvm::SMRange range = {}; ///< It is invalid if nobody has written the expression.
+  llvm::SMRange range = {}; ///< Invalid for a generated expression.
   VariableRef variable = {};
   uint32_t field = 0;
   FunctionRef function = {};
   StmtRef body = {};
   NameRef name = {};
   llvm::StringRef text = {};
-  /// This Or, And or Conditional stands in a quantifier, where an operand that a constant rules out does not count.
+  /// True for an Or, And or Conditional in a quantifier, where an operand that a constant rules out is ignored.
   bool isLazy = false;
-  bool mayBeAbsent = false; ///< This Member fails unless the variant of a has it.
-  bool isFromEnd = false;   ///< This Element is the last one of a list.
-  bool mayBeNumber = false; ///< This Constant is one of the file, which is an int where its own type does not fit.
-  /// Passes/AccessSites.h gives one to a Variable or a Touch. The node then counts as one that may fail, so that the
-  /// passes evaluate it exactly where the source does.
+  bool mayBeAbsent = false; ///< True for a Member that fails unless the variant of a has that field.
+  bool isFromEnd = false; ///< True for an Element that is the last one of a list.
+  bool mayBeNumber = false; ///< True for a file-level Constant, which is an int where its own type does not fit.
+  /// The access site of a Variable or a Touch, set by Passes/AccessSites.h. A node with a site counts as one that may
+  /// fail, so that the passes evaluate it exactly where the source does.
   std::shared_ptr<const AccessSite> site = {};
 
-  // The attributes follow from the rest, except for the value of a Constant.
-  ConstantRef constant = {};           ///< Its value, if it is constant as docs/semantics.md defines that.
-  std::optional<Interval> bounds = {}; ///< What the types of its variables say about a finite scalar or a Span.
+  // The attributes, which are computed from the other members, except for the value of a Constant.
+  ConstantRef constant = {}; ///< The value, if the expression is constant as docs/semantics.md defines it.
+  std::optional<Interval> bounds = {}; ///< The bounds of a finite scalar or a Span that follow from the types.
   Effects effects = {};
   bool mayFail = false;
 
@@ -228,7 +228,7 @@ struct Expr {
     assert(op == Op::Touch && "only a Touch reads or writes");
     return field != 0;
   }
-  /// The value of a constant scalar that is no real.
+  /// Returns the value of a constant scalar other than a real.
   const llvm::DynamicAPInt &number() const { return constant->front().numerator; }
   bool isSurely(bool outcome) const { return constant && (number() != 0) == outcome; }
 
@@ -239,35 +239,35 @@ private:
   }
 };
 
-/// The variable of which a path of elements and members names a part. It is null if the expression is no such *place*.
+/// Returns the variable at the root of a *place*, which is a path such as `a[i].x`. Returns null for other expressions.
 const Variable *rootOf(const Expr &e);
 
 inline bool isSharedPlace(const Expr &e) {
   return rootOf(e) && rootOf(e)->storage == Storage::Shared;
 }
 
-/// A small type that is sure to hold the value: the declared one of a place or a call, or else a range if possible.
+/// Returns a small type that can hold the value: the declared type of a place or call, or else a range if possible.
 DataType storedType(const Expr &e);
 
-/// Whether types and constants alone show that the value fits.
+/// Returns true if types and constants alone show that the value fits the type.
 bool staysWithin(const Expr &e, DataType type);
 
-/// How many values a domain can have, if the types bound that.
+/// Returns the maximum number of values in a domain, if the types bound it.
 std::optional<llvm::DynamicAPInt> capacityOf(const Expr &domain);
 
-/// Whether a domain always has all the values that it can have.
+/// Returns true if a domain always has all its possible values: it is Every, or an unfiltered Span of constants.
 bool isFixed(const Expr &domain);
 
-/// Whether a part of a minimum or maximum may have no value.
+/// Returns true if a part of a minimum or maximum may have no value.
 bool mayLackValue(const Expr &e);
 
-/// Whether an expression may fail although its operands do not.
+/// Returns true if an expression may fail even when its operands do not.
 bool failsByItself(const Expr &e);
 
-/// The type of the values of a domain.
+/// Returns the type of the values of a domain.
 DataType memberType(const Expr &domain);
 
-/// The operator of terms that computes the same from the same numbers, if there is one.
+/// Returns the equivalent operator on terms, if there is one.
 std::optional<TermOp> termOpOf(Op op);
 
 } // namespace tenon::ir

@@ -16,14 +16,14 @@ struct Stmt;
 struct Unit;
 struct Variable;
 
-/// Nodes never change, so a pass shares with its input all that it leaves alone.
+/// Nodes are immutable, so the output of a pass shares all unchanged nodes with its input.
 using ExprRef = std::shared_ptr<const Expr>;
 using FunctionRef = std::shared_ptr<const Function>;
 using NameRef = std::shared_ptr<const Name>;
 using StmtRef = std::shared_ptr<const Stmt>;
 using VariableRef = std::shared_ptr<const Variable>;
 
-/// In place of the number of a state, this means ERROR.
+/// The state number that means ERROR.
 constexpr uint32_t ErrorTarget = ~uint32_t(0);
 
 } // namespace tenon::ir

@@ -1,4 +1,4 @@
-//===- tenon/IR/Code/Interpreter.h - The values of constants --------------===//
+//===- tenon/IR/Code/Interpreter.h - Evaluating constant expressions ------===//
 
 #ifndef TENON_IR_CODE_INTERPRETER_H
 #define TENON_IR_CODE_INTERPRETER_H
@@ -9,20 +9,20 @@
 
 namespace tenon::ir {
 
-/// A power or a shift is computed only up to this exponent.
+/// The largest exponent or shift distance that is evaluated in a constant.
 constexpr int64_t MaxConstantExponent = 1 << 18;
 
-/// The attribute Expr::constant, from those of the parts. It runs binders and formulas until they need a variable, for
-/// at most 2^18 rounds and statements. It is null if the expression is no constant, or fails.
+/// Computes Expr::constant from the attributes of the operands. Evaluates binders and formula functions until they need
+/// a variable, for at most 2^18 iterations and statements. Returns null if the expression is not constant, or fails.
 ConstantRef constantOf(const Expr &e);
 
-/// The value where a constant is needed. It also runs pure functions that are no formulas.
+/// Evaluates an expression where a constant is required. Unlike constantOf(), also runs pure functions with statements.
 ConstantRef computeConstant(const Expr &e);
 
-/// Visits the values that a domain with a capacityOf() can have, in order, until `visit` returns false.
+/// Visits the possible values of a domain that has a capacityOf(), in order, until `visit` returns false.
 void forEachCandidate(const Expr &domain, llvm::function_ref<bool(const ExprRef &)> visit);
 
-/// The condition that a domain has such a value. It evaluates the domain again.
+/// Returns the condition that a domain contains such a value. The condition evaluates the domain again.
 ExprRef isInDomain(const ExprRef &value, const ExprRef &domain);
 
 } // namespace tenon::ir

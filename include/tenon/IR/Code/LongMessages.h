@@ -1,7 +1,7 @@
-//===- tenon/IR/Code/LongMessages.h - Messages with many places -----------===//
+//===- tenon/IR/Code/LongMessages.h - Messages that contain long lists ----===//
 //
-// A label has a scalar for each place of a list. The code that sends or receives a long list names only its columns, so
-// that its size does not depend on the capacity.
+// A label has one scalar for each slot of a list. Code that sends or receives a long list refers only to its columns
+// (whole arrays), so that the size of the code does not depend on the capacity.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,16 +12,16 @@
 
 namespace tenon::ir {
 
-/// Whether a type holds a list or a sorted set with at least so many places.
+/// Returns true if a type contains a list or a sorted set with a capacity of at least `places`.
 bool holdsSequence(DataType type, uint32_t places = 0);
-/// Whether it holds one with more places than are worth writing out.
+/// Returns true if a type contains a list or a sorted set that is too long to expand element by element.
 bool holdsLongSequence(DataType type);
 
-/// The condition of isWellFormed(), with loops over the places of long sequences.
+/// Like isWellFormed(), but uses loops over the slots of long sequences.
 ExprRef isWellFormedMessage(const ExprRef &value);
 
-/// The assumption that what a step has received is well formed. Only the environment could send anything else, so the
-/// statement is marked by a type, and may be left out where a component sends.
+/// Returns the assumption that a received message is well formed. Only the environment could send a malformed one, so
+/// the statement may be dropped if the sender is a component. It is marked by its `type`.
 StmtRef testOfMessage(const ExprRef &condition);
 bool isTestOfMessage(const Stmt &s);
 

@@ -1,7 +1,7 @@
-//===- tenon/IR/Code/OpenValues.h - Values that depend on an open constant -===//
+//===- tenon/IR/Code/OpenValues.h - Values that depend on a symbolic N ----===//
 //
-// The *symbols* are the open constant N of Lower/OpenSystem.h and the positions of members. They are Bound variables
-// that nothing binds, so they have no bounds and no effects, and they become free indices of terms.
+// The *symbols* are the parametric constant N (Lower/OpenSystem.h) and the positions of the members of a family. They
+// are Bound variables that nothing binds, so they have no bounds and no effects. They become free indices in terms.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,43 +13,43 @@
 namespace tenon::ir {
 
 const VariableRef &sizeSymbol();
-/// The position of the member whose code it is.
+/// Returns the symbol for the position of the member that runs the code.
 const VariableRef &positionSymbol();
-/// The position of the first or second representative, as a single process sees it that shares an action with that.
+/// Returns the symbol for the position of representative 0 or 1, as seen by a single process that synchronizes with it.
 const VariableRef &partnerSymbol(unsigned side);
 bool isSymbol(const Variable &variable);
 
-/// Whether it is an array or a set over an open range.
+/// Returns true for an array or a set over a parametric range.
 inline bool isOpenContainer(DataType type) {
   return type.isOpen() && (type.isSet() || (type.isArray() && type.index().isOpen()));
 }
-/// Whether a node gives or takes such a value.
+/// Returns true if a node's result or one of its operands is such an array or set.
 bool touchesOpenContainer(const Expr &e);
-/// An open range, or a container over one, has N + so many places.
+/// Returns c such that a parametric range, or a container over one, has N + c elements.
 int64_t surplusOf(DataType type);
-/// The open range that numbers these places from 0.
+/// Returns the parametric range that numbers those elements from 0.
 DataType openPositionsOf(DataType type);
 
 ExprRef shifted(const ExprRef &e, int64_t offset);
-/// These two take any range.
+/// These two functions accept both ordinary and parametric ranges.
 ExprRef lastValueOf(DataType range);
 ExprRef spanOf(DataType range);
-/// The number c if the expression is `variable + c`, however that is written.
+/// Returns c if the expression equals `variable + c`, in whatever form it is written.
 std::optional<int64_t> offsetFrom(const ExprRef &e, const Variable &variable);
-/// The open range with these bounds, if they are a constant and N + c.
+/// Returns the parametric range with these bounds, if they are a constant and N + c.
 std::optional<DataType> openRangeOf(const ExprRef &low, const ExprRef &high);
 
-/// The variables that an expression or its functions name and do not declare, apart from the symbols.
+/// Returns the variables that an expression or its callees use without declaring them, apart from the symbols.
 std::vector<VariableRef> freeVariablesOf(const Expr &e);
-/// Whether it or a function that it calls names a symbol, or has an open type.
+/// Returns true if an expression or one of its callees uses a symbol or has a parametric type.
 bool dependsOnSymbols(const Expr &e);
-/// Whether a node is of a kind in which no constant can make the model drop an operand, as it can in `?:`.
+/// Returns true if no constant operand could make the model drop another operand of this node, as it can in `?:`.
 bool needsAllOperands(const Expr &e);
-/// Whether it is no constant here, but is one for all values of the symbols with which it does not fail.
+/// Returns true if an expression is not constant, but becomes so for all values of the symbols for which it succeeds.
 bool dependsOnlyOnSymbols(const Expr &e);
-/// The index of a process has to stay within 32 bits when it is multiplied by this.
+/// The index of a process must still fit into 32 bits when multiplied by this factor.
 constexpr int64_t IndexHeadroom = 128;
-/// Whether an int fits into 32 bits as long as no symbol is greater than a million. Its variables are such indices.
+/// Returns true if an int over process indices fits into 32 bits, provided that no symbol exceeds a million.
 bool staysIn32Bits(const ExprRef &e);
 
 } // namespace tenon::ir

@@ -1,6 +1,6 @@
 //===- tenon/IR/Code/Positions.h - Numbering the values of a type ---------===//
 //
-// These compute DataType::valueAt() and DataType::positionOf() while a model runs.
+// These functions build expressions that compute DataType::valueAt() and DataType::positionOf() at run time.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,13 +11,13 @@
 
 namespace tenon::ir {
 
-/// `length * row + offset`
+/// Returns `length * row + offset`.
 ExprRef flatPosition(const llvm::DynamicAPInt &length, const ExprRef &row, const ExprRef &offset);
-/// `position / stride % count`, for a position that is not negative.
+/// Returns `position / stride % count`, for a position that is not negative.
 ExprRef digitOf(const ExprRef &position, const llvm::DynamicAPInt &stride, const llvm::DynamicAPInt &count);
 
 ExprRef valueAtPosition(DataType type, const ExprRef &position);
-/// The scalars have to fit the type.
+/// Returns the position of the value with these scalars, which must fit the type.
 ExprRef positionOfScalars(DataType type, llvm::ArrayRef<ExprRef> scalars);
 
 } // namespace tenon::ir

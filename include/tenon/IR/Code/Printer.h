@@ -9,20 +9,20 @@
 
 namespace tenon::ir {
 
-/// Without these, labels and channels are printed as numbers.
+/// Optional sources of names. Without them, labels and channels are printed as numbers.
 struct PrintNames {
   const LabelTable *labels = nullptr;
   llvm::function_ref<std::string(uint32_t)> channel = {};
 };
 
-/// The sign or the word of an operator.
+/// Returns the symbol or keyword of an operator.
 llvm::StringRef spellingOf(Op op);
 
-/// The unit as docs/ir.md shows it. Variables and functions that have the same name get `'2` and so on behind it. An
-/// expression that is used twice is printed twice.
+/// Returns the unit in the format of docs/ir.md. Variables and functions with the same name get suffixes such as `'2`.
+/// An expression that is used twice is printed twice.
 std::string print(const Unit &unit, const PrintNames &names = {});
 
-/// The lines of each statement, as they would stand in one unit.
+/// Returns the text of each statement, with names disambiguated as if all were in one unit.
 std::vector<std::string> print(llvm::ArrayRef<const Stmt *> statements, const PrintNames &names = {});
 
 } // namespace tenon::ir

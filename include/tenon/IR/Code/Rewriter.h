@@ -1,4 +1,4 @@
-//===- tenon/IR/Code/Rewriter.h - Making new code from old ----------------===//
+//===- tenon/IR/Code/Rewriter.h - Rewriting the IR ------------------------===//
 
 #ifndef TENON_IR_CODE_REWRITER_H
 #define TENON_IR_CODE_REWRITER_H
@@ -12,37 +12,37 @@ namespace tenon::ir {
 
 using ExprMapper = llvm::function_ref<ExprRef(const ExprRef &)>;
 
-/// A pass overrides the virtual functions for its own nodes, and leaves the others to rewriteParts().
+/// The base of passes. A pass overrides the virtual functions for its own nodes, and calls rewriteParts() for others.
 class Rewriter {
 public:
   virtual ~Rewriter() = default;
 
-  /// By default, it only looks for statements within the expression.
+  /// Rewrites an expression. The default only descends to the statements inside it.
   virtual ExprRef expression(const ExprRef &e) { return e->effects.has(Effects::Calls) ? rewriteParts(e) : e; }
   virtual StmtRef statement(const StmtRef &s) { return rewriteParts(s); }
   void run(Unit &unit);
 
 protected:
   virtual NameRef name(const NameRef &written);
-  /// These return the node itself if no part changes.
+  /// Rewrites the parts of a node. Returns the node itself if no part changes.
   ExprRef rewriteParts(const ExprRef &e);
   StmtRef rewriteParts(const StmtRef &s);
 
-  bool isWithinStep = false; ///< The node at work is a part of one atomic step, or of a condition.
+  bool isWithinStep = false; ///< True if the current node is part of an atomic step or of a condition.
 };
 
 using Bindings = llvm::DenseMap<const Variable *, ExprRef>;
 
-/// Puts values in the place of variables. Where that makes an argument constant, it goes on into the function. It takes
+/// Replaces variables by values. If that makes an argument constant, substitution continues into the callee. Takes
 /// linear time for each level of calls.
 ExprRef substitute(const ExprRef &e, const Bindings &values);
 StmtRef substitute(const StmtRef &s, const Bindings &values);
 void substitute(Unit &unit, const Bindings &values);
 
-/// Whether an argument is a constant that stands for its parameter throughout the function.
+/// Returns true if an argument is a constant that can replace its parameter throughout the function.
 bool isConstantArgument(const Variable &parameter, const Expr &argument);
 
-/// The same place or name with other indices, which are mapped in order. For a place, `map` also gets the array.
+/// Returns a place or name with `map` applied to its indices, in order. For a place, `map` also gets the array's type.
 ExprRef mapIndices(const ExprRef &place, llvm::function_ref<ExprRef(const ExprRef &index, DataType array)> map);
 NameRef mapIndices(const NameRef &name, ExprMapper map);
 

@@ -1,4 +1,4 @@
-//===- tenon/IR/Code/Unit.h - What the passes work on ---------------------===//
+//===- tenon/IR/Code/Unit.h - The unit of compilation ---------------------===//
 
 #ifndef TENON_IR_CODE_UNIT_H
 #define TENON_IR_CODE_UNIT_H
@@ -8,20 +8,20 @@
 
 namespace tenon::ir {
 
-/// A state of the automaton form.
+/// A state of a component that is written as an automaton.
 struct State {
   struct Transition {
     StmtRef action;
     uint32_t target = 0; ///< The number of a state, or ErrorTarget.
   };
-  std::string name; ///< It is empty between the actions of a chain `a -> b -> S`.
+  std::string name; ///< Empty for a state between the actions of a chain `a -> b -> S`.
   llvm::SMRange range = {};
   bool accepting = true;
   bool isEnd = false, isStop = false, isIdle = false;
   std::vector<Transition> transitions = {};
 };
 
-/// The last pass that has run, in their order. Each stage has invariants, which Verifier.h checks.
+/// The last pass that has run on a unit, in pass order. Each stage has invariants, which Verifier.h checks.
 enum class Stage {
   Checked,
   Threads,
@@ -40,27 +40,27 @@ enum class Stage {
   Layout
 };
 
-/// The variables of a component as engines see them.
+/// The variables of a component as engines see them: split into *columns*, which are scalars or arrays of scalars.
 struct Columns {
   std::vector<VariableModel> own, shared, temporaries;
 };
 
-/// The shared variables between a thread and its parent.
+/// The shared variables through which a thread and its parent communicate.
 struct ThreadLinks {
-  VariableRef runs = {};                   ///< The `spawn` sets it. If the thread `isJoined`, its end clears it.
-  VariableRef ended = {};                  ///< With `joinAll()`, it counts the threads of that parent that have ended.
-  std::vector<VariableRef> arguments = {}; ///< By parameter. It is null for one that is fixed.
+  VariableRef runs = {}; ///< Set by the `spawn`. If the thread `isJoined`, it clears this when it ends.
+  VariableRef ended = {}; ///< For `joinAll()`, the number of the parent's threads that have ended.
+  std::vector<VariableRef> arguments = {}; ///< One per parameter, or null if the argument is constant.
   bool isJoined = false;
 
-  /// Those that are not null.
+  /// Returns the variables that are not null.
   std::vector<VariableRef> all() const;
 };
 
-/// A thread that a unit may start, once.
+/// A thread that a unit may start, at most once.
 struct Thread {
   std::string component;
-  llvm::SMRange site;         ///< The name behind its `spawn`.
-  std::vector<ExprRef> fixed; ///< By parameter: the constant that it gets, or null if that depends on the run.
+  llvm::SMRange site; ///< The range of the name after its `spawn`.
+  std::vector<ExprRef> fixed; ///< For each parameter, its constant argument, or null if that depends on the run.
   ThreadLinks links = {};
 };
 
@@ -68,22 +68,22 @@ struct Thread {
 struct Unit {
   std::string name;
   Stage stage = Stage::Checked;
-  std::vector<VariableRef> shared = {}; ///< Those that its code names, even where that never runs.
-  StmtRef body = {};                    ///< In the automaton form, it only declares.
+  std::vector<VariableRef> shared = {}; ///< The shared variables that its code names, even in unreachable parts.
+  StmtRef body = {}; ///< In the automaton form, this has only declarations.
   std::vector<State> states = {};       ///< The first is the initial one.
-  std::vector<StmtRef> operations = {}; ///< These atomic steps are possible between any two others.
-  StmtRef restart = {};                 ///< The same goes for this one, after which the component begins again.
-  /// A thread waits for the first of these steps before it begins. If others wait for it, it ends with the second.
+  std::vector<StmtRef> operations = {}; ///< The atomic steps of operations, which can run between any two other steps.
+  StmtRef restart = {}; ///< The step that restarts the component, which can also run between any two steps.
+  /// A thread waits for the step `start` before it begins. If other threads join it, it ends with the step `finish`.
   StmtRef start = {}, finish = {};
-  std::vector<Thread> threads = {}; ///< The pass `threads` lists them. A handle is a position here, from 1.
+  std::vector<Thread> threads = {}; ///< Filled by the `threads` pass. A handle is a 1-based index into this.
   ExprRef condition = {};
-  Columns columns = {}; ///< The layout fills them.
+  Columns columns = {}; ///< Filled by the layout pass.
 };
 
-/// The columns of a variable, which gets this name.
+/// Returns the columns of a variable, named after `name`.
 std::vector<VariableModel> columnsOf(const Variable &variable, const std::string &name);
 
-/// The variables of a unit's state other than the shared ones, in the order in which its code first names them.
+/// Returns the unshared state variables of a unit, in the order in which its code first names them.
 std::vector<VariableRef> stateVariablesOf(const Unit &unit);
 
 } // namespace tenon::ir

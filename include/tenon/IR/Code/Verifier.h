@@ -7,19 +7,20 @@
 
 namespace tenon::ir {
 
-/// The first invariant of its stage that a unit breaks, as a sentence. It is empty if there is none.
+/// Returns a sentence that describes the first violated invariant of the unit's stage, or an empty string.
 ///
 /// - Each kind of node exists only from the pass that makes it to the one that lowers it.
 /// - Nodes have their operands, targets and children, and the types fit.
-/// - `break` and `continue` stand in a loop of their function. No mark, and nothing with several steps, stands within
-/// one.
+/// - `break` and `continue` are inside a loop of their function. An atomic step contains no mark, and no statement with
+///   several steps.
 /// - After `order`, only tests and atomic steps name shared variables, and locks and queues until their passes.
 /// - After `layout`, all types are flat.
 ///
-/// It takes linear time.
+/// Takes linear time.
 std::string findFault(const Unit &unit);
 
-/// Prints such a fault with the unit on standard error. It is meant for assertions.
+/// Returns true if findFault() finds nothing. Otherwise prints the fault and the unit to standard error. For
+/// assertions.
 bool isValid(const Unit &unit);
 
 } // namespace tenon::ir

@@ -1,4 +1,4 @@
-//===- tenon/IR/Code/Walk.h - Reading all nodes ---------------------------===//
+//===- tenon/IR/Code/Walk.h - Traversing the IR ---------------------------===//
 
 #ifndef TENON_IR_CODE_WALK_H
 #define TENON_IR_CODE_WALK_H
@@ -12,20 +12,20 @@ namespace tenon::ir {
 
 using ExprList = llvm::SmallVector<ExprRef, 4>;
 
-/// The expressions that a node has directly, with places and the indices of its name.
+/// Returns the direct subexpressions of a node, including places and the indices of its name.
 ExprList expressionsOf(const Expr &e);
 ExprList expressionsOf(const Stmt &s);
 
-/// What a statement evaluates, in order. Of a place that it changes, these are the indices.
+/// Returns the expressions that a statement evaluates, in order. For a place that it assigns, these are the indices.
 ExprList valuesOf(const Stmt &s);
 
-/// The indices of a place, the outermost first.
+/// Returns the indices of a place, outermost first.
 ExprList indicesOf(const Expr &place);
 
 struct Visitor {
   llvm::function_ref<void(const Stmt &)> statement = {};
   llvm::function_ref<void(const Expr &)> expression = {};
-  bool entersCalls = false; ///< It also visits the functions that are not inlined.
+  bool entersCalls = false; ///< True to also visit the functions that are not inlined.
 };
 
 /// Visits each node once, before its parts, in linear time.
@@ -33,13 +33,13 @@ void walk(const Expr &e, const Visitor &visitor);
 void walk(const Stmt &s, const Visitor &visitor);
 void walk(const Unit &unit, const Visitor &visitor);
 
-/// Whether an expression names such a variable.
+/// Returns true if an expression names a variable that satisfies `isSought`.
 bool mentions(const Expr &e, llvm::function_ref<bool(const Variable &)> isSought);
 
-/// Whether a statement has such a one among its children at any depth, or is one.
+/// Returns true if a statement, or one of its descendants, satisfies `isSought`.
 bool contains(const Stmt &s, llvm::function_ref<bool(const Stmt &)> isSought);
 
-/// The outermost statements of a unit.
+/// Returns the top-level statements of a unit.
 std::vector<StmtRef> statementsOf(const Unit &unit);
 
 } // namespace tenon::ir

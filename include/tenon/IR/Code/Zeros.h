@@ -1,6 +1,6 @@
 //===- tenon/IR/Code/Zeros.h - Long constants that are all zero -----------===//
 //
-// An empty list has a scalar for each of its places, and the passes make many empty lists. These share their scalars.
+// An empty list has a scalar for each of its slots, and the passes create many empty lists, so these share storage.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,16 +11,16 @@
 
 namespace tenon::ir {
 
-/// So many zeros. It takes constant time if they are many, and this thread has made as many that are still in use.
+/// Returns `count` zeros. A large count takes constant time if this thread already has such a constant in use.
 ConstantRef zeros(uint64_t count);
 
-/// A constant with these scalars. If all are 0, it comes from zeros().
+/// Returns a constant with these scalars, using zeros() if all are 0.
 ConstantRef constantWith(std::vector<Rational> scalars);
 
-/// Whether all scalars are 0. It takes constant time for a result of zeros().
+/// Returns true if all scalars are 0. Takes constant time for a result of zeros().
 bool isAllZero(const ConstantRef &constant);
 
-/// Whether each scalar of a type can be 0.
+/// Returns true if every scalar of a type can be 0.
 bool admitsZeros(DataType type);
 
 } // namespace tenon::ir

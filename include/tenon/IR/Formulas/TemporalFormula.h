@@ -21,7 +21,7 @@ struct ActionFluent {
   bool initially = false;
 };
 
-/// The labels and fluents that the numbers in formulas stand for.
+/// The labels and fluents that the numbers in formulas refer to.
 class FluentTable {
 public:
   explicit FluentTable(std::shared_ptr<LabelTable> table) : labels(std::move(table)) {}
@@ -32,7 +32,7 @@ public:
   std::shared_ptr<LabelTable> labels;
 };
 
-/// A temporal formula, expanded: no quantifiers, names or parameters left. A tree of shared nodes.
+/// A temporal formula with all quantifiers, names and parameters expanded. Subformulas may be shared.
 struct TemporalFormula {
   enum class Op { True, False, Action, Fluent, Not, Next, Eventually, Always, And, Or, Implies, Iff, Until, WeakUntil };
   Op op = Op::True;

@@ -1,8 +1,8 @@
-//===- tenon/IR/Passes/AccessSites.h - Code that says what it accesses ----===//
+//===- tenon/IR/Passes/AccessSites.h - Recording accesses for race detection -===//
 //
-// A data race is about the accesses of the source, even those that change nothing or whose values do not matter. The
-// passes are free to drop these, but they evaluate all that may fail exactly where the source does. So an access passes
-// for something that may fail.
+// Data races concern all accesses in the source, even those that change nothing or whose values are unused. The passes
+// may drop such accesses, but they evaluate everything that may fail exactly where the source does. So each access is
+// marked as something that may fail.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,25 +13,25 @@
 
 namespace tenon::ir {
 
-/// Where the source names a shared place, in one copy of a function.
+/// An access to a shared place in the source, within one inlined copy of a function.
 struct AccessSite {
   struct Call {
     llvm::StringRef function;
     llvm::SMRange range;
   };
   VariableRef variable;
-  unsigned depth = 0; ///< So many indices and members lead to the place. They do not lead into a container.
-  int64_t size = 1;   ///< The place has so many scalars.
+  unsigned depth = 0; ///< The number of indices and members on the path to the place, which never enters a container.
+  int64_t size = 1; ///< The number of scalars in the place.
   bool isAtomic = false;
-  bool isRead = true; ///< It is more than the target of a store.
+  bool isRead = true; ///< False if the place is only the target of a store.
   llvm::SMRange statement = {};
-  std::vector<Call> calls = {}; ///< The innermost comes last.
+  std::vector<Call> calls = {}; ///< The call stack, innermost last.
 
-  /// The name of the place that has this scalar of the variable, as in `slot[1].count`.
+  /// Returns the name of the place that contains this scalar of the variable, such as `slot[1].count`.
   std::string placeAt(uint64_t scalar) const;
 };
 
-/// runPasses() for a checked unit, which then has a Touch for each access that could be a part of a data race.
+/// Like runPasses() for a checked unit, but adds a Touch for each access that could be part of a data race.
 bool runPassesWithSites(Unit &unit, const PassContext &context);
 
 } // namespace tenon::ir

@@ -1,7 +1,7 @@
 //===- tenon/IR/Passes/Builtins.h - The code of the built-in calls --------===//
 //
-// Each of these makes a Call of a function of its own, so the passes treat its arguments and its result like those of
-// any call. A trace shows its steps as the text at `range`. docs/semantics.md says what they mean.
+// Each builder returns a Call of a generated function, so the passes treat its arguments and result like those of any
+// call. A trace shows its steps as the source text at `range`. docs/semantics.md defines the built-in calls.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,46 +12,46 @@
 
 namespace tenon::ir {
 
-/// A component can start so many threads, with those that they start in turn.
+/// The maximum number of threads that a component can start, directly or indirectly.
 constexpr size_t MaxThreads = 255;
-/// A function with a reference is taken to have these effects, since it may change a variable of its caller.
+/// The effects assumed for a function with a reference parameter, since it may change a variable of its caller.
 constexpr Effects EffectsOfLending{Effects::Acts | Effects::HasSteps | Effects::MayVary};
 
-/// The type of a handle. Its least value names no thread.
+/// Returns the type of a thread handle. Its least value means no thread.
 DataType threadType();
-/// The type of a condition variable, on which so many threads can sleep at once.
+/// Returns the type of a condition variable on which up to `sleepers` threads can wait at once.
 DataType condType(uint32_t sleepers);
-/// Makes a mutex of a variable whose scalars are bools, and else a condition variable. Arrays make several.
+/// Creates a mutex if the variable's scalars are bools, and otherwise a condition variable. Arrays give several.
 VariableRef newMutexOrCond(Variable variable, uint32_t sleepers);
-/// The condition variable that a mutex has of its own.
+/// Returns the built-in condition variable of a mutex.
 ExprRef condOf(const ExprRef &mutex);
 
-/// A place as a function sees it that gets it by reference. Its indices become arguments, so they are evaluated once.
+/// Returns a place as seen by a callee that takes it by reference. Its indices become arguments, so are evaluated once.
 ExprRef passPlace(const ExprRef &place, std::vector<ExprRef> &arguments, std::vector<VariableRef> &parameters);
 
 ExprRef compareAndSet(const ExprRef &place, const ExprRef &expected, const ExprRef &value, llvm::SMRange range);
-/// It stores the value, or the result of `op` on the old value and this one. It gives the old value.
+/// Stores the value or, with `op`, the old value combined with it. The call returns the old value.
 ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef &value, llvm::SMRange range);
 /// An `exchange` whose result is dropped. Its read can race, but the step counts as a plain write.
 ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
-/// `y = e` within another assignment. It is a plain store, and gives the stored value without reading it again.
+/// Implements `y = e` inside another assignment: a plain store that yields the stored value without reading it again.
 ExprRef storeAndGive(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
-/// `x++` and `++x`, with Add or Subtract. A shared x is read in one step, and written in another.
+/// Implements `x++` and `++x`, or `--` with Subtract. A shared x is read in one step, and written in another.
 ExprRef countOne(const ExprRef &place, Op op, bool givesOld, llvm::SMRange range);
-/// Any value of a Span or of Every that avoids the gaps of `type`.
+/// Chooses any value of a Span or of Every, outside the gaps of `type`.
 ExprRef anyOf(const ExprRef &domain, DataType type, llvm::SMRange range);
 
-/// If `cond` is null, it is that of the mutex.
+/// Waits on a condition variable. If `cond` is null, uses that of the mutex.
 ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, llvm::SMRange range);
 ExprRef wake(const ExprRef &cond, bool wakesAll, llvm::SMRange range);
 
-/// `parameters` is the target of the Spawn.
+/// Starts a thread. `parameters` becomes the target of the Spawn.
 ExprRef spawnOf(llvm::StringRef component, const ExprRef &parameters, llvm::ArrayRef<ExprRef> arguments,
                 llvm::SMRange range);
-/// Without a handle, it waits for all threads that this one has started.
+/// Waits for a thread or, if `handle` is null, for all threads that the caller has started.
 ExprRef joinOf(const ExprRef &handle, llvm::SMRange range);
-/// Gives a checked unit the first and the last step of a thread. `parameters` has a variable for each argument that
-/// is passed.
+/// Adds the first and last step of a thread to a checked unit. `parameters` has a variable for each argument that is
+/// passed at run time.
 void linkToParent(Unit &unit, const ThreadLinks &links, llvm::ArrayRef<VariableRef> parameters, llvm::SMRange range);
 
 } // namespace tenon::ir

@@ -1,4 +1,4 @@
-//===- tenon/IR/Passes/Passes.h - From checked code to steps over columns -===//
+//===- tenon/IR/Passes/Passes.h - The pipeline of lowering passes ---------===//
 //
 // docs/ir.md lists the passes.
 //
@@ -12,7 +12,7 @@
 
 namespace tenon::ir {
 
-/// What the passes ask about the world around a component. Asking for a label also puts it into the alphabet.
+/// Resolves a component's actions, channels and operations for the passes. Resolving a label adds it to the alphabet.
 class Ports {
 public:
   struct Channel {
@@ -21,26 +21,26 @@ public:
   };
   virtual ~Ports() = default;
 
-  /// Returns false after an error.
+  /// Registers a plain action. Returns false after an error.
   virtual bool action(LabelId label, const Name &name) = 0;
-  /// The end that a Send or a Receive uses, if the channel is declared.
+  /// Returns the channel end that a Send or a Receive uses, if the channel is declared.
   virtual std::optional<Channel> channel(LabelId label, const Stmt &use) = 0;
-  /// Whether an action would clear a buffer, if an index of it were not outside of the declaration.
+  /// Returns true if an action would clear a buffer, except that one of its indices is outside the declaration.
   virtual bool clearsUndeclared(LabelId label, const Name &name) = 0;
-  /// The numbers that declared channels, or their clearings, have in the place of one part of a name.
+  /// Returns the range of numbers that declared channels, or their `clear` actions, have at one part of a name.
   virtual std::optional<Interval> declaredIndices(const Name &name, size_t part) const = 0;
-  /// The channel of an operation that is called. There is none after an error.
+  /// Returns the channel of a called operation, or nothing after an error.
   virtual std::optional<uint32_t> operation(LabelId label, const Name &name) = 0;
-  /// Whether some operation of this name assigns a variable that outlasts its call.
+  /// Returns true if some operation of this name assigns a variable that outlives the call.
   virtual bool changesState(llvm::StringRef operation) const = 0;
 };
 
 struct PassContext {
   DiagnosticEngine &diagnostics;
-  /// These may be null for code that names no action, channel or operation.
+  /// These two may be null for code that names no action, channel or operation.
   LabelTable *labels = nullptr;
   Ports *ports = nullptr;
-  /// A quantifier whose values take steps is always copied. Saved runs quote the steps of the copies.
+  /// True to always unroll a quantifier whose instances take steps. Saved runs quote the steps of the unrolled form.
   bool writesOutSteps = false;
 };
 
@@ -51,25 +51,25 @@ struct Pass {
   bool (*run)(Unit &, const PassContext &);
 };
 
-/// In their order.
+/// Returns the passes in the order in which they run.
 llvm::ArrayRef<Pass> allPasses();
 
-/// Runs the passes that a unit has not had. It returns false after an error, such as a limit of
-/// docs/semantics.md. A build with assertions verifies the unit before and after each.
+/// Runs the remaining passes on a unit. Returns false after an error, such as exceeding a limit in docs/semantics.md. A
+/// build with assertions verifies the unit before and after each pass.
 bool runPasses(Unit &unit, const PassContext &context, llvm::function_ref<void()> afterEach = {});
 
-/// The labels that a name means where the condition holds. That is null if the name has no data in it.
+/// The labels that a name denotes where the condition holds. The condition is null if the name has no data in it.
 struct LabelCase {
   std::vector<LabelId> labels;
   ExprRef condition;
 };
 
-/// A name can stand for so many cases.
+/// The maximum number of cases that one name can expand to.
 constexpr int64_t MaxLabelCases = 65536;
 
-/// A case for each combination of the values that the bounds of the indices allow. If they are too many, there are
-/// none, and `widest` becomes the index at which that shows. With `channels`, an int that has too many values takes
-/// those of the declared channels, and a last case without labels has all others.
+/// Returns a case for each combination of index values that the bounds allow. If there are too many, returns none and
+/// sets `widest` to the index that exceeded the limit. If `channels` is given, an int with too many values takes only
+/// those of the declared channels, and a final case without labels covers the rest.
 std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *widest = nullptr,
                                const Ports *channels = nullptr);
 

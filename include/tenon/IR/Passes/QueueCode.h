@@ -7,8 +7,8 @@
 
 namespace tenon::ir {
 
-/// Makes the statements of one buffer, shared or not. They run within one step. Free places hold the least value, so
-/// that equal contents are one state. A copy is a mark on the original, so that the smallest buffer can duplicate, too.
+/// Builds the statements for one buffer, shared or not. They run within one step. Unused slots hold the least value, so
+/// that equal contents are one state. A duplicate is a flag on the original, so even the smallest buffer can duplicate.
 class QueueCode {
 public:
   enum class Fate { Kept, Duplicated, Lost };
@@ -17,16 +17,16 @@ public:
   QueueCode(DataType queue, std::vector<ExprRef> fields, bool isSorted)
       : queue(queue), fields(std::move(fields)), isSorted(isSorted) {}
 
-  /// What may become of a message.
+  /// Returns what can happen to a message that is sent.
   std::vector<Fate> fates() const;
-  /// How many places at the front can be read next.
+  /// Returns the number of slots at the front that can be read next.
   uint32_t readablePlaces() const { return queue.traits().reorders ? queue.size() : 1; }
   ExprRef isFilled(uint32_t place) const;
   ExprRef hasRoom() const;
   ExprRef messageAt(uint32_t place) const;
-  /// There must be room, and the message must fit.
+  /// Enqueues a message. There must be room, and the message must fit the type.
   StmtRef insert(const ExprRef &message, Fate fate) const;
-  /// The place must be filled.
+  /// Dequeues the message in a slot, which must be filled.
   StmtRef remove(uint32_t place) const;
   StmtRef clear() const;
 

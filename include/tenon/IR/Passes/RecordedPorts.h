@@ -1,4 +1,4 @@
-//===- tenon/IR/Passes/RecordedPorts.h - Ports that outlast a front end ---===//
+//===- tenon/IR/Passes/RecordedPorts.h - Ports that outlive the front end -===//
 
 #ifndef TENON_IR_PASSES_RECORDEDPORTS_H
 #define TENON_IR_PASSES_RECORDEDPORTS_H
@@ -11,11 +11,11 @@
 
 namespace tenon::ir {
 
-/// Keeps the answers of other ports, so that the passes can later run on the same unit without them.
+/// Records the answers of another Ports object, so that the passes can later run on the same unit without it.
 class RecordedPorts final : public Ports {
 public:
   explicit RecordedPorts(Ports &source) : source(&source) {}
-  /// From now on, it only repeats its answers.
+  /// Disconnects from the source. From then on, only recorded answers are replayed.
   void detach() { source = nullptr; }
 
   bool action(LabelId label, const Name &name) override;

@@ -1,4 +1,4 @@
-//===- tenon/IR/Types/DataType.h - The tree of types ----------------------===//
+//===- tenon/IR/Types/DataType.h - The types of data ----------------------===//
 
 #ifndef TENON_IR_TYPES_DATATYPE_H
 #define TENON_IR_TYPES_DATATYPE_H
@@ -22,19 +22,19 @@ struct QueueTraits {
   bool loses = false, duplicates = false, reorders = false;
 };
 
-/// The type of a variable, a message or an expression. Types are interned for the whole process, so this is one
-/// pointer, comparing takes constant time, and all threads can make and use them.
+/// The type of a variable, a message or an expression. Types are interned for the whole process, so a DataType is one
+/// pointer, compares in constant time, and is safe to create and use on any thread.
 ///
-/// A value is a row of *scalars*, in the order in which the source writes them. A set has a bool for each value of its
-/// members' type. A queue has the members `length`, `item` and, if it duplicates, `twice`.
+/// A value is a sequence of *scalars*, in source order. A set has one bool (a *flag*) for each value of its member
+/// type. A queue has the members `length`, `item` and, if it duplicates, `twice`.
 ///
-/// A list, a sorted set, an option and a union have *variants*. Their first field is the number of the variant: the
-/// length, whether there is a value, or the tag. It says which of the *slots* behind it are in use. The others have
-/// their least value, so that equal values have equal scalars.
+/// A list, a sorted set, an option and a union have *variants*. Their first field selects the variant: the length,
+/// whether there is a value, or the tag. The variant determines which of the following *slots* are in use. Unused slots
+/// hold their least value, so that equal values have equal scalars.
 class DataType {
 public:
   enum class Kind { Int, Real, Bool, Bits, Range, Enum, Record, Array, Set, Queue, List, SortedSet, Option, Union };
-  /// A set of flags, and an index over a type, can have so many values.
+  /// The maximum number of values in a set of flags, or of an index over a type.
   static constexpr int64_t MaxEnumerated = 1 << 16;
   struct Node;
 
@@ -44,27 +44,27 @@ public:
   static DataType boolean();
   static DataType bits(unsigned width);
   static DataType range(const llvm::DynamicAPInt &low, const llvm::DynamicAPInt &high);
-  /// The range from the least to the greatest of the numbers of an `enum`. Those between them that are no members are
-  /// its *gaps*. As in C, a variable can hold them, but no arbitrary value and no index lies in one.
+  /// Returns the range from the least to the greatest number of an `enum`. Numbers in between that are not members are
+  /// its *gaps*. As in C, a variable can hold them, but an arbitrary value or an index never does.
   static DataType numbered(std::vector<llvm::DynamicAPInt> numbers);
-  /// The range from `low` to N + `offset`, for a constant N that stays a symbol (Lower/OpenSystem.h). Its kind is Int,
-  /// so nothing relies on its bounds. An array or a set over it has a size() that means nothing.
+  /// Returns the *parametric range* from `low` to N + `offset`, for a symbolic N (Lower/OpenSystem.h). Its kind is Int,
+  /// so nothing relies on its bounds. The size() of an array or a set over it is meaningless.
   static DataType openRange(int64_t low, int64_t offset);
-  /// The range `0..count-1`.
+  /// Returns the range `0..count-1`.
   static DataType positions(uint64_t count);
   static DataType enumeration(llvm::StringRef name, std::vector<std::string> members);
   static DataType record(llvm::StringRef name, std::vector<std::string> members, std::vector<DataType> types);
   static DataType array(DataType element, uint32_t size);
-  /// An array with an element for each value of a range or an enumeration.
+  /// Returns an array with one element for each value of a range or an enumeration.
   static DataType array(DataType element, DataType index);
-  /// These two have the fields `length` and `item`. The items of the set ascend.
+  /// A list and a sorted set have the fields `length` and `item`. The items of the set are in ascending order.
   static DataType list(DataType element, uint32_t capacity);
   static DataType sortedSet(DataType member, uint32_t capacity);
-  /// It has the fields `some` and `value`.
+  /// Returns an option type, which has the fields `some` and `value`.
   static DataType option(DataType value);
-  /// The alternatives are records, whose names are the tags. Their members of one name and type share a field.
+  /// Returns a union of records, whose names are the tags. Members with the same name and type share a field.
   static DataType unionOf(llvm::StringRef name, std::vector<DataType> alternatives);
-  /// The type of the members must have fewer than 2^32 values.
+  /// Returns a set of flags. The member type must have fewer than 2^32 values.
   static DataType set(DataType member);
   static DataType queue(DataType message, uint32_t capacity, QueueTraits traits);
 
@@ -82,50 +82,49 @@ public:
   bool isContainer() const { return isSet() || isSequence(); }
   bool hasVariants() const { return kind() >= Kind::List; }
   bool hasFields() const { return is(Kind::Record) || kind() >= Kind::Queue; }
-  /// Whether it or a part of it has variants.
+  /// Returns true if the type or one of its parts has variants, and so may have unused slots.
   bool isPadded() const;
-  /// Whether it, or what it holds, is a range with gaps.
+  /// Returns true if the type is or contains a range with gaps.
   bool hasGaps() const;
-  /// The greatest capacity of a sorted set within it, or 0.
+  /// Returns the greatest capacity of a sorted set within the type, or 0.
   uint32_t sortedCapacity() const;
-  /// Whether a term can have it: a scalar, or an array of scalars.
+  /// Returns true for a scalar or an array of scalars, which are the types that a term can have.
   bool isFlat() const { return innermost().isScalar() && (isScalar() || element().isScalar()); }
-  /// Whether it is flat, and its values have no names.
+  /// Returns true for a flat type that is not based on an enumeration.
   bool isNumeric() const { return isFlat() && !innermost().isEnum(); }
-  /// Whether it, its index or a part of it is an openRange().
+  /// Returns true if the type, its index or one of its parts is an openRange().
   bool isOpen() const;
-  /// The offset of an openRange(), which also has its low(). Other types have none.
+  /// Returns the offset of an openRange(), or nothing for other types. low() is also valid for such a range.
   std::optional<int64_t> openOffset() const;
-  /// Whether it is a scalar that has fewer values than its sort.
+  /// Returns true for a scalar that has fewer values than its sort.
   bool hasBounds() const { return is(Kind::Range) || isEnum(); }
 
-  /// As the source writes it: `int`, `bits[8]`, `0..3`, `int[4]`, `Packet`.
+  /// Returns the type as written in the source: `int`, `bits[8]`, `0..3`, `int[4]`, `Packet`.
   const std::string &name() const;
   unsigned width() const;
-  /// The least and the greatest number of a finite scalar. Both are 0 for other types.
+  /// The least and the greatest value of a finite scalar. Both are 0 for other types.
   const llvm::DynamicAPInt &low() const;
   const llvm::DynamicAPInt &high() const;
-  /// The members of a range with gaps, in ascending order. Other types have none.
+  /// Returns the members of a range with gaps, in ascending order. Empty for other types.
   llvm::ArrayRef<llvm::DynamicAPInt> numbers() const;
-  /// What an array, a container, a queue or an option holds, and how many of these it can hold. The size of other types
-  /// is 0.
+  /// The element type and the capacity of an array, a container, a queue or an option. The size of other types is 0.
   DataType element() const;
   uint32_t size() const;
-  /// The type without the arrays around it.
+  /// Returns the type with all enclosing arrays removed.
   DataType innermost() const { return isArray() ? element().innermost() : *this; }
   QueueTraits traits() const;
-  /// The values by which the source names the elements of an array.
+  /// Returns the index type of an array.
   DataType index() const;
   llvm::ArrayRef<DataType> alternatives() const;
-  /// The field of a union for each member of one alternative.
+  /// Returns, for each member of one alternative, the field of the union that stores it.
   llvm::ArrayRef<uint32_t> fieldsOf(uint32_t tag) const;
-  /// The two counts are 0 for a type without variants.
+  /// variantCount() and slotCount() are 0 for a type without variants.
   uint32_t variantCount() const;
   uint32_t slotCount() const { return isSequence() ? size() : hasVariants() ? partCount() - 1 : 0; }
   DataType slot(uint32_t number) const { return isSequence() ? element() : part(number + 1); }
   uint64_t offsetOfSlot(uint32_t slot) const { return isSequence() ? 1 + part(1).offsetOf(slot) : offsetOf(slot + 1); }
   bool hasSlot(uint32_t variant, uint32_t slot) const;
-  /// The names of the values of an enumeration, or of the fields.
+  /// Returns the names of an enumeration's values, or of the fields.
   llvm::ArrayRef<std::string> members() const;
   std::optional<uint32_t> find(llvm::StringRef member) const;
 
@@ -133,30 +132,30 @@ public:
   uint32_t partCount() const;
   DataType part(uint32_t number) const;
   std::vector<DataType> parts() const;
-  /// The position of the first scalar of a part.
+  /// Returns the position of the first scalar of a part.
   uint64_t offsetOf(uint32_t part) const;
   uint64_t scalarCount() const;
   std::vector<DataType> scalars() const;
-  /// How a value is laid out in a state.
+  /// Returns the layout of a value in a state.
   llvm::ArrayRef<Column> columns() const;
-  /// The position of the first column of a field.
+  /// Returns the position of the first column of a field.
   uint32_t columnOf(uint32_t field) const;
 
   bool isFinite() const;
-  /// How many values it has, or 0 if they are infinitely many. A sorted set counts like a list.
+  /// Returns the number of values, or 0 if it is infinite. A sorted set is counted like a list.
   llvm::DynamicAPInt valueCount() const;
-  /// Whether it has at most MaxEnumerated values, and each position is that of one.
+  /// Returns true if the type has at most MaxEnumerated values, and every position denotes a valid one.
   bool isEnumerable() const;
-  /// How many values the earlier variants have.
+  /// Returns the position of a variant's first value, which is the number of values in the earlier variants.
   llvm::DynamicAPInt firstOfVariant(uint32_t variant) const;
-  /// The value with this position among all, of which the last scalar varies fastest.
+  /// Returns the value at this position in the order of all values, in which the last scalar varies fastest.
   std::vector<Rational> valueAt(llvm::DynamicAPInt position) const;
-  /// The reverse of valueAt(). There is no position if the value does not fit.
+  /// The inverse of valueAt(). Returns nothing if the value does not fit the type.
   std::optional<llvm::DynamicAPInt> positionOf(llvm::ArrayRef<Rational> value) const;
   bool holds(llvm::ArrayRef<Rational> value) const;
-  /// The value whose scalars are nearest to zero.
+  /// Returns the value whose scalars are nearest to zero.
   std::vector<Rational> leastValue() const;
-  /// The type that its values are computed with, which is `int` for a range, also in an array.
+  /// Returns the type used to compute with the values. Ranges become `int`, also inside arrays.
   DataType valueType() const;
 
   friend bool operator==(DataType, DataType) = default;
@@ -167,28 +166,28 @@ private:
   const Node *node;
 };
 
-/// A field, or else an index into an array of this size.
+/// One step on the path to a part of a value: a field, or else an index into an array of this size.
 struct PartStep {
   std::string member;
   uint32_t size = 0;
-  DataType index = {}; ///< As DataType::index().
+  DataType index = {}; ///< The index type of the array.
 };
 
-/// A scalar or a row of scalars in a state. A record has the columns of all its fields. An array has those of its
-/// element, each so many times as long.
+/// A scalar or a flat array of scalars in a state. A record has the columns of all its fields. An array of size n has
+/// the columns of its element type, each n times as long.
 struct Column {
-  DataType type; ///< It is flat.
-  DataType item; ///< The scalar or the set that the steps lead to.
+  DataType type; ///< Always a flat type.
+  DataType item; ///< The scalar or set that `steps` lead to.
   std::vector<PartStep> steps;
-  bool isInVariant = false; ///< The steps lead through a type with variants.
+  bool isInVariant = false; ///< True if `steps` pass through a type with variants.
 
   uint32_t length() const { return type.isArray() ? type.size() : 1; }
 };
 
-/// For each column of a type, the positions of its elements among the scalars of a value.
+/// Returns, for each column of a type, the positions of its elements among the scalars of a value.
 std::vector<std::vector<uint32_t>> scalarsByColumn(DataType type);
 
-/// One scalar of a value lies between two numbers.
+/// The constraint that one scalar of a value lies between two numbers.
 struct ScalarBounds {
   uint64_t scalar = 0;
   llvm::DynamicAPInt low, high;
@@ -196,7 +195,7 @@ struct ScalarBounds {
 /// A value lies in the gap if all of these bounds hold.
 using Gap = std::vector<ScalarBounds>;
 
-/// All ways in which a value of the type can hold a number that its `enum` lacks. Unused slots do not count.
+/// Returns all cases in which a value of the type holds a number that its `enum` lacks. Unused slots are ignored.
 std::vector<Gap> gapsOf(DataType type);
 bool liesInGap(llvm::ArrayRef<Rational> value, llvm::ArrayRef<Gap> gaps);
 
@@ -204,7 +203,7 @@ inline std::string toString(DataType type) {
   return type.name();
 }
 
-/// The sort of a flat type.
+/// Returns the term sort of a flat type.
 Sort sortOf(DataType type);
 
 } // namespace tenon

@@ -7,28 +7,28 @@
 
 namespace tenon {
 
-/// The parameters and result of an operation, or the type of a channel that carries more than numbers. Such a message
-/// passes as a row of single values: those of the parameters, then those of the result.
+/// The signature of an operation, or the type of a channel that carries more than numbers. Such a message is passed as
+/// a sequence of scalars: those of the parameters, then those of the result.
 struct MessageType {
   bool isOperation = false;
-  std::vector<DataType> parameters; ///< A channel has one.
+  std::vector<DataType> parameters; ///< A channel has exactly one.
   std::optional<DataType> result;
   std::vector<DataType> scalars;
-  size_t argumentScalars = 0; ///< How many of them belong to the parameters.
+  size_t argumentScalars = 0; ///< The number of `scalars` that belong to the parameters.
 
   MessageType(bool isOperation, std::vector<DataType> parameters, std::optional<DataType> result);
   friend bool operator==(const MessageType &, const MessageType &) = default;
 };
 
-/// Tells whether a message was computed in full, or where that failed.
+/// Whether a message was computed completely, or where that failed.
 enum class Delivery : uint8_t {
   Whole,
   Undefined, ///< The writer or caller fails before it has its values.
   Failed,    ///< The operation fails before it has its result.
 };
 
-/// What a label has in place of the values that were not computed: `undefined` or `failed`. If an enumeration has such
-/// a member at that place of the message, the name gets underscores in front. `message` is null for numbers.
+/// Returns what a label shows in place of values that were not computed: `undefined` or `failed`. If an enumeration at
+/// that position of the message has such a member, the name gets leading underscores. `message` is null for numbers.
 std::string failureName(const MessageType *message, Delivery delivery);
 
 } // namespace tenon

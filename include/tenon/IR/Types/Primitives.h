@@ -1,7 +1,7 @@
-//===- tenon/IR/Types/Primitives.h - The records of the library -----------===//
+//===- tenon/IR/Types/Primitives.h - The library's synchronization primitives -===//
 //
-// A record that the library defines is a *primitive*, such as a wait group. It is plain data to the passes and the
-// engines. But only the library's functions use its members, and people see it as one value.
+// A record that the library defines is a *primitive*, such as a wait group. The passes and the engines treat it as
+// plain data. But only the library's functions use its members, and the output shows it as one value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,31 +13,31 @@
 
 namespace tenon {
 
-/// The name of the type of a primitive, as in `sync.Once`. No model can give such a name to a type of its own.
+/// Returns the type name of a primitive, such as `sync.Once`. No user-defined type can have such a name.
 std::string primitiveName(llvm::StringRef file, llvm::StringRef record);
 bool isPrimitive(DataType type);
-/// Whether the type is a primitive, or has one among its parts.
+/// Returns true if the type is or contains a primitive.
 bool holdsPrimitive(DataType type);
 
-/// People see this member of a primitive in the place of the whole.
+/// The member of a primitive that the output shows in place of the whole record.
 constexpr llvm::StringLiteral ShownMember = "value";
 
-/// A read of this member of a primitive is not atomic, so that a misuse can be a data race.
+/// The member of a primitive whose reads are not atomic, so that a misuse can be a data race.
 constexpr llvm::StringLiteral RacingMember = "order";
 
-/// Whether a column belongs to a mutex, a condition variable, a read-write lock, or a semaphore that starts with
-/// permits.
+/// Returns true if a column belongs to a mutex, a condition variable, a read-write lock, or a semaphore that starts
+/// with permits.
 bool isLock(const VariableModel &column);
 
-/// Whether this is the message of the channel on which the library lets a sender meet a receiver.
+/// Returns true for the message type of the channel that the library uses for a rendezvous of sender and receiver.
 bool isHandOver(DataType message);
 bool isHandOver(const MessageType *message);
 
-/// The steps of a column that lead to a primitive. There are none if the column lies in no primitive.
+/// Returns the prefix of a column's path that leads to a primitive, or nothing if the column is not in one.
 std::optional<llvm::ArrayRef<PartStep>> stepsToPrimitive(const WrittenVariable &column);
-/// Whether a column belongs to a member of a primitive that people do not see.
+/// Returns true if a column belongs to a member of a primitive that is not user-visible.
 bool isHiddenMember(const WrittenVariable &column);
-/// The name of the primitive that has this element of a column, as in `inbox[1]`. It is empty if there is none.
+/// Returns the name of the primitive that contains this element of a column, such as `inbox[1]`, or an empty string.
 std::string primitiveAt(const WrittenVariable &column, size_t element);
 
 } // namespace tenon

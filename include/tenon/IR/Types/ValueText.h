@@ -11,17 +11,17 @@ class Value;
 
 namespace tenon {
 
-/// As the source writes the value with these scalars: `3`, `1.25`, `{3, {ack, nack}}`, and `1.0/3` where there is no
-/// finite decimal. A queue is `[1, 2]`, where a message that will be read twice stands twice.
+/// Formats a value as in the source: `3`, `1.25`, `{3, {ack, nack}}`, or `1.0/3` if there is no finite decimal. A queue
+/// is printed as `[1, 2]`, with a duplicated message listed twice.
 std::string textOf(DataType type, llvm::ArrayRef<Rational> value);
 
-/// What stands in the brackets for an element of an array with this DataType::index().
+/// Returns the text of the index at this position, for an array with this DataType::index().
 std::string indexText(DataType index, uint64_t position);
-/// The members of a set with these flags, as the source writes them.
+/// Returns the source text of each member of a set with these flags.
 std::vector<std::string> memberTexts(DataType set, llvm::ArrayRef<Rational> flags);
 
-/// A record is an object, an array or a container is an array, and the member of an enumeration is a string. So is
-/// `none`. A union is an object whose one member has the name of the tag.
+/// Converts a value to JSON. A record is an object, and an array or a container is an array. A member of an enumeration
+/// is a string, as is `none`. A union is an object with one member, which is named after the tag.
 llvm::json::Value jsonOf(DataType type, llvm::ArrayRef<int64_t> value);
 
 } // namespace tenon

@@ -9,38 +9,38 @@
 
 namespace tenon {
 
-/// What the source calls the elements of a column.
+/// The source-level path of a column, from which the names of its elements are built.
 struct WrittenVariable {
   using Step = PartStep;
   std::string root;
-  std::vector<Step> steps = {}; ///< They lead to one value, or to one set.
+  std::vector<Step> steps = {}; ///< The path from `root` to one scalar or one set.
   bool isMutex = false;
   DataType type = {};    ///< The type of the whole variable.
-  uint32_t column = 0;   ///< The position of this one among its columns.
-  bool isChosen = false; ///< It is the index of a `choose`, so its value means nothing outside of that.
-  bool isCond = false;   ///< It counts the threads that wait on a condition variable.
+  uint32_t column = 0; ///< The position of this column among the variable's columns.
+  bool isChosen = false; ///< True for the index of a `choose`, whose value is meaningless outside it.
+  bool isCond = false; ///< True if it counts the threads that wait on a condition variable.
 };
 
-/// One column of a variable of a component. A record `p` has a column `p.id` for its field `id`.
+/// One column (a scalar or a flat array) of a component's variable. A record `p` has a column `p.id` for its field
+/// `id`.
 struct VariableModel {
-  /// A variable of a function or an inner block has a name that no other of the component has: `f_x` for the `x` of the
-  /// function `f`, and `x_2` for the second `x`.
+  /// A name that is unique in the component: `f_x` for the `x` of the function `f`, and `x_2` for the second `x`.
   std::string name;
   DataType type, item; ///< As in Column.
-  llvm::SMRange range; ///< Of the name in the declaration.
-  /// One number for each element. Without them, it starts with any value of its type.
+  llvm::SMRange range; ///< The range of the name in the declaration.
+  /// The initial value of each element. If empty, the column starts with any value of its type.
   std::optional<std::vector<Rational>> initial = {};
-  /// It is declared in a block or a function. It keeps its value from one run of that to the next all the same.
+  /// True if declared in a block or a function. It still keeps its value from one execution to the next.
   bool isLocal = false;
-  std::optional<DataType> declared = {}; ///< The first column has the type of the whole variable.
-  bool isScratch = false;                ///< It is no data of the model, and people are not shown it.
+  std::optional<DataType> declared = {}; ///< The type of the whole variable. Set only in the first column.
+  bool isScratch = false; ///< True if it is generated, and not user-visible.
   WrittenVariable written = {};
-  bool linksThreads = false; ///< It is one of the ir::ThreadLinks.
+  bool linksThreads = false; ///< True if it is one of the ir::ThreadLinks.
 };
 
-/// A component numbers its own columns from 0, and those of the shared variables that it uses from here on.
+/// The first ID of the shared columns that a component uses. Its own columns are numbered from 0.
 constexpr uint32_t FirstShared = uint32_t(1) << 27;
-/// From here on, it numbers those that last for one step.
+/// The first ID of the columns that live for only one step.
 constexpr uint32_t FirstTemporary = uint32_t(1) << 28;
 
 } // namespace tenon
