@@ -1,4 +1,4 @@
-//===- ActionNames.cpp - What assumptions call the rules of a network -----===//
+//===- ActionNames.cpp - Names of rules -----------------------------------===//
 
 #include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 

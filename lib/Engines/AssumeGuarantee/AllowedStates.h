@@ -1,4 +1,4 @@
-//===- AllowedStates.h - A growing limit for ways that take turns ---------===//
+//===- AllowedStates.h - A growing state limit for alternating methods ----===//
 
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_ALLOWEDSTATES_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_ALLOWEDSTATES_H
@@ -9,7 +9,8 @@
 
 namespace tenon {
 
-/// Where either of two ways may be far cheaper, they take turns under an allowance of states that grows.
+/// The first state limit, its growth factor and its maximum, for two methods that alternate because either may be far
+/// cheaper.
 constexpr uint64_t FirstAllowance = 1 << 18, AllowanceGrowth = 8, LastAllowance = uint64_t(1) << 36;
 
 class AllowedStates : public Budget {

@@ -1,4 +1,4 @@
-//===- AssumptionCheck.cpp - Whether a component keeps to an assumption ---===//
+//===- AssumptionCheck.cpp - Checks a component against an assumption -----===//
 
 #include "AssumptionCheck.h"
 

@@ -1,4 +1,4 @@
-//===- AssumptionCheck.h - Whether a component keeps to one -----*- C++ -*-===//
+//===- AssumptionCheck.h - Checks a component against an assumption -------===//
 
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_ASSUMPTIONCHECK_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_ASSUMPTIONCHECK_H
@@ -14,17 +14,18 @@ inline bool isOfferedOperation(const ProgramAction &action) {
   return action.kind == ActionKind::Read && action.isOperation();
 }
 
-/// Whether two components use shared variables in steps with the same label.
+/// Returns true if two components access shared variables in steps with the same label.
 bool doPartnersUseMemory(const ProgramSystem &system);
 
-/// A shortest row of steps that `program` accepts and `other` cannot follow to where it accepts. `follows` tells
-/// whether its second action can stand for the first; null is no step at all. Exponential in the choices of `other`.
+/// Returns a shortest sequence of steps that `program` accepts and `other` does not. `follows(a, b)` says whether
+/// action b of `other` can match action a; a null b means that `other` takes no step. Takes time exponential in the
+/// nondeterminism of `other`.
 std::optional<TransitionRow>
 findRowOutside(const Program &program, const Program &other,
                llvm::function_ref<bool(const ProgramAction &, const ProgramAction *)> follows);
 
-/// The same, where a step is followed by one that has the same effect and is possible at least as often. Both programs
-/// speak of the variables of `part`, which is one of the system's.
+/// Like findRowOutside(), where a step is matched by one with the same effect that is enabled at least as often. Both
+/// programs use the variables of `part`, which belongs to `system`.
 std::optional<TransitionRow> findRowNotImplied(const Program &part, const Program &assumption,
                                                const ProgramSystem &system, const Budget &budget);
 

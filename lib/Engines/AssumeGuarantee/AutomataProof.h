@@ -7,11 +7,13 @@
 
 namespace tenon {
 
-/// Answers a question that has a plain property or conditions, by the rule of the options. The error is an obstacle.
+/// Decides a question with a plain property or conditions (see WatchedSystem.h) by the rule in the options. An error is
+/// an obstacle that explains why the rule does not apply.
 llvm::Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions &options, Lowering &lowering,
                                         const Budget &budget);
 
-/// The same within a few seconds of work, for a rule that has another way. There is a result only if that decides.
+/// Like proveByAutomata(), but limited to a few seconds of work, for rules that have a fallback. Returns nullopt if the
+/// question stays undecided.
 std::optional<Finding> proveBySmallAutomata(const Question &question, const VerifyOptions &options, Lowering &lowering,
                                             const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- DataRule.cpp - The asymmetric rule for any data --------------------===//
+//===- DataRule.cpp - The rule with data ----------------------------------===//
 
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
 

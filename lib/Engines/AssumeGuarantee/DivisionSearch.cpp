@@ -1,4 +1,4 @@
-//===- DivisionSearch.cpp - A rule on the divisions that suit a system ----===//
+//===- DivisionSearch.cpp - Tries a rule on several decompositions --------===//
 
 #include "DivisionSearch.h"
 

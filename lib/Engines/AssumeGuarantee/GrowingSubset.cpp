@@ -1,4 +1,4 @@
-//===- GrowingSubset.cpp - Proofs by some of the components ---------------===//
+//===- GrowingSubset.cpp - Localization reduction -------------------------===//
 
 #include "GrowingSubset.h"
 

@@ -1,4 +1,4 @@
-//===- GrowingSubset.h - Proofs by some of the components -------*- C++ -*-===//
+//===- GrowingSubset.h - Localization reduction ---------------------------===//
 
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_GROWINGSUBSET_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_GROWINGSUBSET_H
@@ -7,34 +7,34 @@
 
 namespace tenon {
 
-/// Decides a question about a system by a subset of its components, to which false counterexamples add more. This is
-/// localization reduction (Kurshan, "Computer-Aided Verification of Coordinating Processes", 1994).
+/// Decides a question about a system on a subset of its components, which grows with each spurious counterexample. This
+/// is localization reduction (Kurshan, "Computer-Aided Verification of Coordinating Processes", 1994).
 ///
-/// Leaving components out only adds runs. So if the target cannot reach ERROR in the subset, it cannot in the system.
-/// And if each state of the subset allows a step that needs nobody else, the system has no deadlock.
+/// Leaving components out only adds runs. So if the target component cannot reach ERROR in the subset, it cannot in the
+/// system. And if each state of the subset enables a step that needs no other component, the system has no deadlock.
 class GrowingSubset {
 public:
-  /// It asks whether the target can reach ERROR, and without one whether there is a deadlock.
+  /// Sets up a check of whether the component `target` can reach ERROR, or a deadlock check if there is no target.
   GrowingSubset(PartsSystem &system, std::optional<uint32_t> target);
 
-  /// It gives up if the system may rest
-  /// without a step, and unless `mayBeWhole` if the subset is no easier than the system. A violation may be the
-  /// ERROR of any component.
+  /// Runs the refinement loop. Gives up if the system may legally rest without a step, or if the subset is no easier
+  /// than the system and `mayBeWhole` is false. A violation may be the ERROR of any component.
   PartsOutcome run(const Budget &budget, bool mayBeWhole = true);
-  /// After a proof, this asks the same subset about the ERROR of the other members, and trusts those that it proves.
+  /// After a proof, checks the same subset for the ERROR of its other members, and marks those that are safe as
+  /// trusted.
   PartsProof proveOthers(const Budget &budget);
 
-  /// They are in the order in which they were added.
+  /// Returns the components of the subset, in the order in which they were added.
   llvm::ArrayRef<uint32_t> members() const { return inside; }
-  /// It is called before each check.
+  /// A callback that runs before each check.
   std::function<void()> onRound;
 
 private:
-  /// A member as the last premise had it.
+  /// A member of the subset, in the form that the last premise used.
   struct Part {
     LtsRef source, reduced;
     size_t shown = 0;
-    bool isHard = false; ///< Its projection was too expensive, and is not tried again.
+    bool isHard = false; ///< True if its projection was too expensive; it is not retried.
   };
 
   void add(uint32_t component);
@@ -50,7 +50,7 @@ private:
   std::vector<uint32_t> inside;
   std::vector<bool> isInside;
   std::vector<Part> parts;
-  llvm::DenseMap<LabelId, uint32_t> sharers; ///< How many members have each of their labels.
+  llvm::DenseMap<LabelId, uint32_t> sharers; ///< For each label, the number of members that have it.
 };
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- ModularInvariant.cpp - Each component by itself --------------------===//
+//===- ModularInvariant.cpp - Thread-modular invariants of a network ------===//
 
 #include "ModularInvariant.h"
 

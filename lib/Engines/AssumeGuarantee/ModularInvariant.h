@@ -1,4 +1,4 @@
-//===- ModularInvariant.h - Each component by itself ------------*- C++ -*-===//
+//===- ModularInvariant.h - Thread-modular invariants of a network --------===//
 
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_MODULARINVARIANT_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_MODULARINVARIANT_H
@@ -11,21 +11,22 @@
 
 namespace tenon {
 
-/// The strongest assumption for the circular rule that remembers nothing but the state of a given automaton, its
-/// *mode*. It is a least fixed point: a label is possible in a mode once each of its holders has reached a state in
-/// that mode that offers it. This is thread-modular model checking with the mode as the shared state (Flanagan and
-/// Qadeer, "Thread-Modular Model Checking", SPIN 2003). No two components are ever composed.
+/// The strongest assumption for the circular rule whose only memory is the state of a given automaton, called the
+/// *mode*. It is a least fixpoint: a label is possible in a mode once every component with that label has reached a
+/// state in that mode that offers it. This is thread-modular model checking with the mode as the shared state (Flanagan
+/// and Qadeer, "Thread-Modular Model Checking", SPIN 2003). No two components are ever composed.
 class ModularInvariant {
 public:
-  /// The automaton is a deterministic component of the system, or has no labels. Both outlive the invariant.
+  /// `modes` must be a deterministic component of the system, or have no labels. Both arguments must outlive this
+  /// object.
   ModularInvariant(const PartsSystem &system, const Lts &modes) : system(system), modes(modes) {}
 
-  /// Returns false if the budget ends, or if the automaton may reach ERROR. For each mode, it takes the time of the
-  /// components' transitions, and of their states for each transition of the automaton.
+  /// Computes the fixpoint. Returns false if the budget runs out, or if the mode automaton may reach ERROR. Each mode
+  /// takes time linear in the components' transitions, plus their states for each transition of the automaton.
   bool compute(const Budget &budget);
   bool forbids(StateId mode, LabelId label) const;
-  /// Adds the part of the assumption that the components of the proof rely on, the components that guarantee it, and
-  /// their premises. Returns that part.
+  /// Adds to `proof` the part of the assumption that its components rely on, the components that guarantee this part,
+  /// and their premises. Returns that part.
   LtsRef justify(PartsProof &proof, const Budget &budget) const;
 
 private:
@@ -37,11 +38,11 @@ private:
   };
   struct Rule {
     size_t offers = 0;
-    std::vector<std::pair<uint32_t, StateId>> waiting; ///< These states are reached as soon as it is possible.
+    std::vector<std::pair<uint32_t, StateId>> waiting; ///< The states that are reached once the label is possible.
   };
   struct Mode {
-    std::vector<llvm::BitVector> reached, offered; ///< By component, and then by state or action.
-    std::vector<LabelId> exits;                    ///< These labels are possible, and lead to other modes.
+    std::vector<llvm::BitVector> reached, offered; ///< Indexed by component, then by state or action.
+    std::vector<LabelId> exits; ///< The possible labels that lead to other modes.
   };
 
   StateId after(StateId mode, LabelId label) const;

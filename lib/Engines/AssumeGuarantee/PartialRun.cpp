@@ -1,4 +1,4 @@
-//===- PartialRun.cpp - A run that more components join -------------------===//
+//===- PartialRun.cpp - Extends a run of a subset to more components ------===//
 
 #include "PartialRun.h"
 

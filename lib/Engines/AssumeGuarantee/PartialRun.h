@@ -1,4 +1,4 @@
-//===- PartialRun.h - A run that more components join -----------*- C++ -*-===//
+//===- PartialRun.h - Extends a run of a subset to more components --------===//
 
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_PARTIALRUN_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_PARTIALRUN_H
@@ -11,32 +11,34 @@
 
 namespace tenon {
 
-/// A run of some components of a system, which the others join one by one. A component that joins must do the *settled*
-/// labels exactly as the run has them, and may insert steps with its other labels, which are settled from then on.
-/// Nothing is ever taken back, so a failure only suggests that the whole system has no such run.
+/// A run of some components of a system, which the others join one by one. A component that joins must perform the
+/// *settled* labels exactly as in the run, and may insert steps with its other labels, which then become settled. There
+/// is no backtracking, so a failure does not prove that the whole system lacks such a run.
 class PartialRun {
 public:
-  /// Of each step only the rule is needed, and the movers and targets of those who will not join.
+  /// Each step needs only its rule, and the moves and target states of the components that will not join.
   PartialRun(const PartsSystem &system, Trace steps, llvm::DenseSet<LabelId> settled, bool allowsError,
              const Budget &budget);
 
-  /// Adds a shortest way for the component to follow the run, or with `toError` to reach ERROR along it. The run ends
-  /// where a component reaches ERROR. Returns whether there is a way. O(length × transitions of the component).
+  /// Adds a shortest path on which the component follows the run or, with `toError`, reaches ERROR along it. The run
+  /// ends where a component reaches ERROR. Returns false if there is no such path. O(length × transitions of the
+  /// component).
   bool join(uint32_t component, bool toError = false);
-  /// The outsiders that cannot follow the run even if they have their other labels to themselves, the earliest first.
+  /// Returns the components outside the subset that cannot follow the run even if their other labels are unconstrained,
+  /// ordered by where they first fail.
   std::vector<uint32_t> refusers(const std::vector<bool> &isInside);
-  /// Lets all outsiders join that the run involves, and returns nothing if they have. Otherwise it returns the first
-  /// that cannot, or that makes the run too long, and those whose steps have involved it.
+  /// Joins all outside components that the run involves. Returns an empty list on success. Otherwise returns the first
+  /// component that cannot join or makes the run too long, and those whose steps involved it.
   std::vector<uint32_t> complete(std::vector<bool> isInside);
 
   const Trace &trace() const { return run; }
-  /// If there is one, the results mean nothing.
+  /// Returns the budget limit that was reached, if any. In that case all results are meaningless.
   Budget::Limit limit() const { return meter.limit(); }
 
 private:
   struct Way {
     std::optional<std::vector<Transition>> transitions;
-    size_t refused = 0; ///< If there are none, this is the first step of the run that the component cannot take.
+    size_t refused = 0; ///< If there is no path, the first step of the run that the component cannot take.
   };
   Way findWay(uint32_t component, bool toError);
   std::vector<uint32_t> involved(std::vector<bool> &isKnown);

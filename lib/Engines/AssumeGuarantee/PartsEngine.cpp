@@ -1,4 +1,4 @@
-//===- PartsEngine.cpp - Proofs by parts ----------------------------------===//
+//===- PartsEngine.cpp - Compositional proofs -----------------------------===//
 
 #include "tenon/Engines/AssumeGuarantee/PartsEngine.h"
 

@@ -1,4 +1,4 @@
-//===- PartsRules.cpp - Rules for a subset that has grown dear ------------===//
+//===- PartsRules.cpp - Fallback rules for when a subset gets expensive ---===//
 
 #include "PartsRules.h"
 

@@ -1,7 +1,7 @@
-//===- PartsRules.h - Rules for a subset that has grown dear ----*- C++ -*-===//
+//===- PartsRules.h - Fallback rules for when a subset gets expensive -----===//
 //
-// Each function decides whether the target can reach ERROR, or ends at a limit of the budget. A violation may be the
-// ERROR of any component.
+// Each function decides whether the target component can reach ERROR, or stops when the budget runs out. A violation
+// may be the ERROR of any component.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,16 +12,16 @@
 
 namespace tenon {
 
-/// Tries the circular rule with an assumption that has the states of the target (ModularInvariant.h). It is cheap, but
-/// finds no violation, and gives up where that assumption is too weak or the target is not deterministic.
+/// Tries the circular rule with an assumption whose states are those of the target (ModularInvariant.h). This is cheap,
+/// but finds no violation, and gives up if that assumption is too weak or the target is nondeterministic.
 PartsOutcome assumeByModes(const PartsSystem &system, uint32_t target, const Budget &budget);
 
-/// Composes the checked components, among which the target is, and learns an assumption about all others. Whether these
-/// keep to a conjecture is decided by a growing subset of them.
+/// Composes the `checked` components, which include the target, and learns an assumption about all others. A
+/// GrowingSubset of the others decides whether they satisfy a conjecture.
 PartsOutcome learnAboutRest(PartsSystem &system, uint32_t target, llvm::ArrayRef<uint32_t> checked,
                             const Budget &budget);
 
-/// Applies the circular rule with alphabet refinement to these sides, which together have each component once.
+/// Applies the circular rule with alphabet refinement to `sides`, which must partition the components.
 PartsOutcome reasonInCircle(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
                             const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- PartsSystem.cpp - A network that is reasoned about in parts --------===//
+//===- PartsSystem.cpp - A network under compositional analysis -----------===//
 
 #include "PartsSystem.h"
 

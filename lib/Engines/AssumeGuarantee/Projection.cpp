@@ -1,4 +1,4 @@
-//===- Projection.cpp - Sides as assumptions about themselves -------------===//
+//===- Projection.cpp - The projection of a side as its assumption --------===//
 
 #include "Projection.h"
 

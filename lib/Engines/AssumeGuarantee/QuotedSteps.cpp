@@ -1,4 +1,4 @@
-//===- QuotedSteps.cpp - Steps that an assumption cannot write out --------===//
+//===- QuotedSteps.cpp - Steps that cannot be printed as source -----------===//
 
 #include "tenon/Engines/AssumeGuarantee/QuotedSteps.h"
 

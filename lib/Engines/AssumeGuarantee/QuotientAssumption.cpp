@@ -1,4 +1,4 @@
-//===- QuotientAssumption.cpp - A side with merged states as its assumption ===//
+//===- QuotientAssumption.cpp - A quotient of a side as its assumption ----===//
 
 #include "QuotientAssumption.h"
 

@@ -1,7 +1,7 @@
-//===- QuotientAssumption.h - A side with merged states as its assumption -===//
+//===- QuotientAssumption.h - A quotient of a side as its assumption ------===//
 //
-// The smallest tree automaton for a side can have exponentially many states, and its table is cubic in these. A
-// quotient is never larger than its side, and simulates it by construction.
+// The smallest tree automaton for a side can have exponentially many states, and the learner's table is cubic in their
+// number. A quotient is never larger than its side, and simulates it by construction.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,18 +12,18 @@
 
 namespace tenon {
 
-/// The sense in which the premises of the rule for simulation hold.
+/// The kind of simulation that the premises of the rule for simulation use.
 constexpr SimulationOptions PremiseSimulation{/*weak=*/true, /*ignoreForeign=*/true};
 
 struct QuotientAssumption {
   LtsRef assumption;        ///< The last candidate. It simulates the covered side.
-  SimulationSearch premise; ///< Whether the specification simulates the checked side beside that candidate.
+  SimulationSearch premise; ///< Whether the specification simulates the checked side composed with that candidate.
   uint64_t candidates = 0;
 };
 
-/// Tries ever finer quotients of `covered`, which must have no ERROR, until `specification` simulates `checked` beside
-/// one. The last is `covered` itself, so a premise that still fails refutes the whole. Each candidate has at least
-/// twice the states of the one before, and costs one searchSimulation().
+/// Tries ever finer quotients of `covered`, which must have no ERROR, until `specification` simulates `checked`
+/// composed with the quotient. The last candidate is `covered` itself, so a premise that still fails refutes the whole
+/// system. Each candidate has at least twice the states of the one before, and costs one searchSimulation().
 QuotientAssumption findQuotientAssumption(const LtsRef &checked, const LtsRef &covered, const Lts &specification,
                                           const Budget &budget);
 

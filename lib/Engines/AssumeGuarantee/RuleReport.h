@@ -1,4 +1,4 @@
-//===- RuleReport.h - What rules have in common -----------------*- C++ -*-===//
+//===- RuleReport.h - Code shared by the assume-guarantee rules -----------===//
 
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_RULEREPORT_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_RULEREPORT_H
@@ -7,23 +7,24 @@
 
 namespace tenon {
 
-/// A system with operations or buffers marks a hidden label with its scope, `lock#1`. FSP can spell `lock._1`.
+/// Returns a spelling of a hidden label that is valid in FSP: `lock._1` for `lock#1`. Systems with operations or
+/// buffers mark hidden labels with their scope in this way.
 std::string spellHidden(const LabelParts &label);
 
-/// The assumption with other labels, of which no two are the same. It has a table of its own, because other
-/// engines may be reading that of the system.
+/// Returns the assumption with its labels renamed; `rename` must be injective. The result has its own label table,
+/// because other engines may be reading the system's.
 Lts withLabels(const Lts &assumption, llvm::function_ref<LabelId(Action, LabelTable &)> rename);
 
-/// Components beside each other, nothing hidden.
+/// Returns the network of these components in parallel, with nothing hidden.
 Network networkOf(llvm::StringRef name, const std::shared_ptr<LabelTable> &table, std::vector<LtsRef> components);
 
-/// The composition of one or more components.
+/// Returns the parallel composition of one or more components.
 llvm::Expected<LtsRef> composeAll(llvm::StringRef name, std::vector<LtsRef> components, const Budget &budget);
 
-/// Searches their composition for ERROR.
+/// Searches the composition of the components for ERROR.
 SafetySearch searchForError(std::vector<LtsRef> components, const Budget &budget, unsigned jobs = 1);
 
-/// An assumption, with its source.
+/// Returns the report of an assumption, including its source text.
 AssumptionReport describe(Lts assumption, std::string about);
 
 /// One application of a rule to a system of two or more sides. Each rule derives from it.
@@ -33,55 +34,56 @@ public:
       : decomposition(system), options(verifyOptions), budget(limits) {}
 
 protected:
-  /// A label of the form `stem.1` that no component has.
+  /// Returns a label of the form `stem.1` that no component has.
   LabelId unusedLabel(llvm::StringRef stem, size_t number) const;
-  /// ERROR of the side becomes an action of its own, which then stays possible, so that sides can be told apart from
-  /// the property. A side without ERROR is left alone.
+  /// Replaces the ERROR of a side by a fresh action that then stays enabled, so that a failure of the side can be told
+  /// from one of the property. A side without ERROR is returned unchanged.
   LtsRef withoutError(const LtsRef &side);
-  /// What takes these actions to ERROR; null if there are none.
+  /// Returns a monitor that goes to ERROR on the actions made by withoutError(), or null if there are none.
   LtsRef errorWatcher() const;
-  /// The composition of a side. Threads have many steps that nobody else sees, so a side with threads is minimized,
-  /// unless the proof is to be certified.
+  /// Composes the components of a side. A side with threads has many internal steps, so it is minimized, unless the
+  /// proof is to be certified.
   llvm::Expected<LtsRef> composedSide(const Decomposition::Side &side) const;
-  /// Fails unless VerifyOptions::assumptionsOfSides are about existing sides, and have only their `actionsOf`.
+  /// Fails unless each of VerifyOptions::assumptionsOfSides refers to an existing side, and uses only `actionsOf` that
+  /// side.
   llvm::Error checkGivenSides(llvm::function_ref<const Alphabet &(size_t side)> actionsOf) const;
-  /// The actions of a run, as people read them.
+  /// Returns the actions of a run as user-visible text.
   std::string textOfWord(const Alphabet &alphabet, llvm::ArrayRef<Action> word) const;
-  /// Composes each side, without ERROR, and returns the property together with what watches for their ERROR.
+  /// Composes each side without its ERROR, and returns the property composed with errorWatcher().
   llvm::Expected<LtsRef> composeAllSides(std::vector<LtsRef> &sides);
 
-  /// The evidence if a composition has failed because the budget has ended.
+  /// Returns the evidence to report when a composition has exhausted the budget.
   RuleEvidence outOfBudget(llvm::Error error);
-  /// It holds, but the certificate does not fit the budget.
+  /// Reports that the property holds, but that certifying it exceeds the budget.
   void reportUncertified();
-  /// Whether no composition in the list can come to ERROR, by the interpreter that knows nothing of learners and
-  /// searches. What could not be certified within the budget is unknown.
+  /// Certifies that none of the listed compositions can reach ERROR, with an interpreter that is independent of the
+  /// learners and searches. If the budget runs out first, the result is unknown.
   void certifyPremises(std::vector<std::vector<LtsRef>> premises);
   /// Reports a run of the system into ERROR.
   void reportTrace(const SafetySearch::Finding &finding);
-  /// Reports a violation: some run of the system into ERROR does this word, of actions of the interface; those that the
-  /// system does not have are passed over. The trace is a shortest one if the system is small enough to be searched.
+  /// Reports a violation, given that some run of the system into ERROR projects to this word over `interface`. Actions
+  /// that the system lacks are skipped. The trace is a shortest one if the system is small enough to search.
   void reportViolation(const Alphabet &interface, llvm::ArrayRef<Action> word);
 
   const Decomposition &decomposition;
   const VerifyOptions &options;
   const Budget &budget;
-  std::vector<LabelId> errorLabels; ///< Those that withoutError() has made.
+  std::vector<LabelId> errorLabels; ///< The actions that withoutError() has made.
   RuleEvidence result;
 };
 
-/// The rules. Their evidence lacks what verify() fills in.
+/// These functions apply one rule each. verify() fills in the rest of their evidence.
 llvm::Expected<RuleEvidence> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
                                                  const Budget &budget);
 llvm::Expected<RuleEvidence> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
                                                 const Budget &budget);
 llvm::Expected<RuleEvidence> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
                                                const Budget &budget);
-/// This one also takes a single side.
+/// Unlike the other rules, this one also accepts a single side.
 llvm::Expected<RuleEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
                                                  const Budget &budget);
 
-/// The division that the options ask for.
+/// Returns the split of the operands that the options ask for.
 Split splitFor(llvm::ArrayRef<Operand> operands, const VerifyOptions &options);
 
 inline std::string oneSideNote(const std::string &cause) {

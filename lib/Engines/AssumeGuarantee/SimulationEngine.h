@@ -7,7 +7,8 @@
 
 namespace tenon {
 
-/// It takes each question of safety or simulation about a finite system. One that cannot be divided is a single side.
+/// Creates the engine of the rule for simulation, which accepts any safety or simulation question about a finite
+/// system. A system that cannot be decomposed is treated as a single side.
 std::unique_ptr<Engine> simulationEngine(VerifyOptions options);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- Verifier.cpp - Safety of a system by a rule ------------------------===//
+//===- Verifier.cpp - Checks safety by an assume-guarantee rule -----------===//
 
 #include "tenon/Engines/AssumeGuarantee/Verifier.h"
 

@@ -1,4 +1,4 @@
-//===- WatchedSystem.cpp - What the rules need of a question --------------===//
+//===- WatchedSystem.cpp - A question lowered to a network and a monitor --===//
 
 #include "WatchedSystem.h"
 

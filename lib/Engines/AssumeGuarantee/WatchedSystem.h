@@ -1,4 +1,4 @@
-//===- WatchedSystem.h - What the rules need of a question ----------------===//
+//===- WatchedSystem.h - A question lowered to a network and a monitor ----===//
 
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_WATCHEDSYSTEM_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_WATCHEDSYSTEM_H
@@ -16,28 +16,30 @@ struct WatchedSystem {
   LtsRef monitor;
 };
 
-/// Whether a question asks only for ERROR, or has a property that is a process.
+/// Returns true if a question asks only for ERROR, or has a property that is a process.
 bool hasPlainProperty(const Question &question, const Model &model);
-/// Whether it is about an invariant, or a target with a condition.
+/// Returns true if a question is about an invariant, or about a target with a condition.
 bool hasConditions(const Question &question, const Model &model);
 
 inline bool spawnsThreads(const SystemModel &system) {
   return llvm::any_of(system.leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
 }
 
-/// The rules need a property. Where only ERROR is asked for, it is one without actions.
+/// Returns a property without actions. The rules need a property even if a question asks only for ERROR.
 LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table);
 
-/// Lowers a question that has a plain property or conditions. The error is an obstacle. If the system
-/// needsGuessedRanges(), its network may have runs to ERROR that the system lacks.
+/// Lowers a question that has a plain property or conditions. An error is an obstacle. If the system
+/// needsGuessedRanges(), its network may have spurious runs to ERROR.
 llvm::Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
                                                        const VerifyOptions &options);
 
-/// A rule sees an invariant through probes. `initially`, `bound` and `old` belong to none of its sides.
+/// The features that the rules support. They observe an invariant through probes. `initially`, `bound` and `old` are
+/// unsupported, because they belong to no single side.
 constexpr FeatureSet FeaturesOfRules = FeaturesOfParts | FeatureSet{Feature::Invariant};
 constexpr FeatureSet FeaturesOfDataRule = FeaturesOfRules | FeatureSet{Feature::Acceptance};
 
-/// Which use of shared variables keeps a system from being divided, if any. It does not build the whole to find out.
+/// Describes the use of shared variables that prevents decomposing a system, or returns an empty string. Does not build
+/// the whole system.
 std::string whyNoSides(llvm::StringRef system, Lowering &lowering);
 
 } // namespace tenon

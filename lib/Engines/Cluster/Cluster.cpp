@@ -1,7 +1,7 @@
-//===- Cluster.cpp - The direct search on many machines -------------------===//
+//===- Cluster.cpp - Distributed explicit search --------------------------===//
 //
-// A level is worked off in rounds. In each round every rank sends every rank one batch of successors, which bounds
-// the memory for messages, and its status, from which all see when the level or the search is over.
+// A level is processed in iterations. In each, every rank sends every rank one batch of successors, which bounds the
+// memory for messages. It also sends its status, from which all ranks see when the level or the search is over.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- SearchOrder.cpp - What rank 0 asks of the others -------------------===//
+//===- SearchOrder.cpp - The search request that rank 0 broadcasts --------===//
 
 #include "SearchOrder.h"
 

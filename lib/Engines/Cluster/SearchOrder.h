@@ -1,4 +1,4 @@
-//===- SearchOrder.h - What rank 0 asks of the others ---------------------===//
+//===- SearchOrder.h - The search request that rank 0 broadcasts ----------===//
 
 #ifndef TENON_LIB_ENGINES_CLUSTER_SEARCHORDER_H
 #define TENON_LIB_ENGINES_CLUSTER_SEARCHORDER_H
@@ -11,13 +11,14 @@ namespace tenon::detail {
 struct SearchOrder {
   Network network;
   SafetyOptions options;
-  std::optional<ProgramSystem> programs = {}; ///< If there are some, they take the place of the network.
+  std::optional<ProgramSystem> programs = {}; ///< If set, these are searched instead of the network.
   StepPasses passes = {};
 };
 
-/// Labels and states keep their numbers, so that all ranks pack a state in the same way. Names are left out.
+/// Serializes a request to search a network, without names. Labels and states keep their numbers, so that all ranks
+/// pack a state in the same way.
 std::vector<uint64_t> encodeOrder(const Network &network, const SafetyOptions &options);
-/// Of the programs, it leaves out what only explains a run.
+/// Serializes a request to search programs, without the data that only serves to explain a run.
 std::vector<uint64_t> encodeOrder(const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options);
 SearchOrder decodeOrder(llvm::ArrayRef<uint64_t> words);
 

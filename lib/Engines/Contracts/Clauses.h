@@ -9,25 +9,25 @@
 
 namespace tenon {
 
-/// The clauses of a contract for the arguments of a copy, with the labels of its definition. It reports a formula that
-/// is not about safety, an assumption about a value that its channel lacks, a protocol without directions, and if it
-/// `isStrict`, a guarantee with an action that the definition does not have.
+/// Returns the clauses of a contract for the arguments of a copy, over the labels of its definition. Reports a
+/// non-safety formula, an assumption about a value that its channel lacks, a protocol without directions and, if
+/// `isStrict`, a guarantee with an action that the definition lacks.
 Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering, bool isStrict);
 
-/// The clauses over the rules of the system. They see an action of the definition only where this copy takes part in
-/// it. Where a rule has several names, an assumption has to allow all of them and a guarantee only one, which may take
-/// exponentially many states.
+/// Translates clauses to the synchronization rules of the system. They observe an action of the definition only where
+/// this copy takes part in it. If a rule has several names, an assumption must allow all of them and a guarantee only
+/// one, which may take exponentially many states.
 Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const LeafNetwork &whole,
                                  const Budget &budget);
 
-/// The property or safety formula of a goal, over the rules of the system. Without a name, it watches nothing. The
-/// error is an obstacle.
+/// Returns the property or safety formula of a goal as a monitor over the rules of the system. An empty name gives a
+/// monitor that observes nothing. An error is an obstacle.
 llvm::Expected<LoweredLts> watcherOfGoal(llvm::StringRef name, const Network &network, Lowering &lowering);
 
-/// The channels of a copy that are among these labels, each with those of its values that are.
+/// Returns the channels of a copy that occur in `labels`, each with those of its values that occur there.
 ChannelValues valuesAmong(const Alphabet &labels, const Copy &copy);
 
-/// The property without actions.
+/// Returns the property without actions, which allows every run.
 LtsRef allowingAnything(const std::shared_ptr<LabelTable> &labels);
 
 } // namespace tenon

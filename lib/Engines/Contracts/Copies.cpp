@@ -1,4 +1,4 @@
-//===- Copies.cpp - The copies of definitions in a network ----------------===//
+//===- Copies.cpp - The instances (copies) of definitions in a network ----===//
 
 #include "Copies.h"
 

@@ -1,4 +1,4 @@
-//===- DraftText.cpp - Drafted contracts as source ------------------------===//
+//===- DraftText.cpp - Prints drafted contracts as source -----------------===//
 
 #include "DraftText.h"
 

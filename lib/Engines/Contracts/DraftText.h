@@ -1,4 +1,4 @@
-//===- DraftText.h - Drafted contracts as source --------------------------===//
+//===- DraftText.h - Prints drafted contracts as source -------------------===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_DRAFTTEXT_H
 #define TENON_LIB_ENGINES_CONTRACTS_DRAFTTEXT_H
@@ -15,27 +15,27 @@ struct DraftedContract {
 };
 using DraftedContracts = llvm::MapVector<llvm::StringRef, std::vector<DraftedContract>>;
 
-/// The source of some protocols, and how the contract of each definition names those that it follows.
+/// The source text of some protocols, and the names of those that each definition's contract follows.
 struct DraftedProtocols {
   std::string properties;
   llvm::StringMap<std::vector<std::string>> followed;
 };
 
-/// Writes one contract for each definition, with properties whose names the model does not have. Equal properties stand
-/// once. Indices that follow a parameter are written with it, and what else differs becomes a choice by `if`. The
-/// result is empty if FSP cannot spell a label.
+/// Prints one contract for each definition, with properties whose names are not used in the model. Equal properties are
+/// printed once. Indices that track a parameter are expressed by it, and other differences between instances become an
+/// `if`. Returns an empty string if a label has no spelling in FSP.
 std::string writeDrafts(const DraftedContracts &drafts, const Model &model, const DraftedProtocols &protocols = {});
 
-/// A deterministic LTS without ERROR as a property. It is empty if FSP cannot spell a label.
+/// Prints a deterministic LTS without ERROR as a property. Returns an empty string if a label has no spelling in FSP.
 std::string propertyText(const Lts &lts, llvm::StringRef name);
-/// What drafts call the parameter at this position.
+/// Returns the name that drafts give to the parameter at this position.
 std::string parameterName(size_t position);
 std::string withAllReplaced(llvm::StringRef text, llvm::StringRef old, llvm::StringRef replacement);
-/// A value as an argument: `3` or `'red`.
+/// Prints a value as an argument: `3` or `'red`.
 std::string argumentText(const Value &value, const LabelTable &labels);
-/// The name, with a number behind it if the model or `taken` has it. It is added to `taken`.
+/// Returns `wanted`, with a number appended if the model or `taken` already has that name. Adds the result to `taken`.
 std::string unusedName(const llvm::Twine &wanted, const Model &model, llvm::StringSet<> &taken);
-/// Drops the labels that a deterministic LTS allows everywhere without moving, except for those that are `kept`.
+/// Removes the labels that are self-loops in every state of a deterministic LTS, except for those that are `kept`.
 Lts withoutIdleLabels(const Lts &lts, llvm::function_ref<bool(LabelId)> kept = {});
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- Drafts.cpp - Contracts that Tenon writes ---------------------------===//
+//===- Drafts.cpp - Contract synthesis ------------------------------------===//
 
 #include "tenon/Engines/Contracts/Drafts.h"
 

@@ -1,4 +1,4 @@
-//===- Interference.cpp - What others do to shared variables --------------===//
+//===- Interference.cpp - Writes of other components to shared variables --===//
 
 #include "Interference.h"
 

@@ -1,4 +1,4 @@
-//===- Interference.h - What others do to shared variables ----------------===//
+//===- Interference.h - Writes of other components to shared variables ----===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_INTERFERENCE_H
 #define TENON_LIB_ENGINES_CONTRACTS_INTERFERENCE_H
@@ -11,16 +11,16 @@ namespace tenon {
 
 struct ChangedVariable {
   const VariableModel *declared = nullptr;
-  bool isWhole = false;            ///< Any element may change.
-  std::set<int64_t> elements = {}; ///< Otherwise, only these of an array do.
+  bool isWhole = false; ///< True if any element may change.
+  std::set<int64_t> elements = {}; ///< Otherwise, the array elements that may change.
 };
 
-/// The shared variables and buffers of a definition by itself that components beside it may change. A mutex is among
-/// them only if one of those may free it without having taken it, since to hold it only makes the definition wait.
+/// Returns the shared variables and buffers of an isolated definition that other components may change. A mutex counts
+/// only if another component may unlock it without holding it, since merely holding it only delays the definition.
 std::vector<ChangedVariable> variablesChangedByOthers(llvm::StringRef definition, const SystemModel &alone,
                                                       const Model &model);
 
-/// Lets these variables take any value between any two steps. The programs still have their own variables.
+/// Lets these variables take any value between any two steps. The programs must still have their own variables.
 void addInterference(ProgramSystem &system, llvm::ArrayRef<ChangedVariable> variables);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- LinkDrafts.cpp - Drafts with a protocol for each link --------------===//
+//===- LinkDrafts.cpp - Infers a protocol for each link between parts -----===//
 
 #include "LinkDrafts.h"
 

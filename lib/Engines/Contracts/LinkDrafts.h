@@ -1,4 +1,4 @@
-//===- LinkDrafts.h - Drafts with a protocol for each link ----------------===//
+//===- LinkDrafts.h - Infers a protocol for each link between parts -------===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_LINKDRAFTS_H
 #define TENON_LIB_ENGINES_CONTRACTS_LINKDRAFTS_H
@@ -7,13 +7,13 @@
 
 namespace tenon {
 
-/// Drafts contracts with `follows` for the copies of an argument that has no obligations. The result is empty if none
-/// are found within a fixed amount of work for each copy. It has not been read back.
+/// Drafts contracts with `follows` for the copies of `argument`, which must have no obligations yet. Returns an empty
+/// string if none are found within a fixed work limit per copy. The source has not been parsed or checked.
 ///
-/// Each end of a link begins with a protocol that allows nothing (LinkFacts.h). Whenever a premise breaks a protocol,
-/// that is weakened to allow the run, until all premises hold or a part reaches ERROR. So no two parts are composed. If
-/// the goal needs more, each definition also guarantees what it does under its protocols. At last, the facts that the
-/// proof can do without are dropped.
+/// Each end of a link starts with a protocol that allows nothing (LinkFacts.h). Whenever a premise violates a protocol,
+/// the protocol is weakened to allow that run, until all premises hold or a part reaches ERROR. So no two parts are
+/// composed. If the goal needs more, each definition also guarantees its behavior under its protocols. Finally, the
+/// facts that the proof does not need are dropped.
 std::string draftLinks(const Argument &argument, const EngineTable &engines, Lowering &lowering);
 
 } // namespace tenon

@@ -8,17 +8,20 @@
 
 namespace tenon {
 
-/// The channels and operations by which a copy talks to the same other parts, as its definition calls them.
+/// One end of a link: the channels and operations that connect a copy to the same other parts, as its definition names
+/// them.
 using LinkEnd = std::vector<LabelId>;
 
-/// The ends of each copy. A buffer belongs to the link that it is on, and a channel that a copy uses in both directions
-/// to none. Their order does not depend on indices where names or directions differ.
+/// Returns the link ends of each copy. A buffer belongs to the link that it is on, and a channel that a copy uses in
+/// both directions belongs to none. The order of the ends does not depend on indices if their names or directions
+/// differ.
 std::vector<std::vector<LinkEnd>> linkEndsOf(llvm::ArrayRef<Copy> copies, const LeafNetwork &whole);
 
-/// The messages that pass an end in a run of a premise.
+/// Returns the messages that pass through a link end in a run of a premise.
 std::vector<LinkMessage> messagesAt(const LinkEnd &end, const Copy &copy, const Trace &run, LabelTable &labels);
 
-/// Adds the halves of a protocol as addProtocol() does. Returns false if it has too many states, or at a limit.
+/// Adds the protocol of a link as a guarantee and an assumption, as addProtocol() does. Returns false if it has too
+/// many states, or the budget runs out.
 bool addLink(Clauses &clauses, const LinkFacts &link, const LinkEnd &end, const Copy &copy, const LeafNetwork &whole,
              const Budget &budget);
 

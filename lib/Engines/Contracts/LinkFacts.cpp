@@ -1,4 +1,4 @@
-//===- LinkFacts.cpp - What the messages on a link have in common ---------===//
+//===- LinkFacts.cpp - Candidate invariants of the messages on a link -----===//
 
 #include "LinkFacts.h"
 

@@ -1,4 +1,4 @@
-//===- LinkFacts.h - What the messages on a link have in common -----------===//
+//===- LinkFacts.h - Candidate invariants of the messages on a link -------===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_LINKFACTS_H
 #define TENON_LIB_ENGINES_CONTRACTS_LINKFACTS_H
@@ -11,9 +11,9 @@
 namespace tenon {
 
 struct LinkMessage {
-  size_t channel = 0; ///< Its position on the link.
+  size_t channel = 0; ///< The index of the channel within the link.
   LabelPath values;
-  bool hasFailed = false; ///< It is a call that has only arguments.
+  bool hasFailed = false; ///< True for a failed call, which has arguments but no result.
 };
 
 struct NumberSpan {
@@ -24,34 +24,35 @@ struct NumberSpan {
   void add(int64_t value) { *this = {std::min(low, value), std::max(high, value)}; }
 };
 
-/// The words of a message, with an empty one for each number.
+/// The symbolic parts of a message's label, with an empty string in place of each number.
 using MessageShape = std::vector<llvm::StringRef>;
-/// For each shape that occurs, the numbers at each of its places.
+/// For each shape that occurs, the range of the numbers at each position.
 using MessageSpans = std::map<MessageShape, std::vector<NumberSpan>>;
-/// A channel with a shape.
+/// The index of a channel, and the shape of a message on it.
 using LinkEvent = std::pair<size_t, MessageShape>;
 
 struct LinkChannel {
   const ChannelModel *declared = nullptr;
-  MessageSpans sent = {}, results = {}; ///< Where nothing is returned, the result has no places.
-  size_t rank = SIZE_MAX;               ///< Channels are counted in the order of their first use.
+  MessageSpans sent = {}, results = {}; ///< A result has no positions if nothing is returned.
+  size_t rank = SIZE_MAX; ///< The channel's position in the order of first use.
 
-  /// The places of a message from this one on are its result.
+  /// Returns the position in a message at which its result starts, or SIZE_MAX if there is no result.
   size_t resultPlace() const {
     return declared->isOperation() && declared->message->result ? declared->message->argumentScalars : SIZE_MAX;
   }
 };
 
-/// Something that has been true of all runs so far, and that one number can keep track of.
+/// A candidate invariant that has held in all runs so far, and that a single number can track.
 struct LinkFact {
-  /// Drafts try to do without the earlier kinds first.
+  /// When a draft is minimized, the earlier kinds are dropped first.
   enum class Kind {
-    Echo,     ///< The number at `second` is the last one at `first`, or 0 if there was none.
-    Balance,  ///< The count of `first` less that of `second` stays in `span`. With a place, a message counts as that
-              ///< number.
+    Echo, ///< The number at `second` equals the last one at `first`, or 0 if there was none.
+    /// The count of `first` minus that of `second` stays in `span`. If a field has a `place`, each message is weighted
+    /// by the number there.
+    Balance,
     Sequence, ///< The numbers at `first` count up from `start` through `span`.
-    Turns,    ///< On the channel of `first`, the last event tells which may come next.
-    Phases,   ///< The same for the whole link.
+    Turns, ///< On the channel of `first`, the last event determines which may come next.
+    Phases, ///< On the whole link, the last event determines which may come next.
   };
   struct Field {
     size_t channel = 0;
@@ -63,21 +64,21 @@ struct LinkFact {
   NumberSpan span = {};
   std::optional<int64_t> start = {};
   bool wraps = false, isDropped = false;
-  /// The events that may follow at the start, and after each of `events`. Only the latter include their results.
+  /// The events that may come first (index 0), and after each of `events`. Only `events` include their results.
   std::vector<std::set<LinkEvent>> next = {{}};
   std::vector<LinkEvent> events = {};
 
-  /// The position in `next` after an event. It is beyond the end if nothing has followed that.
+  /// Returns the index in `next` of the successors of an event. It is out of range if nothing has followed the event.
   size_t positionAfter(const LinkEvent &event) const { return llvm::find(events, event) - events.begin() + 1; }
 };
 
-/// Which balances are kept. Without a limit, one that grows for ever would never be given up.
+/// Limits on the Balance facts that are kept. Without them, a balance that grows forever would never be dropped.
 struct BalanceLimits {
   int64_t size = 0;
   bool areWeighted = false;
 };
 
-/// A protocol that allows nothing at first, and is weakened as little as its kinds of facts permit.
+/// The protocol of a link. It allows nothing at first, and is weakened as little as the kinds of LinkFact permit.
 class LinkFacts {
 public:
   LinkFacts(std::vector<LinkChannel> given, BalanceLimits limits);
@@ -85,12 +86,13 @@ public:
   using State = std::vector<int64_t>; ///< A number for each fact.
   enum class Fault { None, Sent, Result };
   State initial() const;
-  /// Moves the state, unless the message is forbidden or has failed.
+  /// Advances `state` by a message, unless the message is forbidden or has failed.
   Fault step(State &state, const LinkMessage &message) const;
 
-  /// Takes a run of which only the last message is forbidden, and removes that fault. Returns false if it has none.
+  /// Weakens the facts to allow `run`, in which only the last message may be forbidden. Returns false if that was
+  /// allowed already.
   bool allow(llvm::ArrayRef<LinkMessage> run);
-  /// Forgets the dropped facts, and puts the others into a form and order that both ends of a link agree on.
+  /// Removes the dropped facts, and puts the others into a canonical form and order that both ends of a link share.
   void normalize();
 
   std::vector<LinkChannel> channels;

@@ -1,4 +1,4 @@
-//===- LinkFamilies.cpp - One property for links that are alike -----------===//
+//===- LinkFamilies.cpp - One parameterized property for similar links ----===//
 
 #include "LinkFamilies.h"
 

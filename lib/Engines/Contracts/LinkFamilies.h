@@ -1,4 +1,4 @@
-//===- LinkFamilies.h - One property for links that are alike -------------===//
+//===- LinkFamilies.h - One parameterized property for similar links ------===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_LINKFAMILIES_H
 #define TENON_LIB_ENGINES_CONTRACTS_LINKFAMILIES_H
@@ -15,8 +15,8 @@ struct LinkedInstance {
 };
 using LinkedDefinitions = llvm::MapVector<llvm::StringRef, std::vector<LinkedInstance>>;
 
-/// Writes one property for the patterns that have the same pieces, with parameters for the fillings that differ. The
-/// arguments are expressions over the parameters of a contract. There is nothing if two instances of a definition need
+/// Prints one property for all patterns with the same pieces, with a parameter for each filling that differs. The
+/// arguments are expressions over the parameters of a contract. Returns nullopt if two instances of a definition need
 /// different properties for one link.
 std::optional<DraftedProtocols> writeProtocols(const LinkedDefinitions &definitions, const Model &model);
 

@@ -7,18 +7,18 @@
 
 namespace tenon {
 
-/// The text of a property, with a gap for each number and each part of a channel's name.
+/// The text of a property as a template, with a gap for each number and each part of a channel's name.
 struct LinkPattern {
-  static constexpr llvm::StringLiteral Name = "@"; ///< It stands for the name of the property.
+  static constexpr llvm::StringLiteral Name = "@"; ///< The placeholder for the name of the property.
   enum class Gap : char { Number = '#', FirstPart = '^', LaterPart = '.' };
 
-  /// What follows the first `=`. Each piece but the last ends with the Gap that comes next.
+  /// The text after the first `=`, split at the gaps. Each piece but the last ends with the Gap that follows it.
   std::vector<std::string> pieces;
   std::vector<std::string> fillings;
 };
 
-/// Writes phases as local processes, and each other fact as an index of these. There are no pieces if the facts allow
-/// everything.
+/// Returns the pattern of a link's facts. Phases become local processes, and each other fact becomes an index of them.
+/// The pattern has no pieces if the facts allow everything.
 LinkPattern patternOf(const LinkFacts &link, llvm::ArrayRef<LabelPath> channelNames);
 
 } // namespace tenon

@@ -8,20 +8,20 @@
 
 namespace tenon {
 
-/// What a proof says about the parts of a system. The automata are over its rules, and have no ERROR.
+/// The automata that a proof claims for the parts of a system. They are over the system's rules, and have no ERROR.
 struct PartClaims {
-  std::vector<LtsRef> ofCopies; ///< It is null for a copy of which the proof needs nothing.
+  std::vector<LtsRef> ofCopies; ///< One for each copy; null if the proof needs nothing from that copy.
   std::vector<LtsRef> ofOthers;
 };
 
-/// Makes contracts for the definitions of the argument's copies. A definition guarantees what is claimed of its copies,
-/// and assumes those of the other claims that it needs. If its copies disagree, if that contract does not hold, or if
-/// it has to be `exact`, it guarantees all that it does with the actions of the proof instead, and assumes what keeps
-/// it from ERROR. A definition for which that is too much work gets no contract.
+/// Builds contracts for the definitions of the copies in `argument`. A definition guarantees the claims about its
+/// copies, and assumes those other claims that it needs. If its copies disagree, if that contract does not hold, or if
+/// `exact` is set, it instead guarantees its exact behavior on the actions of the proof, and assumes what keeps it from
+/// ERROR. A definition for which that is too expensive gets no contract.
 DraftedContracts localize(const PartClaims &claims, bool exact, const Argument &argument, const EngineTable &engines,
                           Lowering &lowering);
 
-/// The product of some components over their rules, or null if it is large.
+/// Returns the product of the components over their rules, or null if it is large.
 LtsRef composedIfSmall(std::vector<Component> components, const Budget &budget);
 
 } // namespace tenon

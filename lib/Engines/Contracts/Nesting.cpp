@@ -1,4 +1,4 @@
-//===- Nesting.cpp - Contracts from those of the parts --------------------===//
+//===- Nesting.cpp - Proves a composition's contract from its parts -------===//
 
 #include "Nesting.h"
 

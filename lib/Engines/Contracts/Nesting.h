@@ -1,4 +1,4 @@
-//===- Nesting.h - Contracts from those of the parts ----------------------===//
+//===- Nesting.h - Proves a composition's contract from its parts ---------===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_NESTING_H
 #define TENON_LIB_ENGINES_CONTRACTS_NESTING_H
@@ -7,22 +7,22 @@
 
 namespace tenon {
 
-/// Decides whether copies keep their contracts, and uses for a composition the contracts of its parts.
+/// Decides whether copies satisfy their contracts, using the contracts of the parts if a copy is a composition.
 ///
-/// The argument is that of Premises.h, applied to the inductive premise of the composition: its parts keep their own
-/// contracts, and the premise holds with their clauses in their place. That can only prove a contract. If it fails, the
-/// parts are composed, and while it is undecided, the two ways take turns.
+/// This applies the rule of Premises.h to the composition's inductive premise: its parts satisfy their own contracts,
+/// and the premise holds with their clauses in their place. That can prove a contract, but not refute it. If it fails,
+/// the parts are composed. While it is undecided, the two methods alternate.
 class ContractChecker {
 public:
   ContractChecker(const LeafNetwork &whole, const Task &task);
 
   struct Outcome {
     PremiseResult result;   ///< A violation is a run of inductivePremise().
-    ContractReport ofParts; ///< It has premises if the proof rests on the contracts of parts.
+    ContractReport ofParts; ///< Has premises only if the proof uses the contracts of parts.
   };
   Outcome decide(const Copy &copy, const Clauses &clauses, const Budget &budget);
 
-  /// The same, but it adds all premises to the report.
+  /// Like decide(), but also adds all premises to the report.
   PremiseResult discharge(const Obligation &obligation, const Copy &copy, ContractReport &report, const Budget &budget);
 
 private:
@@ -31,8 +31,8 @@ private:
 
   const LeafNetwork &whole;
   const Task &task;
-  llvm::StringSet<> definitions; ///< Those whose contracts are all about actions.
-  /// A contract that does not fit a part is no mistake in that of the composition, so nobody hears of it.
+  llvm::StringSet<> definitions; ///< The definitions whose contracts are all about actions.
+  /// Discards diagnostics: a contract that does not fit a part is not an error in the composition's contract.
   DiagnosticEngine unheard;
   Lowering quiet;
 };

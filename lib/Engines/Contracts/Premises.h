@@ -1,12 +1,12 @@
 //===- Premises.h - The premises of a proof by contracts ------------------===//
 //
-// All premises are networks over the rules of the system, and a clause is the same automaton in each of them. So the
-// proof is sound whatever prefixes and relabellings have made of the clauses.
+// All premises are networks over the synchronization rules of the system, and a clause is the same automaton in each of
+// them. So the proof is sound however prefixes and relabellings have changed the clauses.
 //
-// Take a shortest run of the system that breaks any clause or the goal, or reaches ERROR. Its earlier steps keep all
-// assumptions, so by the inductive premises its last step keeps all guarantees. Then it is a run of the last premise,
-// so it keeps the assumptions and the goal, and no part without a contract fails. Then no copy fails either. Priority
-// only removes runs, and is ignored.
+// Soundness: take a shortest run of the system that violates a clause or the goal, or reaches ERROR. Its earlier steps
+// satisfy all assumptions, so by the inductive premises its last step satisfies all guarantees. It is then a run of the
+// final premise, so it satisfies the assumptions and the goal, and no part without a contract fails. Then no copy fails
+// either. Priority only removes runs, and is ignored.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,57 +21,57 @@ namespace tenon {
 
 /// A contract as it applies to one copy.
 struct Obligation {
-  uint32_t goal = 0; ///< Into Model::goals.
+  uint32_t goal = 0; ///< An index into Model::goals.
   size_t copy = 0;
-  Clauses clauses; ///< Over the rules of the system.
+  Clauses clauses; ///< The clauses, over the rules of the system.
 };
 
-/// Applies all contracts of their definitions to the copies. `isStrict` is that of clausesOf().
+/// Instantiates all contracts of each copy's definition for that copy. `isStrict` is passed to clausesOf().
 Lowered<std::vector<Obligation>> obligationsOf(llvm::ArrayRef<Copy> copies, const LeafNetwork &whole,
                                                Lowering &lowering, bool isStrict);
 
-/// What takes the place of copies that keep their contracts: first the assumptions, which watch, and then the
-/// guarantees, which block.
+/// Returns the automata that replace copies which satisfy their contracts: first the assumptions, as monitors, and then
+/// the guarantees, which block what they forbid.
 std::vector<Component> standInsFor(llvm::ArrayRef<Copy> copies, llvm::ArrayRef<Obligation> obligations,
                                    const LeafNetwork &whole);
 
 /// A system and its goal, with the contracts that apply to it.
 struct Argument {
   LeafNetwork whole;
-  Component watcher; ///< The property of the goal.
+  Component watcher; ///< The monitor for the goal's property.
   std::vector<Copy> copies;
   std::vector<Obligation> obligations;
 
-  /// The whole system with the watcher in front.
+  /// Returns the whole system, with the goal's monitor as its first component.
   Network watched() const;
-  /// The last premise. It has the watcher, all assumptions, all guarantees, and the parts without a contract. The
-  /// copies that are `opened` also stand for themselves. An assumption that is also a guarantee is left empty.
+  /// Returns the final premise: the goal's monitor, all assumptions, all guarantees, and the parts without a contract.
+  /// The `opened` copies are included themselves too. An assumption that is also a guarantee is left empty.
   Network conclusion(llvm::ArrayRef<size_t> opened = {}) const;
 };
 
-/// Lowers the system of a question and applies the contracts of the model. The error is an obstacle or an UnfitSystem.
-/// `isStrict` is that of clausesOf().
+/// Lowers the system of a question and applies the contracts of the model. An error is an obstacle or an UnfitSystem.
+/// `isStrict` is passed to clausesOf().
 llvm::Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowering, bool isStrict = true);
 
-/// A network that reaches ERROR if the copy breaks a guarantee while all earlier steps have kept the assumptions, or
-/// if it reaches ERROR while all steps have. The guarantees come first in it, and then the assumptions.
+/// Returns a network that reaches ERROR if the copy violates a guarantee although all earlier steps satisfied the
+/// assumptions, or reaches ERROR although all steps did. Its first components are the guarantees, then the assumptions.
 Network inductivePremise(const Copy &copy, const Clauses &clauses, const LeafNetwork &whole);
-/// The same for components that stand for a copy.
+/// Returns the inductive premise with the components `subject` in place of a copy.
 Network inductivePremise(std::vector<Component> subject, const Clauses &clauses, const LeafNetwork &whole);
-/// The rule of the system that a rule of such a premise stands for.
+/// Maps a rule of an inductive premise to the rule of the system that it stands for.
 LabelId ruleInSystem(LabelId rule, LabelTable &labels);
 
-/// Visits the source and the rule of each transition to ERROR.
+/// Calls `visit` with the source state and the rule of each transition to ERROR.
 void forEachError(const Lts &lts, llvm::function_ref<void(StateId, LabelId)> visit);
 
-/// Empties the components that no chain of shared rules links to one with ERROR. A network with priority stays as it
-/// is.
+/// Empties the components that no chain of shared rules connects to a component with ERROR. A network with priority is
+/// returned unchanged.
 Network withoutUnrelated(Network network);
 
-/// A network with the rules of another, without its priority.
+/// Returns a network of these components with the rules of `other`, but without its priority.
 Network networkLike(const Network &other, std::vector<Component> components);
 
-/// What the engines have found out about a premise.
+/// The engines' verdict on a premise.
 struct PremiseResult {
   Verdict verdict = Verdict::Unknown;
   std::optional<SafetySearch::Finding> violation;
@@ -80,15 +80,16 @@ struct PremiseResult {
   std::optional<bool> certified;
 };
 
-/// Has the schedule decide whether the network reaches ERROR, with the engines, jobs and wish for a certificate of
-/// `like`.
+/// Decides whether the network reaches ERROR, using the engines, jobs and certification setting of the task `like`.
 PremiseResult decidePremise(const Network &premise, const Task &like, const Budget &budget);
-/// The same, unless the task's lowering has seen a proof of a network that differs only in the names of its rules.
+/// Like decidePremise(), but reuses a cached proof of a network that differs only in the names of its rules. The cache
+/// belongs to the task's lowering.
 PremiseResult decidePremiseOnce(const Network &premise, const Task &like, const Budget &budget);
-/// The same, but groups of components that share no rules are decided apart. The size is that of the largest.
+/// Like decidePremiseOnce(), but decides groups of components that share no rules separately. Reports the size of the
+/// largest group.
 PremiseResult decidePremiseInGroups(const Network &premise, const Task &like, const Budget &budget);
 
-/// A proof is certified only if each of its premises is.
+/// Merges a premise's certification status into the proof's, which is certified only if all premises are.
 void addCertificate(std::optional<bool> &ofProof, std::optional<bool> ofPremise);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- ProofReport.cpp - What a proof by contracts tells ------------------===//
+//===- ProofReport.cpp - The report of a proof by contracts ---------------===//
 
 #include "ProofReport.h"
 

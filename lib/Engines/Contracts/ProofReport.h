@@ -1,4 +1,4 @@
-//===- ProofReport.h - What a proof by contracts tells --------------------===//
+//===- ProofReport.h - The report of a proof by contracts -----------------===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_PROOFREPORT_H
 #define TENON_LIB_ENGINES_CONTRACTS_PROOFREPORT_H
@@ -7,20 +7,20 @@
 
 namespace tenon {
 
-/// A premise without copies and clauses.
+/// Returns the report of a premise that lists no copies or clauses.
 ContractReport::Premise reportOf(const PremiseResult &result, std::string subject);
-/// The premise that one copy keeps a contract.
+/// Returns the report of the premise that one copy satisfies a contract.
 ContractReport::Premise reportOf(const PremiseResult &result, const Obligation &obligation, const Copy &copy,
                                  const LabelTable &labels);
 
-/// Copies with the same arguments have one entry, with the greatest size.
+/// Adds a premise to the report. Copies with the same arguments share one entry, which has the largest size.
 void addPremise(ContractReport &report, const ContractReport::Premise &premise);
 
-/// A copy relies on the other parts that take part in what its assumption watches.
+/// Records which parts each copy relies on: those that take part in an action that its assumption observes.
 void addReliances(ContractReport &report, llvm::ArrayRef<Copy> copies, llvm::ArrayRef<Obligation> obligations,
                   const LeafNetwork &whole);
 
-/// A run of the inductive premise with these clauses, in which each protocol is named once.
+/// Converts a trace of the inductive premise with these clauses into a Run that names each protocol only once.
 Run runUnder(const Clauses &clauses, const Network &premise, Trace trace);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- Protocols.cpp - The two halves of a protocol -----------------------===//
+//===- Protocols.cpp - A protocol as guarantee and assumption -------------===//
 
 #include "Protocols.h"
 

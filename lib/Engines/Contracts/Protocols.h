@@ -1,4 +1,4 @@
-//===- Protocols.h - The two halves of a protocol -------------------------===//
+//===- Protocols.h - A protocol as guarantee and assumption ---------------===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_PROTOCOLS_H
 #define TENON_LIB_ENGINES_CONTRACTS_PROTOCOLS_H
@@ -7,21 +7,21 @@
 
 namespace tenon {
 
-/// What a protocol calls a channel of a copy. The reader of a buffer has `c.out`, for which `c` will do.
+/// Returns the name that a protocol uses for a channel of a copy, such as `c` for the `c.out` of a buffer's reader.
 LabelId nameOnLink(LabelId channel, const Copy &copy, const Model &model);
 
-/// Gives a protocol that speaks of `c` the labels that a reader of that buffer has.
+/// Relabels a protocol that mentions a buffered channel `c` with the labels that the buffer's reader has.
 Component asSeenBy(Component protocol, const Copy &copy, const Model &model);
 
-/// Reports the actions of a protocol of which one cannot tell whether the copy sends or receives them.
+/// Reports each action of a protocol for which it is unclear whether the copy sends or receives it.
 bool checkDirections(const Component &protocol, llvm::SMRange place, const Copy &copy, Lowering &lowering);
 
-/// Adds a protocol as a guarantee and an assumption. Each step that it forbids goes to ERROR in one of them, and
-/// changes nothing in the other. The sender answers for a message. The caller answers for a call that is forbidden
-/// whatever it returns, and the provider for any other.
+/// Adds a protocol as a guarantee and an assumption. Each forbidden step goes to ERROR in one of the two, and is a
+/// self-loop in the other. The sender is responsible for a message. The caller is responsible for a call that is
+/// forbidden whatever it returns, and the provider for any other call.
 ///
-/// So the assumption of one end is the guarantee of the other. Proofs do not rest on that, since they take the halves
-/// like any other clauses.
+/// So the assumption of one end is the guarantee of the other. Proofs do not depend on that, since they treat both like
+/// any other clauses.
 void addProtocol(Clauses &clauses, const Component &protocol, const Copy &copy);
 
 } // namespace tenon

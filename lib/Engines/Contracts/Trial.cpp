@@ -1,4 +1,4 @@
-//===- Trial.cpp - The run of a premise in the whole system ---------------===//
+//===- Trial.cpp - Replays a premise's counterexample in the whole system -===//
 
 #include "Trial.h"
 

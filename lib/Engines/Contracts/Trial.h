@@ -1,4 +1,4 @@
-//===- Trial.h - The run of a premise in the whole system -----------------===//
+//===- Trial.h - Replays a premise's counterexample in the whole system ---===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_TRIAL_H
 #define TENON_LIB_ENGINES_CONTRACTS_TRIAL_H
@@ -7,24 +7,25 @@
 
 namespace tenon {
 
-/// What has become of a run that breaks a premise.
+/// The result of replaying a premise's counterexample in the whole system.
 struct Trial {
-  std::optional<bool> isReal;     ///< Whether the system can do it. It is empty if a short search does not tell.
-  std::vector<size_t> refusing;   ///< The copies that cannot do their part of it.
-  std::optional<Trace> violation; ///< A run of Argument::watched() into ERROR that begins like it.
+  std::optional<bool> isReal; ///< Whether the system has the run; nullopt if a short search cannot tell.
+  std::vector<size_t> refusing; ///< The copies that cannot perform their part of the run.
+  /// A run of the whole system into ERROR that starts with the replayed run. The goal's monitor is its first component.
+  std::optional<Trace> violation;
 };
 
-/// The copies that cannot do their part of a run of a premise, whatever they do with other rules in between.
+/// Returns the copies that cannot perform their part of a premise's run, whatever other steps they take in between.
 std::vector<size_t> copiesRefusing(const Trace &run, const Network &premise, const Argument &argument,
                                    const EngineTable &engines, const Budget &budget);
 
-/// For a run of the last premise that is not real, finds copies that cannot do it together, while the others only keep
-/// their guarantees. None of them can be left out, as far as a fixed amount of work shows.
+/// Given a spurious run of the final premise, returns copies that cannot perform it together while the others are
+/// replaced by their guarantees. The set is minimal as far as a fixed amount of work can show.
 std::vector<size_t> copiesRefusingTogether(const Trace &run, const Network &premise, const Argument &argument,
                                            const EngineTable &engines, const Budget &budget);
 
-/// Looks for a run of the system that agrees with this one on the rules of the premise, and for a way from there into a
-/// violation of the goal. Each search gets a fixed amount of work.
+/// Searches for a run of the system that agrees with `run` on the rules of the premise, and for a path from there to a
+/// violation of the goal. Each search has a fixed work limit.
 Trial tryInSystem(const Trace &run, const Network &premise, const Argument &argument, const EngineTable &engines,
                   const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- Vacuity.cpp - Contracts that check nothing -------------------------===//
+//===- Vacuity.cpp - Detects vacuous contracts ----------------------------===//
 
 #include "Vacuity.h"
 

@@ -1,4 +1,4 @@
-//===- Vacuity.h - Contracts that check nothing ---------------------------===//
+//===- Vacuity.h - Detects vacuous contracts ------------------------------===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_VACUITY_H
 #define TENON_LIB_ENGINES_CONTRACTS_VACUITY_H
@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// For a contract that holds, says why that has checked nothing; the result is empty if something was checked. The
-/// clauses are over the rules of `alone`. It takes up to two searches, which end at the first action that matters.
+/// Explains why a contract holds only vacuously, or returns an empty string if it is not vacuous. The clauses must be
+/// over the rules of `alone`. Takes up to two searches, which stop at the first relevant action.
 std::string whyVacuous(const Copy &copy, const Clauses &clauses, const LeafNetwork &alone, const Task &task,
                        const Budget &budget);
 

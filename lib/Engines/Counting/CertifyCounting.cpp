@@ -1,4 +1,4 @@
-//===- CertifyCounting.cpp - The check of a proof by counting -------------===//
+//===- CertifyCounting.cpp - Checks a counting certificate ----------------===//
 
 #include "tenon/Core/Solver/Smt.h"
 #include "tenon/Engines/Counting/CountingProof.h"

@@ -1,4 +1,4 @@
-//===- Counters.cpp - The counters of a leaf ------------------------------===//
+//===- Counters.cpp - Finds the counters of an LTS ------------------------===//
 
 #include "Counters.h"
 

@@ -1,4 +1,4 @@
-//===- Counters.h - The counters of a leaf --------------------------------===//
+//===- Counters.h - Finds the counters of an LTS --------------------------===//
 
 #ifndef TENON_LIB_ENGINES_COUNTING_COUNTERS_H
 #define TENON_LIB_ENGINES_COUNTING_COUNTERS_H
@@ -8,15 +8,15 @@
 
 namespace tenon::counting {
 
-/// Each transition that does not lead to ERROR changes the value by the effect of its action.
+/// A value for each state of an LTS that each transition changes by the effect of its action, unless it leads to ERROR.
 struct Counter {
-  std::vector<int32_t> values;  ///< For each state. That of the initial state is 0.
-  std::vector<int32_t> effects; ///< For each action, including tau.
+  std::vector<int32_t> values; ///< The value in each state; 0 in the initial state.
+  std::vector<int32_t> effects; ///< The change by each action, including tau.
 };
 
-/// The counters of an LTS form a vector space. This finds a basis of it, or of a subspace if there are very many or
-/// their values are huge. With k counters, it takes O(k (transitions + actions (states + actions))) time. It returns
-/// none if the meter stops.
+/// Returns a basis of the vector space of an LTS's counters, or of a subspace if there are very many or their values
+/// are huge. For k counters, takes O(k (transitions + actions (states + actions))) time. Returns no counters if the
+/// meter stops.
 std::vector<Counter> findCounters(const Lts &lts, WorkMeter &meter);
 
 } // namespace tenon::counting

@@ -1,4 +1,4 @@
-//===- StateEquation.cpp - The equations of a net -------------------------===//
+//===- StateEquation.cpp - The state equation of a ZoneNet ----------------===//
 
 #include "StateEquation.h"
 

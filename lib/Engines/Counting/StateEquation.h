@@ -1,4 +1,4 @@
-//===- StateEquation.h - The equations of a net ---------------------------===//
+//===- StateEquation.h - The state equation of a ZoneNet ------------------===//
 
 #ifndef TENON_LIB_ENGINES_COUNTING_STATEEQUATION_H
 #define TENON_LIB_ENGINES_COUNTING_STATEEQUATION_H
@@ -10,8 +10,8 @@
 
 namespace tenon::counting {
 
-/// Says that each rule has fired some number of times, that each leaf is in a zone that fits these numbers, and that
-/// these zones are a deadlock or allow a step to ERROR.
+/// The constraints that each rule has fired some number of times, that each leaf is in a zone consistent with these
+/// numbers, and that these zones form a deadlock or enable a step to ERROR.
 class StateEquation {
 public:
   /// `numbers` is the sort of the unknowns, which is Int or Real.
@@ -19,11 +19,11 @@ public:
 
   /// Requires that some leaf is in one of these zones.
   void addTrap(llvm::ArrayRef<ZoneId> trap) { solver.add(inAnyOf(trap)); }
-  /// Solves in slices, between which other engines can take their turns.
+  /// Runs the solver in time slices, between which other engines can take their turns.
   SmtAnswer solve(const Budget &budget);
-  /// The zone of each leaf in the solution. Some are missing if the solver has failed.
+  /// Returns the zone of each leaf in the solution. Some are missing if the solver has failed.
   std::vector<ZoneId> occupiedZones() const;
-  /// Whether the solution has a number that is no integer.
+  /// Returns true if the solution has a non-integer value.
   bool hasFraction() const;
 
 private:
@@ -48,8 +48,8 @@ private:
   Sort numbers;
   SmtSolver solver;
   std::vector<Term> unknowns;
-  std::vector<Term> firings;    ///< For each rule.
-  std::vector<Term> isOccupied; ///< For each zone. It is true for exactly one of each leaf.
+  std::vector<Term> firings; ///< How often each rule has fired.
+  std::vector<Term> isOccupied; ///< A Boolean for each zone, true for exactly one zone of each leaf.
 };
 
 } // namespace tenon::counting

@@ -1,4 +1,4 @@
-//===- Traps.cpp - Zones that are never all empty -------------------------===//
+//===- Traps.cpp - Traps: sets of zones that always stay occupied ---------===//
 
 #include "Traps.h"
 

@@ -1,4 +1,4 @@
-//===- Traps.h - Zones that are never all empty ---------------------------===//
+//===- Traps.h - Traps: sets of zones that always stay occupied -----------===//
 
 #ifndef TENON_LIB_ENGINES_COUNTING_TRAPS_H
 #define TENON_LIB_ENGINES_COUNTING_TRAPS_H
@@ -7,14 +7,14 @@
 
 namespace tenon::counting {
 
-/// A trap is a set of zones with an initial one, such that each rule that can take a leaf out of it has a role whose
-/// moves all end in it. So some leaf is always in the trap.
+/// Finds traps. A trap is a set of zones that contains an initial one, such that each rule that can take a leaf out of
+/// the set has a role whose moves all end in the set. So some leaf is always in the trap.
 class TrapFinder {
 public:
   TrapFinder(const ZoneNet &net, WorkMeter &meter);
 
-  /// Returns a sorted trap without the given zones, or nothing if there is none, which shows in linear time. The trap
-  /// is minimal unless the meter stops, and that takes up to quadratic time.
+  /// Returns a sorted trap that avoids the `occupied` zones, or an empty list if there is none, which takes linear time
+  /// to find out. The trap is minimal unless the meter stops; minimizing takes up to quadratic time.
   std::vector<ZoneId> findAvoiding(llvm::ArrayRef<ZoneId> occupied);
 
 private:
@@ -31,14 +31,14 @@ private:
 
   const ZoneNet &net;
   WorkMeter &meter;
-  std::vector<std::vector<Arrival>> arrivals; ///< For each zone.
+  std::vector<std::vector<Arrival>> arrivals; ///< The moves into each zone.
   std::vector<ZoneId> removed;                ///< The zones outside the set, in the order of their removal.
-  size_t followed = 0;                        ///< So many of them are accounted for in `exits` and `keepers`.
+  size_t followed = 0; ///< The number of `removed` zones that `exits` and `keepers` account for.
   std::vector<uint32_t> exits;                ///< For each role, the number of moves that end outside.
   std::vector<uint32_t> keepers;              ///< For each rule, the number of roles without such a move.
   std::vector<bool> isRemoved;
-  std::vector<bool> isNeeded; ///< The set is known to contain no trap without this zone.
-  size_t initialZones;        ///< So many are left in the set.
+  std::vector<bool> isNeeded; ///< For each zone, true if the set is known to contain no trap without it.
+  size_t initialZones; ///< The number of initial zones left in the set.
 };
 
 } // namespace tenon::counting

@@ -11,11 +11,11 @@
 
 namespace tenon::counting {
 
-/// The zones of all leaves are numbered together, leaf by leaf.
+/// The number of a zone. The zones of all leaves are numbered consecutively, leaf by leaf.
 using ZoneId = uint32_t;
 
-/// A network in which states that behave alike are one zone. A counter from 0 to 1000 has three: empty, full, and all
-/// that lies between. Each run of the network is a run over zones.
+/// An abstraction of a network in which similar states of a leaf (one LTS) are merged into a *zone*. A counter from 0
+/// to 1000 has three zones: empty, full, and everything in between. Each run of the network is a run over zones.
 struct ZoneNet {
   struct Range {
     int32_t least = INT32_MAX, greatest = INT32_MIN;
@@ -23,39 +23,40 @@ struct ZoneNet {
   struct Zone {
     uint32_t leaf = 0;
     RestRule::Standing standing = RestRule::Busy;
-    std::vector<Range> ranges; ///< For each counter of the leaf.
+    std::vector<Range> ranges; ///< The range of each of the leaf's counters in this zone.
   };
   struct Leaf {
     ZoneId firstZone = 0, endZone = 0;
-    uint32_t firstRole = 0, endRole = 0; ///< It has a role for each action, in their order.
+    uint32_t firstRole = 0, endRole = 0; ///< The leaf's roles: one for each action, in order.
     std::vector<ZoneId> zoneOf;
     std::vector<Counter> counters;
-    /// Otherwise it has one counter, and its zones are disjoint ranges of that, in ascending order.
+    /// True if the flow into and out of each zone is counted. Otherwise the leaf has one counter, and its zones are
+    /// disjoint ranges of that counter, in ascending order.
     bool hasFlow = true;
   };
-  /// What one leaf does in one rule.
+  /// The transitions of one leaf in one rule.
   struct Role {
     uint32_t leaf = 0, rule = 0;
-    std::set<std::pair<ZoneId, ZoneId>> moves = {};  ///< Those into ERROR are left out.
-    std::vector<ZoneId> offering = {}, failing = {}; ///< Where it has a transition, and one to ERROR; sorted.
+    std::set<std::pair<ZoneId, ZoneId>> moves = {}; ///< The (source, target) pairs, except for moves to ERROR.
+    std::vector<ZoneId> offering = {}, failing = {}; ///< The sorted zones with a transition, and with one to ERROR.
   };
 
   RestRule rest;
   std::vector<Leaf> leaves = {};
   std::vector<Zone> zones = {};
   std::vector<Role> roles = {};
-  /// The roles of each rule, which is a label or the silent steps of one leaf.
+  /// The roles of each rule. A rule is a label, or the silent steps of one leaf.
   std::vector<std::vector<uint32_t>> rules = {};
   uint64_t size = 0;     ///< The number of zones, ranges and moves.
-  bool isCoarse = false; ///< A leaf with flow has several states in one zone.
+  bool isCoarse = false; ///< True if a leaf with flow has several states in one zone.
 };
 
 struct ZoneOptions {
-  StateId exactStates; ///< A leaf with flow has a zone for each state, if it has no more states than this.
+  StateId exactStates; ///< A leaf with flow and at most this many states gets a zone for each state.
   uint64_t maxSize;
 };
 
-/// Returns nullopt if the net would be too large, or the meter stops.
+/// Builds the ZoneNet of a network. Returns nullopt if it would be too large, or the meter stops.
 std::optional<ZoneNet> divideIntoZones(const Network &network, ZoneOptions options, WorkMeter &meter);
 
 } // namespace tenon::counting

@@ -10,26 +10,26 @@
 
 namespace tenon {
 
-/// Whether the system has all that the property of the question names.
+/// Returns true if the system has every name that the question's property refers to.
 bool hasPropertyNames(const SystemModel &system, const InterfaceQuestion &question, Lowering &lowering);
 
-/// Compares some threads with their definition by itself. Only canBeAsked() may search states.
+/// Compares spawned threads with their definition in isolation. Only canBeAsked() may search states.
 class DefinitionAlone {
 public:
   DefinitionAlone(const SpawnedThreads &threads, Lowering &lowering, const InterfaceQuestion &question)
       : threads(threads), lowering(lowering), question(question) {}
 
-  /// Whether the property means for the definition what it means for the threads. All other members need this.
+  /// Returns true if the property means the same for the definition as for the threads. All other members require this.
   bool canBeAsked(ConstraintReading reading) const;
   const SystemModel &system() const { return *alone; }
 
-  /// Whether a thread has a constant other than the default, so that the definition lacks some of its runs.
+  /// Returns true if a thread has a non-default constant, so that the definition lacks some of its runs.
   bool hasOtherConstants() const;
-  /// Whether the system passes any argument but the defaults, so that the definition may have runs that no thread has.
+  /// Returns true if the system passes a non-default argument, so that the definition may have runs that no thread has.
   bool hasOtherArguments() const;
-  /// Whether the system tells more about the data than the types do.
+  /// Returns true if the system constrains the data more than their types do.
   bool gainsFromSystem() const;
-  /// `thread` is the number of a leaf.
+  /// Maps the system's names of a thread's actions to the definition's. `thread` is the index of a leaf.
   NamesAlone namesOf(uint32_t thread) const;
 
 private:

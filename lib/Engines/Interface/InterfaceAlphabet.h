@@ -1,4 +1,4 @@
-//===- InterfaceAlphabet.h - What an environment sees -----------*- C++ -*-===//
+//===- InterfaceAlphabet.h - The visible actions of an interface ----------===//
 
 #ifndef TENON_LIB_ENGINES_INTERFACE_INTERFACEALPHABET_H
 #define TENON_LIB_ENGINES_INTERFACE_INTERFACEALPHABET_H
@@ -7,19 +7,19 @@
 
 namespace tenon {
 
-/// The visible labels among those of a component and a property (null: none), as InterfaceOptions::alphabet says.
-/// It is an error if a prefix has no label.
+/// Returns the visible labels of a component and an optional property, as specified for InterfaceOptions::alphabet.
+/// Reports an error if a prefix matches no label.
 Lowered<std::vector<LabelId>> visibleLabels(Lowering &lowering, const InterfaceQuestion &question, const Lts &component,
                                             const Lts *property, llvm::ArrayRef<LabelId> outside,
                                             llvm::ArrayRef<std::string> prefixes);
 
-/// Those of `labels` that an environment sees if no alphabet is given. They include all that only it does, which are
-/// `outside`.
+/// Returns those `labels` that an environment sees if no alphabet is given. They include all of `outside`, the actions
+/// that only the environment performs.
 Lowered<std::vector<LabelId>> visibleByDefault(Lowering &lowering, const InterfaceQuestion &question,
                                                std::vector<LabelId> labels, llvm::ArrayRef<LabelId> outside,
                                                bool isMayMust);
 
-/// The names that `step` gives in a system.
+/// Returns the labels that `step` declares in a system.
 std::vector<LabelId> namedStepsOf(const SystemModel &system, LabelTable &labels);
 
 } // namespace tenon

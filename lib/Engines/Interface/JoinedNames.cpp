@@ -1,4 +1,4 @@
-//===- JoinedNames.cpp - Partners that are no environment -----------------===//
+//===- JoinedNames.cpp - Compositions that an interface does not cover ----===//
 
 #include "JoinedNames.h"
 

@@ -1,8 +1,8 @@
-//===- JoinedNames.h - Partners that are no environment ---------*- C++ -*-===//
+//===- JoinedNames.h - Compositions that an interface does not cover ------===//
 //
-// An interface covers each environment that takes part in the actions of its subject. A composition can do more: it
-// can give the subject's reader another writer, clear or replace one of its buffers, or let a message or a step pass
-// without it. The subject by itself lacks those steps.
+// An interface covers every environment that synchronizes on the actions of its subject (the analyzed component). A
+// composition can do more: it can give the subject's reader another writer, clear or replace one of its buffers, or let
+// a message or a step happen without it. The subject in isolation lacks those steps.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,14 +15,15 @@ namespace tenon {
 
 /// Channels, operations or actions that the model uses in a way that no environment can.
 struct JoinedNames {
-  std::optional<LabelId> inSubject;  ///< It gives the subject steps that this lacks by itself.
-  std::optional<LabelId> inProperty; ///< The property sees it although the subject takes no part in it.
+  std::optional<LabelId> inSubject; ///< A name that gives the subject steps which it lacks in isolation.
+  std::optional<LabelId> inProperty; ///< A name that the property observes without the subject taking part.
 };
 
-/// It looks at each composition and `spawn` that has the subject, or else at the rest of the file.
+/// Finds such names in each composition and `spawn` that contains the subject or, if there is none, in the rest of the
+/// file.
 ///
-/// It lowers the processes that it needs the alphabets of, and fails if that fails. The time for each copy of the
-/// subject is linear in the size of the system around it, times the number of the subject's buffers.
+/// Lowers the processes whose alphabets it needs, and fails if that fails. Each instance of the subject takes time
+/// linear in the size of the enclosing system, times the number of the subject's buffers.
 Lowered<JoinedNames> joinedNames(Lowering &lowering, const InterfaceQuestion &question);
 
 } // namespace tenon

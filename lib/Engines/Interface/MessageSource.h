@@ -9,17 +9,18 @@
 
 namespace tenon {
 
-/// The operations that the system offers and does not call, or calls and does not offer.
+/// Returns the operations that the system offers but does not call, or calls but does not offer.
 std::vector<LabelId> openOperations(const ProgramSystem &system);
 
-/// The single values of a message as conditions call them: `put_1`, `put_2.id`, `put_result`.
+/// Returns the scalar fields of a message, under the names that conditions use: `put_1`, `put_2.id`, `put_result`.
 std::vector<ProgramVariable> fieldsOf(llvm::StringRef label, const MessageType &message);
 
-/// The interface over labels with values, `put.3.true`. Nothing if a label with a condition has too many.
+/// Expands the interface to labels with values, such as `put.3.true`. Returns nullopt if a label with a condition has
+/// too many values.
 std::optional<Lts> overValueLabels(const LetterAutomaton &automaton, llvm::ArrayRef<LabelUse> uses,
                                    const OpenProgram &program, const std::shared_ptr<LabelTable> &labels);
 
-/// A component that does what the interface allows. Fails with the reason why none can be written.
+/// Returns the source of a component that does whatever the interface allows, or the reason why none can be written.
 llvm::Expected<std::string> messageEnvironment(const LetterAutomaton &automaton, llvm::ArrayRef<LabelUse> uses,
                                                const std::string &name, const Model &model, TermContext &terms);
 

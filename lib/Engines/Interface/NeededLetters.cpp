@@ -1,4 +1,4 @@
-//===- NeededLetters.cpp - What an interface need not mention -------------===//
+//===- NeededLetters.cpp - Shrinks the alphabet of an interface -----------===//
 
 #include "NeededLetters.h"
 

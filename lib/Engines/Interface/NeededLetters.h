@@ -1,7 +1,7 @@
-//===- NeededLetters.h - What an interface need not mention ---------------===//
+//===- NeededLetters.h - Shrinks the alphabet of an interface -------------===//
 //
-// A weakest assumption follows each variable, if only to allow everything after a read that cannot happen. Without the
-// letters of such a variable it is far smaller, and says the same about all words that can happen.
+// A weakest assumption tracks every variable, if only to allow everything after an impossible read. Without the letters
+// of such a variable it is far smaller, and equivalent on all possible words.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,8 @@
 
 namespace tenon {
 
-/// Leaves out groups of letters with a common prefix, wherever the interface gets smaller and still allows each legal
-/// word that the system can do. It constructs an interface for each group, and keeps the rest when the budget ends.
+/// Removes each group of letters with a common prefix if the interface then gets smaller and still allows every legal
+/// word of the system. Constructs one interface per group, and keeps the remaining groups when the budget runs out.
 std::vector<LabelId> neededLetters(const Lts &system, std::vector<LabelId> letters, const Budget &budget);
 
 } // namespace tenon

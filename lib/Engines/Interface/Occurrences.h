@@ -9,42 +9,43 @@
 
 namespace tenon {
 
-/// One copy of the component in a system.
+/// One instance of the analyzed component in a system.
 struct ComponentCopy {
-  SystemLeaf outside;                        ///< It has only the operations that are applied to the copy as a whole.
-  llvm::DenseSet<const SystemLeaf *> leaves; ///< With the threads that they start.
-  /// For each action of a thread that the definition starts by itself, these are its names in the system.
+  SystemLeaf outside; ///< Holds only the operators that are applied to the instance as a whole.
+  llvm::DenseSet<const SystemLeaf *> leaves; ///< The leaves of the instance, including the threads that they start.
+  /// The system's names for each action of a thread that the definition itself starts.
   llvm::DenseMap<LabelId, std::vector<LabelId>> actionsOfThreads;
-  bool isPlain = true;   ///< It has neither a prefix nor arguments.
-  bool isNested = false; ///< Another composite stands between it and the system.
+  bool isPlain = true; ///< True if the instance has neither a prefix nor arguments.
+  bool isNested = false; ///< True if the instance is inside another composite of the system.
 };
 
-/// One copy of a definition, and what runs beside it.
+/// One instance of a definition, and the components that run in parallel with it.
 struct Neighborhood {
   const SystemModel *whole;
   ComponentCopy copy;
-  /// The components and processes that are no part of the copy.
+  /// The components and processes outside the instance.
   std::vector<const SystemLeaf *> partners = {};
 };
 
 bool isBufferLeaf(const SystemLeaf &leaf);
 
-/// The names in the system of a channel that a leaf calls `name`. Single values may have got names of their own.
+/// Returns the system's names for the channel that a leaf calls `name`. Single values may have been renamed separately.
 std::vector<LabelId> namesOfChannel(LabelId name, const ChannelModel &channel, const SystemLeaf &leaf,
                                     LabelTable &labels);
 
-/// A system with a leaf for each definition of the file that is no composite. It has no buffers.
+/// Returns a pseudo-system with a leaf for each non-composite definition of the file, and no buffers.
 SystemModel leavesOfFile(const Model &model);
 
-/// A definition among the leavesOfFile(). If it has `parts`, these stand for it.
+/// Returns the instance of a definition in the result of leavesOfFile(). If `parts` is given, its leaves stand for the
+/// definition.
 ComponentCopy occurrenceInFile(const SystemModel &file, llvm::StringRef name, const SystemModel *parts);
 
-/// The copies of a definition in a system. They point into that.
+/// Returns the instances of a definition in a system. They point into `system`.
 std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, llvm::StringRef name, const Model &model);
 
 Neighborhood neighborhoodOf(ComponentCopy copy, const SystemModel &whole, const Model &model);
 
-/// Lists each copy of a definition with data in the composites of the model, and in the components that start threads.
+/// Lists each instance of a definition with data in the model's composites, and in the components that start threads.
 std::vector<Neighborhood> neighborhoodsOf(llvm::StringRef name, const Model &model);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- OpenPart.cpp - A component beside any environment ------------------===//
+//===- OpenPart.cpp - A component in an arbitrary environment -------------===//
 
 #include "OpenPart.h"
 

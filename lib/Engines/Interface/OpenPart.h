@@ -1,4 +1,4 @@
-//===- OpenPart.h - A component beside any environment --------------------===//
+//===- OpenPart.h - A component in an arbitrary environment ---------------===//
 
 #ifndef TENON_LIB_ENGINES_INTERFACE_OPENPART_H
 #define TENON_LIB_ENGINES_INTERFACE_OPENPART_H
@@ -9,12 +9,13 @@ namespace tenon {
 
 struct OpenPart {
   ProgramSystem system;
-  /// Only the environment does these: its accesses to shared variables, and what the property has beyond the component.
+  /// The actions that only the environment performs: its accesses to shared variables, and the property's actions that
+  /// the component lacks.
   std::vector<LabelId> outside;
   std::vector<std::string> notes;
 };
 
-/// Lowers the component of a question as programs. If it `isWatched`, the property becomes their monitor.
+/// Lowers the component of a question to programs. If `isWatched`, the property becomes their monitor.
 Lowered<OpenPart> lowerOpenPart(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options,
                                 bool isWatched);
 

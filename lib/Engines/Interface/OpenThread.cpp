@@ -1,4 +1,4 @@
-//===- OpenThread.cpp - The states of a thread beside any order of letters ===//
+//===- OpenThread.cpp - A thread in an arbitrary environment --------------===//
 
 #include "OpenThread.h"
 

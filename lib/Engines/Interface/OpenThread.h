@@ -1,4 +1,4 @@
-//===- OpenThread.h - The states of a thread beside any order of letters --===//
+//===- OpenThread.h - A thread in an arbitrary environment ----------------===//
 
 #ifndef TENON_LIB_ENGINES_INTERFACE_OPENTHREAD_H
 #define TENON_LIB_ENGINES_INTERFACE_OPENTHREAD_H
@@ -14,26 +14,28 @@ struct OpenThread {
   std::string name;
   LtsRef lts = {};
   std::vector<LabelId> visible = {};
-  /// Each other label stands for a statement of the thread, or is tau.
+  /// The statement of the thread that each invisible label other than tau stands for.
   std::map<LabelId, std::string> statements = {};
   std::vector<std::string> internal = {}; ///< The actions that no environment sees.
   std::vector<std::string> notes = {};
-  std::map<LabelId, std::vector<LabelId>> compounds = {}; ///< The parts of each visible letter that has several.
-  /// It counts as an ERROR if an integer leaves the range to which it is confined, or if it meets a partner in a way
-  /// that the survey has not seen. If either can happen, this is `lts` without these steps. Otherwise it is null.
+  /// The parts of each visible letter that consists of several.
+  std::map<LabelId, std::vector<LabelId>> compounds = {};
+  /// `lts` without its *escapes*, or null if it has none. An escape is a step in which an integer leaves its assumed
+  /// range, or the thread meets a partner in a way that the SystemSurvey has not seen. `lts` treats it as an ERROR.
   LtsRef withoutEscapes = {};
-  std::string escape = {};            ///< A clause that says what can happen then.
+  std::string escape = {}; ///< A user-visible phrase that describes the escape.
   std::optional<Run> ownFailure = {}; ///< A shortest run to a real ERROR without a visible letter.
-  std::vector<LabelId> starts = {};   ///< The visible letters that start it.
-  /// For each thread that this one stands for and that fails in its system, these are the runs of SystemRuns.h.
+  std::vector<LabelId> starts = {}; ///< The visible letters that start the thread.
+  /// The system's runs (SystemRuns.h) for each thread that this one represents and that fails in its system.
   std::vector<LtsRef> failingRuns = {};
 };
 
-/// Lists the states of the leaf `thread` beside the letters of OtherThreads.h. Unless `prefixes` is empty, a letter
-/// needs a part that has one of them. Any other access does not happen, and any other action is internal.
+/// Enumerates the states of the leaf `thread` under any sequence of the letters of OtherThreads.h. Unless `prefixes` is
+/// empty, only letters with a part that matches a prefix are visible. Other accesses do not happen, and other actions
+/// are internal.
 ///
-/// An environment may repeat what the real threads do only a few times. An integer that keeps growing then gets the
-/// range that it has in the system, and a note says so. It fails with Limit::States if the states are still too many.
+/// An environment may repeat forever what the real threads do only a few times. An integer that keeps growing is then
+/// limited to its range in the system, and a note says so. Fails with Limit::States if there are still too many states.
 Lowered<OpenThread> openThread(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread,
                                llvm::ArrayRef<std::string> prefixes, const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- OtherThreads.cpp - The rest of a system, as one thread meets it ----===//
+//===- OtherThreads.cpp - The other threads as an environment -------------===//
 
 #include "OtherThreads.h"
 

@@ -1,13 +1,13 @@
-//===- OtherThreads.h - The rest of a system, as one thread meets it ------===//
+//===- OtherThreads.h - The other threads as an environment ---------------===//
 //
-// Each step that the other threads take in some run becomes a letter, which an environment can do at any time. A letter
-// keeps only what concerns the thread: the message, the values that it reads from cells that the thread writes, and its
-// stores to cells that the thread or the property uses. A step with several accesses stays one letter, so that the
-// interface can allow a compare-and-swap where it forbids a read that is followed by a write.
+// Each step that the other threads take in some run becomes a *letter*, which an environment can perform at any time. A
+// letter keeps only what concerns the thread: the message, the values that it reads from cells (StateCells.h) that the
+// thread writes, and its stores to cells that the thread or the property uses. A step with several accesses stays one
+// letter, so that the interface can allow a compare-and-swap but forbid a read followed by a write.
 //
-// In another order of these steps, the thread may meet a partner as it never does in the system, and the survey cannot
-// tell what would come of that. The environment has open partners that detect such a meeting. They send only what the
-// others really send, but accept any value.
+// If these steps are reordered, the thread may synchronize with a partner as it never does in the system, and the
+// SystemSurvey cannot tell the outcome. The environment has *open partners* that detect this. They send only what the
+// other threads really send, but accept any value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,42 +23,43 @@ namespace tenon {
 struct ThreadLetter {
   enum class Kind {
     Access,
-    Action, ///< The thread or the property takes part in it.
+    Action, ///< An action in which the thread or the property takes part.
     Start,
-    End,  ///< It changes nothing, and is possible once the thread has ended.
-    Skip, ///< It stands for all other steps, if an invariant with `old` can notice them.
+    End, ///< Changes nothing, and is enabled once the thread has ended.
+    Skip, ///< Stands for all other steps, if an invariant with `old` can observe them.
   };
   Kind kind = Kind::Access;
-  LabelId label = LabelTable::Tau;    ///< A start that needs no preparation is silent.
-  std::vector<LabelId> parts = {};    ///< Its action and each of its reads and writes, as labels of their own.
+  LabelId label = LabelTable::Tau; ///< Tau for a start that needs no preparation.
+  std::vector<LabelId> parts = {}; ///< The letter's action and each of its reads and writes, as separate labels.
   std::vector<LabelId> accesses = {}; ///< The parts without the action.
-  std::vector<uint32_t> steps = {};   ///< The steps of the survey that it stands for.
+  std::vector<uint32_t> steps = {}; ///< The steps of the survey that the letter stands for.
 
-  /// Whether an alphabet of these prefixes has the letter. It needs a part that has one of them, unless it is a start
-  /// or a skip.
+  /// Returns true if the alphabet given by these prefixes contains the letter: one of its parts matches a prefix, or it
+  /// is a Start or a Skip.
   bool isListedBy(llvm::ArrayRef<std::string> prefixes, const LabelTable &labels) const;
 };
 
-/// Whether the label has one of these prefixes, or there are none.
+/// Returns true if the label has one of these prefixes, or `prefixes` is empty.
 bool hasListedPrefix(LabelId label, llvm::ArrayRef<std::string> prefixes, const LabelTable &labels);
 
 struct ThreadAmongOthers {
-  /// The other threads have no steps in it. One more component, the last, has a loop for each of the letters, and
+  /// The system without the steps of the other threads. An extra last component has a self-loop for each letter, and
   /// then one for each open partner.
   ProgramSystem system;
   std::vector<ThreadLetter> letters = {};
-  llvm::BitVector isOwn = {}; ///< The thread, the threads that it starts, and the buffers that only these use.
-  std::vector<LabelId> unanswered = {}; ///< The thread would wait there for ever, since no run has a partner.
+  llvm::BitVector isOwn = {}; ///< Marks the thread, the threads that it starts, and the buffers that only they use.
+  /// The actions at which the thread would wait forever, since no run has a partner.
+  std::vector<LabelId> unanswered = {};
 };
 
-/// A bit for each leaf, which is set for `thread` and for the threads that it starts, directly or through others.
+/// Returns a bit for each leaf, set for `thread` and the threads that it starts, directly or transitively.
 llvm::BitVector familyOf(uint32_t thread, const SystemModel &whole);
 
-/// Whether some run starts the leaf with this number.
+/// Returns true if some run starts the leaf with this index.
 bool isEverStarted(const SystemSurvey &survey, uint32_t thread);
 
-/// The time is linear in the steps of the survey. It fails with Limit::States if some step cannot be divided between
-/// the thread and the others.
+/// Builds the environment of a thread, in time linear in the steps of the survey. Fails with Limit::States if some step
+/// cannot be split between the thread and the others.
 Lowered<ThreadAmongOthers> amongOthers(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- OutsideAccesses.cpp - What an environment does to shared variables -===//
+//===- OutsideAccesses.cpp - Shared accesses of an environment ------------===//
 
 #include "OutsideAccesses.h"
 

@@ -1,8 +1,8 @@
-//===- OutsideAccesses.h - What an environment does to shared variables ---===//
+//===- OutsideAccesses.h - Shared accesses of an environment --------------===//
 //
-// For an interface, the shared variables belong to the component, and each access of the environment is an action.
-// docs/interfaces.md lists them. An atomic step of the environment is a row of such actions, except as WholeSteps.h
-// says.
+// For an interface, the shared variables belong to the component, and each access by the environment is an action.
+// docs/interfaces.md lists them. An atomic step of the environment is a sequence of such actions, with the exceptions
+// described in WholeSteps.h.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,24 +18,24 @@
 
 namespace tenon {
 
-/// What the other components of a model do with a shared variable.
+/// How the other components of a model use a shared variable.
 struct OutsideUse {
   bool reads = false, writes = false;
-  bool sends = false, receives = false, clears = false; ///< These are for the buffer of a channel.
+  bool sends = false, receives = false, clears = false; ///< The uses of a channel's buffer.
 };
-/// The key is the declared name.
+/// The use of each shared variable, by its declared name.
 using OutsideUses = std::map<std::string, OutsideUse>;
 
-/// The shared variables of `part` that another component, or another copy of one of its own, uses too. Condition
-/// variables are left out: a wait may end without a signal, so a signal allows nothing new.
+/// Returns the shared variables of `part` that another component, or another instance of one of its own, also uses.
+/// Condition variables are left out: a wait may wake spuriously, so a signal allows nothing new.
 OutsideUses outsideUsesOf(const SystemModel &part, const Model &model);
 
-/// The components that make these uses.
+/// Returns the components that make the uses which outsideUsesOf() finds.
 std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &part, const Model &model);
 
-/// A component for `system` that can make any of these accesses at any time. A number with too many values for labels
-/// passes on the channels `x.read` and `x.write`. It fails with a sentence if another type has too many, or if the
-/// system has an action with the name of an access.
+/// Returns a component for `system` that can make any of these accesses at any time. A number with too many values for
+/// labels is passed on the channels `x.read` and `x.write`. Fails with a user-visible message if another type has too
+/// many values, or if the system has an action with the name of an access.
 llvm::Expected<Program> outsideAccesses(const ProgramSystem &system, const OutsideUses &uses);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- QuietLowering.h - Attempts that the user has not asked for ---------===//
+//===- QuietLowering.h - Lowering without diagnostics ---------------------===//
 
 #ifndef TENON_LIB_ENGINES_INTERFACE_QUIETLOWERING_H
 #define TENON_LIB_ENGINES_INTERFACE_QUIETLOWERING_H

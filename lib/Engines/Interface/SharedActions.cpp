@@ -1,8 +1,8 @@
-//===- SharedActions.cpp - What a component shares with others ------------===//
+//===- SharedActions.cpp - The shared actions of a component --------------===//
 //
-// The partners of a component are the other parts of its compositions, or else the file's other components and
-// processes, each by itself. Properties are no partners. With maymust, a composition also shows each action that any
-// process or component of the file has, even one of its own parts.
+// The partners of a component are the other parts of its compositions or, if it is in none, each other component and
+// process of the file. Properties are not partners. With the method maymust, a composition also exposes each action
+// that any process or component of the file has, even one of its own parts.
 //
 //===----------------------------------------------------------------------===//
 

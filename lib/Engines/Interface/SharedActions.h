@@ -1,4 +1,4 @@
-//===- SharedActions.h - What a component shares with others ----*- C++ -*-===//
+//===- SharedActions.h - The shared actions of a component ----------------===//
 
 #ifndef TENON_LIB_ENGINES_INTERFACE_SHAREDACTIONS_H
 #define TENON_LIB_ENGINES_INTERFACE_SHAREDACTIONS_H
@@ -9,10 +9,10 @@
 
 namespace tenon {
 
-/// Returns those of a component's `labels` that it shares with the rest of the model, as docs/interfaces.md
-/// defines that. A label may be a channel or one of its values. The rest is wider for the method maymust.
+/// Returns those `labels` of a component that it shares with the rest of the model, as docs/interfaces.md defines that.
+/// A label may be a channel or one of its values. The method maymust counts more as the rest.
 ///
-/// It lowers the processes of the rest, and fails if that fails. It lowers no component, so these may be unbounded.
+/// Lowers the processes of the rest, and fails if that fails. Components are not lowered, so they may be unbounded.
 Lowered<llvm::DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef &component,
                                                llvm::ArrayRef<LabelId> labels, bool isMayMust);
 

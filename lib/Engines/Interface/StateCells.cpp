@@ -1,4 +1,4 @@
-//===- StateCells.cpp - The parts of a state that one access is about -----===//
+//===- StateCells.cpp - The parts of a state that accesses touch ----------===//
 
 #include "StateCells.h"
 

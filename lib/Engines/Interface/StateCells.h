@@ -1,4 +1,4 @@
-//===- StateCells.h - The parts of a state that one access is about -------===//
+//===- StateCells.h - The parts of a state that accesses touch ------------===//
 
 #ifndef TENON_LIB_ENGINES_INTERFACE_STATECELLS_H
 #define TENON_LIB_ENGINES_INTERFACE_STATECELLS_H
@@ -12,32 +12,33 @@ namespace tenon {
 
 using CellValue = std::vector<int64_t>;
 
-/// What one step reads from a cell, and what it leaves there.
+/// The value that one step reads from a cell, and the value that it leaves there.
 struct CellAccess {
   std::optional<CellValue> read, written;
   friend auto operator<=>(const CellAccess &, const CellAccess &) = default;
 };
 
-/// A variable, an element, a member of a record, or the flag of a set for one possible member.
+/// A variable, an array element, a record member, or the flag that says whether a set contains one value.
 struct StateCell {
   enum class Kind { Value, Flag, Mutex, Link };
   Kind kind = Kind::Value;
-  std::string name; ///< It has dots between its parts. That of a link is not for people.
+  /// The name, with dots between its parts. A Link, which starts or joins threads, has no user-visible name.
+  std::string name;
   DataType type;
   std::vector<VariableElement> scalars;
-  std::string member = {}; ///< A flag is about this member, as in `.3`.
+  std::string member = {}; ///< For a flag, the set member that it stands for, as in `.3`.
 
-  /// The end of a label, as in `.3.ack`. A list has its length and its members.
+  /// Returns a value as the end of a label, as in `.3.ack`. A list gives its length and its elements.
   std::string suffixOf(const CellValue &value) const;
-  /// What follows the name in the label of an access, as in `.read.0.write.1`.
+  /// Returns what follows the cell's name in the label of an access, as in `.read.0.write.1`.
   std::string suffixOf(const CellAccess &access) const;
 };
 
-/// The variables that the monitor, the bound or `initially` of a system reads.
+/// Returns the variables that a system's monitor, `bound` or `initially` reads.
 llvm::BitVector watchedVariablesOf(const ProgramSystem &system);
 
 /// The cells through which the threads of a system affect each other or its monitor. Condition variables have none: a
-/// wait may end without a signal, so a signal allows nothing new.
+/// wait may wake spuriously, so a signal allows nothing new.
 class StateCells {
 public:
   explicit StateCells(const ProgramSystem &system);
@@ -56,7 +57,7 @@ private:
   std::map<VariableElement, uint32_t> numbers;
 };
 
-/// `Worker[1].x` as the label `Worker.1.x`.
+/// Converts a name like `Worker[1].x` to the label `Worker.1.x`.
 std::string withDots(std::string name);
 
 } // namespace tenon

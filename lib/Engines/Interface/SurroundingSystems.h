@@ -1,7 +1,7 @@
 //===- SurroundingSystems.h - Whether a definition fails in its model -----===//
 //
-// An interface is about a definition by itself. These functions search the systems that have it as a part, where the
-// interface may not cover all that happens.
+// An interface describes a definition in isolation. These functions search the systems that contain the definition,
+// where the interface may not cover everything that happens.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,18 +14,18 @@
 
 namespace tenon {
 
-/// A lowering remembers the questions for which whyNotFaultless() has found nothing, so that it searches only once.
+/// A cache, kept by a lowering, of the questions for which whyNotFaultless() has found no problem.
 struct FaultlessQuestions {
-  using Key = std::tuple<std::string, std::string, ConstraintReading>; ///< It begins with the component and property.
+  using Key = std::tuple<std::string, std::string, ConstraintReading>; ///< Component, property and reading.
   std::set<Key> keys;
 };
 
-/// It is empty if the model has systems with the component of the question, each shows that under the names that the
-/// property uses, and a full search of each finds no failure of the property or of any part. Otherwise it says what is
-/// in the way, as in "it fails in Main". The component must have data.
+/// Returns an empty string if the question's component occurs in some systems of the model, each exposes it under the
+/// names that the property uses, and a full search of each finds no failure of the property or of any part. Otherwise
+/// returns the reason, as in "it fails in Main". The component must have data.
 std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading);
 
-/// The names of the systems in which a brief search finds that the component or the property fails.
+/// Returns the names of the systems in which a brief search finds a failure of the component or the property.
 std::vector<std::string> systemsWithFailure(Lowering &lowering, const InterfaceQuestion &question,
                                             ConstraintReading reading);
 

@@ -1,4 +1,4 @@
-//===- SystemRuns.cpp - The runs of a system, as an interface sees them ---===//
+//===- SystemRuns.cpp - The runs of a system over an interface's alphabet -===//
 
 #include "SystemRuns.h"
 

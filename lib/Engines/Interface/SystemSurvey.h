@@ -9,41 +9,45 @@
 
 namespace tenon {
 
-/// A step of some run, with the values that it had there.
+/// A step that occurs in some run, with its concrete values.
 struct TakenStep {
-  llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2> movers; ///< As in SystemStep, but without the monitor.
+  /// The moving components as in SystemStep, without the monitor.
+  llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2> movers;
   std::vector<DataValue> message = {};
-  std::map<uint32_t, CellAccess> accesses = {}; ///< By cell.
+  std::map<uint32_t, CellAccess> accesses = {}; ///< The accesses, keyed by cell.
   bool fails = false;
-  bool isEarly = false; ///< It can happen while the monitor and all cells but the links are as they were at first.
+  /// True if the step can occur while the monitor and all cells have their initial values, except for cells that start
+  /// or join threads.
+  bool isEarly = false;
 };
 
 struct SystemSurvey {
   ProgramSystem system;
   StateCells cells{system};
   std::vector<TakenStep> steps = {};
-  std::map<VariableId, SmallDomain> ranges = {}; ///< The least and the greatest value of each wide number.
-  llvm::BitVector failing = {};                  ///< These components reach ERROR. The last bit is for the monitor.
+  std::map<VariableId, SmallDomain> ranges = {}; ///< The observed range of each number with a large domain.
+  llvm::BitVector failing = {}; ///< The components that reach ERROR. The last bit is for the monitor.
 
   struct Edge {
     uint32_t from, to;
-    std::optional<uint32_t> step; ///< There is none if only the monitor moves.
+    std::optional<uint32_t> step; ///< An index into `steps`, or nullopt if only the monitor moves.
   };
-  uint32_t stateCount = 0, initialCount = 0; ///< The initial states have the least numbers.
+  uint32_t stateCount = 0, initialCount = 0; ///< The initial states have the lowest numbers.
   std::vector<Edge> edges = {};
-  std::vector<std::pair<uint32_t, uint32_t>> failures = {}; ///< A state, and a bit of `failing` for who has failed.
-  /// Why the search has stopped early, if it has. All that it has found is still real.
+  /// Pairs of a state and the index in `failing` of what failed.
+  std::vector<std::pair<uint32_t, uint32_t>> failures = {};
+  /// The reason why the search stopped early, if it did. Everything that it found is still real.
   std::optional<LoweringFailure> gap = {};
 
-  /// The action of a step with the values of its message, as the system calls it.
+  /// Returns the system's label for the action of a step, including the values of its message.
   LabelId actionOf(const TakenStep &step) const;
 };
 
-/// The most states that are listed for the interface of a thread.
+/// Returns the maximum number of states that are enumerated for the interface of a thread.
 uint64_t stateLimitOfThreads(const Budget &budget);
 
-/// Visits each state of a system up to its violations, in time linear in the transitions. The system must have no
-/// choices. It fails with Limit::States and a sentence about the system `name` if its values cannot be listed.
+/// Explores a system up to its violations and records its steps, in time linear in the transitions. The system must
+/// have no choices. Fails with Limit::States and a message about the system `name` if its values cannot be enumerated.
 Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name, const Budget &budget);
 
 } // namespace tenon

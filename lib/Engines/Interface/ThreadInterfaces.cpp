@@ -1,11 +1,11 @@
-//===- ThreadInterfaces.cpp - A thread in its system, or by itself --------===//
+//===- ThreadInterfaces.cpp - A thread in its system, or in isolation -----===//
 //
-// A thread is taken from its system if it has arguments, an `int` or a shared container, if its parent prepares it, if
-// the property names other threads, or if the system lacks its `bound` or `initially`. The method maymust begins with
-// the definition if the threads have its default constants.
+// A thread is analyzed within its system if it has arguments, an `int` or a shared container, if its parent prepares
+// it, if the property names other threads, or if the system lacks its `bound` or `initially`. The method maymust starts
+// with the isolated definition if the threads use its default constants.
 //
-// The environment of a definition can refuse its actions, so the definition may have an interface where its threads
-// have none. That one is then the answer, unless the user has named the system.
+// The environment of a definition can refuse its actions, so the definition may have an interface although its threads
+// have none. That interface is then the answer, unless the user has named the system.
 //
 //===----------------------------------------------------------------------===//
 

@@ -9,33 +9,34 @@
 
 namespace tenon {
 
-/// An answer that needs no search of a system should not wait for a large one.
+/// The work limit of an optional survey, so that an answer which needs no search is not delayed by a large system.
 constexpr Work WorkOfBriefSurvey = 100 * WorkPerMillisecond;
 
-/// Lowers a system that has the definition, with the property as its monitor. The properties that it has beside the
-/// definition neither fail nor take part in the steps of others. It fails with Limit::States and a sentence if the
-/// question cannot be asked of that system.
+/// Lowers a system that contains the definition, with the property as its monitor. Properties of the system outside the
+/// definition neither fail nor take part in other components' steps. Fails with Limit::States and a user-visible
+/// message if the question does not apply to that system.
 Lowered<ProgramSystem> lowerBesideProperty(const SystemModel &whole, llvm::StringRef definition, Lowering &lowering,
                                            const InterfaceQuestion &question, ConstraintReading reading);
 
-/// Searches that system for the threads. It also fails if the system lacks an action of the property.
+/// Lowers the threads' system by lowerBesideProperty() and surveys it. Also fails if the system lacks an action of the
+/// property.
 Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
                                        const InterfaceQuestion &question, ConstraintReading reading);
 
-/// It is empty unless the system has the property as a part under other names or with arguments, so that a
-/// monitor watches other steps.
+/// Returns an explanation if the system contains the property with renamed actions or with arguments, so that a monitor
+/// would observe other steps. Otherwise returns an empty string.
 std::string whyPropertyIsRenamed(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question);
 
 struct InterfacesInSystem {
-  /// It fails with Limit::States if the threads cannot be taken from their system.
+  /// The interfaces, or a failure with Limit::States if the threads cannot be extracted from their system.
   Lowered<std::vector<ThreadInterface>> all = {};
-  /// No answer for the definition may replace this one. Either a given interface is written for the threads, or they
-  /// have a fault that the environment of a definition cannot prevent either.
+  /// True if no answer for the isolated definition may replace this one: a given interface is written for the threads,
+  /// or they have a fault that the definition's environment cannot prevent either.
   bool isFinal = false;
-  bool isConfined = false; ///< A thread was not followed beyond the values of the system.
+  bool isConfined = false; ///< True if a thread was explored only within the values that it has in the system.
 };
 
-/// This is interfacesOfThreads() without regard to the definition by itself.
+/// Like interfacesOfThreads(), but never falls back on the definition in isolation.
 InterfacesInSystem interfacesInSystem(const SpawnedThreads &threads, const SystemSurvey &survey, Lowering &lowering,
                                       const InterfaceQuestion &question, const InterfaceOptions &options,
                                       const GivenInterfaces &given);

@@ -1,4 +1,4 @@
-//===- WatchedNames.cpp - What a property names in a copy of a definition -===//
+//===- WatchedNames.cpp - What a property's names mean in an instance -----===//
 
 #include "WatchedNames.h"
 

@@ -1,8 +1,8 @@
-//===- WatchedNames.h - What a property names in a copy of a definition ---===//
+//===- WatchedNames.h - What a property's names mean in an instance -------===//
 //
-// A system may give the actions and variables of a definition other names, and other ones at each of its levels. A
-// property then means something else for the copy than for the definition by itself. These tests read only names, and
-// take two labels for the same if one begins with the other, so they also find harmless differences.
+// A system may rename the actions and variables of a definition, differently at each of its levels. A property then
+// means something else for the instance than for the definition in isolation. These tests look only at names, and treat
+// two labels as equal if one is a prefix of the other, so they also report harmless differences.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,33 +15,36 @@
 
 namespace tenon {
 
-/// The actions, steps, channels and operations of a leaf, as its definition calls them. A process has none if it cannot
-/// be lowered.
+/// Returns the actions, steps, channels and operations of a leaf, as its definition names them. The result is empty for
+/// a process that cannot be lowered.
 std::vector<LabelId> labelsOf(const SystemLeaf &leaf, Lowering &lowering);
 
-/// The alphabet of the property beside `subject`. It is empty if the question has no property.
+/// Returns the alphabet of the property when it runs with `subject`, which is empty if the question has no property.
 Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &question, const SystemModel &subject,
                                                 Lowering &lowering);
 
-/// The leaf of a copy that stands for this one of the definition by itself. It may be null, as for a buffer.
+/// Returns the leaf of an instance that corresponds to the leaf `general` of the isolated definition. May return null,
+/// as for a buffer.
 const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &alone, const Neighborhood &place);
 
 class WatchedNames {
 public:
-  /// `alone` is the component of the question by itself. It must have the variables that the property names.
+  /// `alone` is the question's component in isolation. It must have the variables that the property names.
   WatchedNames(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question);
 
   llvm::ArrayRef<LabelId> actions() const { return watched; }
-  /// Whether the definition by itself has this action.
+  /// Returns true if the isolated definition has this action.
   bool isOwn(LabelId action) const;
 
-  /// The names that the actions of the copy have at some level of its system, and not in the definition by itself.
+  /// Returns the names that the instance's actions have at some level of its system, but not in the isolated
+  /// definition.
   std::vector<LabelId> namesGivenTo(const Neighborhood &place) const;
-  /// The actions of the property that can stand for something in the copy for which they do not stand by itself.
+  /// Returns the property's actions that can refer to something in the instance that they do not refer to in isolation.
   std::vector<LabelId> gainedIn(const Neighborhood &place) const;
-  /// The watched names in the definition by itself that the copy does not show, or shows under other names too.
+  /// Returns the observed names of the isolated definition that the instance hides, or also exposes under other names.
   std::vector<LabelId> lostIn(const Neighborhood &place) const;
-  /// The leaves of the definition by itself whose variables the property may read, and which have other names there.
+  /// Returns the leaves of the isolated definition whose variables the property may read, and that are renamed in the
+  /// instance.
   std::vector<const SystemLeaf *> renamedIn(const Neighborhood &place) const;
 
 private:
@@ -55,8 +58,8 @@ private:
   std::vector<LabelId> watched;
 };
 
-/// It is empty unless a system has one of the component's actions under a name that the property uses and that the
-/// component by itself lacks. An interface would leave that action to the environment.
+/// Returns an explanation if a system gives one of the component's actions a name that the property uses and the
+/// isolated component lacks, and otherwise an empty string. An interface would leave that action to the environment.
 std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- WholeSteps.cpp - Steps that are more than a row of accesses --------===//
+//===- WholeSteps.cpp - Atomic steps that single accesses cannot simulate -===//
 
 #include "WholeSteps.h"
 

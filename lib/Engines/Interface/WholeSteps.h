@@ -1,8 +1,8 @@
-//===- WholeSteps.h - Steps that are more than a row of accesses ----------===//
+//===- WholeSteps.h - Atomic steps that single accesses cannot simulate ---===//
 //
-// The environment of a definition makes one access at a time, between the steps of the definition. That stands for any
-// step of another component unless somebody can tell the difference. A bound and most properties with conditions can,
-// because they look at whole steps. So can the definition, if a partner runs in the middle of one of its steps.
+// The environment of a definition makes one access at a time, between the steps of the definition. That simulates any
+// step of another component unless the difference is observable. A bound and most properties with conditions observe
+// it, because they look at whole steps. So does the definition, if a partner runs in the middle of one of its steps.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,15 +14,16 @@
 
 namespace tenon {
 
-/// The letter for a step of the others that changes nothing in a part. An alphabet cannot leave it out.
+/// The letter for a step of other components that changes nothing in the part. An alphabet cannot leave it out.
 constexpr llvm::StringLiteral SkipLetter = "others.skip";
 
-/// Whether such a step may violate the invariant that watches a system. Only then does an environment need the letter.
+/// Returns true if such a step may violate the invariant that monitors a system. Only then does an environment need
+/// SkipLetter.
 bool noticesSkips(const ProgramSystem &system);
 
-/// Describes a step of a component outside of the part, for which perhaps no row of accesses can stand. It is empty if
-/// there is none. It reads only the code, so it also finds harmless steps. The property may be empty. For an interface
-/// that `restricts` its environment, the row must also have the accesses in the order of the step's own code.
+/// Describes a step of a component outside the part that a sequence of single accesses may be unable to simulate, or
+/// returns an empty string. The analysis is static, so it also reports harmless steps. The property may be empty. If
+/// the interface `restricts` its environment, the sequence must also keep the order of the accesses in the step's code.
 std::string describeWholeStep(const SystemModel &part, llvm::StringRef property, const Model &model, bool restricts);
 
 } // namespace tenon

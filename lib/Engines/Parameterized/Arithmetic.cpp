@@ -1,4 +1,4 @@
-//===- Arithmetic.cpp - The operators of terms on unknown integers --------===//
+//===- Arithmetic.cpp - Term operators on symbolic integers ---------------===//
 
 #include "Arithmetic.h"
 #include "FamilySystem.h"

@@ -1,4 +1,4 @@
-//===- Arithmetic.h - The operators of terms on unknown integers ----------===//
+//===- Arithmetic.h - Term operators on symbolic integers -----------------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_ARITHMETIC_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_ARITHMETIC_H
@@ -9,11 +9,11 @@
 
 namespace tenon {
 
-/// A number of any size.
+/// Converts a number of any magnitude to a linear expression.
 Amount amountOf(const Rational &number, Cases &cases);
 
-/// What applyScalar() gives for an operator whose result is an Int or Bits. Where that is not linear, the result is a
-/// new symbol, and Cases::hasGuessed is set.
+/// The symbolic counterpart of applyScalar(), for an operator whose result is an Int or Bits. If the operation is
+/// nonlinear, returns a fresh symbol and sets Cases::hasGuessed.
 Amount applyToAmounts(TermOp op, const Sort &result, llvm::ArrayRef<Amount> operands, Cases &cases);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- BinderFacts.cpp - Quantifiers and sums, for a solver ---------------===//
+//===- BinderFacts.cpp - Lazy instantiation of quantifiers and sums -------===//
 
 #include "BinderFacts.h"
 

@@ -1,4 +1,4 @@
-//===- BinderFacts.h - Quantifiers and sums, for a solver -----------------===//
+//===- BinderFacts.h - Lazy instantiation of quantifiers and sums ---------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_BINDERFACTS_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_BINDERFACTS_H
@@ -7,18 +7,20 @@
 
 namespace tenon {
 
-/// Gives a symbol to the value of a binder. On demand, it names witnesses for that value, and says what it means for a
-/// member. In each state, all these facts are true for some choice of the witnesses.
+/// Represents the value of a binder (such as a quantifier or a sum) by a symbol. On demand, it adds witnesses for that
+/// value, and instantiates the binder for a member. In each state, all these facts are true for some choice of the
+/// witnesses.
 class BinderFacts {
 public:
-  /// Turns a term without free indices into one over the symbols of the state.
+  /// A callback that turns a term without free indices into one over the symbols of the state.
   using Grounding = std::function<Term(Term)>;
 
-  /// A sum gets at most `maxWitnesses` summands that are not 0, and as many that are not 1.
+  /// Creates the facts for a binder. A sum gets at most `maxWitnesses` witnesses for summands that are not 0, and as
+  /// many for those that are not 1.
   static std::unique_ptr<BinderFacts> make(Term binder, FamilyState &state, Grounding ground, unsigned maxWitnesses);
   virtual ~BinderFacts() = default;
 
-  /// Each of these adds only what it has not added before, and what may rule out the present solution.
+  /// These add only facts that are new and may rule out the current solution.
   void addInstances(const StatePoints &members);
   virtual void addWitness() = 0;
 

@@ -1,4 +1,4 @@
-//===- Cases.cpp - Computing with unknown integers, case by case ----------===//
+//===- Cases.cpp - Symbolic integer arithmetic with case splits -----------===//
 
 #include "Cases.h"
 #include "FamilySystem.h"

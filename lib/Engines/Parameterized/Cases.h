@@ -1,8 +1,8 @@
-//===- Cases.h - Computing with unknown integers, case by case ------------===//
+//===- Cases.h - Symbolic integer arithmetic with case splits -------------===//
 //
-// A computation runs once for each *case*, which is one way to settle the questions that it asks. For all values of the
-// symbols that the zone allows, there is a case in which each answer is the true one. Where a question is beyond a
-// zone, both answers are tried and nothing is learned.
+// A computation runs once for each *case*, which is one way to answer the comparisons that it makes. For all values of
+// the symbols that the Zone allows, there is a case in which every answer is correct. If a zone cannot express a
+// comparison, both answers are tried and no constraint is added.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,7 +18,7 @@
 
 namespace tenon {
 
-/// A constant plus a few multiples of symbols, which ascend.
+/// A linear expression: a constant plus a few multiples of symbols, in ascending order of the symbols.
 struct Amount {
   struct Multiple {
     uint16_t symbol = 0;
@@ -33,48 +33,49 @@ struct Amount {
 
   static Amount of(Zone::Symbol symbol) { return {0, 1, {Multiple{static_cast<uint16_t>(symbol), 1}}}; }
   bool isConstant() const { return count == 0; }
-  /// Whether it is a constant, or a symbol plus a constant.
+  /// Returns true if this is a constant, or a symbol plus a constant.
   bool isSimple() const { return count == 0 || (count == 1 && row[0].factor == 1); }
   llvm::ArrayRef<Multiple> multiples() const { return {row.data(), count}; }
   Amount plus(int64_t more) const { return {constant + more, count, row}; }
   friend bool operator==(const Amount &, const Amount &) = default;
 };
 
-/// A missing bound is Zone::Unbounded or its negation.
+/// An interval. A missing bound is Zone::Unbounded or its negation.
 struct AmountBounds {
   int64_t low = -Zone::Unbounded, high = Zone::Unbounded;
 };
 
 class Cases {
 public:
-  /// Forgets all symbols and constraints.
+  /// Removes all symbols and constraints.
   void reset();
-  /// Makes what is known now the beginning of each case.
+  /// Makes the current constraints the starting point of each case.
   void fixStart() { start = zone; }
   /// Begins the first case of a computation.
   void first();
-  /// Begins the next case, if there is one. The computation has to ask the same for as long as it is told the same.
+  /// Begins the next case, or returns false if there is none. The computation must be deterministic: the same answers
+  /// must lead to the same questions.
   bool next();
 
-  /// Whether the present case has been given up. All results mean nothing then.
+  /// Returns true if the current case has been dropped, which makes all its results meaningless.
   bool isOver() const { return over; }
   void drop() { over = true; }
 
-  /// Any number below `count`.
+  /// Splits into one case for each number below `count`, and returns that of the current case.
   int64_t choose(int64_t count);
-  /// An integer of which only its bounds are known.
+  /// Returns a fresh integer of which only the bounds are known.
   Amount fresh(AmountBounds within = {});
-  /// `a + factor * b`
+  /// Returns `a + factor * b`.
   Amount combine(const Amount &a, const Amount &b, int64_t factor);
-  /// The same value as one that isSimple().
+  /// Returns an equal value for which isSimple() holds.
   Amount simplify(const Amount &amount);
   AmountBounds boundsOf(const Amount &amount) const;
 
   bool isAtMost(const Amount &a, const Amount &b);
   bool isEqual(const Amount &a, const Amount &b) { return a == b || (isAtMost(a, b) && isAtMost(b, a)); }
-  /// The value of a - b, clamped to a window.
+  /// Returns a - b, clamped to the range from `low` to `high`.
   int64_t clampedDifference(const Amount &a, const Amount &b, int64_t low, int64_t high);
-  /// These two drop the case if their claim cannot hold.
+  /// These two add a constraint, and drop the case if it cannot hold.
   void assumeAtMost(const Amount &a, const Amount &b);
   void assumeEqual(const Amount &a, const Amount &b) {
     assumeAtMost(a, b);
@@ -83,9 +84,9 @@ public:
   /// Assumes that clampedDifference() has this value.
   void assumeClamped(const Amount &a, const Amount &b, int64_t value, int64_t low, int64_t high);
 
-  /// It is set whenever a result is coarser than what is known of the operands would allow. Its user clears it.
+  /// Set whenever a result is less precise than its operands would allow. The caller clears it.
   bool hasGuessed = false;
-  uint64_t splits = 0; ///< How often a question has had several answers.
+  uint64_t splits = 0; ///< The number of questions that had several possible answers.
 
 private:
   struct Choice {

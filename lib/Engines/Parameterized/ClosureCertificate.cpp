@@ -1,4 +1,4 @@
-//===- ClosureCertificate.cpp - The views are an inductive invariant ------===//
+//===- ClosureCertificate.cpp - Certifies that the views are inductive ----===//
 
 #include "ClosureCertificate.h"
 #include "FamilyStep.h"

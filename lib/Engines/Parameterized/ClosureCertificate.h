@@ -1,8 +1,8 @@
-//===- ClosureCertificate.h - The views are an inductive invariant --------===//
+//===- ClosureCertificate.h - Certifies that the views are inductive ------===//
 //
-// A solver looks for a step that breaks the invariant, with N and all positions as symbols. What holds for all members
-// is assumed only for those that the question names, so no formula has a quantifier. That can only add solutions. None
-// of this shares code with the search for the views.
+// A solver looks for a step that violates the invariant, with N and all positions as symbols. Universal facts are
+// instantiated only for the members that the query mentions, so all formulas are quantifier-free. That can only add
+// solutions. This shares no code with the search for the views.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,9 +13,9 @@
 
 namespace tenon {
 
-/// Whether the invariant holds at the start, is kept by each rule and excludes each rule that fails, for all N from the
-/// least size of the proof on. The bounds of the fields count as a part of it. There is no result if the
-/// budget ends, or if the solver gives up or is missing.
+/// Returns true if the invariant holds initially, is preserved by every rule and disables every failing rule, for all N
+/// from the proof's least size on. The bounds of the fields count as part of the invariant. Returns nullopt if the
+/// budget runs out, or if the solver gives up or is missing.
 std::optional<bool> certifyClosure(const ViewInvariant &invariant, const Budget &budget);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- CodeDiagram.cpp - A set of rows of codes ---------------------------===//
+//===- CodeDiagram.cpp - A decision diagram of view codes -----------------===//
 
 #include "CodeDiagram.h"
 

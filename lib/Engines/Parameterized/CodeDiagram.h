@@ -1,4 +1,4 @@
-//===- CodeDiagram.h - A set of rows of codes -----------------------------===//
+//===- CodeDiagram.h - A decision diagram of view codes -------------------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_CODEDIAGRAM_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_CODEDIAGRAM_H
@@ -7,20 +7,22 @@
 
 namespace tenon {
 
-/// A decision diagram with a level for each place of a row. Rows that end alike share their nodes.
+/// A decision diagram with a level for each position of a row. Rows with equal suffixes share their nodes.
 class CodeDiagram {
 public:
   using Row = std::vector<ViewCode>;
-  /// The condition that the code of a level is between two others, which are both DeadCode or neither.
+  /// A callback that returns the condition that the code at a level lies between `low` and `high`, which are both
+  /// DeadCode or neither.
   using RangeTest = llvm::function_ref<Term(size_t level, ViewCode low, ViewCode high)>;
 
-  /// All rows have the same length. It takes the time to sort them.
+  /// All rows must have the same length. Takes the time of sorting them.
   explicit CodeDiagram(std::vector<Row> rows = {});
 
   bool contains(llvm::ArrayRef<ViewCode> row) const;
-  /// Whether some row has each of the given codes, or else DeadCode in its place.
+  /// Returns true if some row has, at each given position, either the given code or DeadCode.
   bool agreesWith(llvm::ArrayRef<std::optional<ViewCode>> codes) const;
-  /// The condition that some codes are one of the rows. It leaves out what lies behind a test that is plainly false.
+  /// Returns the condition that the tested codes form one of the rows. Omits the branches behind a trivially false
+  /// test.
   Term condition(TermContext &terms, RangeTest isBetween) const;
 
 private:

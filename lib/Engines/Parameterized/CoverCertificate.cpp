@@ -1,4 +1,4 @@
-//===- CoverCertificate.cpp - The views cover the states of the source ----===//
+//===- CoverCertificate.cpp - Checks views against the interpreter --------===//
 
 #include "CoverCertificate.h"
 #include "SourceFields.h"

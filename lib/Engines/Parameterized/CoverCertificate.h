@@ -1,7 +1,7 @@
-//===- CoverCertificate.h - The views cover the states of the source ------===//
+//===- CoverCertificate.h - Checks views against the interpreter ----------===//
 //
-// That the views are closed says nothing about the translation which has kept N a symbol. The reference interpreter
-// knows nothing of that translation, but runs one size at a time.
+// Closure of the views does not validate the translation that kept N symbolic. The reference interpreter is independent
+// of that translation, but runs only one size at a time.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,10 +12,10 @@
 
 namespace tenon {
 
-/// Whether the reference interpreter finds no failure with this value of N, and each choice of members in its states
-/// agrees with some view on the declared variables. Processes of FSP have none, so only their failures count. Of a
-/// large system, it visits the states nearest to the start. There is no result if the budget ends, or if the
-/// interpreter does not take the system.
+/// Returns true if the reference interpreter finds no failure with N = `size`, and each choice of members in its states
+/// agrees with some view on the declared variables. FSP processes have no variables, so only their failures count. In a
+/// large system, only the states nearest to the start are visited. Returns nullopt if the budget runs out, or the
+/// interpreter does not support the system.
 std::optional<bool> certifyCover(const ViewInvariant &invariant, const Model &model, const llvm::SourceMgr &sources,
                                  int64_t size, const Budget &budget);
 

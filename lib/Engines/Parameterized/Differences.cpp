@@ -1,4 +1,4 @@
-//===- Differences.cpp - What views keep ----------------------------------===//
+//===- Differences.cpp - Chooses the differences that views track ---------===//
 
 #include "Differences.h"
 

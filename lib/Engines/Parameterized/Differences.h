@@ -1,4 +1,4 @@
-//===- Differences.h - What views keep ------------------------------------===//
+//===- Differences.h - Chooses the differences that views track -----------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_DIFFERENCES_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_DIFFERENCES_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// The shape for views of so many members. Windows grow with that number, so a later attempt also tells more values
-/// apart. `system` is that of `classified`, with any ledgers.
+/// Returns the shape for views with this many members. The windows grow with that number, so a later attempt also
+/// distinguishes more values. `system` is the system of `classified`, possibly with ledgers added.
 ViewShape shapeFor(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members);
 
 } // namespace tenon

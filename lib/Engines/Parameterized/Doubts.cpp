@@ -1,4 +1,4 @@
-//===- Doubts.cpp - What defeats a proof by views -------------------------===//
+//===- Doubts.cpp - Explains why a proof by views failed ------------------===//
 
 #include "Doubts.h"
 #include "FieldNames.h"

@@ -1,4 +1,4 @@
-//===- Doubts.h - What defeats a proof by views ---------------------------===//
+//===- Doubts.h - Explains why a proof by views failed --------------------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_DOUBTS_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_DOUBTS_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Names the likeliest cause of an alarm: arithmetic that was guessed, or else a number that a test has needed more
-/// exactly than the views keep it, or else the variables of what may fail.
+/// Returns the likeliest cause of an alarm. In order of preference: approximated arithmetic, a number that a test
+/// needed more precisely than the views track it, or the variables of the failing rule.
 SizeObstacle doubtAbout(const ViewOutcome &outcome, const ClassifiedSystem &classified);
 
 } // namespace tenon

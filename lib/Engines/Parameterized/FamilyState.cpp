@@ -1,4 +1,4 @@
-//===- FamilyState.cpp - Any state of any size, for a solver --------------===//
+//===- FamilyState.cpp - A symbolic state of any size, for a solver -------===//
 
 #include "FamilyState.h"
 

@@ -1,4 +1,4 @@
-//===- FamilyStep.cpp - Any step by one rule, for a solver ----------------===//
+//===- FamilyStep.cpp - A symbolic step of one rule, for a solver ---------===//
 
 #include "FamilyStep.h"
 

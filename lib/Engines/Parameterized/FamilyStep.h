@@ -1,4 +1,4 @@
-//===- FamilyStep.h - Any step by one rule, for a solver ------------------===//
+//===- FamilyStep.h - A symbolic step of one rule, for a solver -----------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_FAMILYSTEP_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_FAMILYSTEP_H
@@ -9,20 +9,21 @@
 
 namespace tenon {
 
-/// One question about a rule. It begins with few facts, and adds others for as long as they rule out a solution.
+/// One solver query about a rule. It starts with few facts, and adds more as long as they rule out the current
+/// solution.
 class FamilyStep {
 public:
-  /// The state has different members of the `families`, in ascending order. If the rule has movers, the first of them
-  /// is the member at the place `leader`. The guard is assumed.
+  /// Creates a state with distinct members of `families`, in ascending order, and assumes the rule's guard. If members
+  /// take part in the rule, the first of them is the member at index `leader`.
   FamilyStep(const ViewInvariant &invariant, SmtContext &context, const FamilyRule &rule, const FamilyTuple &families,
              unsigned leader);
 
-  /// A term of the rule without free indices, as one over the symbols of the state.
+  /// Translates a term of the rule without free indices into one over the symbols of the state.
   Term ground(Term term);
-  /// The new value of a field. The point is null unless the field is a column.
+  /// Returns the value of a field after the step. `point` is null unless the field is a column.
   Term valueAfter(FieldId field, const StatePoint *point);
-  /// Whether the facts contradict each other, perhaps with the help of the invariant before the step. There is no
-  /// result if the budget ends, or if the facts find no end.
+  /// Returns true if the facts are unsatisfiable, assuming the invariant before the step if `hasInvariant`. Returns
+  /// nullopt if the budget runs out, or if the refinement does not converge.
   std::optional<bool> isImpossible(bool hasInvariant, const Budget &budget);
 
   const FamilyRule &rule;

@@ -15,40 +15,43 @@
 namespace tenon {
 
 struct NumberClass {
-  std::vector<FamilyId> families = {}; ///< Their positions are in it.
-  /// What its uses tell apart, for a field whose origin is 0. The second is for the distance from N.
+  std::vector<FamilyId> families = {}; ///< The families whose positions belong to the class.
+  /// The values that the class's uses distinguish, for a field with origin 0: as absolute values, and as distances from
+  /// N.
   NumberWindow nearZero = {}, nearSize = {};
-  int64_t stride = 0; ///< The most that an assignment adds or takes away.
+  int64_t stride = 0; ///< The largest amount that an assignment adds or subtracts.
   int64_t reach = 0;  ///< The greatest distance at which two of its numbers are compared.
   bool isComputed = false;
   bool hasCounter = false;
-  bool isShared = false; ///< It has a field that belongs to no member's threads.
+  bool isShared = false; ///< True if the class has a field that belongs to no member's threads.
 };
 
 struct FieldUse {
   uint32_t numberClass = 0;
   int64_t origin = 0; ///< Two identities name the same position if they are as far apart as their origins.
-  NumberWindow nearZero = {}, nearSize = {}; ///< They have the constants that are assigned to it.
-  bool isLimit = true;                       ///< It only gets constants, and others are only ordered against it.
-  bool isCounter = false;                    ///< Members add to it.
-  FamilyId indexes = NoFamily;               ///< It is an index into a column of this family.
+  NumberWindow nearZero = {}, nearSize = {}; ///< The windows that cover the constants assigned to the field.
+  bool isLimit = true; ///< True if the field is only assigned constants, and only used in order comparisons.
+  bool isCounter = false; ///< True if members add to the field.
+  FamilyId indexes = NoFamily; ///< The family of a column that the field indexes, if any.
 };
 
 struct ClassifiedSystem {
   FamilySystem system;
   std::vector<NumberClass> classes = {};
-  std::vector<FieldUse> uses = {};                     ///< By field.
-  std::set<std::pair<FieldId, FieldId>> compared = {}; ///< Fields that one comparison has, the lesser first.
+  std::vector<FieldUse> uses = {}; ///< Indexed by field.
+  /// The pairs of fields that occur in one comparison, the lower ID first.
+  std::set<std::pair<FieldId, FieldId>> compared = {};
 
   const NumberClass &classOf(FieldId field) const { return classes[uses[field].numberClass]; }
 };
 
-/// Finds the classes, and gives each column of an array its family. The time is about linear in the terms of the rules.
+/// Computes the classes, and assigns a family to each column of an array. Takes time about linear in the terms of the
+/// rules.
 ClassifiedSystem classify(FamilySystem system, NumberUses uses);
 
 constexpr int64_t FewFieldValues = 256;
 
-/// Whether views keep each value of a field, whatever its class is.
+/// Returns true if views track the field exactly, whatever its class.
 inline bool hasFewValues(const Field &field) {
   return field.low && (field.role == Field::Role::Location || *field.high - *field.low < FewFieldValues);
 }

@@ -1,4 +1,4 @@
-//===- FieldNames.cpp - Fields in the words of the source -----------------===//
+//===- FieldNames.cpp - The source names of fields ------------------------===//
 
 #include "FieldNames.h"
 

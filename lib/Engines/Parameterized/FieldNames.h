@@ -1,4 +1,4 @@
-//===- FieldNames.h - Fields in the words of the source -------------------===//
+//===- FieldNames.h - The source names of fields --------------------------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_FIELDNAMES_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_FIELDNAMES_H
@@ -7,14 +7,14 @@
 
 namespace tenon {
 
-/// The declaration that a field stems from. It is null if Tenon has made the field.
+/// Returns the declaration that a field comes from, or null for a generated field.
 const ProgramVariable *declarationOf(FieldId field, const FamilySystem &system);
 
-/// As `freed[1]`, in backquotes, and without the index that picks a member. It is empty unless the source can name the
-/// field as one scalar.
+/// Returns the field's name in backquotes, such as `freed[1]`, without the index that selects a member. Returns an
+/// empty string unless the source can name the field as one scalar.
 std::string fieldName(FieldId field, const FamilySystem &system);
 
-/// "a", "a and b", "a, b and c"
+/// Joins the parts as "a", "a and b" or "a, b and c".
 std::string listInWords(llvm::ArrayRef<std::string> parts, llvm::StringRef word = "and");
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- FieldTerms.cpp - The terms of programs as terms over fields --------===//
+//===- FieldTerms.cpp - Translates program terms to terms over fields -----===//
 
 #include "FieldTerms.h"
 

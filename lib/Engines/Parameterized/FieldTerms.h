@@ -1,4 +1,4 @@
-//===- FieldTerms.h - The terms of programs as terms over fields ----------===//
+//===- FieldTerms.h - Translates program terms to terms over fields -------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_FIELDTERMS_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_FIELDTERMS_H
@@ -9,16 +9,18 @@
 
 namespace tenon {
 
-/// A family, and which of its two representatives is meant.
+/// A family, and the index of one of its two representative members.
 using Representative = std::pair<FamilyId, unsigned>;
 
-/// Where the elements of a variable of the programs are among the fields.
+/// The fields that hold the elements of a program variable.
 struct FieldHome {
   FieldId first = NoField;
-  uint32_t width = 1;                       ///< It has so many elements, or so many for each member.
-  bool isOpen = false;                      ///< Its element i is the element i / width of the column i % width.
-  std::optional<Representative> owner = {}; ///< Its fields are columns, in which it has the elements of this member.
-  /// Those of the elements that have fields, which stand in a row. The others are spare places, and have the padding.
+  uint32_t width = 1; ///< The number of elements, in total or per member.
+  /// True for an array whose length depends on N. Its element i is element i / width of column i % width.
+  bool isOpen = false;
+  /// The member that owns the variable, if any. Its fields are then columns, read at this member.
+  std::optional<Representative> owner = {};
+  /// The elements that have fields, which are consecutive. The others are unused list slots, and hold `padding`.
   std::vector<uint32_t> kept = {0};
   Term padding = nullptr;
 };
@@ -26,17 +28,17 @@ struct FieldHome {
 /// Translates the terms of one step.
 class FieldTerms {
 public:
-  /// `variables` are those of the programs, with the ranges that their fields have.
+  /// `variables` are the program variables, with the ranges of their fields.
   FieldTerms(const FamilySystem &system, llvm::ArrayRef<FieldHome> homes, llvm::ArrayRef<ProgramVariable> variables)
       : system(system), terms(system.terms()), homes(homes), variables(variables) {}
 
   Term scalarOf(Term term);
-  /// What the field for an element of a variable holds if the variable has this value.
+  /// Returns the value of the field for one element of a variable, given the value of the whole variable.
   Term partOf(Term value, const FieldHome &home, uint32_t element);
 
   std::map<Representative, Term> positions;
   std::vector<std::vector<Term>> inputs; ///< The elements of each input of the step.
-  std::string problem;                   ///< After a term that it cannot translate, this clause says why.
+  std::string problem; ///< After an untranslatable term, a user-visible phrase that says why.
 
 private:
   Term translate(Term term);
@@ -56,8 +58,8 @@ private:
   TermContext &terms;
   llvm::ArrayRef<FieldHome> homes;
   llvm::ArrayRef<ProgramVariable> variables;
-  llvm::DenseMap<std::pair<Term, Term>, Term> known; ///< By the term, and the index if it is an array.
-  llvm::DenseMap<Term, std::vector<Term>> loops;     ///< The results of those that have been written out.
+  llvm::DenseMap<std::pair<Term, Term>, Term> known; ///< A cache, keyed by the term and, for an array, the index.
+  llvm::DenseMap<Term, std::vector<Term>> loops; ///< The results of the loops that have been unrolled.
 };
 
 } // namespace tenon

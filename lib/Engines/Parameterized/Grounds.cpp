@@ -1,4 +1,4 @@
-//===- Grounds.cpp - A proof by views in the model's terms ----------------===//
+//===- Grounds.cpp - Explains a proof by views in the model's terms -------===//
 
 #include "Grounds.h"
 

@@ -1,4 +1,4 @@
-//===- Grounds.h - A proof by views in the model's terms ------------------===//
+//===- Grounds.h - Explains a proof by views in the model's terms ---------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_GROUNDS_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_GROUNDS_H
@@ -7,9 +7,9 @@
 
 namespace tenon {
 
-/// Sentences that follow from the views: the bounds and shares of counters, the code in which at most one member can
-/// be, and what is known of the variables while a member is at a statement. They need not add up to the whole proof.
-/// The time is linear in the codes of the views, and quadratic in the statements.
+/// Returns sentences that follow from the views: the bounds and shares of counters, the code in which at most one
+/// member can be, and what is known of the variables while a member is at a statement. They need not amount to the
+/// whole proof. Takes time linear in the codes of the views, and quadratic in the statements.
 std::vector<std::string> groundsOf(const ViewProof &proof, const llvm::SourceMgr &sources);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- GuestOutlines.cpp - What a rule sees of a guest --------------------===//
+//===- GuestOutlines.cpp - Projections of guests for a rule ---------------===//
 
 #include "GuestOutlines.h"
 

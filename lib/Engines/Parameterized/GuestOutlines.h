@@ -1,7 +1,8 @@
-//===- GuestOutlines.h - What a rule sees of a guest ----------------------===//
+//===- GuestOutlines.h - Projections of guests for a rule -----------------===//
 //
-// Most guests differ only in fields that a rule does not read. The *outline* of a guest lacks the codes of these, so
-// one forecast serves for all that have it. An outline says less than its guest, so any choice of codes is sound.
+// Most guests (PartialState.h) differ only in fields that a rule does not read. The *outline* of a guest omits the
+// codes of these fields, so one Forecast serves all guests with that outline. An outline over-approximates its guest,
+// so any choice of codes is sound.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,20 +18,20 @@ public:
   GuestOutlines(const ViewProof &proof, ViewStore &store)
       : proof(proof), store(store), roles(2 * proof.system.rules.size()) {}
 
-  /// The outline of the row of a member, for a rule of the system.
+  /// Returns the outline of a member's row for a rule of the system.
   int32_t of(int32_t row, const FamilyRule &rule, bool isLeader);
 
 private:
   struct Role {
-    llvm::BitVector seen;          ///< By field. It is empty before its first use.
-    std::vector<int32_t> outlines; ///< By row, or -1.
+    llvm::BitVector seen; ///< A bit for each field that the rule reads; empty until first use.
+    std::vector<int32_t> outlines; ///< The cached outline of each row, or -1.
   };
 
   llvm::BitVector fieldsSeenBy(const FamilyRule &rule, bool isLeader) const;
 
   const ViewProof &proof;
   ViewStore &store;
-  std::vector<Role> roles; ///< Two for each rule.
+  std::vector<Role> roles; ///< Two for each rule: as its leader, and as another guest.
 };
 
 } // namespace tenon

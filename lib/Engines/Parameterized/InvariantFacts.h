@@ -8,22 +8,23 @@
 
 namespace tenon {
 
-/// Says what the invariant means for the points of a state.
+/// Instantiates the invariant of a proof for the points of a FamilyState.
 class InvariantFacts {
 public:
-  /// The value of a field. The point is null unless the field is a column.
+  /// A callback that returns the value of a field. The point is null unless the field is a column.
   using Reader = llvm::function_ref<Term(FieldId, const StatePoint *)>;
 
   InvariantFacts(const ViewInvariant &invariant, FamilyState &state)
       : invariant(invariant), state(state), terms(state.terms) {}
 
-  /// The condition that sorted members give one of the views, in the state itself or with other values.
+  /// Returns the condition that these sorted members form one of the views, in the state itself or with the values from
+  /// `read`.
   Term isView(const StatePoints &members, Reader read = {}) const;
-  /// Assumes that the points give a view if they are members in this order.
+  /// Assumes that the points form a view if they are members in this order.
   void assumeView(const StatePoints &points);
-  /// Assumes that for the smallest choices of these members that give no view in the solution.
+  /// Calls assumeView() for the smallest subsets of these members that form no view in the current solution.
   void refineViews(const StatePoints &members);
-  /// Assumes what the ledgers say about all points, unless it has done so before.
+  /// Assumes the equations of the ledgers for all points, unless they are already assumed.
   void refineLedgers();
 
 private:

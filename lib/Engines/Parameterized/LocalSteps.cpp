@@ -1,4 +1,4 @@
-//===- LocalSteps.cpp - Steps that no other thread notices ----------------===//
+//===- LocalSteps.cpp - Merges thread-local steps into their successors ---===//
 
 #include "LocalSteps.h"
 

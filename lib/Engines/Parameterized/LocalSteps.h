@@ -1,8 +1,8 @@
-//===- LocalSteps.h - Steps that no other thread notices ------------------===//
+//===- LocalSteps.h - Merges thread-local steps into their successors -----===//
 //
-// A step is *local* if it uses only the variables of its thread, and changes none that anybody else reads. It commutes
-// with all steps of others, so its thread can put it off until its next step (Lipton, "Reduction: A Method of Proving
-// Properties of Parallel Programs", 1975). Threads then rest at fewer locations, which saves most views.
+// A step is *local* if it uses only its thread's variables, and changes none that anything else reads. It commutes with
+// all steps of other threads, so its thread can postpone it until its next step (Lipton, "Reduction: A Method of
+// Proving Properties of Parallel Programs", 1975). Threads then stop at fewer locations, which saves most views.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,8 @@
 
 namespace tenon {
 
-/// Joins local steps to the rules that can follow them. The result has the same failures, and the same values of all
-/// fields but those that it marks with Field::mayLag. The time is quadratic in the rules.
+/// Merges local steps into the rules that can follow them. The result has the same failures, and the same values in all
+/// fields except those marked with Field::mayLag. Takes time quadratic in the rules.
 FamilySystem withLocalStepsJoined(FamilySystem system);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- NumberUses.cpp - What the rules do with their integers -------------===//
+//===- NumberUses.cpp - How the rules use their integers ------------------===//
 
 #include "NumberUses.h"
 

@@ -1,6 +1,6 @@
-//===- NumberUses.h - What the rules do with their integers ---------------===//
+//===- NumberUses.h - How the rules use their integers --------------------===//
 //
-// These facts only guide the choice of differences, so a wrong one can cost a proof but never give one.
+// These facts only guide the choice of differences, so a wrong one can lose a proof but never make one unsound.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,7 +11,7 @@
 
 namespace tenon {
 
-/// The numbers from `low` to `high`, of which the two ends also stand for all beyond them. It may be empty.
+/// A possibly empty range from `low` to `high`, whose two ends also stand for all numbers beyond them.
 struct NumberWindow {
   int64_t low = INT64_MAX, high = INT64_MIN;
 
@@ -21,20 +21,21 @@ struct NumberWindow {
   NumberWindow widened(int64_t by) const { return isEmpty() ? *this : NumberWindow{low - by, high + by}; }
 };
 
-/// A *holder* is something with integer values. The first ones are the fields. The indices of the columns follow, and
-/// then inputs and parts of terms.
+/// The relations between *holders*, which are all things with integer values. Holders are numbered: first the fields,
+/// then the indices of the columns, then inputs and subterms.
 struct NumberUses {
   using Holder = uint32_t;
-  /// The earlier kinds say more surely that two holders count from the same origin.
+  /// Earlier kinds are stronger evidence that two holders count from the same origin.
   enum class Kind : uint8_t { Index, Equal, Assign, Order };
-  /// `left` meets `right + distance`. An index stands left, and so does the target of an assignment.
+  /// A use that relates `left` to `right + distance`. An index is on the left, and so is the target of an assignment.
   struct Link {
     Kind kind;
     Holder left, right;
     int64_t distance = 0;
-    bool isPartial = false; ///< Further holders are added to the right side.
+    bool isPartial = false; ///< True if further holders are added to the right side.
   };
-  /// A holder meets a constant, or N plus one. The window tells all values apart that this use can.
+  /// A use that relates a holder to a constant, or to N plus a constant. The window covers all values that this use
+  /// distinguishes.
   struct Mark {
     Kind kind;
     Holder holder;
@@ -45,17 +46,17 @@ struct NumberUses {
   Holder holders = 0;
   std::vector<Link> links;
   std::vector<Mark> marks;
-  std::vector<Holder> computed; ///< They are operands or results of an operator that is not linear.
+  std::vector<Holder> computed; ///< The operands and results of nonlinear operators.
 };
 
-/// That of a column with a family is the position.
+/// Returns the holder for the index of a column. If the column has a family, that is the family's position field.
 inline NumberUses::Holder indexHolderOf(FieldId column, const FamilySystem &system) {
   FamilyId family = system.fields[column].family;
   return family == NoFamily ? system.fields.size() + column : system.families[family].position;
 }
 
-/// Each choice between values is linked with all that it can come to, so an index into a long array takes long. There
-/// is no result if the budget ends.
+/// Collects the uses, or returns nullopt if the budget runs out. A conditional value is linked with all its
+/// alternatives, so indexing a long array is slow.
 std::optional<NumberUses> numberUsesOf(const FamilySystem &system, const Budget &budget);
 
 } // namespace tenon

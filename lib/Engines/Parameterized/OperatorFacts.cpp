@@ -1,4 +1,4 @@
-//===- OperatorFacts.cpp - Arithmetic that is not linear, for a solver ----===//
+//===- OperatorFacts.cpp - Lazy refinement of nonlinear arithmetic --------===//
 
 #include "OperatorFacts.h"
 

@@ -1,4 +1,4 @@
-//===- OperatorFacts.h - Arithmetic that is not linear, for a solver ------===//
+//===- OperatorFacts.h - Lazy refinement of nonlinear arithmetic ----------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_OPERATORFACTS_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_OPERATORFACTS_H
@@ -9,14 +9,15 @@
 
 namespace tenon {
 
-/// Gives a symbol to each result that a solver cannot compute or may not decide, and tells its values on demand.
+/// Replaces each result that a solver cannot compute or may not decide by a symbol, and constrains the symbol on
+/// demand.
 class OperatorFacts {
 public:
   explicit OperatorFacts(FamilyState &state) : state(state), terms(state.terms) {}
 
-  /// The term itself, or its symbol. Its operands have been here before.
+  /// Returns the term itself, or the symbol that replaces it. Its operands must have been linearized already.
   Term linearized(Term term);
-  /// Assumes the right value of each result that the solution has wrong.
+  /// Assumes the correct value of each result that is wrong in the current solution.
   void refine();
 
 private:

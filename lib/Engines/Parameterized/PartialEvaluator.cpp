@@ -1,4 +1,4 @@
-//===- PartialEvaluator.cpp - The values of terms in a partial state ------===//
+//===- PartialEvaluator.cpp - Evaluates terms in a partial state ----------===//
 
 #include "PartialEvaluator.h"
 

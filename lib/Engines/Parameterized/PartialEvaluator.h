@@ -1,7 +1,7 @@
-//===- PartialEvaluator.h - The values of terms in a partial state --------===//
+//===- PartialEvaluator.h - Evaluates terms in a partial state ------------===//
 //
-// A claim that some index has a property gets a new symbol as its witness, which may bring a guest. A claim about all
-// indices is assumed only for the members at hand.
+// An existential claim gets a fresh symbol as its witness, which may request a guest (PartialState.h). A universal
+// claim is assumed only for the members that are present.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,12 +18,12 @@ class PartialEvaluator {
 public:
   PartialEvaluator(const FamilySystem &system, PartialState &state);
 
-  /// Forgets the values of the last case.
+  /// Discards the values of the last case.
   void beginCase() {
     ++caseNumber;
     inputs.clear();
   }
-  /// A truth value is 0 or 1.
+  /// Evaluates a term. A Boolean is 0 or 1.
   Amount valueOf(Term term);
   Amount valueAt(Term term, Term index, const Amount &value);
   /// Drops the case unless the condition has this outcome.
@@ -31,13 +31,15 @@ public:
 
   llvm::SmallVector<Amount, 4> inputs;
   uint64_t evaluations = 0;
-  std::vector<Term> openComparisons; ///< Those that have had both outcomes in one configuration, as they were met.
+  /// The comparisons that had both outcomes in one configuration, in order of discovery.
+  std::vector<Term> openComparisons;
 
 private:
-  /// An index stands for a member of this family if it is its position plus the offset.
+  /// A family and an offset. An index stands for a member of the family if it equals the member's position plus the
+  /// offset.
   using Anchor = std::pair<FamilyId, int64_t>;
   struct Memo {
-    uint64_t caseNumber = 0; ///< The value holds up to this case.
+    uint64_t caseNumber = 0; ///< The last case in which the value is valid.
     Amount value;
     bool isOpen = false;
   };
@@ -59,10 +61,10 @@ private:
   PartialState &state;
   Cases &cases;
   uint64_t caseNumber = 0;
-  std::vector<Memo> memos; ///< By term.
+  std::vector<Memo> memos; ///< Indexed by term ID.
   llvm::SmallVector<std::pair<Term, Amount>, 4> indices;
   bool mayRequest = true;
-  std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< By binder.
+  std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< Keyed by binder.
   std::set<uint32_t> countsOfAll;                           ///< The sums that are compared with N.
 };
 

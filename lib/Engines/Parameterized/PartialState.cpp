@@ -1,4 +1,4 @@
-//===- PartialState.cpp - What a configuration says of a state ------------===//
+//===- PartialState.cpp - What a configuration fixes of a state -----------===//
 
 #include "PartialState.h"
 

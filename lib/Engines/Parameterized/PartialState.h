@@ -1,11 +1,11 @@
-//===- PartialState.h - What a configuration says of a state --------------===//
+//===- PartialState.h - What a configuration fixes of a state -------------===//
 //
-// A step is taken on a view that is extended by each member that it involves. These *guests* are found one by one: a
-// case that needs a member which it lacks ends with a request, and the step is taken again on each extension.
+// A step is taken on a view that is extended by each further member that the step involves. These *guests* are found
+// one by one: a case that needs a missing member ends with a request, and the step is retried on each extension.
 //
-// The guests answer the requests in their order. That is right only if the same real step makes the same requests each
-// time. So a request may depend on the values in the real state, but never on how much is known of them, and code that
-// looks at a guest before its turn makes none.
+// Guests answer the requests in order. That is correct only if the same concrete step makes the same requests each
+// time. So a request may depend on the values in the concrete state, but never on how much is known about them, and
+// code that looks at a guest before its turn must make no request.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,20 +17,21 @@
 
 namespace tenon {
 
-/// The places of the guests among the members of a configuration, in the order of their requests.
+/// The indices of the guests among the members of a configuration, in the order in which they were requested.
 using Guests = llvm::SmallVector<uint8_t, 4>;
 
-/// By field, the least and the greatest share that a member can have beside some shared codes.
+/// For each share field, the least and greatest share that a member can have, given some shared codes.
 using ShareBounds = std::map<FieldId, AmountBounds>;
 
 class PartialState {
 public:
-  /// The views of the proof are not read.
+  /// Does not read the views of the proof.
   explicit PartialState(const ViewProof &proof);
 
-  /// Takes a configuration, and says whether some state may have it. A ledger counts if all its shares have bounds.
+  /// Loads a configuration, and returns false if no state can have it. A ledger is used only if all its shares have
+  /// bounds.
   bool load(const ViewCodes &given, const Guests &invited, const ShareBounds &shares);
-  /// Forgets what the last case has met.
+  /// Discards what the last case has encountered.
   void beginCase();
 
   unsigned size() const { return codes.families.size(); }
@@ -38,29 +39,29 @@ public:
   const Amount &positionOf(unsigned member) const {
     return values[slotOf(system.families[familyOf(member)].position, member)];
   }
-  /// The member counts only for a column, and has to be of its family then.
+  /// Returns the index of a field's value. `member` matters only for a column, and must then belong to its family.
   size_t slotOf(FieldId field, unsigned member) const {
     return (system.fields[field].isColumn ? member : 0) * system.fields.size() + field;
   }
   Amount valueOf(FieldId field, unsigned member);
   bool isKnownToHave(size_t slot, const Amount &value) const { return hasValue[slot] && values[slot] == value; }
-  /// The element of a column. If it belongs to no member so far, it is requested if `mayRequest` and there is room for
-  /// another guest. Otherwise it has any value.
+  /// Returns an element of a column. If it belongs to no member so far, requests a guest, provided that `mayRequest` is
+  /// set and there is room for one. Otherwise the value is arbitrary.
   Amount elementOf(FieldId column, const Amount &index, bool mayRequest);
 
-  /// Whether a member is of the view, or is a guest whose turn has come.
+  /// Returns true if a member belongs to the view, or is a guest that has already been requested in this case.
   bool hasMet(unsigned member) const { return !llvm::is_contained(llvm::drop_begin(guests, met), member); }
   bool hasMetAll() const { return met == guests.size(); }
   unsigned roomForGuests() const { return maxGuests - std::min(met, maxGuests); }
-  /// The next guest. If it is missing, this notes the request and drops the case.
+  /// Returns the next guest. If there is none, records the request and drops the case.
   std::optional<unsigned> request(FamilyId family);
 
   Cases cases;
   ViewCodes codes;
   Guests guests;
   unsigned maxGuests = 0;
-  bool isForecast = false;                 ///< An element has any value where its guest is missing.
-  llvm::SmallVector<FamilyId, 2> requests; ///< Those of all cases, until the user clears them.
+  bool isForecast = false; ///< If true, an element whose guest is missing has an arbitrary value.
+  llvm::SmallVector<FamilyId, 2> requests; ///< The requests of all cases, until the caller clears them.
 
 private:
   void loadMembers();
@@ -75,9 +76,9 @@ private:
 
   const ViewProof &proof;
   const FamilySystem &system;
-  std::vector<Amount> values; ///< By slot.
+  std::vector<Amount> values; ///< Indexed by slotOf().
   std::vector<uint8_t> hasValue;
-  std::vector<size_t> filled; ///< The slots that have a value, those of load() first.
+  std::vector<size_t> filled; ///< The slots that have a value, starting with those that load() set.
   size_t loaded = 0;
   unsigned met = 0;
 };

@@ -1,8 +1,8 @@
 //===- ShareLemmas.h - Comparing totals member by member ------------------===//
 //
-// A *total* is a sum with one part for each member: a count of threads, or a counter with its shares. If no member has
-// a greater part in one total than in another, then the first is not the greater. So a semaphore with ten permits
-// limits the threads inside, although no view has eleven of them.
+// A *total* is a sum with one summand for each member: a count of threads, or a counter with its shares. If no member
+// has a greater summand in one total than in another, then the first total is at most the second. This shows that a
+// semaphore with ten permits limits the threads inside, although no view has eleven threads.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,8 @@
 
 namespace tenon {
 
-/// Adds such lemmas to the guards of the rules that fail, for the totals that these compare. They follow from the
-/// equations of the ledgers, and so take no failure away.
+/// Adds such lemmas to the guards of the failure rules, for the totals that they compare. The lemmas follow from the
+/// equations of the ledgers, so no failure is lost.
 void addShareLemmas(FamilySystem &system);
 
 } // namespace tenon

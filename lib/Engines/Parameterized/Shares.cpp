@@ -1,4 +1,4 @@
-//===- Shares.cpp - Who has put how much into a counter -------------------===//
+//===- Shares.cpp - Each member's contribution to a counter ---------------===//
 
 #include "Shares.h"
 

@@ -1,8 +1,8 @@
-//===- Shares.h - Who has put how much into a counter ---------------------===//
+//===- Shares.h - Each member's contribution to a counter -----------------===//
 //
-// A view cannot see that `refs` counts the threads outside of it. So each member gets a *share* of the counter. A store
-// changes the share of its member by the new value minus the one that it overwrites. A store of a constant begins anew,
-// with that as the base and all shares zero.
+// A view cannot see that a counter such as `refs` counts the threads outside the view. So each member gets a *share* of
+// the counter. A store changes its member's share by the new value minus the old one. Storing a constant resets the
+// base to that constant and all shares to zero.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +13,7 @@
 
 namespace tenon {
 
-/// The system with a ledger for each of these counters, which must have initial values. It has the same runs.
+/// Returns the system with a Ledger for each of these counters, which must have initial values. Its runs are unchanged.
 FamilySystem withLedgers(const ClassifiedSystem &classified, llvm::ArrayRef<FieldId> counters);
 
 } // namespace tenon

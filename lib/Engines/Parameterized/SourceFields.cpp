@@ -1,4 +1,4 @@
-//===- SourceFields.cpp - The fields in a state of the source -------------===//
+//===- SourceFields.cpp - Reads fields from interpreter states ------------===//
 
 #include "SourceFields.h"
 

@@ -1,4 +1,4 @@
-//===- SourceFields.h - The fields in a state of the source ---------------===//
+//===- SourceFields.h - Reads fields from interpreter states --------------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_SOURCEFIELDS_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_SOURCEFIELDS_H
@@ -10,17 +10,17 @@
 
 namespace tenon {
 
-/// Reads N, the positions and the declared variables from the states of the reference interpreter. It knows threads by
-/// their names, and leaves out those whose names do not tell which member they are.
+/// Reads N, the positions and the declared variables from the states of the reference interpreter. It identifies
+/// threads by name, and skips those whose name does not say which member they are.
 class SourceFields {
 public:
-  /// `sized` is the system with this value of N.
+  /// `sized` is the system instantiated with N = `size`.
   SourceFields(const FamilySystem &system, const SystemModel &sized, int64_t size);
 
-  /// The number of members. The fields of NoFamily have one value.
+  /// Returns the number of members of a family, or 1 for NoFamily.
   int64_t countOf(FamilyId family) const { return family == NoFamily ? 1 : size + system.families[family].surplus; }
   void load(reference::System &source, reference::State state);
-  /// There is no value if the state has none. The position is 0 unless the field is a column.
+  /// Returns the value of a field, or nullopt if the state has none. `position` is 0 unless the field is a column.
   std::optional<Rational> valueOf(FieldId field, int64_t position) const;
 
 private:

@@ -1,4 +1,4 @@
-//===- ViewInvariant.cpp - What a proof claims, for its certificates ------===//
+//===- ViewInvariant.cpp - A proof's invariant, for certificates ----------===//
 
 #include "ViewInvariant.h"
 

@@ -1,4 +1,4 @@
-//===- ViewInvariant.h - What a proof claims, for its certificates --------===//
+//===- ViewInvariant.h - A proof's invariant, for certificates ------------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_VIEWINVARIANT_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_VIEWINVARIANT_H
@@ -10,7 +10,7 @@ namespace tenon {
 /// The families of some members, in ascending order.
 using FamilyTuple = llvm::SmallVector<FamilyId, 2>;
 
-/// A difference, with the places among the members of a view for which its two operands are read.
+/// A difference, with the indices of the view's members at which its two operands are read.
 struct PlacedDifference : FieldDifference {
   unsigned leftPlace = 0, rightPlace = 0;
 
@@ -23,26 +23,26 @@ struct ViewTable {
   CodeDiagram rows;
 };
 
-/// Beside each of these rows of shared codes, the share of every member is within the bounds.
+/// Bounds on the share of every member, valid in states whose shared codes are in `sharedRows`.
 struct ShareRange {
   std::optional<int64_t> low, high;
   CodeDiagram sharedRows;
 };
 
 struct ViewInvariant {
-  /// The proof must outlive it.
+  /// The proof must outlive this object.
   explicit ViewInvariant(const ViewProof &proof);
 
-  /// Whether each view is still one if a member is left out.
+  /// Returns true if the views are closed under removing a member.
   bool hasAllParts() const;
 
   const ViewProof &proof;
-  std::map<FamilyTuple, ViewTable> tables; ///< It has each tuple of at most ViewProof::members families.
-  /// By share. Its family has no member beside shared codes that none of the ranges has.
+  std::map<FamilyTuple, ViewTable> tables; ///< A table for each tuple of at most ViewProof::members families.
+  /// The ranges of each share field. If no range has a state's shared codes, the field's family has no member there.
   std::map<FieldId, std::vector<ShareRange>> shareRanges;
 };
 
-/// Visits each ascending choice of `size` numbers below `count`.
+/// Calls `visit` for each ascending sequence of `size` numbers below `count`.
 void forEachChoiceOf(unsigned size, unsigned count, llvm::function_ref<void(llvm::ArrayRef<unsigned>)> visit);
 
 } // namespace tenon

@@ -1,8 +1,8 @@
-//===- ViewProof.h - Views, and what they keep of a state -----------------===//
+//===- ViewProof.h - Views, and what they record of a state ---------------===//
 //
-// A view keeps differences of fields, each of them exactly within a window and only as "at most" or "at least" outside.
-// That one form says that a flag is set, that a counter is near zero or near N, that a stored identity is a member of
-// the view, and that a loop has passed one. Which differences are kept decides only how much can be proved.
+// A view records differences of fields, each exactly within a window and only as "at most" or "at least" outside it.
+// That one form can say that a flag is set, that a counter is near zero or near N, that a stored thread ID is a member
+// of the view, and that a loop has passed a member. The choice of differences affects only precision, not soundness.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,49 +17,49 @@ namespace tenon {
 
 /// The value of a difference, clamped to its window.
 using ViewCode = int32_t;
-/// A difference has this code exactly where one of its fields is not live.
+/// The code of a difference in which a field is not live.
 constexpr ViewCode DeadCode = INT32_MIN;
 
-/// `left - right`. The code `low` stands for all values up to it, and `high` for all from it on.
+/// The difference `left - right`. The code `low` stands for all values up to `low`, and `high` for all from `high` on.
 struct FieldDifference {
   struct Operand {
     FieldId field = NoField; ///< NoField stands for zero.
-    bool isOfLater = false;  ///< A column is read for the later of two members, and not for the earlier or only one.
+    /// True if a column is read at the later of two members, rather than the earlier or only one.
+    bool isOfLater = false;
   };
   Operand left, right;
   ViewCode low = 0, high = 0;
 };
 
-/// The differences that views keep. Members are sorted by their families, and then by their positions.
+/// The differences that views record. Members are sorted by family, and then by position.
 struct ViewShape {
   std::vector<FieldDifference> shared;
-  std::vector<std::vector<FieldDifference>> ofMember;            ///< By family.
-  std::vector<std::vector<std::vector<FieldDifference>>> ofPair; ///< By the earlier family, and the later one.
+  std::vector<std::vector<FieldDifference>> ofMember; ///< Indexed by family.
+  std::vector<std::vector<std::vector<FieldDifference>>> ofPair; ///< Indexed by the earlier family, then the later one.
 };
 
-/// What a state and some of its members give for the differences of a shape.
+/// The codes of a shape's differences in one state, for some of its members.
 struct ViewCodes {
   llvm::ArrayRef<ViewCode> shared;
   llvm::SmallVector<FamilyId, 2> families;
   llvm::SmallVector<llvm::ArrayRef<ViewCode>, 2> members;
-  llvm::SmallVector<llvm::ArrayRef<ViewCode>, 1> pairs; ///< See pairNumber().
+  llvm::SmallVector<llvm::ArrayRef<ViewCode>, 1> pairs; ///< Indexed by pairNumber().
 };
 
-/// The pairs are in the order (0, 1), (0, 2), (1, 2), (0, 3) and so on.
+/// Returns the index of a pair of members in the order (0, 1), (0, 2), (1, 2), (0, 3) and so on.
 constexpr size_t pairNumber(size_t earlier, size_t later) {
   return later * (later - 1) / 2 + earlier;
 }
 
-/// It claims that this holds in each reachable state, for each N from `leastSize` on: any choice of at most `members`
-/// different members gives one of the views, and the equation of each ledger holds. That is an inductive invariant, and
-/// no rule that fails is possible where it holds.
+/// An inductive invariant that disables all failure rules, for each N from `leastSize` on. It says that any choice of
+/// at most `members` distinct members gives one of the views, and that the equation of each ledger holds.
 struct ViewProof {
   FamilySystem system;
   ViewShape shape;
   unsigned members = 1;
   int64_t leastSize = 1;
-  std::vector<ViewCodes> views = {};      ///< Those with fewer members, or none, are among them.
-  std::shared_ptr<const void> store = {}; ///< It owns the codes. Equal rows of codes have the same address.
+  std::vector<ViewCodes> views = {}; ///< All views, including those with fewer members or none.
+  std::shared_ptr<const void> store = {}; ///< Owns the codes. Equal rows of codes have the same address.
 };
 
 } // namespace tenon

@@ -2,11 +2,11 @@
 //
 // Only views with the same shared codes can extend each other, so the search works on one such *group* at a time. Each
 // view of full size takes the steps of its own threads once. For the steps of other members, and for those that need a
-// guest, it leaves an *invitation*, which gets each extension once as the group grows. Failures are looked for in the
-// same way, from the view without members.
+// guest (PartialState.h), it registers an *invitation*, which is run once on each extension as the group grows.
+// Failures are searched for in the same way, from the view without members.
 //
-// There are far more extensions than views, and few of them give a new one. So a move is first taken with less
-// knowledge of its guests. While that *forecast* has no new view, none of these guests is needed.
+// There are far more extensions than views, and few of them give a new view. So a move is first over-approximated with
+// less knowledge of its guests. While that *forecast* contains no new view, none of these guests is needed.
 //
 //===----------------------------------------------------------------------===//
 

@@ -8,18 +8,18 @@
 namespace tenon {
 
 struct ViewOutcome {
-  bool isClosed = false;             ///< The proof has its views.
-  const FamilyRule *alarm = nullptr; ///< It fails, and the views do not exclude it.
-  FieldId strayCounter = NoField;    ///< A share of this counter seems to have no bounds.
-  FieldId unboundedField = NoField;  ///< It counts as an alarm; see ViewSteps.h.
+  bool isClosed = false; ///< True if the fixpoint was reached, so that the proof has its views.
+  const FamilyRule *alarm = nullptr; ///< A failure rule that the views do not exclude.
+  FieldId strayCounter = NoField; ///< A counter with a share that seems unbounded.
+  FieldId unboundedField = NoField; ///< A field that may leave its bounds, which counts as an alarm; see ViewSteps.h.
   uint64_t views = 0, steps = 0;
-  /// These tell where precision was lost; see ViewSteps.h.
+  /// The rules and comparisons in which precision was lost; see ViewSteps.h.
   std::vector<const FamilyRule *> guessedRules = {};
   std::vector<Term> openComparisons = {};
 };
 
-/// Collects the views of a proof that has all else. It stops at the first alarm or stray counter, or when the budget
-/// ends.
+/// Computes the views of an otherwise complete proof. Stops at the first alarm or unbounded share, or when the budget
+/// runs out.
 ViewOutcome searchViews(ViewProof &proof, const Budget &budget);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- ViewSteps.cpp - The views after a step -----------------------------===//
+//===- ViewSteps.cpp - The successors of a view ---------------------------===//
 
 #include "ViewSteps.h"
 

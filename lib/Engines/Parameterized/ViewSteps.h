@@ -1,4 +1,4 @@
-//===- ViewSteps.h - The views after a step -------------------------------===//
+//===- ViewSteps.h - The successors of a view -----------------------------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_VIEWSTEPS_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_VIEWSTEPS_H
@@ -10,15 +10,16 @@
 
 namespace tenon {
 
-/// A rule, and the member that is its first mover if it has one. That is of the view, or else the first guest.
+/// A rule, and the first member that takes part in it, if any. That member belongs to the view, or is the first guest.
 struct ViewMove {
   const FamilyRule *rule = nullptr;
   unsigned leader = 0;
 };
 
-/// At least all views that a move can give with any further guests. It is not worth taking once these are known.
+/// An over-approximation of the views that a move can produce with any further guests. The move can be skipped once all
+/// of them are known.
 struct Forecast {
-  bool isOpen = false; ///< It may also fail, or give other views.
+  bool isOpen = false; ///< True if the move may also fail, or produce other views.
   std::vector<Configuration> missing = {};
 
   bool isFulfilledBy(const ViewStore &store) {
@@ -30,37 +31,38 @@ struct Forecast {
 
 class ViewSteps {
 public:
-  /// The views of the proof are not read. All arguments must outlive it.
+  /// Does not read the views of the proof. All arguments must outlive this object.
   ViewSteps(const ViewProof &proof, ViewStore &store, WorkMeter &meter);
 
-  /// Adds the views that members of these families, which are sorted, have in the initial states.
+  /// Adds the views of the initial states for members of these families, which must be sorted.
   void addInitialViews(llvm::ArrayRef<FamilyId> families);
 
-  /// Sets the configuration for the next moves, and says whether some state may have it.
+  /// Sets the configuration for the next moves. Returns false if no state can have it.
   bool enter(const Configuration &configuration, const Guests &guests, const ShareBounds &shares);
-  /// Where a thread of the configuration is.
+  /// Returns the location of a thread in the configuration.
   Location locationOf(FieldId location, unsigned member) { return state.valueOf(location, member).constant; }
 
-  /// Adds the views that the members other than the guests can have after a move, and says whether there is one. A rule
-  /// that fails adds none. It leaves out the cases that need fewer guests, and those that need more.
+  /// Adds the successor views of a move, over the members other than the guests, and returns true if there is one. A
+  /// failure rule adds none. Skips the cases that need fewer or more guests than the configuration has.
   bool take(const ViewMove &move);
-  /// The families of which the last move has needed another guest.
+  /// Returns the families from which the last move needed another guest.
   llvm::ArrayRef<FamilyId> requests() const { return state.requests; }
-  /// Whether a move may be possible, with any guests.
+  /// Returns true if a move may be enabled with some guests.
   bool mayTake(const ViewMove &move);
-  /// It leaves out the cases that need fewer guests, as take() does.
+  /// Returns the Forecast of a move. Like take(), skips the cases that need fewer guests.
   Forecast forecast(const ViewMove &move);
 
   uint64_t steps = 0;
-  /// A step may have taken this field out of its bounds. No state has such a view, so the runs behind it would be lost.
+  /// A field that a step may have taken out of its bounds. No state has such a view, so the runs after it would be
+  /// lost.
   FieldId unboundedField = NoField;
-  std::vector<const FamilyRule *> guessedRules; ///< Their arithmetic has lost something.
+  std::vector<const FamilyRule *> guessedRules; ///< The rules whose arithmetic was approximated.
   llvm::ArrayRef<Term> openComparisons() const { return evaluator.openComparisons; }
 
 private:
-  /// Calls a function in each case in which the guard holds, until it returns false.
+  /// Calls `visit` in each case in which the guard holds, until it returns false.
   void forEachCase(const ViewMove &move, llvm::function_ref<bool()> visit);
-  /// Calls a function with the view after each case that meets all guests, until it returns false.
+  /// Calls `visit` with the successor view of each case that uses all guests, until it returns false.
   void forEachResult(const ViewMove &move, llvm::function_ref<bool(const Configuration &)> visit);
   void chooseMovers(const ViewMove &move);
   std::optional<unsigned> choosePartner(FamilyId family, llvm::ArrayRef<unsigned> movers);
@@ -81,12 +83,12 @@ private:
   PartialState state;
   Cases &cases = state.cases;
   PartialEvaluator evaluator;
-  llvm::BitVector isKept; ///< By field: whether some difference has it.
+  llvm::BitVector isKept; ///< For each field, true if some difference reads it.
 
-  Configuration view{0};                                   ///< The present configuration without its guests.
-  llvm::SmallVector<unsigned, 4> own;                      ///< The places that its members have among all.
-  llvm::SmallVector<std::pair<size_t, Amount>, 8> changes; ///< By slot.
-  FieldId outOfBounds = NoField;                           ///< Its change in the present case does not fit.
+  Configuration view{0}; ///< The current configuration without its guests.
+  llvm::SmallVector<unsigned, 4> own; ///< The indices of the members of `view` in the configuration.
+  llvm::SmallVector<std::pair<size_t, Amount>, 8> changes; ///< Pairs of a slot and its new value.
+  FieldId outOfBounds = NoField; ///< A field whose new value in the current case is out of bounds.
   std::vector<ViewCode> row;                               ///< The result of recode().
 };
 

@@ -1,4 +1,4 @@
-//===- ViewStore.cpp - The set of views, and what it covers ---------------===//
+//===- ViewStore.cpp - The set of views, and their extensions -------------===//
 
 #include "ViewStore.h"
 

@@ -1,4 +1,4 @@
-//===- ViewStore.h - The set of views, and what it covers -----------------===//
+//===- ViewStore.h - The set of views, and their extensions ---------------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_VIEWSTORE_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_VIEWSTORE_H
@@ -9,10 +9,10 @@
 
 namespace tenon {
 
-/// Numbers rows in the order in which they come. A row keeps its address.
+/// Interns rows of codes, and numbers them in order of insertion. A row keeps its address.
 class CodeRows {
 public:
-  /// The number of a row, and whether it is new.
+  /// Returns the number of a row, and whether it is new.
   std::pair<int32_t, bool> insert(llvm::ArrayRef<int32_t> row);
   std::optional<int32_t> find(llvm::ArrayRef<int32_t> row) const;
   llvm::ArrayRef<int32_t> operator[](int32_t number) const { return rows[number]; }
@@ -24,8 +24,8 @@ private:
   llvm::DenseMap<llvm::ArrayRef<int32_t>, int32_t> numbers;
 };
 
-/// A view, or the like with more members. It has the numbers of its rows of codes: the shared one, and then for each
-/// member its own and those of its pairs with the earlier members.
+/// A view, or an extension of one by more members. It stores the numbers of its rows of codes: the shared row, and then
+/// for each member its own row and those of its pairs with the earlier members.
 class Configuration {
 public:
   explicit Configuration(llvm::ArrayRef<int32_t> numbers) : rows(numbers) {
@@ -42,9 +42,9 @@ public:
   int32_t &pair(unsigned i, unsigned j) { return rows[offsetOf(std::max(i, j)) + 1 + std::min(i, j)]; }
   int32_t pair(unsigned i, unsigned j) const { return rows[offsetOf(std::max(i, j)) + 1 + std::min(i, j)]; }
 
-  /// It keeps the members whose bits are set.
+  /// Returns the projection onto the members whose bits are set.
   Configuration part(uint32_t members) const;
-  /// It gets one more member at a place. The new pairs have the empty row, which says nothing.
+  /// Returns a copy with one more member at index `place`. The new pairs get the empty row, which constrains nothing.
   Configuration with(unsigned place, int32_t row) const;
 
 private:
@@ -57,12 +57,12 @@ private:
 /// Views are numbered in the order in which they are found.
 using ViewId = int32_t;
 
-/// With each view, it has all that have only some of its members.
+/// A set of views that is closed under removing members.
 class ViewStore {
 public:
   explicit ViewStore(unsigned members);
 
-  /// The number of the codes of the shared fields or of a pair. The empty row has the number 0.
+  /// Returns the number of a row of codes for the shared fields or a pair. The empty row has the number 0.
   int32_t rowOf(llvm::ArrayRef<ViewCode> row) { return codes.insert(row).first; }
   int32_t memberRowOf(FamilyId family, llvm::ArrayRef<ViewCode> row);
   FamilyId familyOf(int32_t memberRow) const { return memberCodes[memberRow].front(); }
@@ -73,26 +73,26 @@ public:
   bool contains(const Configuration &view) const { return views.find(view.key()).has_value(); }
   ViewId size() const { return views.size(); }
   Configuration operator[](ViewId view) const { return Configuration(views[view]); }
-  /// The view that has only this member, and that has to be in the store.
+  /// Returns the view that has only this member, which must be in the store.
   ViewId viewOfMember(const Configuration &configuration, unsigned member) const {
     return *views.find({configuration.shared(), configuration.member(member)});
   }
 
-  /// A member that may extend a configuration at a place.
+  /// A member that may extend a configuration at index `place`.
   struct Guest {
     ViewId alone; ///< The view that has only this member.
     int32_t row;
     unsigned place;
   };
-  /// Visits the configurations with one more member that `isWanted`, all of whose views are in the store, and not all
-  /// before `since`. Those of the given configuration have to be there. A visit may add views, which need not count,
-  /// and ends the search if it returns false. The result is the number of candidates.
+  /// Visits each extension of `given` by a member that `isWanted`, if all its views are in the store and at least one
+  /// is not older than `since`. The views of `given` must be in the store. `visit` may add views, which may be ignored,
+  /// and ends the search by returning false. Returns the number of candidates.
   uint64_t forEachExtension(const Configuration &given, ViewId since, llvm::function_ref<bool(const Guest &)> isWanted,
                             llvm::function_ref<bool(const Guest &, const Configuration &)> visit) const;
 
 private:
   class Join;
-  /// A view with one more member.
+  /// An extension of a view by one member.
   struct Completion {
     ViewId view;
     Guest guest;
@@ -100,9 +100,9 @@ private:
 
   const unsigned members;
   CodeRows codes, memberCodes, views;
-  std::vector<std::vector<Completion>> completions; ///< By view.
-  std::vector<ViewId> newest; ///< For the view of one member, the last view of which it is a part.
-  /// The views of two members, by the views of each alone.
+  std::vector<std::vector<Completion>> completions; ///< Indexed by view.
+  std::vector<ViewId> newest; ///< For each one-member view, the latest view that contains it.
+  /// The two-member views, keyed by the one-member views of their members.
   llvm::DenseMap<std::pair<ViewId, ViewId>, llvm::SmallVector<ViewId, 2>> pairs;
 };
 

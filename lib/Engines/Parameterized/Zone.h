@@ -20,7 +20,7 @@ public:
   static constexpr Symbol Zero = 0;
   static constexpr int64_t Unbounded = INT64_MAX / 4;
 
-  /// Leaves only the symbol Zero.
+  /// Removes all symbols except Zero.
   void clear() {
     count = 0;
     bounds.clear();
@@ -29,7 +29,7 @@ public:
 
   Symbol size() const { return count; }
 
-  /// A symbol of which nothing is known.
+  /// Adds an unconstrained symbol.
   Symbol add() {
     if (count == stride)
       widen();
@@ -38,10 +38,11 @@ public:
     return count++;
   }
 
-  /// The greatest value of a - b.
+  /// Returns the upper bound of a - b.
   int64_t most(Symbol a, Symbol b) const { return bounds[a * stride + b]; }
 
-  /// Adds a - b <= bound in O(size²) time. It returns false and changes nothing if that leaves no solution.
+  /// Adds the constraint a - b <= bound in O(size²) time. Returns false and changes nothing if that would leave no
+  /// solution.
   bool limit(Symbol a, Symbol b, int64_t bound) {
     if (most(a, b) <= bound)
       return true;

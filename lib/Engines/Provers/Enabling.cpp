@@ -1,4 +1,4 @@
-//===- Enabling.cpp - When a step is possible with some input -------------===//
+//===- Enabling.cpp - Enabledness of steps --------------------------------===//
 
 #include "tenon/Engines/Provers/Enabling.h"
 

@@ -1,4 +1,4 @@
-//===- EngineAnswer.h - What engines say ----------------------------------===//
+//===- EngineAnswer.h - The answer of an engine in a worker process -------===//
 
 #ifndef TENON_LIB_ENGINES_PROVERS_ENGINEANSWER_H
 #define TENON_LIB_ENGINES_PROVERS_ENGINEANSWER_H
@@ -8,21 +8,22 @@
 
 namespace tenon {
 
-/// Of an engine that works in a process of its own.
+/// The answer of an engine that runs in a separate process.
 struct EngineAnswer {
   Verdict verdict = Verdict::Unknown;
-  std::vector<std::vector<Lemma>> lemmas;    ///< Holds: for each node.
-  std::string reason;                        ///< Unknown: why, and how far it got.
-  bool isCut = false;                        ///< Unknown: the solver was stopped, so a longer turn may decide.
-  Budget::Limit limit = Budget::Limit::None; ///< Unknown: the limit that the process has reached.
-  /// The search of sets may find more nodes than its parent knows. These are the places of all that have lemmas.
+  std::vector<std::vector<Lemma>> lemmas; ///< If the verdict is Holds, the lemmas of each node.
+  std::string reason; ///< If the verdict is Unknown, why, and how far the engine got.
+  bool isCut = false; ///< True if the solver was interrupted, so a longer turn may decide.
+  Budget::Limit limit = Budget::Limit::None; ///< If the verdict is Unknown, the limit that the process reached.
+  /// The control state of each node with lemmas. The symbolic search may find nodes that the parent process does not
+  /// know.
   std::vector<std::vector<Location>> places = {};
   std::vector<uint32_t> trace = {}; ///< See SymbolicSearch::trace().
   uint64_t sets = 0, depth = 0;
 
-  /// Returns the bytes of a parcel (Support/Parcel.h).
+  /// Serializes the answer as a parcel (Support/Parcel.h).
   std::string pack() const;
-  /// Returns nullopt if the bytes are not what pack() has made, as when the worker has crashed.
+  /// Deserializes the result of pack(). Returns nullopt for other bytes, as after a crash of the worker.
   static std::optional<EngineAnswer> unpack(TermContext &terms, llvm::StringRef bytes);
 };
 

@@ -1,4 +1,4 @@
-//===- FiniteSearch.cpp - States of finite data, one by one ---------------===//
+//===- FiniteSearch.cpp - Explicit search of programs with finite data ----===//
 
 #include "FiniteSearch.h"
 

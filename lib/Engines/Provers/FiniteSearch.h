@@ -1,4 +1,4 @@
-//===- FiniteSearch.h - States of finite data, one by one -------*- C++ -*-===//
+//===- FiniteSearch.h - Explicit search of programs with finite data ------===//
 
 #ifndef TENON_LIB_ENGINES_PROVERS_FINITESEARCH_H
 #define TENON_LIB_ENGINES_PROVERS_FINITESEARCH_H
@@ -14,9 +14,10 @@ namespace tenon {
 
 struct Task;
 
-/// Runs the search of processes on the compiled steps of a system. It opens with all steps, so that a small system has
-/// its own counts and its canonical run. A larger one is then searched with the passes, the compact store and threads.
-/// The passes that take long, which are copies of loops and proofs of symmetry, take turns with a search without them.
+/// Runs the explicit search on the compiled steps of a system. The *opening* phase uses no reductions, so that a small
+/// system gets its exact counts and its canonical run. A larger one is then searched with the reduction passes, the
+/// compact store and threads. The slow passes (loop unrolling and symmetry proofs) alternate with a search without
+/// them.
 class FiniteSearch {
 public:
   enum class Status { Running, Violated, Exhausted, GivenUp };
@@ -25,59 +26,62 @@ public:
     bool wantError = true, wantDeadlock = false;
     unsigned jobs = 1;
     StepPasses passes = StepPasses::all();
-    bool opens = true;             ///< Otherwise it begins with the passes.
-    SharedStepsSearch shared = {}; ///< If it is set, it does the search after the opening.
-    bool makesCopies = true;       ///< The passes may write loops out. A shared search always does.
-    bool hasHadGlance = false;     ///< An earlier search has shown that the system is not tiny.
-    bool notesBound = false;       ///< meetsBound() is wanted.
-    bool isAsked = false;          ///< The user asks this. A side question mostly ends in its first states.
+    bool opens = true; ///< If false, the opening phase is skipped.
+    SharedStepsSearch shared = {}; ///< If set, runs the search after the opening.
+    bool makesCopies = true; ///< True if the passes may unroll loops, as a shared search always does.
+    bool hasHadGlance = false; ///< True if an earlier search has shown that the system is not tiny.
+    bool notesBound = false; ///< True if the caller needs meetsBound().
+    bool isAsked = false; ///< True for the user's own question. An auxiliary one usually ends within a few states.
     std::function<void(double)> onSymmetry = {}; ///< As in Task.
   };
 
   FiniteSearch(const ProgramSystem &system, Options options, const Budget &limits);
 
-  /// Takes a portion of steps. Gives up where a state has millions of them, a number does not fit, or the states would
+  /// Runs one slice of the search. Gives up if a state has millions of steps, a number overflows, or the states would
   /// take the memory that other engines need.
   Status advance();
-  /// Searches to the end, or to about `maxStates` if that is not 0. What it tells the budget does not depend on the
-  /// jobs.
+  /// Searches to the end, or to about `maxStates` if that is not 0. The work charged to the budget does not depend on
+  /// the number of jobs.
   Status finish(uint64_t maxStates);
-  /// After GivenUp: whether it has left out steps. Otherwise it has reached a limit.
+  /// After GivenUp, returns true if steps were left out, and false if a limit was reached.
   bool isIncomplete() const { return (plain || large) && present().seen.isIncomplete; }
 
-  /// Writing an invariant of more states takes many times as long as the search, and nobody reads it.
+  /// Returns true if there are few enough states to write an invariant. For more, that would take far longer than the
+  /// search.
   bool isDescribable() const;
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
   bool isReduced() const { return large && large->steps.reduces(); }
   llvm::ArrayRef<Asymmetry> asymmetries() const { return failedProofs; }
-  /// Whether the bound leaves out a step, if the search has seen one, or is exhausted and has looked for them.
+  /// Returns whether the `bound` cuts off a step. This is known once the search has seen one, or is exhausted and has
+  /// looked for them.
   std::optional<bool> meetsBound() const;
-  /// The names of some of the variables that the monitor reads and a step has changed.
+  /// Returns the names of some variables that the monitor reads and that a step has changed.
   std::vector<std::string> changedForMonitor() const;
   bool reachesError() const { return (plain || large) && present().seen.hasSeenError; }
-  /// Exhausted: whether it has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
+  /// After Exhausted, returns true if the search has also shown that the system without its monitor reaches neither
+  /// ERROR nor a deadlock.
   bool isFaultless() const;
 
-  /// Violated: the run. If the task needs a short one, it is canonical (ProgramAnswer::run) unless only the passes
-  /// bring it within reach. Nullopt if the budget ends.
+  /// After Violated, returns the counterexample, or nullopt if the budget runs out. If the task needs a short run, it
+  /// is canonical (ProgramAnswer::run) unless only the passes make it reachable in time.
   std::optional<ProgramRun> run(const Task &task);
 
 private:
   struct Stage {
     Stage(const ProgramSystem &system, StepPlan given, const SafetyOptions &options, const Budget &limits, Work &done);
-    /// Goes on for about so many transitions.
+    /// Continues the search for about this many transitions.
     void advance(uint64_t transitions);
-    /// Portions grow, because each starts the threads again.
+    /// Returns the size of the next slice. Slices grow, because each restarts the threads.
     uint64_t portion(uint64_t least = 20'000) const;
     Status status() const;
-    /// These leave out the state before the initial ones.
+    /// Returns the statistics, without the artificial state before the initial ones.
     SearchStatistics statistics() const;
 
     const ProgramSystem &searched;
     SafetyOptions how;
     StepPlan plan;
-    Budget budget; ///< It ends as soon as the steps are incomplete.
+    Budget budget; ///< Runs out as soon as the steps are incomplete.
     CompiledSteps steps;
     StateSearch search;
     StepsSearch seen;
@@ -100,20 +104,21 @@ private:
 
   const ProgramSystem &system;
   Options options;
-  /// The system with the steps that its bound cuts, if these are to be noted. It is searched until one is seen.
+  /// The system including the steps that its `bound` cuts off, if these are to be detected. It is searched until one is
+  /// seen.
   std::optional<ProgramSystem> withCuts;
-  uint64_t opening; ///< The opening ends after so many states.
+  uint64_t opening; ///< The number of states after which the opening ends.
   ListRoom room;
   bool isShortening = false, hasSeenCut = false;
-  Work searchWork = 0; ///< Of all stages, without compiling.
+  Work searchWork = 0; ///< The work of all stages, without compilation.
   std::vector<Asymmetry> failedProofs;
   Budget budget;
   std::optional<Stage> plain, large;
   SearchStatistics counts;
 };
 
-/// What the values are at each place, by listing all states of a system that a FiniteSearch has exhausted without
-/// reducing. Nullopt if the budget ends.
+/// Returns the reachable values at each control state, by enumerating a system that a FiniteSearch has exhausted
+/// without reductions. Returns nullopt if the budget runs out.
 std::optional<ProgramInvariant> invariantOfStates(const ProgramSystem &system, const Budget &budget);
 
 } // namespace tenon

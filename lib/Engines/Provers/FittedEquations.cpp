@@ -1,7 +1,7 @@
-//===- FittedEquations.cpp - Polynomials through points -------------------===//
+//===- FittedEquations.cpp - Fits polynomial equations to sampled states --===//
 //
-// Each product has a column with its values in the states. Gaussian elimination takes the products by ascending degree,
-// and a column that depends on the earlier ones gives an equation.
+// Each monomial has a matrix column with its values in the states. Gaussian elimination takes the monomials by
+// ascending degree, and a column that depends on the earlier ones gives an equation.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- FittedEquations.h - Polynomials through points ---------------------===//
+//===- FittedEquations.h - Fits polynomial equations to sampled states ----===//
 
 #ifndef TENON_LIB_ENGINES_PROVERS_FITTEDEQUATIONS_H
 #define TENON_LIB_ENGINES_PROVERS_FITTEDEQUATIONS_H
@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Equations between products of these integers that seem to hold in all the states, with small coefficients and low
-/// degrees. None is a multiple of an earlier one. They are computed modulo a prime, so they are only guesses.
+/// Returns equations between products of the `factors` that seem to hold in all the states, with small coefficients and
+/// low degrees. None is a multiple of an earlier one. They are computed modulo a prime, so they are only guesses.
 std::vector<Term> fitEquations(const StepGraph &graph, llvm::ArrayRef<Term> factors,
                                llvm::ArrayRef<SampledState> states);
 

@@ -1,7 +1,7 @@
-//===- GuessCheck.cpp - The guesses that all steps keep -------------------===//
+//===- GuessCheck.cpp - Finds the inductive subset of the guesses ---------===//
 //
-// The solver sees no quantifiers. A lemma about all positions is shown for one that is arbitrary, and is assumed for
-// that one and for those at which the step reads an array.
+// The solver sees no quantifiers. A lemma about all array positions is proved for an arbitrary one, and is assumed for
+// that position and for those at which the step reads an array.
 //
 //===----------------------------------------------------------------------===//
 

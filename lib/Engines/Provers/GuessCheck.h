@@ -1,4 +1,4 @@
-//===- GuessCheck.h - The guesses that all steps keep ---------------------===//
+//===- GuessCheck.h - Finds the inductive subset of the guesses -----------===//
 
 #ifndef TENON_LIB_ENGINES_PROVERS_GUESSCHECK_H
 #define TENON_LIB_ENGINES_PROVERS_GUESSCHECK_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Adds to the facts of a complete graph those of guessLemmas() that are invariants. The verdict is Holds if they
-/// exclude all violations.
+/// Adds the inductive guesses of guessLemmas() to the facts of a complete graph. The verdict is Holds if they exclude
+/// all violations.
 EngineAnswer checkGuesses(const StepGraph &graph, NodeLemmas facts, const Budget &budget);
 
 } // namespace tenon

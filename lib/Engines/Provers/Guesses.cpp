@@ -1,4 +1,4 @@
-//===- Guesses.cpp - Conditions that may be invariants --------------------===//
+//===- Guesses.cpp - Candidate invariants ---------------------------------===//
 
 #include "Guesses.h"
 

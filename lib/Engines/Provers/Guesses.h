@@ -1,4 +1,4 @@
-//===- Guesses.h - Conditions that may be invariants ----------------------===//
+//===- Guesses.h - Candidate invariants -----------------------------------===//
 
 #ifndef TENON_LIB_ENGINES_PROVERS_GUESSES_H
 #define TENON_LIB_ENGINES_PROVERS_GUESSES_H
@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Groups of guesses for each node of a complete graph. A group is harder for the solver than those before it, and may
-/// need them. All quantified guesses bind the one variable StepGraph::firstFree().
+/// Returns groups of candidate invariants for each node of a complete graph. A group is harder for the solver than the
+/// earlier ones, and may depend on them. All quantified candidates bind the variable StepGraph::firstFree().
 std::vector<NodeLemmas> guessLemmas(const StepGraph &graph, const Budget &budget);
 
 } // namespace tenon

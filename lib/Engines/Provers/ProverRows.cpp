@@ -1,4 +1,4 @@
-//===- ProverRows.cpp - The engines for data as rows of a table -----------===//
+//===- ProverRows.cpp - Registers the engines for data in an EngineTable --===//
 
 #include "ProverRows.h"
 

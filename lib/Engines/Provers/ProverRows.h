@@ -1,4 +1,4 @@
-//===- ProverRows.h - The engines for data as rows of a table -------------===//
+//===- ProverRows.h - Registers the engines for data in an EngineTable ----===//
 
 #ifndef TENON_LIB_ENGINES_PROVERS_PROVERROWS_H
 #define TENON_LIB_ENGINES_PROVERS_PROVERROWS_H
@@ -8,16 +8,16 @@
 
 namespace tenon {
 
-/// How the rows serve their caller, who wants either evidence for a report or the answer as it is.
+/// Adapts the engines to their caller, which wants either evidence for a report or the raw answer.
 struct ProverCaller {
   std::function<ProgramCheckOptions(const Task &)> optionsOf;
   std::function<Finding(const ProgramAnswer &, const Task &, const Budget &)> findingOf;
-  bool hasSearchOfStates = false; ///< Its table already has the engine that begins with finite data.
+  bool hasSearchOfStates = false; ///< True if the table already has the explicit search for finite data.
 };
 
 void addProverRows(EngineTable &table, const ProverCaller &caller);
 
-/// The obstacle of an engine for programs with finite data.
+/// Returns the obstacle to report when an engine needs programs with finite data.
 std::string whyNotFinite(const Task &task);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- SampledStates.cpp - Some states of each place ----------------------===//
+//===- SampledStates.cpp - Random samples of the states at each node ------===//
 
 #include "SampledStates.h"
 

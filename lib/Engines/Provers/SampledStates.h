@@ -1,4 +1,4 @@
-//===- SampledStates.h - Some states of each place ------------------------===//
+//===- SampledStates.h - Random samples of the states at each node --------===//
 
 #ifndef TENON_LIB_ENGINES_PROVERS_SAMPLEDSTATES_H
 #define TENON_LIB_ENGINES_PROVERS_SAMPLEDSTATES_H
@@ -7,10 +7,10 @@
 
 namespace tenon {
 
-/// A term without variables for each variable of the graph's view.
+/// A constant term for each variable of the StepGraph.
 using SampledState = std::vector<Term>;
 
-/// Different states for each node of a complete graph, from a fixed number of random steps with small inputs.
+/// Returns distinct states for each node of a complete graph, from a fixed number of random steps with small inputs.
 std::vector<std::vector<SampledState>> sampleStates(const StepGraph &graph, const Budget &budget);
 
 Term valueIn(const StepGraph &graph, const SampledState &state, Term term);

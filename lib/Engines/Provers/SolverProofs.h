@@ -12,32 +12,33 @@
 
 namespace tenon {
 
-/// While the engine that has begun confirms its proof, the others get no turns.
+/// Returns the budget for certifying a proof. An engine without rivals uses the lowering's, so that the other engines
+/// get no turns meanwhile.
 inline const Budget &budgetOfCertificate(const Task &task, const Budget &own) {
   return task.lowering && !task.hasRivals ? task.lowering->theBudget() : own;
 }
 
-/// Builds the graph of places of a task's programs, and runs engines on it, each by runApart().
+/// Builds the graph of control states of a task's programs, and runs engines on it, each by runApart().
 class SolverProofs {
 public:
-  /// Begins with the facts that the task was handed. The arguments must outlive it.
+  /// Starts from the facts that were handed over with the task. The arguments must outlive this object.
   SolverProofs(const Task &task, const ProgramCheckOptions &options, const Budget &budget);
 
-  /// Why the solver cannot take the system. No engine may then be called.
+  /// Returns the reason why the solver cannot accept the system, if any. No engine may be called in that case.
   const std::optional<ExpansionFailure> &obstacle() const { return failure; }
-  /// All engines but the search need the whole graph.
+  /// Returns true if the graph is complete, which all engines but searchSets() need.
   bool hasAllPlaces() const { return graph && graph->isComplete(); }
   size_t placeCount() const { return graph->size(); }
 
   ProgramAnswer searchSets();
-  /// Without a proof, it leaves its facts to the next two.
+  /// Runs the interval analysis. If that gives no proof, askSpacer() and searchBackwards() use its facts.
   ProgramAnswer analyzeIntervals();
-  /// These may learn that a violation exists, but leave its run to the searches, which find the canonical one.
+  /// These two may detect a violation, but leave the counterexample to the searches, which find the canonical one.
   ProgramAnswer askSpacer(bool quantifiers);
   ProgramAnswer searchBackwards();
-  /// This one builds on those facts, too. See GuessedProof.h.
+  /// Runs the method of GuessedProof.h, which also uses the facts of the interval analysis.
   ProgramAnswer guessAndCheck();
-  /// The facts, for Task::handover of an engine with another context of terms.
+  /// Exports the facts for Task::handover, to an engine with another term context.
   std::any handover() const;
 
 private:
@@ -54,7 +55,8 @@ private:
   const ProgramCheckOptions &options;
   const Budget &budget;
   std::optional<ExpansionFailure> failure;
-  std::optional<ProgramSystem> copies; ///< The graph is that of these, if the solver cannot take the system as it is.
+  /// The expanded system that the graph is built from, if the solver cannot accept the original.
+  std::optional<ProgramSystem> copies;
   std::optional<StepGraph> graph;
   SmtContext smt;
   NodeFacts facts;

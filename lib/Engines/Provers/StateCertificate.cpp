@@ -1,4 +1,4 @@
-//===- StateCertificate.cpp - All states, visited again -------------------===//
+//===- StateCertificate.cpp - Certifies a search by revisiting all states -===//
 
 #include "tenon/Engines/Provers/ProgramCertificate.h"
 

@@ -1,7 +1,7 @@
 //===- ActionClauses.h - Clauses about actions, as variables --------------===//
 //
-// The state of the automaton of a clause becomes a variable of the part. It has one more value, which says that the
-// clause is broken. The programs here have not been joined yet, so they have their own labels.
+// The state of a clause's automaton becomes a variable of the part, with one extra value that means "violated". The
+// programs here have not been composed yet, so they have their own labels.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,22 +16,22 @@ struct ActionClause {
   bool isAssumed, isHalfOfProtocol;
   const Goal *contract;
   Component automaton;
-  VariableId variable = 0; ///< Among those of its leaf.
+  VariableId variable = 0; ///< The variable for the automaton's state, numbered within its leaf.
 
   int64_t broken() const { return automaton.lts->stateCount(); }
 };
 
-/// The clauses about the actions of one leaf.
+/// The clauses about the actions of one leaf (a process or component).
 class ActionClauses {
 public:
-  /// Gives the leaf and its program the variables. Both have to outlive this.
+  /// Adds the clauses' variables to the leaf and its program, which must outlive this object.
   ActionClauses(SystemLeaf &leaf, Program &program, llvm::ArrayRef<const Goal *> contracts, TermContext &terms,
                 Context &context);
 
   llvm::ArrayRef<ActionClause> all() const { return clauses; }
-  /// Lets the program keep the variables up to date. It loses the steps that break only assumptions.
+  /// Instruments the program to update the variables. Removes the steps that violate only assumptions.
   void watchProgram();
-  /// Adds a last location, at which the program can do all actions with all values that keep the guarantees.
+  /// Appends a location at which the program can perform all actions with all values that satisfy the guarantees.
   void addStandIn();
 
 private:
@@ -43,7 +43,7 @@ private:
   Term stateAfter(const ActionClause &clause, const ProgramAction &action);
   Breaks addStores(ProgramAction &action);
   std::vector<DataType> typesSentBy(const ProgramAction &action) const;
-  /// A flat type with the values that a proof follows in place of `int`.
+  /// Returns a flat type with `int` replaced by the range that the proof tracks.
   DataType withRange(DataType type) const;
   std::vector<Term> chooseValues(llvm::ArrayRef<DataType> types, ProgramAction &action);
   ProgramAction anyActionLike(const ProgramAction &action);

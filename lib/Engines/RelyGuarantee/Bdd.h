@@ -1,7 +1,8 @@
 //===- Bdd.h - Binary decision diagrams -----------------------------------===//
 //
 // Reduced ordered diagrams (Bryant, "Graph-based algorithms for Boolean function manipulation", 1986). A clause relates
-// any two states, so the diagrams of Saturation, which learn their steps one value at a time, cannot hold it.
+// any two states, so the diagrams of Saturation, which learn their transitions one value at a time, cannot represent
+// it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,15 +19,15 @@
 
 namespace tenon::rely {
 
-/// The position of a bit in the order. Levels need not be dense, so a new bit can go between any two. The lowest digit
-/// of a level is its Row.
+/// The position of a bit in the variable order. Levels need not be dense, so a new bit can go between any two. The
+/// lowest bit of a level is its Row, which says whether it is the value before or after a step.
 using Level = uint64_t;
 enum Row : uint8_t { Before, After };
 
 class BddTable;
 
-/// A Boolean function. Two are equal if they are the same function. The constants belong to no table. Any other
-/// function keeps its nodes alive, and must not outlive its table.
+/// A Boolean function. Equal functions compare equal. The constants belong to no table. Any other function keeps its
+/// nodes alive, and must not outlive its table.
 class Bdd {
 public:
   Bdd() = default;
@@ -44,19 +45,19 @@ public:
   bool isTrue() const { return node == 1; }
   bool meets(const Bdd &other) const;
 
-  /// `then` where this holds, and `otherwise` elsewhere.
+  /// If-then-else: returns `then` where this function holds, and `otherwise` elsewhere.
   Bdd choose(const Bdd &then, const Bdd &otherwise) const;
   Bdd implies(const Bdd &other) const { return choose(other, of(true)); }
   Bdd iff(const Bdd &other) const { return choose(other, ~other); }
   Bdd without(const Bdd &other) const { return other.choose(of(false), *this); }
-  /// Quantifies the bits of the conjunction `bits` existentially, in the conjunction of this and `other`.
+  /// Returns the conjunction of this and `other`, with the bits of the cube `bits` existentially quantified.
   Bdd forget(const Bdd &bits, const Bdd &other = of(true)) const;
-  /// A function that is mostly smaller, and equal to this one where `care` holds. It is the operator "restrict" of
-  /// Coudert and Madre ("A unified framework for the formal verification of sequential circuits", 1990).
+  /// Returns a function that equals this one where `care` holds, and is usually smaller. This is the operator
+  /// "restrict" of Coudert and Madre ("A unified framework for the formal verification of sequential circuits", 1990).
   Bdd simplifiedWithin(const Bdd &care) const;
-  /// The same function of the bits in another row. It may have only one row of each bit.
+  /// Returns this function with all its bits moved to `row`. It must not depend on both rows of a bit.
   Bdd in(Row row) const;
-  /// How many values of so many bits, among which are all of its own, make it true.
+  /// Returns the number of satisfying assignments over `bits` bits, which must include all that it depends on.
   llvm::APInt count(unsigned bits) const;
 
   Bdd operator~() const { return choose(of(false), of(true)); }
@@ -76,11 +77,12 @@ private:
   uint32_t node = 0;
 };
 
-/// The conjunction. It is made from the last level up, which takes linear time if the parts do not overlap.
+/// Returns the conjunction of the parts. It is built from the last level up, which takes linear time if the parts do
+/// not overlap.
 Bdd allOf(std::vector<Bdd> parts);
 
-/// Owns the nodes, and frees those that no Bdd leads to between two operations. Once the budget has ended, all
-/// operations return at once, and their results mean nothing.
+/// Owns the BDD nodes, and frees unreferenced ones between operations. Once the budget has run out, all operations
+/// return at once with meaningless results.
 class BddTable {
 public:
   explicit BddTable(const Budget &budget);
@@ -91,7 +93,7 @@ public:
   Budget::Limit limit() const { return reached; }
   bool isSpent() const { return reached != Budget::Limit::None; }
   void stop(Budget::Limit why) { reached = isSpent() ? reached : why; }
-  /// Counts work for the budget, and says whether to go on.
+  /// Charges work to the budget, and returns false if it has run out.
   bool spend(Work work);
   Work spent() const { return reported + unreported; }
 
@@ -116,12 +118,12 @@ private:
   };
 
   Id make(Level level, Id low, Id high);
-  /// The slot that has the node, or else the free one for it.
+  /// Returns the slot of the unique table that holds the node, or else the free slot for it.
   uint32_t &slotOf(const Node &node, uint32_t hash);
   void fillSlots(size_t count);
   void grow();
   size_t nodesInUse() const { return nodes.size() - freed.size(); }
-  /// The handle of an operation's result. No other Id is in use then, so this may collect garbage.
+  /// Wraps an operation's result in a handle. No other Id is in use then, so this may collect garbage.
   Bdd finish(Id result);
   void collectGarbage();
   Result &resultOf(const Call &call);
@@ -138,12 +140,13 @@ private:
   Budget::Limit reached = Budget::Limit::None;
   Work reported = 0, unreported = 0;
   std::vector<Node> nodes;
-  std::vector<uint32_t> handles; ///< How many objects of the class Bdd name each node.
-  std::vector<Id> freed;         ///< Both branches of these nodes are 0.
-  size_t nextCollection;         ///< It takes place once so many nodes are in use.
-  /// Each has an Id, and above it some bits of the node's hash, so that a search need not load the other nodes.
+  std::vector<uint32_t> handles; ///< The number of Bdd objects that refer to each node.
+  std::vector<Id> freed; ///< The free nodes. Both their branches are 0.
+  size_t nextCollection; ///< The number of nodes in use that triggers the next collection.
+  /// The unique table. Each slot has an Id and, above it, some bits of the node's hash, so that a lookup need not load
+  /// other nodes.
   std::vector<uint32_t> slots;
-  std::vector<Result> results; ///< A later call takes the place of an earlier one.
+  std::vector<Result> results; ///< The operation cache. A later call overwrites an earlier one.
 };
 
 } // namespace tenon::rely

@@ -8,16 +8,16 @@
 
 namespace tenon::rely {
 
-/// The position of a clause among the conditions of its contract, which is the number of its atom.
+/// Returns the index of a clause among the conditions of its contract, which is also the index of its atom.
 inline uint32_t atomOf(const LoweredClause &clause) {
   return static_cast<uint32_t>(clause.written - clause.contract->contract->conditions.data());
 }
 
-/// The clauses of up to three literals that are true of all steps that the copies of a definition take in the views, or
-/// else of all that they see others take. None has a literal that it could do without.
+/// Returns the minimal clauses of up to three literals that hold for all steps in the views: with `isGuarantee` the
+/// steps of the definition's instances, otherwise those that they see others take.
 ///
-/// The contract of the definition in `plan` has the atoms as its clauses. The time is cubic in their number, and is
-/// spent from the context.
+/// The definition's contract in `plan` must have the atoms as its clauses. The time is cubic in their number, and is
+/// charged to the context.
 std::vector<DraftClause> candidateClauses(llvm::StringRef definition, bool isGuarantee, const PremisePlan &plan,
                                           const ViewedSystem &system, Context &context);
 

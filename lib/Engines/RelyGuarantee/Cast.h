@@ -11,8 +11,8 @@
 
 namespace tenon::rely {
 
-/// A bound only takes steps away, so what the premises prove without it also holds with it. A run of a premise is a
-/// violation of a goal only after a search of the whole system, which has the bound.
+/// The features that premises support. A `bound` only removes steps, so a proof without it also holds with it. A
+/// premise's run counts as a violation of a goal only after a search of the whole system, which has the bound.
 constexpr FeatureSet FeaturesOfPremises =
     FeaturesOfParts | FeatureSet{Feature::Bound, Feature::Initially, Feature::Invariant, Feature::Old};
 
@@ -20,14 +20,14 @@ constexpr FeatureSet FeaturesOfPremises =
 constexpr llvm::StringLiteral EnvironmentName = "environment";
 
 enum class VariableRole {
-  Shared,   ///< It is declared so, or it belongs to a peer and a clause reads it.
-  Own,      ///< Only the programs of this premise use it.
-  Argument, ///< It is like Own, but the parent of the thread gives it its first value.
-  Fixed,    ///< It keeps its initial value, and the steps that would change it are left out.
-  Absent,   ///< It belongs to a part that its contract has replaced, or to a peer.
+  Shared, ///< Declared as shared, or owned by a peer and read by a clause.
+  Own, ///< Used only by the programs of this premise.
+  Argument, ///< Like Own, but initialized by the thread's parent.
+  Fixed, ///< Keeps its initial value; the steps that would change it are left out.
+  Absent, ///< Belongs to a part that was replaced by its contract, or to a peer.
 };
 
-/// The copies that a step starts and joins. A thread counts as running from the one to the other.
+/// The copies (Subject.h) that a step starts and joins. A thread counts as running from its start to its join.
 struct ThreadChanges {
   std::vector<uint32_t> started, joined;
 };
@@ -36,38 +36,39 @@ struct ThreadChanges {
 struct LoweredClause {
   const Goal *contract;
   const ContractModel::Condition *written;
-  Term term;        ///< It is written out, and holds only for lists that fit their cells.
-  Term withBinders; ///< It holds for lists of any length.
+  Term term; ///< The condition with its binders expanded, valid only for lists that fit their cells.
+  Term withBinders; ///< The unexpanded condition, valid for lists of any length.
 };
 
-/// The subject as programs. The leaves of each copy only do its actions, in any way that its guarantees allow. The last
-/// program has no steps, and stands for the environment in runs.
+/// The subject of a premise, lowered to programs. The leaves of each copy (Subject.h) only perform its actions, in any
+/// way that its guarantees allow. The last program has no steps, and stands for the environment in runs.
 struct Cast {
   ProgramSystem programs;
   std::vector<LoweredClause> clauses;
   std::vector<VariableRole> roles;
-  std::vector<VariableId> locals;         ///< The own variables that no clause or goal can name.
-  std::vector<VariableId> parameters;     ///< A spawned subject sets these in its start, which no guarantee describes.
+  std::vector<VariableId> locals; ///< The Own variables that no clause or goal can name.
+  /// The variables that a spawned subject sets at its start, which no guarantee describes.
+  std::vector<VariableId> parameters;
   std::vector<VariableId> ofPeers;        ///< The variables of peers that the clauses read.
-  std::vector<VariableId> firstVariables; ///< By leaf.
+  std::vector<VariableId> firstVariables; ///< The first variable of each leaf.
   std::vector<ContractCopy> copies;
   std::vector<std::optional<uint32_t>> copyOfLeaf;
-  std::vector<std::vector<ActionClause>> actionClauses;                 ///< By leaf.
-  std::map<std::pair<uint32_t, uint32_t>, ThreadChanges> threadChanges; ///< By program and transition.
-  /// The monitor of a goal about variables. That of a goal about actions stays with the programs.
+  std::vector<std::vector<ActionClause>> actionClauses; ///< Indexed by leaf.
+  std::map<std::pair<uint32_t, uint32_t>, ThreadChanges> threadChanges; ///< Keyed by program and transition.
+  /// The monitor of a goal about variables. The monitor of a goal about actions is part of `programs`.
   std::optional<Monitor> invariant;
-  bool isClosed = false;   ///< It is the system of a goal, so nobody answers for what the environment sends.
-  bool missesJoin = false; ///< Some step waits for a copy only on some of its paths, and here on none.
-  bool passesInts = false; ///< Some message, call or label of a step has a number without a range.
+  bool isClosed = false; ///< True for the system of a goal, where no contract constrains what the environment sends.
+  bool missesJoin = false; ///< True if a step joins a copy on only some of its paths; the join is then ignored.
+  bool passesInts = false; ///< True if some message, call or step label has a number without a range.
 };
 
-/// The terms of the clauses and of the invariant.
+/// Returns the terms of the clauses and of the invariant.
 std::vector<Term> termsOfConditions(const Cast &cast);
-/// The variables that these read, in any row.
+/// Returns the variables that the clauses and the invariant read, in any row.
 std::set<VariableId> variablesInConditions(const Cast &cast);
 
-/// Lowers a subject, whose system gets the variables that the clauses need. The result is of no use if the context has
-/// stopped. A part of another premise gets the variables of that one.
+/// Lowers a subject, and adds the variables that the clauses need to its system. The result is meaningless if the
+/// context has stopped. For a part of another premise, `around` has the variables of that premise.
 Cast castOf(Subject &subject, llvm::ArrayRef<ProgramVariable> around, Context &context);
 
 } // namespace tenon::rely

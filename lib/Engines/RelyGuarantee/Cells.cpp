@@ -1,4 +1,4 @@
-//===- Cells.cpp - The bits of the scalars of a state ---------------------===//
+//===- Cells.cpp - Encodes the scalars of a state in BDD variables --------===//
 
 #include "Cells.h"
 

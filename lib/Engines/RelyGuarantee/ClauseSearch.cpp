@@ -1,4 +1,4 @@
-//===- ClauseSearch.cpp - The few clauses that carry a proof --------------===//
+//===- ClauseSearch.cpp - Selects the few clauses that a proof needs ------===//
 
 #include "ClauseSearch.h"
 

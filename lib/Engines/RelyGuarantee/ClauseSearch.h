@@ -1,9 +1,9 @@
-//===- ClauseSearch.h - The few clauses that carry a proof ----------------===//
+//===- ClauseSearch.h - Selects the few clauses that a proof needs --------===//
 //
-// To leave a clause out can mend a proof as well as break it, since the clause has to be proved itself. But a proof
-// only gains from clauses that it may trust. So the candidates are sorted by their length, and bisection finds the
-// shortest front part whose trust proves the goal and the clauses chosen so far. Its last clause is chosen, too, until
-// no trust is needed. A chosen clause that all candidates together cannot prove is dropped for good, as in Houdini
+// Leaving a clause out can fix a proof as well as break it, since the clause must itself be proved. But assuming a
+// clause without proof only helps. So the candidates are sorted by length, and binary search finds the shortest prefix
+// that, when assumed, proves the goal and the clauses chosen so far. Its last clause is then chosen too, until nothing
+// needs to be assumed. A chosen clause that all candidates together cannot prove is dropped for good, as in Houdini
 // (Flanagan and Leino, 2001).
 //
 //===----------------------------------------------------------------------===//
@@ -23,11 +23,11 @@ struct DraftedContract {
   std::vector<DraftClause> assumptions = {}, guarantees = {};
 };
 
-/// Gives the contracts clauses with which the questions are proved. In the model of `lowering`, each definition has a
-/// contract with its atoms as guarantees. With `tracks`, the proof follows the threads' own variables.
+/// Fills the contracts with clauses that prove the questions. In the model of `lowering`, each definition must have a
+/// contract with its atoms as guarantees. With `tracks`, the proof tracks the threads' own variables.
 ///
-/// It returns false if the candidates are not enough, or if the budget ends. It fails with a clause if contracts do not
-/// apply.
+/// Returns false if the candidates do not suffice, or the budget runs out. Fails with a user-visible reason if
+/// contracts do not apply.
 llvm::Expected<bool> findClauses(llvm::MutableArrayRef<DraftedContract> contracts, llvm::ArrayRef<Question> questions,
                                  bool tracks, const ViewedSystem &system, Lowering &lowering, const Budget &budget);
 

@@ -11,23 +11,23 @@ struct Literal {
   enum class Time : uint8_t {
     Old, ///< The atom is read before the step.
     Now,
-    Step, ///< The atom has `old` itself.
+    Step, ///< The atom itself contains `old`.
   };
   uint32_t atom = 0;
   Time time = Time::Now;
   bool isPositive = true;
 };
 
-/// A disjunction.
+/// A disjunction of literals.
 using DraftClause = llvm::SmallVector<Literal, 3>;
 
-/// Such a clause has no `old`.
+/// Returns true if the clause has no `old`.
 inline bool isAboutStates(const DraftClause &clause) {
   return llvm::all_of(clause, [](Literal literal) { return literal.time == Literal::Time::Now; });
 }
 
-/// The list behind `assumes` or `guarantees`. Clauses are written as implications, and those with the same premise as
-/// one.
+/// Prints the list that follows `assumes` or `guarantees`. Clauses are printed as implications, and those with the same
+/// antecedent are merged.
 std::string textOfClauses(llvm::ArrayRef<DraftClause> clauses, llvm::ArrayRef<Atom> atoms);
 
 } // namespace tenon::rely

@@ -1,8 +1,8 @@
-//===- ClosedChannels.cpp - Messages that a contract by itself does not see -===//
+//===- ClosedChannels.cpp - Channels private to a definition --------------===//
 //
-// The users of a channel are those who agree on the name of its input. It has up to two more labels, which any of them
-// may rename: the output and the clearing of its buffer. A system has to leave each label to the users and the buffer
-// that it has in the definition by itself.
+// The users of a channel are the parts that agree on the name of its input. A channel has up to two more labels, which
+// any user may rename: the output and the clearing of its buffer. A system must leave each label to the users and the
+// buffer that it has in the isolated definition.
 //
 //===----------------------------------------------------------------------===//
 

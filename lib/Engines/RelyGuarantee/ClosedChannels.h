@@ -1,4 +1,4 @@
-//===- ClosedChannels.h - Messages that a contract by itself does not see -===//
+//===- ClosedChannels.h - Channels private to a definition ----------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_CLOSEDCHANNELS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_CLOSEDCHANNELS_H
@@ -7,12 +7,13 @@
 
 namespace tenon::rely {
 
-/// The copies of a definition that have been checked with their own buffers and threads.
+/// Which instances of a definition were checked with their own buffers and threads.
 enum class ClosedCopies { Groups, All };
 
-/// A definition by itself has no environment on a channel or operation of which its threads have both ends. So its
-/// contract says nothing about a system that gives one a further user. This says so of the first such system, as a
-/// clause that can follow "because". It is empty if there is none. It fails if a process cannot be lowered.
+/// Explains why a contract does not cover a system, as a phrase that can follow "because", or returns an empty string.
+/// An isolated definition has no environment on a channel or operation if its threads have both ends, so its contract
+/// says nothing about a system that adds a further user. The first such system is described. Fails if a process cannot
+/// be lowered.
 Lowered<std::string> whyClosedToOthers(llvm::StringRef definition, ClosedCopies copies, Lowering &lowering);
 
 } // namespace tenon::rely

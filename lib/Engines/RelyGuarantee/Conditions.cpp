@@ -1,4 +1,4 @@
-//===- Conditions.cpp - Clauses and goals as diagrams ---------------------===//
+//===- Conditions.cpp - Clauses and goals as BDDs -------------------------===//
 
 #include "Conditions.h"
 

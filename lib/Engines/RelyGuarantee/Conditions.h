@@ -1,4 +1,4 @@
-//===- Conditions.h - Clauses and goals as diagrams -----------------------===//
+//===- Conditions.h - Clauses and goals as BDDs ---------------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_CONDITIONS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_CONDITIONS_H
@@ -7,20 +7,20 @@
 
 namespace tenon::rely {
 
-/// A clause or an invariant, over the cells of one scene.
+/// A clause or an invariant, as BDDs over the cells of one premise.
 struct Condition {
   std::string name;
-  const Goal *contract = nullptr; ///< It is null for the goal.
-  llvm::SMRange range = {};       ///< It is not valid for a clause about actions.
-  Term term = nullptr;            ///< Only a written condition of a contract has one. It keeps its binders.
+  const Goal *contract = nullptr; ///< The clause's contract, or null for the goal.
+  llvm::SMRange range = {}; ///< Invalid for a clause about actions.
+  Term term = nullptr; ///< The term with its binders. Set only for a condition written in a contract.
   std::vector<VariableId> reads = {};
-  Bdd states = Bdd::of(true); ///< A clause without `old` has to hold at the start, and a goal everywhere.
-  Bdd steps = Bdd::of(true);  ///< A step has to keep a clause without `old` true, if it was.
-  bool isLasting = false;     ///< It is always true before a step, so `steps` only says that it is true afterwards.
-  bool isTrusted = false;     ///< The proof relies on it, and does not check it. Only the search for drafts has these.
+  Bdd states = Bdd::of(true); ///< Must hold initially for a clause without `old`, and always for a goal.
+  Bdd steps = Bdd::of(true); ///< The allowed steps. A step must preserve a clause without `old`.
+  bool isLasting = false; ///< True if it always holds before a step, so `steps` only says that it holds afterwards.
+  bool isTrusted = false; ///< True if the proof assumes it without checking. Only contract inference sets this.
 };
 
-/// Conditions that take the place of the written ones.
+/// Conditions that replace the written ones.
 struct TriedConditions {
   std::vector<Condition> assumptions, guarantees;
 };
@@ -29,9 +29,9 @@ struct Conditions {
   Conditions(const Scene &scene, Context &context, const TriedConditions *tried = nullptr);
 
   std::vector<Condition> assumptions, guarantees, goals;
-  /// What the copies with these numbers assume about actions.
+  /// The assumptions of copies about actions, each with the index of its copy.
   std::vector<std::pair<uint32_t, Condition>> awaited;
-  bool readOwnVariables = false; ///< A condition in a clause does.
+  bool readOwnVariables = false; ///< True if a clause's condition reads a variable of the subject's own.
 };
 
 Bdd statesOfAll(llvm::ArrayRef<Condition> conditions);

@@ -1,4 +1,4 @@
-//===- Context.h - What the premises of one proof share -------------------===//
+//===- Context.h - The state shared by the premises of one proof ----------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_CONTEXT_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_CONTEXT_H
@@ -9,33 +9,34 @@
 
 namespace tenon::rely {
 
-/// Whoever cannot go on says so here. The table then stops, and so all work ends soon, with results that mean nothing.
+/// The shared state of a proof. Code that cannot continue records why here. The BDD table then stops, so all work ends
+/// soon, with meaningless results.
 struct Context {
-  /// The fewest digits that an `int` gets, those that it gets once it has outgrown them, and the most for a constant.
+  /// The bits of an `int`: at first, after it has overflowed those, and at most for a constant.
   static constexpr unsigned FewDigits = 7, ManyDigits = 14, MostDigits = 65;
 
   Context(Lowering &lowering, const Budget &budget, unsigned digitsOfInt = ManyDigits, unsigned room = 0)
       : lowering(lowering), table(budget), cells(table, digitsOfInt, room) {}
 
-  /// Asks for so many digits that an `int` can go well beyond this number. Its own bounds stand in some steps, and do
-  /// not count.
+  /// Requests enough bits for an `int` to go well beyond this number. The current bounds of `int` occur in some steps,
+  /// and are ignored.
   void noteSize(const llvm::DynamicAPInt &number) {
     if (llvm::DynamicAPInt size = powerOfTwo(cells.digitsOfInt); number != -size && number != size - 1)
       wantedDigits = std::max<unsigned>(wantedDigits, Word(number).width() + 1);
   }
 
-  /// Whether the proof has to begin again with more digits.
+  /// Returns true if the proof must restart with more bits.
   bool needsMoreDigits() const {
     return cells.hasInts && wantedDigits > cells.digitsOfInt && cells.digitsOfInt < MostDigits;
   }
 
   bool mustBeginAgain() const { return needsMoreDigits() || (needsMoreRoom && cells.room != 0); }
 
-  /// Says that these cells stand for all values of their variables, which they cannot if they are shortened.
+  /// Records that these cells must represent all values of their variables, which needs more room if any is shortened.
   void noteAnyValueOf(llvm::ArrayRef<const Cell *> given) { needsMoreRoom |= isAnyShortened(given); }
 
   bool hasStopped() const { return table.isSpent(); }
-  /// The method does not apply, for a reason that can follow "because".
+  /// Records that the method does not apply, with a reason that can follow "because".
   void decline(const llvm::Twine &clause) {
     if (!hasStopped())
       obstacle = clause.str();
@@ -52,13 +53,14 @@ struct Context {
   BddTable table;
   Cells cells;
   unsigned wantedDigits = 0;
-  /// Some state has been left out because a list is too long for its cells. Only a violation means anything then.
+  /// True if a state was left out because a list is too long for its cells. Only a violation is then meaningful.
   bool needsMoreRoom = false;
-  /// The starts of a thread, or one of its copies, may lack values of an `int` that lie beyond its cells.
+  /// True if the initial states of a thread or one of its copies may lack `int` values that do not fit the cells.
   bool cutsInts = false;
-  /// A host may start a copy while an assumption is false, so the contract says nothing about that copy.
+  /// True if a host (Hosts.h) may start a copy while an assumption is false, so the contract says nothing about that
+  /// copy.
   bool hasFalseStart = false;
-  bool picksValues = false; ///< The goal or a process in some premise tells the values behind a name apart.
+  bool picksValues = false; ///< True if the goal or a process in some premise distinguishes the values of an action.
   std::string obstacle;
   std::optional<LoweringFailure> failure;
 };

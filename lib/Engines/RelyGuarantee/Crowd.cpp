@@ -1,4 +1,4 @@
-//===- Crowd.cpp - The steps of several copies ----------------------------===//
+//===- Crowd.cpp - The combined steps of several copies -------------------===//
 
 #include "Crowd.h"
 

@@ -1,4 +1,4 @@
-//===- Crowd.h - The steps of several copies ------------------------------===//
+//===- Crowd.h - The combined steps of several copies ---------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_CROWD_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_CROWD_H
@@ -9,23 +9,23 @@
 
 namespace tenon::rely {
 
-/// What some copies may do together, over the cells of the premise around them.
+/// The steps that some copies (Subject.h) may take, over the cells of the enclosing premise.
 struct Crowd {
-  /// Their steps are those of this relation that lead to states with all `invariants`. With these in it, the relation
-  /// could not stay as local as most steps are.
+  /// The copies' steps are those of this relation that lead to states with all `invariants`. These are kept separate,
+  /// so that the relation stays as local as most steps are.
   Bdd relation;
-  std::vector<Bdd> invariants = {}; ///< They are over the cells after a step.
-  /// The steps of others that break their assumptions, by the text of the clause. One diagram for several clauses could
-  /// have the product of their sizes.
+  std::vector<Bdd> invariants = {}; ///< Conditions on the cells after a step.
+  /// The steps of others that violate the copies' assumptions, by the text of the clause. One diagram for several
+  /// clauses could have the product of their sizes.
   std::map<std::string, Bdd> disturbances = {};
-  Bdd clashes = {};           ///< The steps of one that break an assumption of another.
-  Bdd spares = Bdd::of(true); ///< Where this holds, they need none of the mutexes that another mover holds.
+  Bdd clashes = {}; ///< The steps of one copy that violate an assumption of another.
+  Bdd spares = Bdd::of(true); ///< The states in which the copies need no mutex that another moving copy holds.
 
-  /// Their steps among these.
+  /// Returns those of `steps` that the copies can take.
   Bdd stepsAmong(const Bdd &steps) const;
 };
 
-/// The two must have no copy in common.
+/// Returns the union of two sets of copies, which must be disjoint.
 Crowd unionOf(Crowd a, Crowd b);
 
 } // namespace tenon::rely

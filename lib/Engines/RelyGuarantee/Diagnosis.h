@@ -12,19 +12,19 @@ struct Diagnosis {
   enum class Kind {
     Error,      ///< A program reaches ERROR.
     Unlock,     ///< A program frees a mutex that it does not hold.
-    Guarantee,  ///< The subject breaks its clause `name`.
-    Assumption, ///< The copy `relier` does not get its clause `name`.
+    Guarantee, ///< The subject violates its clause `name`.
+    Assumption, ///< The assumption `name` of the copy `relier` is violated.
     Goal,
-    Unseen, ///< The goal reads the variable `name` of a copy, about which too little is known.
+    Unseen, ///< The goal reads a copy's variable `name`, about which too little is known.
   };
   Kind kind = Kind::Error;
   std::string name, relier;
-  const Goal *contract = nullptr; ///< It has the clause.
+  const Goal *contract = nullptr; ///< The contract that has the clause.
   std::optional<ContractReport::Gap> gap;
-  std::optional<Run> run; ///< If it is missing, Tenon has made a mistake.
+  std::optional<Run> run; ///< Missing only after an internal error.
 };
 
-/// The premise must have a fault.
+/// Explains the fault of a premise, which must have one.
 Diagnosis diagnose(const Premise &premise);
 
 } // namespace tenon::rely

@@ -1,4 +1,4 @@
-//===- DraftAtoms.cpp - What inferred clauses are made of -----------------===//
+//===- DraftAtoms.cpp - The atoms of inferred clauses ---------------------===//
 
 #include "DraftAtoms.h"
 

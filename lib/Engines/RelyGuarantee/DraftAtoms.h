@@ -1,4 +1,4 @@
-//===- DraftAtoms.h - What inferred clauses are made of -------------------===//
+//===- DraftAtoms.h - The atoms of inferred clauses -----------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_DRAFTATOMS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_DRAFTATOMS_H
@@ -16,21 +16,22 @@ struct ViewedSystem {
   const ProgramSystem &programs;
   ViewGraph graph;
 
-  /// The numbers that a variable has in the views.
+  /// Returns the values that a variable has in the views.
   std::set<int64_t> valuesOf(VariableId id) const;
 };
 
-/// A condition without connectives, as a clause would write it.
+/// A condition without Boolean connectives, as source text for a clause.
 struct Atom {
   std::string text;
-  bool isNamed = false; ///< It is the name of an invariant, and can only be a clause by itself.
+  bool isNamed = false; ///< True for the name of an invariant, which can only form a clause on its own.
 };
 
-/// Whether a clause of its own component can name the variable.
+/// Returns true if a clause of the variable's own component can name it.
 bool isNameable(const VariableModel &own);
 
-/// The atoms for the contract of a definition: the tests, assignments and invariants of the model, and comparisons of
-/// each variable with its old value, its bounds and the thread's parameters. Some may not be valid in that contract.
+/// Returns the atoms for the contract of a definition: the tests, assignments and invariants of the model, and
+/// comparisons of each variable with its old value, its bounds and the thread's parameters. Some may be invalid in that
+/// contract.
 std::vector<Atom> atomsFor(llvm::StringRef definition, const ViewedSystem &system, Lowering &lowering);
 
 } // namespace tenon::rely

@@ -11,16 +11,17 @@ namespace tenon::rely {
 enum class ProtocolDetail {
   None,
   Values, ///< Which messages a channel has.
-  Order,  ///< In which order they come.
-  Joint,  ///< The same for all channels of a thread together.
+  Order, ///< In which order the messages of a channel come.
+  Joint, ///< The order across all channels of a thread.
 };
 
 struct DraftedProtocols {
-  std::string properties;                ///< Their source. Equal ones are written once.
-  llvm::StringMap<std::string> followed; ///< The list of names for each definition that has any.
+  std::string properties; ///< The source of the protocols. Equal ones appear once.
+  llvm::StringMap<std::string> followed; ///< The list of protocol names for each definition that has any.
 };
 
-/// The protocols that the threads of the views follow. There are none if one has many states, or if the budget ends.
+/// Returns the protocols that the threads in the views follow, or nullopt if one has many states or the budget runs
+/// out.
 std::optional<DraftedProtocols> protocolsOf(const ViewedSystem &system, ProtocolDetail detail, const Model &model,
                                             const Budget &budget);
 

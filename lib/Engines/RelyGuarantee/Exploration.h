@@ -9,61 +9,61 @@
 
 namespace tenon::rely {
 
-/// The part of a state that is no diagram.
+/// The explicit part of a state: the control locations and the running copies. The values are a BDD.
 struct Situation {
   Place place;
-  std::vector<uint32_t> running; ///< The copies that have begun and have not been joined, in ascending order.
+  std::vector<uint32_t> running; ///< The copies that have started and have not been joined, in ascending order.
 
   bool operator<(const Situation &other) const {
     return place != other.place ? place < other.place : running < other.running;
   }
 };
 
-/// Steps from one situation to another.
+/// A set of steps from one Situation to another.
 struct Edge {
   enum class Kind {
-    Start,       ///< It changes nothing, and leads to the initial situation.
-    Test,        ///< It only has faults, which are states that must not be reached.
+    Start, ///< Changes nothing, and leads to the initial situation.
+    Test, ///< Has no steps but faults, which are states that must not be reached.
     Program,     ///< A step of the programs.
     Copy,        ///< A copy does what its guarantees allow.
     Environment, ///< The environment does what the subject's assumptions allow.
   };
   Kind kind;
-  /// Its steps are those of the relation that lead to `targets`. In one diagram with the relation, an invariant after
-  /// the step would be multiplied by the same invariant in the states before it.
+  /// The edge's steps are those of `relation` that lead into `targets`. If both were one diagram, the size of an
+  /// invariant after the step would multiply with that of the same invariant before it.
   Bdd relation = {}, targets = Bdd::of(true);
   Bdd faults = {};
-  /// Its steps among these are faults, too. They are only looked for from the states that are reached.
+  /// The edge's steps in any of these sets are faults too. They are computed only for reached states.
   llvm::SmallVector<Bdd, 2> forbidden = {};
   const Move *move = nullptr;
-  Bdd outgrowsRoom = {}; ///< In these states, it may lack steps after which a list is too long for its cells.
+  Bdd outgrowsRoom = {}; ///< The states in which the edge may lack steps that make a list too long for its cells.
 };
 
-/// One step on an edge, with a value for each cell in both rows.
+/// One step on an edge, with a value for each cell before and after it.
 struct PathStep {
   Situation from;
   Edge edge;
   Bdd values;
 };
-/// It begins with the start.
+/// A path, whose first step is the Start edge.
 using Path = std::vector<PathStep>;
 
-/// A search that is about breadth-first. It ends at the first fault if it `mayFail`, and otherwise leaves faults out.
+/// A roughly breadth-first search. If `mayFail`, it ends at the first fault; otherwise it skips faults.
 class Exploration {
 public:
   using EdgeList = std::function<std::vector<Edge>(const Situation &)>;
   Exploration(const Scene &scene, Context &context, bool mayFail, EdgeList edgesFrom);
 
-  /// Returns a path whose last step is a fault. It also ends after more than `most` situations.
+  /// Returns a path whose last step is a fault, if it finds one. Stops after more than `most` situations.
   std::optional<Path> run(const Situation &first, const Bdd &states, const Edge &start, size_t most);
   bool isComplete() const { return queue.empty() && later.empty(); }
-  /// Whether it has left out a fault after which the real system goes on. ERROR is no such fault.
+  /// Returns true if it has skipped a fault after which the real system continues, which is any fault but ERROR.
   bool hasLeftOutBreach() const { return leftOutBreach; }
   Bdd after(const Bdd &states, const Edge &edge) const;
 
   struct Node;
   using Entry = std::pair<const Situation, Node>;
-  /// Some states were first reached by this edge from those of another situation.
+  /// Records that `states` were first reached by `edge` from the `sources` of another situation.
   struct Arrival {
     Bdd states, sources;
     const Entry *from;
@@ -89,7 +89,7 @@ private:
   Bdd bitsBefore;
   std::map<Situation, Node> nodes;
   std::deque<Entry *> queue;
-  /// These have other running threads. They wait until the queue is empty, and then get all their states at once.
+  /// Situations with other running threads. They wait until `queue` is empty, and then get all their states at once.
   std::deque<Entry *> later;
 };
 

@@ -8,12 +8,12 @@
 
 namespace tenon::rely {
 
-/// Whether the goal is an invariant, or a formula that says no more.
+/// Returns true if the goal is an invariant, or a formula that amounts to one.
 bool isAboutVariables(const Question &question, const Model &model);
-/// Whether it is that, `errorfree`, or a property or safety formula over actions.
+/// Returns true if the goal is about variables, is `errorfree`, or is a property or safety formula over actions.
 bool canProve(const Question &question, const Model &model);
 
-/// Gives the programs of a system the monitor of such a goal.
+/// Adds the monitor of a goal that canProve() accepts to the programs of a system.
 LoweredInPlace watchGoal(ProgramSystem &programs, const SystemModel &system, const Question &question,
                          Lowering &lowering);
 

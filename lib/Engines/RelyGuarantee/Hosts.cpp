@@ -1,13 +1,15 @@
 //===- Hosts.cpp - A contract, and the systems that start its thread ------===//
 //
-// A contract holds if it does for each copy of its thread in each host, from starts that include all real ones.
+// A contract holds if it holds for each instance of its thread in each host (a system that starts it), from a superset
+// of the real start states.
 //
-// The starts come from the contracts of the others. These may allow starts that are not real, and they miss those that
-// come after a contract is broken. Where either could decide the verdict, a small host is composed to find the real
-// starts. In a large one, a contract holds after a breach only if it does for all starts that the code could allow. No
-// contract replaces a thread that spawns others, so such a *group* begins with all of these.
+// The start states come from the contracts of the other parts. These may allow spurious ones, and miss those that
+// follow a violation of a contract. If either could affect the verdict, a small host is composed to find the real start
+// states. In a large host, a contract holds after a violation only if it holds for all start states that the code could
+// allow. No contract replaces a thread that spawns others, so such a *group* starts from all of these.
 //
-// Each search of a host follows an `int` only so far. If that may have left a start out, the contract is unknown.
+// Each search of a host tracks an `int` only within a range. If that may have lost a start state, the verdict is
+// unknown.
 //
 //===----------------------------------------------------------------------===//
 

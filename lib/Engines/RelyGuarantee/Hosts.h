@@ -7,14 +7,14 @@
 
 namespace tenon::rely {
 
-/// The systems of the file that start the definition of a contract as a thread, or give it the arguments that the
-/// contract leaves open. By itself, the definition would start with other values than it ever does. A contract that
-/// names peers needs a system that has them.
+/// Returns the *hosts* of a contract: the systems of the file that start its definition as a thread, or supply the
+/// arguments that the contract leaves unspecified. In isolation, the definition would start with values that it never
+/// really has. A contract that names peers needs a system that has them.
 std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowering);
 
-/// Decides the premise of a contract as a goal, for the copies in a host and from the values of their starts. If the
-/// host is null or starts no copy, the definition gets these arguments and the declared values. The result may be null
-/// if the context has stopped.
+/// Decides the premise of a contract that is itself the goal, for the instances in the host `system` and from their
+/// start values. If the host is null or starts no instance, the definition gets `arguments` and the declared values.
+/// May return null if the context has stopped.
 std::unique_ptr<Premise> checkByItself(const Goal &contract, const SystemModel *system,
                                        const std::vector<Value> &arguments, Context &context);
 

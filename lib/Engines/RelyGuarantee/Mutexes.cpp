@@ -1,4 +1,4 @@
-//===- Mutexes.cpp - Who holds a mutex ------------------------------------===//
+//===- Mutexes.cpp - Tracks who holds each mutex --------------------------===//
 
 #include "Mutexes.h"
 

@@ -1,7 +1,7 @@
-//===- Mutexes.h - Who holds a mutex --------------------------------------===//
+//===- Mutexes.h - Tracks who holds each mutex ----------------------------===//
 //
-// A mutex does not know its holder, so each has further cells that say whether somebody holds it. Everybody has to
-// free only what it holds, and may rely on that of the others.
+// A mutex does not record its holder, so each gets extra cells that say whether a given Holder has it. Every part must
+// unlock only what it holds, and may rely on the others to do the same.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +15,8 @@ namespace tenon::rely {
 enum class Holder {
   Subject,  ///< Any part of the subject. This is what `holds(m)` means.
   Programs, ///< A part without a contract.
-  Mover,    ///< The copy that takes a step. This one and the next are no part of a state.
-  Relier,   ///< The copy whose assumptions that step has to keep.
+  Mover, ///< The copy that takes a step. Mover and Relier are not part of a state.
+  Relier, ///< The copy whose assumptions that step must satisfy.
 };
 
 class Mutexes {
@@ -26,15 +26,15 @@ public:
 
   const CellList &of(Holder holder) const { return held[static_cast<size_t>(holder)]; }
   Bdd holdsNone(Holder holder, llvm::ArrayRef<const Cell *> exceptLocks = {}) const;
-  /// The steps after which it holds what they have taken, and no longer what they have freed.
+  /// Returns the steps after which `holder` has the mutexes that the step locked, and no longer those that it unlocked.
   Bdd follows(Holder holder) const;
-  /// The steps that free only what it holds.
+  /// Returns the steps that unlock only mutexes that `holder` has.
   Bdd freesOnlyOwn(Holder holder) const;
-  /// The steps that free nothing that the subject holds.
+  /// Returns the steps that unlock no mutex that the subject holds.
   Bdd sparesSubject() const;
-  /// What the Mover or the Relier can hold beside the holders before it.
+  /// Returns the condition that the Mover or Relier holds only mutexes that the subject has and no earlier Holder does.
   Bdd isPossible(Holder copy) const;
-  /// Makes a set of states say of the Mover that it also holds what the Relier did.
+  /// Returns the states with the Relier's mutexes added to the Mover's.
   Bdd withRelierAsMover(const Bdd &states) const;
 
 private:

@@ -1,4 +1,4 @@
-//===- Overflows.cpp - Numbers that a proof cannot follow -----------------===//
+//===- Overflows.cpp - Values that do not fit their BDD cells -------------===//
 
 #include "Overflows.h"
 

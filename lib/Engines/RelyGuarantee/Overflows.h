@@ -1,11 +1,11 @@
-//===- Overflows.h - Numbers that a proof cannot follow -------------------===//
+//===- Overflows.h - Values that do not fit their BDD cells ---------------===//
 //
-// A premise leaves out each step that takes an `int` beyond the digits of its cells. That loses nothing if the premise
-// around it never reaches the shared values from which such a step begins.
+// A premise omits each step that takes an `int` beyond the bits of its cells. That loses nothing if the enclosing
+// premise never reaches the shared values from which such a step starts.
 //
-// It also leaves out each step that takes a list beyond the room of its cells. But where its programs or its
-// environment can take one, the proof begins again with more room. The steps of a copy need no such test, because its
-// own premise has shown that it keeps the lists short.
+// It also omits each step that makes a list too long for its cells. If its programs or its environment can take such a
+// step, the proof restarts with more room. The steps of a copy need no such test, because its own premise has shown
+// that it keeps the lists short.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,27 +16,28 @@
 
 namespace tenon::rely {
 
-/// The name of a value that may outgrow its cells in a premise that holds, or in one of its parts. It may be empty.
+/// Returns the name of a value that may overflow its cells in a premise that holds, or in one of its parts. Returns an
+/// empty string if there is none.
 std::string overflowIn(const Premise &premise);
 
-/// Whether a premise has reached a state in which a shared `int` is in the outer half of its cells.
+/// Returns true if a premise has reached a state in which a shared `int` is in the outer half of its encoded range.
 bool reachesEndOfInts(const Premise &premise);
 
-/// Whether one step of the environment may take a shared `int` from the inner half of its cells to a value beyond them.
-/// It asks the solver whether the assumptions allow that, and says yes if there is no answer.
+/// Returns true if one step of the environment may take a shared `int` from the inner half of its encoded range to
+/// beyond that range. Asks the solver whether the assumptions allow this, and returns true if there is no answer.
 bool mayJumpBeyondCells(const Premise &premise);
 
-/// Whether the environment may take a shared `int` beyond its cells in any way, or sends any `int`.
+/// Returns true if the environment may take a shared `int` beyond its encoded range in any way, or sends any `int`.
 bool isEnvironmentCut(const Premise &premise);
 
-/// At least the states from which one of these steps can keep the `assumptions`, and make an `open` list too long for
-/// its cells. The steps must allow any values of the open cells afterwards.
+/// Over-approximates the states from which one of these steps can satisfy the `assumptions` and make an `open` list too
+/// long for its cells. The steps must allow any values of the open cells afterwards.
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, llvm::ArrayRef<VariableId> open,
                           llvm::ArrayRef<Condition> assumptions);
 
-/// Whether Premise::findAllStarts() may have missed a start because its copies have only stored short lists to these
-/// cells. It has not if the host's own steps never meet a longer one, and the contract in focus assumes that there is
-/// none.
+/// Returns true if Premise::findAllStarts() may have missed an initial state because its copies stored only short lists
+/// to these cells. That is ruled out if the host's own steps never meet a longer list, and the contract in focus
+/// assumes that there is none.
 bool startsDependOnLongerLists(const Premise &host, llvm::ArrayRef<const Cell *> stored);
 
 } // namespace tenon::rely

@@ -1,4 +1,4 @@
-//===- PartViews.cpp - A part as the premise around it sees it ------------===//
+//===- PartViews.cpp - A part's abstraction in the enclosing premise ------===//
 
 #include "PartViews.h"
 

@@ -1,7 +1,7 @@
-//===- PartViews.h - A part as the premise around it sees it --------------===//
+//===- PartViews.h - A part's abstraction in the enclosing premise --------===//
 //
-// The premise around a part lacks the part's own variables, unless it tracks them. Where clauses read some, these may
-// have any values that the part's own premise has reached together with the shared ones.
+// The premise that encloses a part lacks the part's own variables, unless it tracks them. If clauses read such
+// variables, these may have any values that the part's own premise has reached together with the shared values.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,17 +12,19 @@
 
 namespace tenon::rely {
 
-/// A copy takes the steps that its guarantees allow. They change only what its code can store to. The cells of
-/// Holder::Mover say which mutexes it holds.
+/// Returns the steps of a copy: those that its guarantees allow, and that change only what its code can store to. The
+/// cells of Holder::Mover say which mutexes it holds.
 Crowd crowdOfCopy(const Premise &outer, uint32_t copy);
 
-/// The values of shared variables and arguments with which some assumptions may be false at a part's start.
+/// Returns the values of shared variables and arguments with which one of the assumptions may be false at a part's
+/// start.
 Bdd startsAgainst(const Premise &part, llvm::ArrayRef<Condition> assumptions);
 
-/// The values that the shared and the tracked variables may have once a thread has ended.
+/// Returns the values that the shared and the tracked variables may have once a thread has ended.
 Bdd endsOf(const Premise &outer, uint32_t copy);
 
-/// The values that some absent variables of a copy may have. The cells of Holder::Relier say which mutexes it holds.
+/// Returns the values that these Absent variables of a copy may have. The cells of Holder::Relier say which mutexes it
+/// holds.
 Bdd valuesOfCopy(const Premise &around, uint32_t copy, llvm::ArrayRef<VariableId> variables, bool isRunning);
 
 } // namespace tenon::rely

@@ -1,4 +1,4 @@
-//===- PathRuns.cpp - The run of a path -----------------------------------===//
+//===- PathRuns.cpp - Converts a symbolic path to a run -------------------===//
 
 #include "PathRuns.h"
 

@@ -1,4 +1,4 @@
-//===- PathRuns.h - The run of a path -------------------------------------===//
+//===- PathRuns.h - Converts a symbolic path to a run ---------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_PATHRUNS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_PATHRUNS_H
@@ -7,15 +7,15 @@
 
 namespace tenon::rely {
 
-/// The first copy that can take a step on an edge of the kind Copy.
+/// Returns the first copy that can take this step, whose edge has the kind Copy.
 uint32_t moverOf(const PathStep &step, const Premise &premise);
 
-/// The path as a run of the premise's programs. What a copy or the environment does to shared variables becomes a
-/// transition of its program. `lastMover` is the copy that takes the last step, if that matters. There is no run if
-/// the interpreter of programs cannot follow.
+/// Converts a path to a run of the premise's programs. What a copy or the environment does to shared variables becomes
+/// a transition of its program. `lastMover` is the copy that takes the last step, if that matters. Returns nullopt if
+/// the interpreter of programs cannot replay the path.
 std::optional<Run> runOf(const Path &path, const Premise &premise, std::optional<uint32_t> lastMover);
 
-/// Some of the values of all variables, as in `x = 1`.
+/// Describes the `shown` variables, as in `x = 1`. `values` has the values of all variables.
 std::vector<std::string> describeState(llvm::ArrayRef<VariableId> shown, llvm::ArrayRef<DataValue> values,
                                        const ProgramSystem &programs);
 

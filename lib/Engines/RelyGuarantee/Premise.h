@@ -1,14 +1,17 @@
 //===- Premise.h - One premise of a proof by rely and guarantee -----------===//
 //
-// A premise runs the parts of its subject that have no contract. Beside them, each copy does whatever its guarantees
-// allow, and the environment whatever the subject's assumptions allow. Each copy has a premise of its own.
+// A premise runs those parts of its subject that have no contract. In parallel, each *copy* (an instance of a
+// definition with contracts) does whatever its guarantees allow, and the environment whatever the subject's assumptions
+// allow. Each copy has a premise of its own.
 //
-// Take a shortest run of the real subject that breaks any clause or the goal, or reaches ERROR. Its earlier steps keep
-// all assumptions, so each copy is in a state that its own premise has reached. The last step therefore keeps the
-// guarantees of its mover. Then the run is one of this premise, which has found no such step.
+// Soundness: take a shortest run of the real subject that violates a clause or the goal, or reaches ERROR. Its earlier
+// steps satisfy all assumptions, so each copy is in a state that its own premise has reached. The last step therefore
+// satisfies the guarantees of the copy that takes it. Then the run is one of this premise, which has found no such
+// step.
 //
-// A variable that a clause of another part reads counts as a shared one that only its owner writes. This premise has it
-// from the beginning, so it keeps its initial value until its thread is spawned, and its last one after the join.
+// A variable that a clause of another part reads counts as a shared variable that only its owner writes. It exists in
+// this premise from the start, so it keeps its initial value until its thread is spawned, and its last value after the
+// join.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,39 +29,39 @@ namespace tenon::rely {
 
 class Premise;
 
-/// Parts are composed only as long as they have no more situations together.
+/// The most situations (Exploration.h) that parts may have together and still be composed.
 constexpr size_t FewSituations = 4096;
 
-/// The equal copies of a definition.
+/// The equal copies of a definition, which share one premise.
 struct Part {
   std::unique_ptr<Premise> premise;
   std::vector<uint32_t> copies = {};
-  Bdd starts = {};      ///< The values of its shared variables and arguments with which a copy can begin.
-  Bdd wrongStarts = {}; ///< With these, an assumption is false.
+  Bdd starts = {}; ///< The values of shared variables and arguments with which a copy can start.
+  Bdd wrongStarts = {}; ///< The start values with which an assumption is false.
 };
 
 class Premise {
 public:
   Premise(Subject given, Context &context);
-  /// The variables of the plan must have their places in the order.
+  /// The variables of the plan must already be placed in the BDD order.
   Premise(std::shared_ptr<PremisePlan> ordered, Context &context);
   Premise(const Premise &) = delete;
   Premise &operator=(const Premise &) = delete;
 
-  /// The states that the declarations of the shared variables and `initially` allow.
+  /// Returns the states that the declarations of the shared variables and `initially` allow.
   Bdd declaredStart() const;
   /// Decides this premise and those of its parts. The verdict is unknown after more than `most` situations.
   void check(Bdd start, size_t most = SIZE_MAX);
-  /// Takes the place of check() where the parts are not trusted. It finds Part::starts if each copy stores any values
-  /// to the variables that its code writes.
+  /// Replaces check() if the parts' contracts are not trusted. Computes Part::starts, assuming that each copy stores
+  /// arbitrary values to the variables that its code writes.
   void findAllStarts();
-  /// Whether check() has reached all states in which the subject begins with these values.
+  /// Returns true if check() has reached all states in which the subject starts with these values.
   bool covers(const Bdd &start) const;
-  /// The values of its shared variables and arguments that a part gets if it begins in these states.
+  /// Returns the values of shared variables and arguments that a part gets if it starts in these states.
   Bdd startsOf(const Premise &part, const Bdd &states) const;
   Part &partOf(uint32_t copy) { return parts[plan->partNumbers[copy]]; }
   const Part &partOf(uint32_t copy) const { return parts[plan->partNumbers[copy]]; }
-  /// The states in which an invariant may be false, by what is known of the variables of the copies.
+  /// Returns the states in which an invariant may be false, given what is known about the variables of the copies.
   Bdd statesAgainst(const Condition &goal, const Situation &situation) const;
 
   Context &context;
@@ -70,17 +73,18 @@ public:
   Exploration exploration;
   Bdd ownStart; ///< The initial values of all cells but the shared ones.
   std::vector<Part> parts;
-  std::vector<Crowd> singles; ///< Each copy by itself.
+  std::vector<Crowd> singles; ///< The steps of each single copy.
   std::vector<Bdd> ends;      ///< The states in which each copy may have ended.
 
-  /// It is not set before check(), nor if a part has failed.
+  /// Unset before check(), and if a part has failed.
   std::optional<Verdict> verdict;
   const Part *failedPart = nullptr;
   std::optional<Path> fault;
-  bool mayHaveFalseStarts = false; ///< What stands in for a copy has had a share in the starts of threads so far.
+  /// True if the abstraction of a copy has contributed to the start values of threads, so some may be spurious.
+  bool mayHaveFalseStarts = false;
 
 private:
-  /// What the situations with the same running copies have in common.
+  /// The edges and conditions shared by all situations with the same running copies.
   struct Surroundings {
     std::vector<Edge> tests;
     std::vector<Bdd> disturbances;
@@ -103,16 +107,16 @@ private:
 
   Bdd nothingChanges;
   Edge environment{Edge::Kind::Environment};
-  std::vector<Bdd> wrongForAll, wrongForPrograms; ///< The steps that break each condition.
+  std::vector<Bdd> wrongForAll, wrongForPrograms; ///< The steps that violate each condition.
   std::map<std::vector<uint32_t>, Crowd> crowds;
-  std::map<std::vector<uint32_t>, Surroundings> surroundings; ///< By the running copies.
+  std::map<std::vector<uint32_t>, Surroundings> surroundings; ///< Keyed by the running copies.
 };
 
-/// Whether a premise has failed in a way that more knowledge about its copies could rule out.
+/// Returns true if a premise's failure may be spurious: more knowledge about its copies could rule it out.
 bool mayFailFalsely(const Premise &premise);
 
-/// Checks a premise with contracts. If those of its parts do not suffice, a premise that has the parts themselves takes
-/// its place, provided that this one is small. Otherwise, one that tracks their variables does.
+/// Checks a premise using contracts. If those of its parts do not suffice, replaces it by a premise with the parts
+/// themselves if that is small, and otherwise by one that tracks their variables.
 void checkOrCompose(std::unique_ptr<Premise> &premise, const Bdd &start);
 
 } // namespace tenon::rely

@@ -1,4 +1,4 @@
-//===- PremisePlan.cpp - A premise and its parts, before any diagram ------===//
+//===- PremisePlan.cpp - A premise and its parts, before BDD encoding -----===//
 
 #include "PremisePlan.h"
 

@@ -1,4 +1,4 @@
-//===- Scene.cpp - The programs of a premise as diagrams ------------------===//
+//===- Scene.cpp - The programs of a premise as BDDs ----------------------===//
 
 #include "Scene.h"
 

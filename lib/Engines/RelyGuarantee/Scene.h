@@ -1,7 +1,7 @@
-//===- Scene.h - The programs of a premise as diagrams --------------------===//
+//===- Scene.h - The programs of a premise as BDDs ------------------------===//
 //
-// Places are listed one by one, and the values at each are a diagram. A local variable that is not read before it is
-// written has its least value.
+// Control states are enumerated explicitly, and the values at each are a BDD. A dead local variable has its least
+// value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,36 +16,37 @@
 
 namespace tenon::rely {
 
-/// A step of the programs, for all values.
+/// A step of the programs, as a relation over all values.
 struct Move {
   SystemStep step;
   std::vector<CellList> inputs;
-  Bdd withInputs; ///< It relates the cells before, the inputs, and the cells after.
-  Bdd relation;   ///< The same for any inputs.
-  /// The states in which it would make a value that its cells cannot hold, by the name of that value.
+  Bdd withInputs; ///< Relates the cells before the step, the inputs, and the cells after it.
+  Bdd relation; ///< `withInputs` with the inputs quantified away.
+  /// The states in which the step would produce a value that its cells cannot hold, by the name of that value.
   std::map<std::string, Bdd> overflows;
-  Bdd outgrowsRoom; ///< The states in which it would make a list too long for its cells.
+  Bdd outgrowsRoom; ///< The states in which the step would make a list too long for its cells.
   ThreadChanges threads;
-  bool fails = false; ///< It leads to ERROR.
+  bool fails = false; ///< True if the step leads to ERROR.
 };
 
 class Scene {
 public:
-  /// Both arguments must outlive this.
+  /// Both arguments must outlive this object.
   Scene(const Cast &cast, Context &context);
 
-  /// A fixed variable has none.
+  /// Returns the cells of a variable. A Fixed variable has none.
   CellList cellsOf(VariableId id) const;
   Words wordsOf(VariableId id, Row row) const;
-  /// A condition on the values before a step.
+  /// Encodes a condition on the values before a step.
   Bdd statesOf(Term condition) const;
-  /// A condition over the rows of Sema/ContractScope.h. The variables in `after` have those cells after the step.
+  /// Encodes a condition over the rows of Sema/ContractScope.h. The variables in `after` use the given cells after the
+  /// step.
   Bdd stepsOf(Term condition, const std::map<VariableId, CellList> &after = {}) const;
   Bdd initialValueOf(VariableId id) const;
   Bdd initialValuesOf(VariableRole role) const;
-  /// They stay valid as long as this does.
+  /// Returns the steps from a control state. They stay valid as long as this object.
   llvm::ArrayRef<Move> movesFrom(const Place &place);
-  /// The values of all variables in a single step. An absent variable has its least one.
+  /// Decodes the values of all variables in a single step. An Absent variable has its least value.
   std::vector<DataValue> valuesIn(const Bdd &step, Row row) const;
 
   const Cast &cast;
@@ -54,8 +55,8 @@ public:
   CellList shared, arguments;
   CellList own; ///< All cells of a state but the shared ones and those of Holder::Subject.
   CellList all;
-  Bdd wellFormed;                        ///< The shared variables have values of their types after a step.
-  llvm::SetVector<const Cell *> written; ///< The moves so far may change these.
+  Bdd wellFormed; ///< The condition that the shared variables have valid values of their types after a step.
+  llvm::SetVector<const Cell *> written; ///< The cells that the moves computed so far may change.
   bool receivesAnyInt = false;
 
 private:
@@ -68,10 +69,11 @@ private:
   Move moveOf(const SystemStep &step);
 
   Context &context;
-  std::vector<ProgramVariable> shortLengths; ///< The variables. Only the shortened lengths have ranges.
+  /// A copy of the variables in which only the lengths of shortened lists have ranges.
+  std::vector<ProgramVariable> shortLengths;
   llvm::DenseMap<VariableId, CellList> held;
-  mutable std::vector<CellList> knownCells;                      ///< By variable.
-  mutable std::map<uint32_t, std::vector<llvm::BitVector>> live; ///< By program and location.
+  mutable std::vector<CellList> knownCells; ///< Indexed by variable.
+  mutable std::map<uint32_t, std::vector<llvm::BitVector>> live; ///< The live variables, by program and location.
   mutable std::map<std::pair<VariableId, Row>, Bdd> cleared;
   std::map<Place, std::vector<Move>> moves;
 };

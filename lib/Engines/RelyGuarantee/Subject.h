@@ -11,61 +11,63 @@
 
 namespace tenon::rely {
 
-/// A system with a goal, or a definition by itself with contracts.
+/// What a premise checks: a system with a goal, or an isolated definition with contracts.
 struct Subject {
   SystemModel system;
   const Question *question = nullptr;
-  std::vector<const Goal *> contracts = {}; ///< Their clauses count together.
+  std::vector<const Goal *> contracts = {}; ///< The contracts, whose clauses are checked together.
   std::vector<Value> arguments = {};
-  /// The environment changes only these columns of shared variables. Without a list, it changes all.
+  /// The names of the shared program variables that the environment may change; nullopt means all.
   std::optional<llvm::StringSet<>> open = llvm::StringSet<>();
-  bool usesParts = true; ///< Its parts are replaced by their contracts.
-  /// If this is set, the system only says how the copies of that contract's definition start. Nothing else can fail.
+  bool usesParts = true; ///< True if the parts are replaced by their contracts.
+  /// If set, the system only determines how the copies of this contract's definition start. Nothing else can fail.
   const Goal *focus = nullptr;
-  /// Without this, the copies are not held to their contracts. See Premise::findAllStarts().
+  /// If false, the copies are not assumed to satisfy their contracts. See Premise::findAllStarts().
   bool trustsParts = true;
-  /// These variables of copies, by leaf and number within it, are a part of the state. Only guarantees change them.
+  /// The variables of copies that are part of the state, as (leaf, index within it). Only guarantees change them.
   std::set<std::pair<uint32_t, VariableId>> tracked = {};
-  /// If its clauses name peers, it is this one leaf of the system around it, and the environment changes the variables
-  /// of these others.
+  /// If the clauses name peers, the leaf of the enclosing system that the subject is, and the other leaves whose
+  /// variables the environment changes.
   std::optional<SystemLeaf> identity = {};
   std::vector<SystemLeaf> peers = {};
 
   bool mayFail() const { return !focus || llvm::is_contained(contracts, focus); }
 };
 
-/// A use of a definition with contracts. It is one leaf, a composition, or a component with the threads that it starts.
+/// A *copy*: an instance of a definition with contracts. It is one leaf (process or component), a composition, or a
+/// component with the threads that it starts.
 struct ContractCopy {
   std::string name, definition;
   std::vector<Value> arguments;
   std::vector<const Goal *> contracts;
   std::vector<uint32_t> leaves;
   bool isGroup = false, isSpawned = false;
-  size_t outerOperations = 0; ///< So many of the last SystemLeaf::operations of its leaves apply to it as a whole.
+  /// The number of trailing SystemLeaf::operations of its leaves that apply to the copy as a whole.
+  size_t outerOperations = 0;
 };
 
-/// The contracts of all definitions that occur in a system.
+/// Returns the contracts of all definitions that occur in a system.
 std::vector<const Goal *> contractsWithin(const SystemModel &system, const Model &model);
 bool hasConditions(const Goal *contract);
 bool speaksOfActions(const Goal *contract);
 bool speaksOfPeers(const Goal *contract);
-/// Whether a parameter gets its value only in the run.
+/// Returns true if some parameter gets its value only at run time.
 bool hasOpenArgument(llvm::ArrayRef<Value> arguments, const Model &model);
-/// How many leaves are neither buffers nor memories.
+/// Returns the number of leaves that are neither buffers nor shared memory.
 size_t countActiveLeaves(const SystemModel &system);
 
-/// The definitions whose first leaf in a system is this one, from the outside in. Their contracts are not filled in.
+/// Returns the definitions whose first leaf in a system is `first`, outermost first. Their contracts are not filled in.
 std::vector<ContractCopy> candidatesAt(uint32_t first, const SystemModel &system, const Model &model);
-/// The outermost copies. The parts of a group that passes messages, or whose contracts speak of actions, count instead
-/// of the group. A process whose contracts speak of actions stands for itself.
+/// Returns the outermost copies in a subject. A group that passes messages, or whose contracts mention actions, is
+/// replaced by its parts. A process whose contracts mention actions stands for itself.
 std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model);
 
-/// A copy by itself. There is none after an error.
+/// Returns the subject for a copy in isolation, or nullopt after an error.
 std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around, Lowering &lowering);
-/// The definition of a contract by itself.
+/// Returns the subject for the definition of a contract in isolation.
 std::optional<Subject> subjectOf(const Goal &contract, const std::vector<Value> &arguments, Lowering &lowering);
 
-/// The conditions of `initially` that apply to a definition by itself.
+/// Returns the conditions of `initially` that apply to an isolated definition.
 std::vector<Restriction> writtenInitiallyOf(llvm::StringRef definition, const Model &model);
 
 } // namespace tenon::rely

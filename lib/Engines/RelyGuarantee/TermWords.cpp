@@ -1,4 +1,4 @@
-//===- TermWords.cpp - Terms as diagrams ----------------------------------===//
+//===- TermWords.cpp - Encodes terms as vectors of BDDs -------------------===//
 
 #include "TermWords.h"
 

@@ -1,4 +1,4 @@
-//===- TermWords.h - Terms as diagrams ------------------------------------===//
+//===- TermWords.h - Encodes terms as vectors of BDDs ---------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_TERMWORDS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_TERMWORDS_H
@@ -9,10 +9,11 @@
 
 namespace tenon::rely {
 
-/// Computes terms for all values of their variables at once. It declines real numbers, and loops without small bounds.
+/// Evaluates terms symbolically, for all values of their variables at once. Real numbers and loops without small bounds
+/// are not supported.
 class TermWords {
 public:
-  /// A loop has only the rounds that the ranges of `ranged` allow. These must outlive it.
+  /// Loops are unrolled only as far as the ranges of the `ranged` variables allow. These must outlive this object.
   TermWords(TermContext &terms, Context &context, std::function<Words(VariableId)> ofVariable,
             llvm::ArrayRef<ProgramVariable> ranged = {})
       : terms(terms), context(context), ofVariable(std::move(ofVariable)), ranged(ranged) {}

@@ -7,14 +7,14 @@
 
 namespace tenon::rely {
 
-/// The variable that the `spawn` of a thread sets.
+/// Returns the variable that the `spawn` of a thread sets.
 VariableId startFlagOf(const Program &thread);
 
-/// Fills Cast::threadChanges, and lets no step wait for the end of a spawned copy. The copies must still have their
+/// Fills `cast.threadChanges`, and removes all waits for the end of a spawned copy. The copies must still have their
 /// programs.
 void linkSpawnedCopies(Cast &cast, Context &context);
 
-/// Lets a spawned thread by itself begin with its arguments in its parameters, and tell nobody of its end.
+/// Makes an isolated spawned thread start with its arguments in its parameters, and not signal its end.
 void beginAfterStart(Cast &cast);
 
 } // namespace tenon::rely

@@ -1,4 +1,4 @@
-//===- ThreadSurvey.cpp - A thread alone ----------------------------------===//
+//===- ThreadSurvey.cpp - One thread's behavior ---------------------------===//
 
 #include "tenon/Engines/RelyGuarantee/ThreadSurvey.h"
 

@@ -9,24 +9,25 @@
 
 namespace tenon::rely {
 
-/// The variables of a premise and of its parts. Two are tied if a part of a clause or of a step has both.
+/// The dependency graph of the variables of a premise and its parts. Two are adjacent if they occur in one subterm of a
+/// clause or step.
 struct VariableGraph {
-  /// One variable, or the like variables of all copies of a definition, which count as one array.
+  /// One variable, or the corresponding variables of all copies of a definition, which count as one array.
   struct Vertex {
     std::string name;
     Layout layout = Layout::Short;
     uint64_t length = 1;
-    std::vector<const ProgramVariable *> variables = {}; ///< A vertex without any stands for the inputs of steps.
-    bool isAloof = false;                                ///< It has nothing to do with what a clause can name.
-    std::map<uint32_t, uint64_t> ties = {};              ///< The fewer variables a term has, the more it weighs.
+    std::vector<const ProgramVariable *> variables = {}; ///< Empty if the vertex stands for the inputs of steps.
+    bool isAloof = false; ///< True if it is unrelated to anything that a clause can name.
+    std::map<uint32_t, uint64_t> ties = {}; ///< The edge weights by neighbor. A term with fewer variables weighs more.
   };
   std::vector<Vertex> vertices;
-  /// The vertices of a class have to mix their bits. They are long numbers that meet in a computation, or arrays whose
-  /// elements may correspond.
+  /// The classes of vertices whose bits must be interleaved: wide numbers that occur in one computation, or arrays
+  /// whose elements may correspond.
   llvm::IntEqClasses blocks;
 };
 
-/// The result refers to the plan, which must be complete.
+/// Builds the graph of a complete plan. The result refers to the plan.
 VariableGraph variableGraphOf(const PremisePlan &plan, const Cells &cells);
 
 } // namespace tenon::rely

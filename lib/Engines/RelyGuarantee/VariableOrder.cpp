@@ -1,4 +1,4 @@
-//===- VariableOrder.cpp - The order of the bits --------------------------===//
+//===- VariableOrder.cpp - The BDD variable order -------------------------===//
 
 #include "VariableOrder.h"
 

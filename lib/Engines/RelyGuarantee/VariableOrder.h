@@ -1,8 +1,8 @@
-//===- VariableOrder.h - The order of the bits ----------------------------===//
+//===- VariableOrder.h - The BDD variable order ---------------------------===//
 //
-// A diagram has to remember a variable until it has passed all that depend on it. So the next variable is always the
-// one with the greatest share of its ties to those before it. Names decide between equals, and so the order of
-// declarations and of statements does not matter.
+// A BDD must remember a variable until it has passed all that depend on it. So the next variable is always the one with
+// the greatest fraction of its edge weight (VariableGraph.h) to those already placed. Ties are broken by name, so the
+// order of declarations and statements does not matter.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +13,8 @@
 
 namespace tenon::rely {
 
-/// Places the variables of a complete plan among the cells of the context. Those of earlier plans keep their places.
+/// Places the variables of a complete plan in the order of the context's cells. Those of earlier plans keep their
+/// positions.
 void orderVariables(const PremisePlan &plan, Context &context);
 
 } // namespace tenon::rely

@@ -9,11 +9,11 @@
 
 namespace tenon::rely {
 
-/// The evidence of a premise that has been checked, with those of its parts. The verdict is Violated only if the
-/// premise has contracts and no parts, so that its run is real. There is none if a run does not replay.
+/// Returns the evidence of a checked premise and its parts, or nullopt if a run does not replay. The verdict is
+/// Violated only if the premise has contracts and no parts, so that its run is real.
 std::optional<RuleEvidence> evidenceOf(const Premise &premise);
 
-/// Why a contract that holds has checked nothing, or an empty text.
+/// Explains why a contract holds only vacuously, or returns an empty string.
 std::string whyVacuous(const Premise &premise);
 
 } // namespace tenon::rely

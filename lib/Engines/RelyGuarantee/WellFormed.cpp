@@ -1,4 +1,4 @@
-//===- WellFormed.cpp - Which scalars make a value ------------------------===//
+//===- WellFormed.cpp - Valid encodings of compound values ----------------===//
 
 #include "WellFormed.h"
 

@@ -1,4 +1,4 @@
-//===- WellFormed.h - Which scalars make a value --------------------------===//
+//===- WellFormed.h - Valid encodings of compound values ------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_WELLFORMED_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_WELLFORMED_H
@@ -9,8 +9,8 @@
 
 namespace tenon::rely {
 
-/// When scalars that are within their ranges are a value of the type: unused slots have their least value, and the
-/// members of a sorted set ascend. The scalars of spare places are null.
+/// Returns the condition that scalars within their ranges encode a value of the type: unused slots have their least
+/// value, and the elements of a sorted set ascend. The scalars of spare places (Cells.h) are null.
 Bdd isWellFormed(DataType type, llvm::ArrayRef<const Word *> scalars);
 
 } // namespace tenon::rely

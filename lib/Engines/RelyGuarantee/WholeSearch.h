@@ -7,13 +7,13 @@
 
 namespace tenon::rely {
 
-/// Lets a search of the task's system take the place of a proof.
+/// Decides the task by a search of its whole system instead of a proof.
 void decideByWholeSearch(RuleEvidence &evidence, const Task &task, const Budget &budget);
 
 /// Searches the task's system for about a second.
 ProgramEvidence searchBriefly(const Task &task, const Budget &budget);
-/// Adds to the evidence of a proof what that has found. It may be a violation where the proof has failed, or a
-/// certificate where it has not.
+/// Adds the result of searchBriefly() to the evidence of a proof: a violation if the proof has failed, or a certificate
+/// if it has not.
 void addBriefSearch(RuleEvidence &evidence, ProgramEvidence found, const Task &task, const Budget &budget);
 
 } // namespace tenon::rely

@@ -1,4 +1,4 @@
-//===- Word.cpp - Integers that depend on bits ----------------------------===//
+//===- Word.cpp - Symbolic integers as vectors of BDDs --------------------===//
 
 #include "Word.h"
 

@@ -1,4 +1,4 @@
-//===- Word.h - Integers that depend on bits ------------------------------===//
+//===- Word.h - Symbolic integers as vectors of BDDs ----------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_WORD_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_WORD_H
@@ -12,21 +12,21 @@
 
 namespace tenon::rely {
 
-/// An integer in two's complement, with a diagram for each binary digit. It gets as long as it needs, so nothing wraps
-/// around. A truth value is 0 or 1.
+/// An integer in two's complement, with a BDD for each bit. It grows as needed, so nothing wraps around. A Boolean is 0
+/// or 1.
 class Word {
 public:
   Word() : digits(1) {}
   explicit Word(llvm::DynamicAPInt constant);
   explicit Word(int64_t constant) : Word(llvm::DynamicAPInt(constant)) {}
-  /// The lowest digit comes first, and the last one is the sign.
+  /// The least significant bit comes first, and the last one is the sign.
   explicit Word(std::vector<Bdd> given);
   static Word ofTruth(const Bdd &truth) { return Word(std::vector{truth, Bdd()}); }
 
   size_t width() const { return digits.size(); }
   Bdd operator[](size_t position) const { return digits[std::min(position, width() - 1)]; }
   Bdd isNegative() const { return digits.back(); }
-  /// Its extreme values where `within`, which is not false, holds.
+  /// Returns the least value where `within` holds, which must not be false.
   llvm::DynamicAPInt least(Bdd within = Bdd::of(true)) const;
   llvm::DynamicAPInt greatest() const { return -(~*this).least() - 1; }
 
@@ -34,14 +34,14 @@ public:
   Bdd isLess(const Word &other) const;
   Bdd isWithin(const Word &low, const Word &high) const { return ~(isLess(low) | high.isLess(*this)); }
 
-  /// This where the condition holds, and `otherwise` elsewhere.
+  /// Returns this word where the condition holds, and `otherwise` elsewhere.
   Word onlyIf(const Bdd &condition, const Word &otherwise = {}) const;
   Word digitwise(const Word &other, llvm::function_ref<Bdd(const Bdd &, const Bdd &)> combine) const;
-  /// The number modulo 2 to the power of `count`.
+  /// Returns the number modulo 2 to the power of `count`.
   Word lowDigits(size_t count) const;
-  /// The number times 2 to the power of `distance`, rounded down.
+  /// Returns the number times 2 to the power of `distance`, rounded down.
   Word shifted(int64_t distance) const;
-  /// The quotient and the remainder, as in C. With the divisor 0, they are 0 and the dividend.
+  /// Returns the quotient and the remainder, as in C. Division by 0 gives 0 and the dividend.
   std::pair<Word, Word> dividedBy(const Word &divisor) const;
 
   Word operator~() const;
@@ -58,7 +58,7 @@ private:
   std::vector<Bdd> digits;
 };
 
-/// The value of a term. An array lists only some of its elements, so the spare places of a list cost nothing.
+/// The symbolic value of a term. An array is sparse, so the unused slots of a list cost nothing.
 struct Words {
   Word rest; ///< The value of a scalar, or of each element that is not listed.
   std::map<int64_t, Word> listed = {};

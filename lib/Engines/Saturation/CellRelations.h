@@ -1,13 +1,13 @@
 //===- CellRelations.h - Relations that are learned from commands ---------===//
 //
-// The moves of a value are found when saturation first asks for them. The value is put into the terms of the commands,
-// and what is left of those is the relation for the levels below. Equal residues are one relation, so a condition on
-// all components, or the shift of a queue, costs in proportion to its cells. A table of whole short vectors, as in
-// LTSmin (Kant et al., 2015), would grow with the product of their values.
+// The moves of a value are computed when saturation first asks for them. The value is substituted into the terms of the
+// commands, and the remainder, the *residue*, is the relation for the levels below. Equal residues are one relation, so
+// a condition on all components, or the shift of a queue, costs in proportion to its cells. A table of whole short
+// vectors, as in LTSmin (Kant et al., 2015), would grow with the product of their values.
 //
-// Where a written value or an index depends on a lower level, there is a move for each value that this level has had so
-// far, with the condition that the guess is right. Later values only add moves that older nodes cannot take, so the
-// results in the caches stay true.
+// If a written value or an index depends on a lower level, it is guessed: there is a move for each value that this
+// level has had so far, on the condition that the guess is right. Later values only add moves that older nodes cannot
+// take, so cached results stay valid.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,31 +24,32 @@ namespace tenon::diagram {
 
 class CellRelations final : public RelationTable {
 public:
-  /// A wide cell with more values is taken to be unbounded, and so is one that needs more than 32 bits. The meter is
+  /// A wide cell with more values than this counts as unbounded, as does one that needs more than 32 bits. The meter is
   /// then stopped with Limit::States.
   static constexpr size_t MostWideValues = 1024;
-  /// What is left to do of a command. Never and Same are two of them.
+  /// What remains of a command after the values of the upper levels are substituted. Never and Same are residues too.
   using Residue = uint32_t;
 
-  /// The arguments must outlive it. It sets `hasOverflowed` when it stops the meter.
+  /// The arguments must outlive this object, which sets `hasOverflowed` when it stops the meter.
   CellRelations(CommandSystem &system, llvm::ArrayRef<uint32_t> levelOf, bool &hasOverflowed, Meter &meter);
 
-  /// Without `writes`, it is only the condition that the command is enabled.
+  /// Returns the residue of a whole command or, without `writes`, of its enabling condition only.
   Residue residueOf(const Command &command, bool writes);
   uint32_t topOfResidue(Residue residue) const { return residues[residue].top; }
   RelationId unite(std::vector<Residue> members);
-  /// The same steps backwards, as far as they begin with values that have been noted. No more may be noted afterwards.
+  /// Returns the inverse relation, for the steps that start from values noted so far. No more values may be noted
+  /// afterwards.
   RelationId inverseOf(RelationId forward);
 
-  /// The values of a level are numbered in the order in which they turn up.
+  /// Returns the number of a value at a level. Values are numbered in order of discovery.
   uint32_t numberOf(uint32_t level, Term constant);
   Term constantAt(uint32_t level, uint32_t value) const { return levels[level].constants[value]; }
   void noteValue(uint32_t level, uint32_t value) override;
 
-  size_t notedCount = 0; ///< So many values have been in nodes.
+  size_t notedCount = 0; ///< The number of values that have occurred in nodes.
 
 private:
-  /// A term whose value must be known at a level. It is written there, or else it is an index of cells from there down.
+  /// A term whose value must be known at a level, because it is written there, or indexes cells from there down.
   struct Need {
     uint32_t level;
     bool isWrite;
@@ -64,16 +65,16 @@ private:
     llvm::ArrayRef<Need> needs = {};
     uint32_t top = 0;
   };
-  /// Residues with the same top level, and the relation of those that lie lower.
+  /// A union of residues with the same top level, and the relation of the lower ones.
   struct Union {
     llvm::ArrayRef<Residue> members = {};
     RelationId lower = Never;
-    /// Most members begin with a test for one value, such as a location. They are filed under it, and the others under
-    /// null.
+    /// The members, indexed by the one value that they test first, such as a location. Members without such a test are
+    /// under null.
     llvm::SmallDenseMap<Term, llvm::SmallVector<Residue, 2>, 2> byValue{};
     llvm::DenseMap<uint32_t, llvm::ArrayRef<Move>> moves{};
-    RelationId inverse = Never; ///< It is made on demand.
-    RelationId forward = Never; ///< If this is set, it has no members, and is the inverse of that relation.
+    RelationId inverse = Never; ///< Built on demand.
+    RelationId forward = Never; ///< If set, the union has no members, and is the inverse of this relation.
   };
   struct Level {
     Term name = nullptr;
@@ -81,15 +82,15 @@ private:
     std::vector<Term> constants, noted;
     std::vector<bool> isNoted;
     llvm::DenseMap<Term, uint32_t> numbers;
-    /// These relations have guessed its value for their moves from these values. A new value outdates those moves.
+    /// The (relation, source value) pairs whose moves guessed this level's value. A new value invalidates those moves.
     std::vector<std::pair<RelationId, uint32_t>> guessers;
   };
   struct TermFacts {
     uint32_t top = UINT32_MAX;
-    uint64_t epoch = 0; ///< In this call of assume(), the term became `result`.
+    uint64_t epoch = 0; ///< The call of assume() in which the term simplified to `result`.
     Term result = nullptr;
   };
-  /// A value of a relation whose moves are being found. The `next` of each is a residue.
+  /// The moves that are being computed for one value of a relation. The `next` of each move is a residue.
   struct Lesson {
     RelationId relation;
     uint32_t value;
@@ -113,7 +114,7 @@ private:
   Meter &meter;
   llvm::BumpPtrAllocator memory;
   std::vector<Level> levels;
-  std::vector<TermFacts> facts; ///< By the ids of the terms.
+  std::vector<TermFacts> facts; ///< Indexed by term ID.
   uint64_t epoch = 0;
   std::vector<Parts> residues;
   std::deque<Union> unions;

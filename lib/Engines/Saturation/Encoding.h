@@ -12,7 +12,7 @@
 
 namespace tenon::diagram {
 
-/// One component, or several whose product is small. Its values are the states of `lts`.
+/// A diagram variable: one component, or several whose product is small. Its values are the states of `lts`.
 struct Variable {
   LtsRef lts;
   std::vector<uint32_t> components;
@@ -30,38 +30,40 @@ struct Part {
   uint32_t number; ///< Equal effects have equal numbers.
 };
 
-/// Its parts happen together, and all other variables stay as they are.
+/// Parts that happen simultaneously, while all other variables stay unchanged.
 using Conjunction = llvm::SmallVector<Part, 2>;
 
-/// A rule of synchronization, or the silent steps of one component.
+/// A synchronization rule, or the silent steps of one component.
 struct Event {
   LabelId rule;
   llvm::SmallVector<uint32_t, 2> movers; ///< The components that take part, in order.
   bool isLow = false;
   bool changesState = false;
   Conjunction enabled = {};
-  std::optional<Conjunction> moves = {};  ///< Its steps to states, if it has any.
-  std::vector<Conjunction> failures = {}; ///< Where one of these conditions holds, it can step to ERROR.
+  std::optional<Conjunction> moves = {}; ///< The event's steps that do not lead to ERROR, if any.
+  std::vector<Conjunction> failures = {}; ///< The conditions under which the event can step to ERROR.
 };
 
-/// What a network can do at most, as far as each component tells when the labels that never occur are taken away.
+/// An over-approximation of a network's reachable states and rules, from each component without the labels that never
+/// occur.
 struct Possible {
   Possible(const Network &network, Meter &meter);
 
-  std::vector<std::vector<bool>> states; ///< For each component.
+  std::vector<std::vector<bool>> states; ///< The possible states of each component.
   llvm::DenseSet<LabelId> rules;
 };
 
-/// One variable for each component.
+/// Returns one variable for each component.
 std::vector<Variable> separateVariables(const Network &network);
-/// The same, but components of two states that pass one token among them, as the places of a Petri net do, are one
-/// variable. The search for such groups is bounded, and their values come from their product, so that it cannot err.
+/// Like separateVariables(), but two-state components that pass one token among them, like the places of a Petri net,
+/// become one variable. The search for such groups is bounded. Their values come from their product, so a wrong group
+/// is harmless.
 std::vector<Variable> groupedVariables(const Network &network, const Possible &possible, Meter &meter);
-/// Merges variables that largely determine each other: their product has less than twice the states of the larger one.
+/// Merges variables that largely determine each other: their product has fewer than twice the states of the larger one.
 std::vector<Variable> mergedVariables(std::vector<Variable> variables, const Possible &possible, Meter &meter);
 
-/// Events that never occur are left out, and so are the parts that neither change nor forbid anything. It takes
-/// O(m log m) time for m transitions, and is incomplete if the meter stops.
+/// A network as variables and events, without the events that never occur and the parts that neither change nor forbid
+/// anything. Construction takes O(m log m) time for m transitions, and is incomplete if the meter stops.
 class Encoding {
 public:
   Encoding(const Network &network, const Possible &possible, std::vector<Variable> variables, Meter &meter);
@@ -69,11 +71,12 @@ public:
   const Network &network;
   std::vector<Variable> variables;
   std::vector<Event> events;
-  /// Where one of these conditions holds, a state without steps is a deadlock.
+  /// A state without steps is a deadlock if one of these conditions holds.
   std::vector<Conjunction> restless;
-  /// Where none of these holds, it is the END of the whole.
+  /// A state is the END of the whole network if none of these conditions holds.
   std::vector<Conjunction> unfinished;
-  std::vector<std::pair<uint32_t, uint32_t>> places; ///< For each component, its variable and its number in there.
+  /// For each component, its variable and its index within that variable.
+  std::vector<std::pair<uint32_t, uint32_t>> places;
 
 private:
   struct Share;
@@ -81,7 +84,7 @@ private:
   void addPart(Conjunction &conjunction, uint32_t variable, Effect effect);
   void addRestRule(Meter &meter);
 
-  std::vector<std::vector<uint32_t>> values; ///< Those that each variable may take.
+  std::vector<std::vector<uint32_t>> values; ///< The possible values of each variable.
   std::map<Effect, uint32_t> effects;
 };
 

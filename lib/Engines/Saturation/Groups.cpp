@@ -1,9 +1,10 @@
 //===- Groups.cpp - Several components as one variable --------------------===//
 //
-// Components that largely determine each other belong together, and cost less as one level than as many.
+// Components that largely determine each other cost less as one level than as many.
 //
-// A component of two states is read as a place of a Petri net. A group is a set of places that always hold one token
-// between them: each rule that empties one of them fills another. It is a sequential process that was taken apart.
+// A two-state component is read as a place of a Petri net. A group is a set of places that always hold one token
+// between them: each rule that empties one of them fills another. It is a sequential process that was split into
+// places.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,8 @@
 //===- Orders.h - Orders of variables -------------------------------------===//
 //
 // A diagram stays small if variables that depend on each other lie close together. No measure of that is reliable, so
-// there are two, and two ways to make a first order. Amparore, Donatelli, Beccuti, Garbi and Miner compare such methods
-// in "Decision Diagrams for Petri Nets: A Comparison of Variable Ordering Algorithms", 2018.
+// there are several measures, and several heuristics for a first order. Amparore, Donatelli, Beccuti, Garbi and Miner
+// compare such methods in "Decision Diagrams for Petri Nets: A Comparison of Variable Ordering Algorithms", 2018.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,15 +20,16 @@ struct OrderRecipe {
   enum Start : uint8_t {
     Declared,
     Forced,   ///< FORCE, from the declared order (Aloul, Markov and Sakallah, 2003).
-    Clustered ///< The two clusters that have most to do with each other are joined, again and again.
+    Clustered ///< Repeatedly joins the two most closely related clusters.
   } start;
-  /// What the first order is made for, and then improved for by moving single variables.
+  /// The cost that the first order minimizes, and that moving single variables then reduces.
   enum Measure : uint8_t {
     Spans, ///< The sum of the spans of the events.
-    Tops,  ///< The same plus the sum of their top levels, which draws shared variables down.
-    Ties   ///< The distances of pairs, by how much each depends on the other alone. Shared variables count little.
+    Tops, ///< Spans plus the sum of the events' top levels, which draws shared variables down.
+    /// The distances of pairs, weighted by how exclusively they depend on each other. Shared variables count little.
+    Ties
   } measure;
-  /// Usually the end with more events lies at the bottom.
+  /// True to reverse the order. By default, the end with more events is at the bottom.
   bool isUpsideDown = false;
 };
 
@@ -37,7 +38,7 @@ struct EventVariables {
   std::vector<uint32_t> touched, changed;
 };
 
-/// It takes about the time of sorting the variables of all events, some hundred times.
+/// Computes a variable order, in about the time of sorting the variables of all events a few hundred times.
 Order orderOf(llvm::ArrayRef<EventVariables> all, size_t count, OrderRecipe recipe, Meter &meter);
 Order orderOf(const Encoding &encoding, OrderRecipe recipe, Meter &meter);
 

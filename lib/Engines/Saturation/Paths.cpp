@@ -1,8 +1,8 @@
 //===- Paths.cpp - Single states and the steps between them ---------------===//
 //
-// A search by layers would be much slower than saturation, so a path is found backward in saturation's own history.
-// A node is built once more, from the caches, with a log of the firings that have added states. The first firing that
-// has the state in question says where that came from, and its result is taken apart in the same way.
+// A breadth-first search would be much slower than saturation, so a path is found backward in saturation's own history.
+// A node is rebuilt from the caches, with a log of the firings that added states. The first firing that contains the
+// wanted state says where it came from, and that firing's result is decomposed in the same way.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- Reachable.cpp - The reachable states, under the order that wins ----===//
+//===- Reachable.cpp - Reachable states, by racing variable orders --------===//
 
 #include "Reachable.h"
 

@@ -1,4 +1,4 @@
-//===- Reachable.h - The reachable states, under the order that wins ------===//
+//===- Reachable.h - Reachable states, by racing variable orders ----------===//
 
 #ifndef TENON_LIB_ENGINES_SATURATION_REACHABLE_H
 #define TENON_LIB_ENGINES_SATURATION_REACHABLE_H
@@ -10,19 +10,19 @@
 namespace tenon::diagram {
 
 template <typename Space> struct ReachableIn {
-  std::unique_ptr<Space> space; ///< It is null if the meter has stopped.
-  Node states = Empty;          ///< They are kept.
+  std::unique_ptr<Space> space; ///< Null if the meter has stopped.
+  Node states = Empty; ///< The reachable states, protected from garbage collection.
 };
 using Reachable = ReachableIn<StateSpace>;
 
-/// The work after which a search with these options gives up.
+/// Returns the work after which a search with these options gives up.
 Work mostWork(const SaturationOptions &options);
 
-/// Makes a space with the order of a recipe, or null if it has made that one before. With `isMerged`, variables that
-/// belong together stay together.
+/// A callback that creates a state space with the order of a recipe, or returns null if it has created that one before.
+/// With `isMerged`, related variables stay together.
 using SpaceMaker = llvm::function_ref<std::unique_ptr<Saturator>(OrderRecipe recipe, bool isMerged)>;
 
-/// Lets orders of the variables take turns until one has all reachable states or, if that is asked for, has seen ERROR.
+/// Lets variable orders take turns until one has all reachable states or, with `stopsAtError`, has seen ERROR.
 ReachableIn<Saturator> raceOrders(SpaceMaker make, bool stopsAtError, const SaturationOptions &options, Meter &meter);
 template <typename Space>
 ReachableIn<Space> explore(SpaceMaker make, bool stopsAtError, const SaturationOptions &options, Meter &meter) {
@@ -31,15 +31,16 @@ ReachableIn<Space> explore(SpaceMaker make, bool stopsAtError, const SaturationO
 }
 Reachable explore(const Network &network, bool stopsAtError, const SaturationOptions &options, Meter &meter);
 
-/// The counts that the direct search has for these states.
+/// Returns the counts that the direct search would report for these states.
 SearchStatistics statisticsOf(const Reachable &reachable);
-/// The same where each condition that holds in a state is one step. No state may have two paths through a condition.
+/// Returns the counts, with one transition for each condition that holds in a state. No state may have two paths
+/// through a condition.
 SearchStatistics statisticsOf(Saturator &space, Node states, llvm::ArrayRef<RelationId> conditions);
-/// What is known after the meter has stopped.
+/// Returns the counts that are known after the meter has stopped.
 SearchStatistics statisticsOf(const Meter &meter);
 llvm::APInt countStates(StateSpace &space, Node set);
 
-/// The levels of the result have only their nodes.
+/// Exports a set of states as a StateDiagram whose levels have only their nodes filled in.
 StateDiagram diagramOf(Saturator &space, Node states);
 StateDiagram diagramOf(const Reachable &reachable);
 

@@ -1,10 +1,11 @@
 //===- Relations.h - Events, merged level by level ------------------------===//
 //
-// A relation says for each value of its top level where it may go, and which relation then applies to the levels
-// below. Events that begin alike are thus fired in one pass, and events that end alike share the results of the cache.
-// A relation is worked out when it is first needed, so merging costs only what the reachable states ask for.
+// A relation gives the successors of each value of its top level, and the relation that then applies to the levels
+// below. So events with a common prefix are fired in one pass, and events with a common suffix share cached results. A
+// relation is expanded on first use, so merging costs only what the reachable states need.
 //
-// Priority is a guard: the condition that some other event is enabled, which must turn out false on the way down.
+// Priority is a negative guard: the condition that some other event is enabled, which must evaluate to false on the way
+// down.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,8 +20,8 @@
 namespace tenon::diagram {
 
 using RelationId = uint32_t;
-constexpr RelationId Never = 0; ///< It relates nothing.
-constexpr RelationId Same = 1;  ///< It relates each state to itself.
+constexpr RelationId Never = 0; ///< The empty relation.
+constexpr RelationId Same = 1; ///< The identity relation.
 
 struct Move {
   uint32_t from, to;
@@ -28,12 +29,13 @@ struct Move {
   friend auto operator<=>(const Move &, const Move &) = default;
 };
 
-/// What a relation does at one level.
+/// The moves of a relation at one level.
 struct Rows {
-  RelationId skip = Never; ///< This applies below each value, which stays.
+  RelationId skip = Never; ///< The relation that applies below every value when that value stays unchanged.
   std::vector<Move> moves;
-  std::vector<uint32_t> starts; ///< Of the moves of each value; empty if only few values have moves.
-  /// If it is set, it gives the moves of a value, which stay where they are.
+  /// The index in `moves` at which each value's moves start; empty if few values have moves.
+  std::vector<uint32_t> starts;
+  /// If set, computes the moves of a value on demand. They stay valid.
   std::function<llvm::ArrayRef<Move>(uint32_t value)> learn;
 
   llvm::ArrayRef<Move> of(uint32_t value) const {
@@ -47,13 +49,13 @@ struct Rows {
   }
 };
 
-/// All that saturation has to know of relations.
+/// The interface through which saturation reads relations.
 class RelationTable {
 public:
   virtual ~RelationTable() = default;
 
   uint32_t top(RelationId id) const { return tops[id].level; }
-  /// What it does at its top level. The reference stays valid.
+  /// Returns the moves of a relation at its top level. The reference stays valid.
   const Rows &rows(RelationId id) {
     if (!tops[id].rows) {
       Rows &fresh = expanded.emplace_back();
@@ -62,7 +64,7 @@ public:
     }
     return *tops[id].rows;
   }
-  /// It hears of each value before a node with that value meets a relation.
+  /// Called for each value before a relation is applied to a node with that value.
   virtual void noteValue(uint32_t /*level*/, uint32_t /*value*/) {}
 
 protected:
@@ -91,22 +93,24 @@ public:
     /// Forward, with one path for each pair of states. `skip` does not apply to a value that has a move to itself.
     Distinct
   };
-  /// A union of conjunctions. Never and Same are two of them.
+  /// A union of conjunctions. Never and Same are such unions too.
   using Choice = uint32_t;
 
   /// `levels` has the level of each variable, and `sizes` the number of values of each level from 0 on.
   Relations(std::vector<uint32_t> levels, std::vector<uint32_t> sizes, Meter &meter);
 
   Choice choiceOf(const Conjunction &conjunction);
-  /// `singles` come from choiceOf(). It takes time for them, and for the part of `rest` that lies above the lowest.
+  /// Returns the union of `singles`, which come from choiceOf(), and `rest`. Takes time for the singles, and for the
+  /// part of `rest` above the lowest of them.
   Choice unite(llvm::ArrayRef<Choice> singles, Choice rest = Never);
   uint32_t topOfChoice(Choice choice) const { return terms[choice].level; }
 
-  /// The steps of `choice` from those states in which the condition `unless` does not hold.
+  /// Returns the relation with the steps of `choice` from the states in which the condition `unless` does not hold.
   RelationId relation(Choice choice, Choice unless = Never, Mode mode = Mode::Forward);
 
 private:
-  /// `effect` at `level` and `next` below it, or else `other`. The terms of a choice are sorted, the highest first.
+  /// A list node: either `effect` at `level` and `next` below it, or `other`. The terms of a choice are sorted, the
+  /// highest first.
   struct Term {
     uint32_t level = 0, number = 0;
     Choice next = Never, other = Never;

@@ -12,9 +12,9 @@
 
 namespace tenon::diagram {
 
-/// The operations on sets of states that need only relations. Results mean nothing once the meter has stopped. Garbage
-/// is collected only within closure() and changesTo(), which keep their operands; any other set that is to outlive such
-/// a call must be in `kept`.
+/// The operations on sets of states that need only relations. Results are meaningless once the meter has stopped.
+/// Garbage is collected only within closure() and changesTo(), which protect their operands; any other set that must
+/// survive such a call has to be in `kept`.
 class Saturator {
 public:
   /// The levels that a step changes, with their values after it.
@@ -23,31 +23,31 @@ public:
   virtual ~Saturator() = default;
 
   uint32_t height() const { return static_cast<uint32_t>(order.size()); }
-  /// No node of the level has a value as great as this.
+  /// Returns an exclusive upper bound on the values in the nodes of a level.
   size_t valueCount(uint32_t level) const { return frames[level].slots.size(); }
 
-  /// Makes closure() end as soon as it meets a state with a step to ERROR. The result then has that state, and a way
-  /// there.
+  /// Makes closure() stop as soon as it meets a state with a step to ERROR. The result then contains that state, and a
+  /// path to it.
   void watchForError() { isWatching = true; }
-  /// The closure() of the initial states.
+  /// Returns the closure() of the initial states.
   virtual Node reachAll() = 0;
-  /// The states that can be reached from a set, by saturation. With `within`, they are those of that set which have a
-  /// path inside of it to `from`. After a pause of the meter, the same call finds most of its earlier work in the
-  /// caches.
+  /// Returns the states that are reachable from a set, by saturation. With `within`, instead returns the states of
+  /// `within` that have a path inside it to `from`. After a pause of the meter, repeating the call finds most of its
+  /// earlier work in the caches.
   Node closure(Node from, Node within = Empty);
-  /// Some path to a state of closure(from), which is replaced by the first state of the path. It is read off the order
-  /// in which saturation finds the states.
+  /// Returns some path to `point`, a state of closure(from), and sets `point` to the first state of the path. The path
+  /// is reconstructed from the order in which saturation finds the states.
   std::vector<Change> changesTo(Point &point, Node from);
 
-  /// Whether the relation has a step from some state of the node.
+  /// Returns true if the relation has a step from some state of the node.
   bool meets(uint32_t level, Node node, RelationId relation);
-  /// The states of the node from which it has none.
+  /// Returns the states of the node from which the relation has no step.
   Node lacking(uint32_t level, Node node, RelationId relation);
-  /// Some state of a set that is not empty. The choice is random, but the same in each run.
+  /// Returns some state of a nonempty set. The choice is pseudo-random, and the same in each run.
   Point pick(Node set);
 
   const Order order;
-  const std::vector<uint32_t> levelOf; ///< For each variable.
+  const std::vector<uint32_t> levelOf; ///< The level of each variable.
   Meter &meter;
   Forest forest;
   RelationTable &table;
@@ -57,12 +57,13 @@ protected:
   /// The table need not be constructed yet.
   Saturator(Order order, RelationTable &table, Meter &meter, size_t firstCollection);
 
-  /// What is asked of fire(): the least saturated set that has `base` and the image of `node`. The base is saturated.
+  /// The arguments of fire(), which computes the least saturated set that contains `base` and the image of `node`.
+  /// `base` is saturated.
   struct Request {
     Node node;
-    RelationId relation; ///< Never stands for Same where the node may not be saturated yet.
+    RelationId relation; ///< Never means Same here, for a node that may not be saturated yet.
     Node base = Empty;
-    Node within = Empty; ///< If it is not Empty, events fire backward, and states outside of it are left out.
+    Node within = Empty; ///< If not Empty, events fire backward, and states outside this set are left out.
 
     ImageEntry key() const { return {node, relation, base, within}; }
   };
@@ -70,18 +71,18 @@ protected:
   struct Firing {
     Move move;
     Node source, before, after;
-    bool isOwn; ///< The event begins at this level. Otherwise it is the one that the node is an image of.
+    bool isOwn; ///< True if the event's top is this level; false for the event whose image is being built.
   };
-  /// The node that is being built at a level. The recursion never has two of them.
+  /// The node that is being built at a level. The recursion never builds two at one level.
   struct Frame {
     struct Slot {
       Node child = Empty;
       bool isQueued = false;
     };
-    std::vector<Slot> slots; ///< For each value.
+    std::vector<Slot> slots; ///< Indexed by value.
     std::vector<uint32_t> used, queue;
     std::vector<Node>
-        former; ///< Earlier children. They are kept, so that the caches can repeat the work after a pause.
+        former; ///< Earlier children, kept so that cached work survives a pause.
     std::vector<Firing> *log = nullptr;
     /// The relations whose top is this level.
     llvm::SmallVector<RelationId, 2> forward, backward, failing;
@@ -101,7 +102,7 @@ private:
   Change undo(uint32_t level, const Request &request, History &history);
 
   bool isWatching = false;
-  /// The images that were under way when ERROR was seen.
+  /// The image computations that were in progress when ERROR was seen.
   llvm::DenseMap<std::tuple<Node, RelationId, Node, Node>, Node> unfinished;
   std::minstd_rand random;
 };

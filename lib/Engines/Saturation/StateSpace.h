@@ -16,26 +16,27 @@ public:
 
   const Variable &variableAt(uint32_t level) const { return encoding->variables[order[level - 1]]; }
   Point initial() const { return Point(height()); }
-  /// The state of each component.
+  /// Returns the state of each component.
   std::vector<StateId> configuration(const Point &point) const;
 
   Node reachAll() override { return reach(initial()); }
-  /// The states that can be reached from a state.
+  /// Returns the states that are reachable from a state.
   Node reach(const Point &from) { return closure(forest.singleton(from)); }
-  /// The states of `within` that have a path inside of it to one of `targets`.
+  /// Returns the states of `within` that have a path inside it to one of `targets`.
   Node reachBack(Node targets, Node within);
-  /// Some path to a state of reach(from).
+  /// Returns some path from `from` to `to`, which must be in reach(from).
   std::vector<Step> path(const Point &from, Point to);
 
-  /// The steps, or the condition, of some events as far as priority allows them.
+  /// Returns the relation for the steps, or the enabling condition, of some events, as far as priority allows them.
   RelationId relationOf(llvm::ArrayRef<Relations::Choice> singles, bool isLow,
                         Relations::Mode mode = Relations::Mode::Forward);
-  /// The states of a set in which none of the events is possible.
+  /// Returns the states of a set in which none of the events selected by `isMeant` is enabled.
   Node withoutSteps(Node set, llvm::function_ref<bool(const Event &)> isMeant);
   Node withoutFailures(Node set);
   Node without(Node set, llvm::ArrayRef<Conjunction> conditions);
 
-  /// Takes some step from a state that has one: to ERROR, or else to a state, which `point` then is.
+  /// These return some step from a state that has one: failingStep() to ERROR, and anyStep() to a state, which it
+  /// stores in `point`.
   Step failingStep(const Point &point) const;
   Step anyStep(Point &point) const;
 

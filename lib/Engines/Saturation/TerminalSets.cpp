@@ -1,9 +1,10 @@
 //===- TerminalSets.cpp - Progress among the reachable states -------------===//
 //
-// A set that no step leaves is called closed here. It has a terminal set unless it is empty. The states of a closed set
-// that cannot reach some targets are closed again, and keep exactly the terminal sets without a target.
+// A set of states is *closed* if no step leaves it. A nonempty closed set contains a terminal set (a bottom SCC). The
+// states of a closed set that cannot reach some targets are again closed, and contain exactly the terminal sets without
+// a target.
 //
-// Most systems have one terminal set, so one is found first and all requirements are put to it. Closures for single
+// Most systems have one terminal set, so one is found first and all requirements are checked on it. Closures for single
 // requirements and labels are needed only for the states that cannot reach it.
 //
 //===----------------------------------------------------------------------===//

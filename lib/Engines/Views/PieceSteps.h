@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-/// Cuts states into the pieces of a graph, and takes steps on these. It sets the graph's outcome where it cannot go on.
+/// Splits states into the pieces of a ViewGraph, and computes steps on these. Sets the graph's outcome if it cannot
+/// continue.
 class PieceSteps {
 public:
   using View = ViewGraph::View;
@@ -17,14 +18,14 @@ public:
     uint32_t event;
   };
 
-  /// The graph must have its threads. All arguments must outlive this.
+  /// The graph's `threads` must be set. All arguments must outlive this object.
   PieceSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter &meter);
 
-  /// Each has all threads.
+  /// Returns the initial states, as views of all threads.
   std::vector<View> initialStates();
-  /// The steps that involve exactly the threads of a view.
+  /// Returns the steps that involve exactly the threads of a view.
   llvm::ArrayRef<Move> movesOf(const View &view);
-  /// No step involves more threads.
+  /// Returns an upper bound on the number of threads in one step.
   size_t mostMovers() const;
 
 private:
@@ -39,10 +40,11 @@ private:
   SystemRules rules{system};
   ExactSteps steps{rules, /*keepsAll=*/false};
   RowLayout layout{system.variables};
-  std::vector<std::vector<llvm::BitVector>> live; ///< By component and location.
+  std::vector<std::vector<llvm::BitVector>> live; ///< The live variables, by component and location.
   StateRow least;
   std::vector<unsigned> sleepers;                                   ///< The slots of the condition variables.
-  std::map<std::vector<uint32_t>, std::vector<uint32_t>> rulesWith; ///< By the positions of the threads involved.
+  /// The rules, keyed by the positions of the threads that they involve.
+  std::map<std::vector<uint32_t>, std::vector<uint32_t>> rulesWith;
   std::vector<std::map<StateRow, uint32_t>> pieceNumbers;
   std::map<ViewGraph::Event, uint32_t> eventNumbers;
   std::map<View, std::vector<Move>> known;

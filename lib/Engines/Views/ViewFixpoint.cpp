@@ -1,4 +1,4 @@
-//===- ViewFixpoint.cpp - Threads under the steps of others ---------------===//
+//===- ViewFixpoint.cpp - View abstraction of threads ---------------------===//
 
 #include "tenon/Engines/Views/ViewFixpoint.h"
 

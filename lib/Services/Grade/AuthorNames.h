@@ -11,21 +11,22 @@
 
 namespace tenon {
 
-/// A folder of a class, with the names of the files and folders in it that each have a solution.
+/// A folder in a class's submissions, with the names of its files and subfolders that each contain a solution.
 struct FolderOfSolutions {
   llvm::StringRef name;
   std::vector<std::string> solutions = {};
-  std::vector<std::string> otherModels = {}; ///< These neither define the system nor are included.
+  std::vector<std::string> otherModels = {}; ///< The models that neither define the system nor are included.
 };
 
 enum class FolderRole {
   Student,
-  Doubtful, ///< It is taken for a student, but its solutions may be those of several.
-  Section,  ///< The things in it are students.
+  Doubtful, ///< Treated as a student, but its solutions may come from several.
+  Section, ///< Each entry in the folder belongs to a different student.
 };
 
-/// Tells `monday/ada.lts` and `monday/bob.lts` from `ada/shop.lts` and `ada/shop-old.lts`, which only their names can
-/// do. `loose` solutions lie beside the folders. `titles` are what the exercise is called.
+/// Classifies folders by the names in them, which alone distinguish `monday/ada.lts` and `monday/bob.lts` from
+/// `ada/shop.lts` and `ada/shop-old.lts`. `loose` is the number of solutions outside the folders. `titles` are the
+/// names of the exercise.
 std::vector<FolderRole> rolesOfFolders(llvm::ArrayRef<FolderOfSolutions> folders, size_t loose,
                                        llvm::ArrayRef<llvm::StringRef> titles);
 

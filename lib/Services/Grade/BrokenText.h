@@ -10,12 +10,12 @@
 
 namespace tenon {
 
-/// A definition with an error, or text between definitions. Its positions are offsets in the whole text.
+/// A definition with a syntax error, or stray text between definitions. Positions are offsets in the whole text.
 struct BrokenPiece {
   size_t begin = 0, end = 0;
-  size_t place = 0; ///< Where its first error is.
+  size_t place = 0; ///< The offset of its first error.
   std::string message;
-  std::string name; ///< What it was meant to define, if anything.
+  std::string name; ///< The name that it was meant to define, if any.
 };
 
 /// Returns the pieces without which a text has no syntax errors, in order, and at most MaxSyntaxErrors of them. A

@@ -1,4 +1,4 @@
-//===- ClassLayout.cpp - Whose files are whose ----------------------------===//
+//===- ClassLayout.cpp - Assigns files to students ------------------------===//
 
 #include "ClassLayout.h"
 

@@ -1,4 +1,4 @@
-//===- ClassLayout.h - Whose files are whose ------------------------------===//
+//===- ClassLayout.h - Assigns files to students --------------------------===//
 
 #ifndef TENON_LIB_SERVICES_GRADE_CLASSLAYOUT_H
 #define TENON_LIB_SERVICES_GRADE_CLASSLAYOUT_H
@@ -8,19 +8,19 @@
 
 namespace tenon {
 
-/// A file, or a folder or archive with all that is in it, that belongs to one student.
+/// A file, folder or archive that belongs to one student, with all its contents.
 struct StudentShare {
   FileOwner owner;
   std::string place;
   llvm::ArrayRef<SavedFile> files;
-  bool mayBeOfSeveral = false; ///< It has solutions that are named like those of different students.
+  bool mayBeOfSeveral = false; ///< True if its solutions are named like those of different students.
 };
 
-/// Whether a file is a model, or an archive that has not been read.
+/// Returns true if a file is a model, or an archive that has not been read.
 bool mayBeSubmission(const SavedFile &file);
 
-/// Decides the layout of a class from all its files (docs/teaching.md). Each file ends up in one share, or is noted in
-/// the book as skipped. The shares point into `files`, which are sorted for that.
+/// Divides the files of a class among its students (docs/teaching.md). Each file ends up with one student, or is
+/// recorded in `book` as skipped. The result points into `files`, which this sorts.
 std::vector<StudentShare> divideClass(std::vector<SavedFile> &files, Gradebook &book);
 
 } // namespace tenon

@@ -1,7 +1,8 @@
 //===- DriverChannels.h - Processes on the channels of a graded system ----===//
 //
-// A system stands in the exercise as a plain process, which has only the values that it can pass. So nothing tells a
-// composition that the driver's `c[0]` needs the system, or that its `c` stands for all values. This makes up for that.
+// A graded system appears in the exercise as a plain process, which has only the values that it can pass. So a
+// composition cannot know that the test driver's `c[0]` must synchronize with the system, or that the driver's `c`
+// stands for all values. This file restores both.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,9 +21,9 @@ public:
                  Lowering &judge);
 
   bool empty() const { return blocked.empty() && drivers.empty(); }
-  /// The messages that others name, and that the system has to block because its version lacks them.
+  /// Returns the messages that other parts use, and that the system must block because this version lacks them.
   std::set<LabelId> blockedBy(const GradedSystem &system) const { return blocked.lookup(system.name); }
-  /// Replaces each process that names a whole channel by one that names its values.
+  /// Replaces each process that names a whole channel by one that names its single values.
   void spellOut(Lowering &lowering) const;
 
 private:
@@ -33,7 +34,7 @@ private:
 
   struct Driver {
     SystemLeaf leaf;
-    std::map<LabelId, std::set<LabelId>> values; ///< By the names that its definition has for channels.
+    std::map<LabelId, std::set<LabelId>> values; ///< The values of each channel, by its name in the definition.
   };
   Lowering &judge;
   LabelTable &labels;

@@ -13,65 +13,69 @@ namespace tenon {
 
 struct GradedChannel {
   LabelId label = 0;
-  const ChannelModel *model = nullptr; ///< It is null for a single value that has got a name of its own.
+  const ChannelModel *model = nullptr; ///< Null for a single value that has been given a name of its own.
   bool isSent = false;
 };
 
-/// A system that students define, with the teacher's version of it.
+/// A system that students define, with the teacher's reference version of it.
 struct GradedSystem {
   bool counts(LabelId label) const;
-  /// The labels that count, and those below them.
+  /// Returns the graded labels in `all`, and those that extend them.
   Alphabet visiblePart(const Alphabet &all) const;
-  /// The system as it is compared with a version. Its reference lacks the optional arguments that the version lacks.
+  /// Returns the system for a comparison with `own`: its reference drops the optional arguments that `own` lacks.
   GradedSystem facing(const SystemVersion &own) const;
 
   std::string name;
-  /// What the submission that is being graded calls it, and which definition has it with the actions of the exercise.
+  /// The current submission's name for the system, and the definition that gives it the actions of the exercise.
   std::string called, own;
   bool isProperty = false;
   std::shared_ptr<LabelTable> labels;
   SystemVersion reference;
-  llvm::DenseSet<LabelId> watched;     ///< What counts, and what goals look at.
-  llvm::StringSet<> users;             ///< The system, and all that is made of it.
+  llvm::DenseSet<LabelId> watched; ///< The graded labels, and those that goals observe.
+  llvm::StringSet<> users; ///< The system, and all definitions that are built from it.
   std::vector<GradedChannel> channels; ///< The visible channels of the reference.
   LabelMatcher listed;
-  llvm::StringSet<> families;             ///< Labels without their numbers, where every number counts.
+  llvm::StringSet<> families; ///< Labels without their indices, for which every index is graded.
   std::vector<LabelId> optionalArguments; ///< The steps with arguments whose values the exercise never names.
-  llvm::StringSet<> refusals;             ///< The names of those that the reference gets by itself.
-  unsigned threads = 0;                   ///< So many threads of the reference can run at the same time.
+  llvm::StringSet<> refusals; ///< The names of the diagnostics that the reference itself gets without its driver.
+  unsigned threads = 0; ///< The number of the reference's threads that can run at the same time.
 };
 
 /// A model's version of each system, if it defines one.
 using SystemVersions = std::vector<std::optional<SystemVersion>>;
 
-/// Judges systems of other models that have its table of labels. Not all in it asks a budget, because the process that
-/// grades a submission is ended from outside.
+/// An exercise, which judges the systems of other models that share its label table. Not all of its work polls a
+/// budget, because the process that grades a submission is killed from outside.
 class Exercise {
 public:
   explicit Exercise(const GradeOptions &options) : options(options) {}
-  /// Fails if the file is wrong, or if its reference would not pass. The budget has to outlive the exercise.
-  /// Without `comparesArguments`, `behavior` counts only the arguments of steps whose values the file names.
+  /// Loads the exercise. Fails if the file is invalid, or its reference would not pass. The budget must outlive the
+  /// exercise. Without `comparesArguments`, `behavior` compares only the arguments of steps whose values the file
+  /// names.
   llvm::Error load(llvm::StringRef file, const Budget &budget, bool comparesArguments);
 
-  /// A lowering in which the properties of a model take no part, unless a property is what was asked for.
+  /// Returns a lowering that leaves out the properties of a model, unless the graded system is itself a property.
   Lowering unwatched(Lowering &lowering, const GradedSystem &system) const;
-  /// `lowering` is unwatched for `system`.
+  /// Lowers a model's version of each graded system. `lowering` must come from unwatched() for `system`.
   Lowered<SystemVersions> lowerSystems(Lowering &lowering, const GradedSystem &system) const;
-  /// The mark of a visible part for its behavior, with the first difference.
+  /// Compares the visible behavior of a system with the reference's. The mark shows the first difference.
   Mark compare(const Lts &visible, const Lts &reference) const;
-  /// The same for a version. It is unknown at a limit of the budget, or if optional behavior costs too much.
+  /// Compares a version with the reference. The mark is unknown if the budget runs out, or optional behavior is too
+  /// expensive.
   Mark compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const;
   /// Returns the mark for the behavior of all systems, which is that of the first one that differs.
   Mark compareAll(SystemVersions &versions, Lowering &lowering) const;
-  /// The marks of the systems for the goals. `text` is what `origin` lowers, and has the includes of `loaded`.
+  /// Returns the mark of the systems for each goal. `text` is the source that `origin` lowers, with the includes of
+  /// `loaded`.
   std::vector<Mark> checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
                                llvm::StringRef text);
-  /// Whether a goal about the system looks at its variables or threads.
+  /// Returns true if a goal about the system looks at its variables or threads.
   bool hasInnerGoal(const GradedSystem &system) const;
-  /// Reports what `tenon check` would refuse in a submission's system, such as an open channel. A refusal does not
-  /// count if the exercise allows it, or if the reference would get it without its driver. `lowering` is unwatched.
+  /// Reports the errors that `tenon check` would report in a submission's system, such as an open channel. An error
+  /// does not count if the exercise allows it, or the reference would get it without its driver. `lowering` must come
+  /// from unwatched().
   void refuseSlips(const GradedSystem &system, Lowering &lowering) const;
-  /// A file is a submission if it defines this system.
+  /// Returns the system that a file must define to be a submission.
   const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
   const LoadedModel &source() const { return *written; }
@@ -81,17 +85,17 @@ public:
   RepairSettings settings;
   std::vector<GradedSystem> systems;
   std::vector<Criterion> criteria;
-  std::vector<std::string> notes;        ///< As in Gradebook.
+  std::vector<std::string> notes; ///< The notes for Gradebook::notes.
   std::vector<std::string> handedIn;     ///< The real paths of all files that are graded.
-  std::set<llvm::StringRef> numbers;     ///< Those in the text.
-  std::vector<std::string> files;        ///< The real paths of all that belongs to it.
-  llvm::StringMap<std::string> handouts; ///< Texts that submissions may include, by the names of their files.
+  std::set<llvm::StringRef> numbers; ///< The numbers that occur in the exercise's text.
+  std::vector<std::string> files; ///< The real paths of all files of the exercise.
+  llvm::StringMap<std::string> handouts; ///< The texts that submissions may include, by file name.
   llvm::StringSet<> spelledSteps;        ///< The names of the steps whose arguments a submission has in its labels.
 
 private:
   llvm::Error read(llvm::StringRef text, const llvm::StringSet<> &steps, const Budget &budget);
   llvm::StringSet<> comparedSteps();
-  /// With these, a model decides by itself which steps have their arguments in their labels.
+  /// Returns options with which a model itself decides which steps have their arguments in their labels.
   SemaOptions plainOptions() const;
   void readDirective(llvm::StringRef text, llvm::SMRange place);
   void chooseSystems();
@@ -119,13 +123,13 @@ private:
   std::string path;
   llvm::StringSet<> namedValues; ///< The steps whose values the text names.
   std::unique_ptr<LoadedModel> written;
-  std::unique_ptr<LoadedModel> judge; ///< The same with an empty process in place of each system.
-  llvm::StringSet<> users;            ///< The systems, and all that is made of them.
-  std::vector<Goal> goals;            ///< They are the judge's, or those of `written` if they look inside.
+  std::unique_ptr<LoadedModel> judge; ///< The exercise with an empty process in place of each system.
+  llvm::StringSet<> users; ///< The systems, and all definitions that are built from them.
+  std::vector<Goal> goals; ///< The goals of `judge`, or of `written` if they look at variables or threads.
 
-  /// By subject and property, the actions of a goal, if the reference does one of them.
+  /// The actions of each goal, by subject and property, if the reference performs one of them.
   std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> concerns;
-  std::map<size_t, double> goalPoints; ///< By the position among all goals of the file.
+  std::map<size_t, double> goalPoints; ///< Keyed by the goal's index among all goals of the file.
   double behaviorPoints = 1;
   enum class Relation { Trace, Failures, Weak } relation = Relation::Trace;
   bool seesChoices() const { return relation != Relation::Trace; }
@@ -133,7 +137,7 @@ private:
   llvm::SMRange systemPlace, actionsPlace;
 };
 
-/// Returns what a check examines, and what that is measured against.
+/// Returns the subject of a check, and the property or specification that it is checked against.
 std::pair<llvm::StringRef, llvm::StringRef> sidesOf(const Goal &goal);
 
 } // namespace tenon

@@ -17,23 +17,22 @@ struct FileOwner {
   enum class Source { Plain, Moodle, Canvas };
 
   Source source = Source::Plain;
-  std::string key; ///< It is the same for all that belongs to one student.
+  std::string key; ///< The same for all files of one student.
   std::string name, id = {};
-  std::string ownName = {}; ///< What the student has called the file.
+  std::string ownName = {}; ///< The student's original name for the file.
   uint64_t upload = 0;
-  bool isFeedback = false; ///< A teacher has written it.
+  bool isFeedback = false; ///< True if a teacher wrote the file.
 };
 
-/// A file or folder that stands beside others.
+/// A file or subfolder in a folder.
 struct NamedEntry {
   llvm::StringRef name;
   bool isFile = false; ///< An archive is a file, too.
   bool mayBeSubmission = false, definesSystem = false;
 };
 
-/// Returns for each entry of a folder the owner that an export has put into its name, if there is one. A name of Moodle
-/// speaks for itself. One of Canvas is only words and numbers, so it counts if the entries together look like an
-/// export.
+/// Returns, for each entry of a folder, the owner that an export has encoded in its name, if any. A Moodle name is
+/// unambiguous. A Canvas name is only words and numbers, so it counts only if the entries together look like an export.
 std::vector<std::optional<FileOwner>> exportedOwners(llvm::ArrayRef<NamedEntry> entries);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- Grade.cpp - Each submission in a process of its own ----------------===//
+//===- Grade.cpp - Grades each submission in a separate process -----------===//
 
 #include "tenon/Services/Grade/Grade.h"
 

@@ -13,19 +13,19 @@
 namespace tenon {
 
 struct GradedStep {
-  llvm::StringRef word;   ///< The name in its component.
-  LabelId label = 0;      ///< What the system calls it.
-  bool hasValues = false; ///< Its labels have its arguments.
+  llvm::StringRef word; ///< The step's name in its component.
+  LabelId label = 0; ///< The step's name in the system.
+  bool hasValues = false; ///< True if its labels include its arguments.
 };
 
-/// The named steps of a system. There are none if it has no components.
+/// Returns the named steps of a system. A system without components has none.
 std::vector<GradedStep> stepsOf(llvm::StringRef system, Lowering &lowering);
 
-/// The words behind which some label of the table goes on.
+/// Returns the words that are followed by a further part in some label of the table.
 llvm::StringSet<> wordsWithValues(const LabelTable &labels);
 
-/// Loads a model whose steps with the names in `words` have their arguments in their labels. A name is left out if its
-/// steps differ in their types. `options` is left with the names that were used.
+/// Loads a model in which the steps named in `words` have their arguments in their labels. A name is skipped if its
+/// steps differ in their types. Afterwards, `options` has the names that were used.
 std::unique_ptr<LoadedModel> loadWithArguments(const llvm::StringSet<> &words, SemaOptions &options,
                                                llvm::function_ref<std::unique_ptr<LoadedModel>()> load);
 

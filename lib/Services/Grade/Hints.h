@@ -10,12 +10,12 @@ namespace tenon {
 struct MendedText {
   std::string text;
   std::vector<GradeHint> hints;
-  bool isSmall = false;     ///< One word or one step has changed.
-  bool needsReview = false; ///< The text passes, but does not behave as the reference does.
+  bool isSmall = false; ///< True if only one word or one step has changed.
+  bool needsReview = false; ///< True if the text passes, but does not behave like the reference.
 };
 
-/// Runs the search of a repair for up to two edits, with the reference as its judge. The limit counts work, not time.
-/// It composes each version, and needs the visible part of the reference.
+/// Runs the repair search for up to two edits, with the reference as its judge. Its limit counts work, not time. It
+/// composes each version, and needs the `visible` LTS of the reference.
 std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
                                     llvm::StringRef file);
 

@@ -1,7 +1,7 @@
 //===- InnerGoals.h - Goals that look at variables or threads -------------===//
 //
-// Most goals are asked of the actions of a submission, within the exercise. That hides its variables and its threads,
-// so a goal about those is asked the other way round: it is added to the text of the submission.
+// Most goals are checked within the exercise, on the actions of a submission. That hides the submission's variables and
+// threads, so a goal about those is instead added to the text of the submission.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,33 +12,34 @@
 
 namespace tenon {
 
-/// Whether a goal is about stuck threads, weak fairness, an invariant, a condition, or a fluent in brackets.
+/// Returns true if a goal is about stuck threads, weak fairness, an invariant, a condition, or a fluent in brackets.
 bool looksInside(const Goal &goal, const Model &model);
 
-/// The source of a goal. A part of `check S;` is written as a goal of its own.
+/// Returns the source of a goal. A part of `check S;` is printed as a separate goal.
 std::string sourceOfGoal(const Goal &goal);
 
-/// How a goal is fitted to a submission.
+/// How a goal is adapted to a submission.
 struct GoalFit {
-  /// Whether the enumerations and records that variables may have are left out.
+  /// True to leave out the enumerations and records that variables may have as types.
   bool sharesTypes = false;
-  /// Declarations of shared variables that are added. These keep their names.
+  /// The declarations of shared variables to add. They keep their names.
   llvm::ArrayRef<const ast::Definition *> variables;
-  /// By graded system, a list of further actions that it blocks in the compositions of the exercise.
+  /// For each graded system, a list of further actions that it blocks in the compositions of the exercise.
   llvm::StringMap<std::string> blocked;
 };
 
-/// The goal and the definitions of `exercise` that it needs, with new names, so that those of a submission do not
-/// count. The `graded` systems and their components are left out, and are called as the submission calls them.
+/// Returns the source of the goal and of the definitions of `exercise` that it needs, renamed so that a submission
+/// cannot override them. The `graded` systems and their components are left out, and referred to by the submission's
+/// names.
 std::string textToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
                       const SemaOptions &options, const GoalFit &fit);
-/// The same for a bound. The new names differ from those for a goal, and from those for another `number`.
+/// Like textToAdd(), but for a bound. The new names differ from those for a goal, and from those for another `number`.
 std::string boundToAdd(const ast::Definition &bound, size_t number, const LoadedModel &exercise,
                        llvm::ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalFit &fit);
 
-/// The built-in functions that the `added` text calls, and whose names the submission has given to its own.
+/// Returns the built-in functions that the `added` text calls, and that the submission shadows with its own.
 llvm::StringSet<> builtinsHiddenBy(const LoadedModel &submission, llvm::StringRef added, const LoadedModel &exercise);
-/// A text of a submission in which these functions have other names.
+/// Returns a submission's text with these functions renamed.
 std::string withFunctionsRenamed(llvm::StringRef text, const llvm::StringSet<> &names);
 
 } // namespace tenon

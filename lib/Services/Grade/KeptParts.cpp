@@ -1,4 +1,4 @@
-//===- KeptParts.cpp - The threads and assertions of an exercise ----------===//
+//===- KeptParts.cpp - Threads and assertions that a submission must keep -===//
 
 #include "KeptParts.h"
 

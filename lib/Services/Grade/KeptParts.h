@@ -1,7 +1,7 @@
-//===- KeptParts.h - The threads and assertions of an exercise ------------===//
+//===- KeptParts.h - Threads and assertions that a submission must keep ---===//
 //
-// A fault is easy to remove together with the thread that causes it, or the assertion that shows it. Neither is an
-// action, so `behavior` cannot see that they are gone.
+// A student could remove a fault by deleting the thread that causes it, or the assertion that shows it. Neither is an
+// action, so the criterion `behavior` cannot see that they are gone.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,13 +12,14 @@
 
 namespace tenon {
 
-/// The most threads of a reference that run at the same time, as far as a bounded search finds them. A thread counts if
-/// it is spawned or uses shared variables, and spawns no other. One that does counts only if the others never overlap,
-/// since a submission may do its work before the spawn.
+/// Returns the most threads of a reference that run at the same time, as far as a bounded search finds. A thread counts
+/// if it is spawned or uses shared variables, and spawns no other. A spawning thread counts only if the others never
+/// overlap, since a submission may do its work before the spawn.
 unsigned threadsToKeep(llvm::StringRef system, Lowering &lowering);
 
-/// Says which thread or assertion of the exercise a submission has dropped, or returns nothing. `text` is what
-/// `lowering` lowers, and has the includes of `loaded`. Each assertion costs a few searches of the submission.
+/// Describes a thread or assertion of the exercise that a submission has dropped, or returns an empty string. `text` is
+/// the source that `lowering` lowers, with the includes of `loaded`. Each assertion costs a few searches of the
+/// submission.
 std::string describeDroppedPart(const Exercise &exercise, const SystemVersions &versions, Lowering &lowering,
                                 const LoadedModel &loaded, llvm::StringRef text);
 

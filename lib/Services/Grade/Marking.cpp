@@ -1,4 +1,4 @@
-//===- Marking.cpp - From one file to its marks ---------------------------===//
+//===- Marking.cpp - Grades one file --------------------------------------===//
 
 #include "Marking.h"
 

@@ -1,4 +1,4 @@
-//===- Marking.h - From one file to its marks -----------------------------===//
+//===- Marking.h - Grades one file ----------------------------------------===//
 
 #ifndef TENON_LIB_SERVICES_GRADE_MARKING_H
 #define TENON_LIB_SERVICES_GRADE_MARKING_H
@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Edits are searched for from the level Place on, and the result holds nothing above `level` or the level of the
-/// options. Only lowering and composing ask the budget. This adds to the exercise's table of labels.
+/// Grades one file. Edits are searched for from the hint level Place on, and the result reveals nothing above `level`
+/// or the level in the options. Only lowering and composing poll the budget. Adds labels to the exercise's label table.
 Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget);
 
 } // namespace tenon

@@ -1,8 +1,8 @@
-//===- Renaming.cpp - Which of a student's actions is which ---------------===//
+//===- Renaming.cpp - Matches a student's actions to the reference's ------===//
 //
-// Two actions keep an order towards each other, which no other action has a bearing on: whether one can come first, and
-// whether it can come twice without the other. A branch-and-bound search looks for the renamings under which most pairs
-// of actions have the order that they have in the reference. Only these are compared with the reference in full.
+// Two actions have an ordering relation that no other action affects: whether one can come first, and whether it can
+// come twice without the other. A branch-and-bound search looks for the renamings under which most pairs of actions
+// have the same relation as in the reference. Only these are compared with the reference in full.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- Students.cpp - One model of each student ---------------------------===//
+//===- Students.cpp - Selects one model for each student ------------------===//
 
 #include "ClassLayout.h"
 

@@ -17,19 +17,19 @@ namespace tenon {
 struct ZipEntry {
   std::string name; ///< In UTF-8, with `/` or `\` between its parts.
   bool isFolder = false, isLink = false, hasPassword = false;
-  int64_t time = 0; ///< Its last change, in seconds since 1970.
+  int64_t time = 0; ///< The modification time, in seconds since 1970.
 };
 
 /// Reads an archive from memory with libarchive. It enables none of that library's filters, which can run programs.
 class ZipReader {
 public:
-  /// The bytes have to outlive the reader.
+  /// Opens an archive. The bytes must outlive the reader.
   static llvm::Expected<ZipReader> open(llvm::StringRef bytes);
 
-  /// Returns the next entry, or nothing behind the last one. It fails if the archive is damaged.
+  /// Returns the next entry, or nullopt after the last one. Fails if the archive is damaged.
   llvm::Expected<std::optional<ZipEntry>> next();
-  /// Unpacks the entry that next() has returned, if it is whole and has at most `most` bytes, whatever size it
-  /// declares. The bytes that were read or unpacked are subtracted from `allowance`, also if it fails.
+  /// Unpacks the entry that next() returned, if it is intact and has at most `most` bytes, whatever size it declares.
+  /// The bytes read or unpacked are subtracted from `allowance`, even on failure.
   llvm::Expected<std::string> unpack(uint64_t most, int64_t &allowance);
 
 private:

@@ -1,4 +1,4 @@
-//===- tenon/Engines/AssumeGuarantee/ActionNames.h - Rules for people -----===//
+//===- tenon/Engines/AssumeGuarantee/ActionNames.h - Names of rules -------===//
 
 #ifndef TENON_ENGINES_ASSUMEGUARANTEE_ACTIONNAMES_H
 #define TENON_ENGINES_ASSUMEGUARANTEE_ACTIONNAMES_H
@@ -8,26 +8,28 @@
 
 namespace tenon {
 
-/// The rule for simulation adds these two actions.
+/// The two actions that the assume-guarantee rule for simulation adds to a system.
 constexpr llvm::StringLiteral EndAction = "END", InitialChoiceAction = "(initial values)";
 
-/// An assumption about a part of this network, with plain labels in place of its rules where they are enough.
+/// Returns the report of an assumption about a part of `network`. Plain labels replace the network's synchronization
+/// rules where they are unambiguous.
 AssumptionReport describeIn(const Network &network, const Lts &assumption, std::string about);
 
-/// Translates between the rules of a network and the labels in the source of an assumption. A rule with a meaning is
-/// written by its name. Its numbered label is read, too, since earlier releases wrote that.
+/// Translates between the synchronization rules of a network and the labels in the source text of an assumption. A rule
+/// that has a meaningful name is written by that name. Its numbered label is accepted as input too.
 class ActionNames {
 public:
-  /// The network must outlive this. The time is linear in its rules.
+  /// The network must outlive this object. Takes time linear in the number of its rules.
   ActionNames(const Network &network, Lowering &lowering);
 
-  /// Makes the given assumptions of the options speak of rules, and their messages of names. The result refers to this.
+  /// Returns the options with the given assumptions translated from names to rules, and their messages back to names.
+  /// The result refers to this object.
   VerifyOptions withRules(VerifyOptions options) const;
-  /// Whether a given assumption of the options has one of these names, and so is not from an earlier release.
+  /// Returns true if a given assumption in the options uses one of these names rather than only numbered labels.
   bool areUsedBy(const VerifyOptions &options) const;
-  /// Writes the sources of the assumptions that a rule has found with these options.
+  /// Writes the source text of each assumption in `result`, which was found with these options.
   void writeSources(RuleEvidence &result, const VerifyOptions &options) const;
-  /// The same network with these names as its labels, for an export.
+  /// Returns a copy of the network with these names as its labels, for export.
   Network namedNetwork() const;
 
 private:
@@ -42,7 +44,7 @@ private:
   const Network &network;
   llvm::StringMap<llvm::SmallVector<LabelId, 1>> rules;
   llvm::DenseMap<LabelId, Name> names;
-  std::vector<std::string> explanations; ///< Each is a line of comment.
+  std::vector<std::string> explanations; ///< Comment lines that explain the names.
 };
 
 } // namespace tenon

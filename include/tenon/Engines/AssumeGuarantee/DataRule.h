@@ -1,6 +1,7 @@
-//===- tenon/Engines/AssumeGuarantee/DataRule.h - The asymmetric rule for any data -===//
+//===- tenon/Engines/AssumeGuarantee/DataRule.h - The rule with data ------===//
 //
-// The rule of Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022, without repairs.
+// Implements the assume-guarantee rule of Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair",
+// 2022, without the repair step.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,13 +13,13 @@
 
 namespace tenon {
 
-/// Decides a question whose system or property is not a transition system, by learned assumptions. Of the options it
-/// reads the split, whose first side is the checked one, `assume`, the learner, `jobs` and `certify`.
+/// Decides a question whose system or property is not a plain transition system, by learning assumptions. Uses these
+/// options: the split (whose first side is the checked one), `assume`, the learner, `jobs` and `certify`.
 ///
-/// With `given` assumptions, which are components of the model, it checks both premises instead. Each is about the
-/// definition that its name tells; a single one is about `options.assume`, if that is set. If a part does not keep to
-/// its assumption, `unmatched` gets the place of the step that has no match. On failure it returns nullopt, and the
-/// diagnostics say why.
+/// If assumptions are `given` (as components of the model), checks both premises instead of learning. Each assumption
+/// describes the definition that its name refers to; a single one describes `options.assume`, if that is set. If a part
+/// violates its assumption, `unmatched` receives the source range of the step that has no match. Returns nullopt after
+/// reporting a diagnostic.
 std::optional<RuleEvidence> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
                                            llvm::ArrayRef<const ComponentModel *> given = {},
                                            llvm::SMRange *unmatched = nullptr);

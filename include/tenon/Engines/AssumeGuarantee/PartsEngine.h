@@ -1,4 +1,4 @@
-//===- tenon/Engines/AssumeGuarantee/PartsEngine.h - Proofs by parts ------===//
+//===- tenon/Engines/AssumeGuarantee/PartsEngine.h - Compositional proofs -===//
 
 #ifndef TENON_ENGINES_ASSUMEGUARANTEE_PARTSENGINE_H
 #define TENON_ENGINES_ASSUMEGUARANTEE_PARTSENGINE_H
@@ -7,16 +7,19 @@
 
 namespace tenon {
 
-/// The engine `parts`, which decides ERROR and deadlock of a network and finds the division by itself.
+/// Creates the engine `parts`, which checks a network for ERROR and deadlock compositionally, and chooses the
+/// decomposition itself.
 ///
-/// For each component that has ERROR, a subset of the components grows by those that refuse its counterexamples, until
-/// it is safe or a counterexample is a run of the whole. If that takes long, it alternates under growing shares of work
-/// with circular assumptions and with a learned assumption about the rest, and uses Question::sides if there are any. A
-/// deadlock is ruled out by a subset that can always move by itself. Subsets are searched by decide(), with all other
-/// engines. In the worst case the subset becomes the whole system, after as many rounds as there are components.
+/// For each component that has ERROR, the engine checks a subset of the components, and adds those that refute a
+/// spurious counterexample, until the subset is safe or a counterexample is real. If that takes long, it alternates
+/// with circular assumptions and with a learned assumption about the rest, under growing work limits, and uses
+/// Question::sides if there are any. A deadlock is ruled out by a subset that can always move on its own. Subsets are
+/// checked by decide(), with all other engines. In the worst case the subset becomes the whole system, after one
+/// iteration per component.
 ///
-/// Priority only removes runs, so proofs ignore it. If a violation does not respect it, or if no small subset rules a
-/// deadlock out, the engine fails with an obstacle; as the named method it then asks about the whole system instead.
+/// Priority only removes runs, so proofs ignore it. If a counterexample does not respect priority, or no small subset
+/// rules out a deadlock, the engine fails with an obstacle. If the user named this method, it checks the whole system
+/// instead.
 std::unique_ptr<Engine> partsEngine();
 
 } // namespace tenon

@@ -8,9 +8,9 @@
 
 namespace tenon {
 
-/// The minimal deterministic automaton of what a side does with those of the letters that it has. A word leads to ERROR
-/// if it can in the side. The result is nullopt if the empty word can, if the subset construction looks at more than
-/// `maxWork` transitions, or at a limit of the budget.
+/// Returns the minimal deterministic automaton of `side` projected onto those `letters` that are in its alphabet. A
+/// word leads to ERROR if it can do so in `side`. Returns nullopt if the empty word can, if the subset construction
+/// visits more than `maxWork` transitions, or if the budget runs out.
 std::optional<Lts> projectedLts(const Lts &side, const Alphabet &letters, uint64_t maxWork, const Budget &budget);
 
 } // namespace tenon

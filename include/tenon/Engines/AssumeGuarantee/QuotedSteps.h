@@ -1,4 +1,4 @@
-//===- tenon/Engines/AssumeGuarantee/QuotedSteps.h - Steps without a source -===//
+//===- tenon/Engines/AssumeGuarantee/QuotedSteps.h - Unprintable steps ----===//
 
 #ifndef TENON_ENGINES_ASSUMEGUARANTEE_QUOTEDSTEPS_H
 #define TENON_ENGINES_ASSUMEGUARANTEE_QUOTEDSTEPS_H
@@ -9,19 +9,20 @@
 
 namespace tenon {
 
-/// No statement names the flags that start a thread, the sleepers of a condition variable or the columns of a shared
-/// list. Nor does a printed step tell which uses of shared variables come before its partner's. A component that is an
-/// assumption therefore quotes such a step of its part as an action, like `does.starts`.
+/// Names the steps of a part that cannot be printed as source text. No statement can refer to the flags that start a
+/// thread, the waiters of a condition variable or the internal variables of a shared list. Nor can a printed step say
+/// which of its accesses to shared variables precede its partner's. A printed assumption therefore *quotes* such a step
+/// as an action, like `does.starts`.
 class QuotedSteps {
 public:
-  /// The part must have its variables, and outlive this. The time is quadratic in its steps.
+  /// The part must still have its variables, and must outlive this object. Takes time quadratic in its steps.
   QuotedSteps(const Program &part, LabelTable &labels);
 
-  /// Replaces the steps that cannot be printed by their actions, and returns comments that explain them. The part
-  /// belongs to `system`.
+  /// Replaces the unprintable steps of `assumption` by their actions, and returns comments that explain them. The part
+  /// must belong to `system`.
   std::string quoteIn(Program &assumption, const ProgramSystem &system) const;
-  /// The step that an action stands for, or null. The rest of the system has no say in that, so that a file keeps its
-  /// meaning when the rest changes.
+  /// Returns the step that an action stands for, or null. The mapping depends only on the part, so a saved assumption
+  /// keeps its meaning when the rest of the system changes.
   const ProgramTransition *stepOf(LabelId action) const { return steps.lookup(action); }
 
 private:

@@ -8,20 +8,20 @@
 
 namespace tenon {
 
-/// The engine of a rule, for safety properties that are processes. The learned asymmetric rule also takes any data
-/// (DataRule.h). Of the options, `rule`, `assumption`, `jobs` and `certify` play no part. It fails with UnfitSystem if
-/// the rule cannot divide the system.
+/// Creates the engine of an assume-guarantee rule, for safety properties that are processes. The learned asymmetric
+/// rule also accepts arbitrary data (DataRule.h). The options `rule`, `assumption`, `jobs` and `certify` are ignored.
+/// The engine fails with UnfitSystem if the rule cannot decompose the system.
 std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options);
 
-/// Whether the system is one process or component, so that no rule can divide it. Shared variables and buffers are no
-/// parts.
+/// Returns true if the system is a single process or component, which no rule can decompose. Shared variables and
+/// buffers do not count as parts.
 bool hasSinglePart(llvm::StringRef system, const Model &model);
 
-/// Sets Question::sides to the split of the options, if there is one and the question is one for rules. Returns false
-/// after reporting an error, such as a name that the system does not have.
+/// Sets Question::sides to the split in the options, if there is one and assume-guarantee rules apply to the question.
+/// Returns false after reporting an error, such as a name that the system does not have.
 bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &options);
 
-/// A copy of a transition system with the labels of another table, and without its steps to ERROR.
+/// Returns a copy of `given` that uses the label table `table` and has no transitions to ERROR.
 LtsRef withoutFailures(const Lts &given, const std::shared_ptr<LabelTable> &table);
 
 /// Converts a user's assumption to the labels of another table. It may be a property, which allows what it does not

@@ -1,7 +1,7 @@
-//===- tenon/Engines/Cluster/Cluster.h - The direct search on many machines -===//
+//===- tenon/Engines/Cluster/Cluster.h - Distributed explicit search ------===//
 //
-// Each state belongs to one rank, by its hash, and all ranks work on one level. Only rank 0 knows the model; it sends
-// the others the network or the programs of each search.
+// A breadth-first search over MPI. Each state belongs to one rank, chosen by its hash, and all ranks work on the same
+// level. Only rank 0 reads the model; it sends the others the network or the programs of each search.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,32 +13,32 @@
 
 namespace tenon {
 
-/// What one rank has done in a search.
+/// The statistics of one rank in a search.
 struct RankShare {
   uint64_t states = 0, transitions = 0;
   uint64_t sentBytes = 0, storageBytes = 0, peakBytes = 0;
   double tableLoad = 0;
-  Budget::Limit limit = Budget::Limit::None; ///< What has stopped this rank, and with it all others.
+  Budget::Limit limit = Budget::Limit::None; ///< The limit that stopped this rank, and so all others.
 };
 
 template <typename Search> struct ClusterSearch {
   Search search;
-  std::vector<RankShare> shares; ///< By rank.
+  std::vector<RankShare> shares; ///< Indexed by rank.
 };
 
-/// Rank 0 calls this to search with all ranks. The findings and counts are the same as those of searchSafety(). A rank
-/// takes the space of searchSafety() without compression for its share of the states, and works with one thread. Each
-/// transition sends one state vector; a trace sends those of the levels before its end once more.
+/// Searches a network on all ranks; call it on rank 0. The findings and counts equal those of searchSafety(). Each rank
+/// uses one thread, and the memory of an uncompressed searchSafety() for its share of the states. Each transition sends
+/// one state vector; building a trace resends those of the levels before its end.
 ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
                                             const Budget &budget);
-/// The same as a SharedStepsSearch. Each rank compiles the steps that it needs.
+/// Searches programs on all ranks, with the results of a SharedStepsSearch. Each rank compiles the steps that it needs.
 ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes,
                                            const SafetyOptions &options, const Budget &budget);
 
-/// The other ranks call this to wait for the next search and take part in it. Returns false if they were dismissed.
+/// Waits for the next search and takes part in it; call it on every rank but 0. Returns false after dismissRanks().
 bool serveSearch(Ranks &ranks, const Budget &budget);
 
-/// Rank 0 calls this to tell the others that there will be no more searches.
+/// Tells the other ranks that there will be no more searches; call it on rank 0.
 void dismissRanks(Ranks &ranks);
 
 } // namespace tenon

@@ -11,11 +11,11 @@
 
 namespace tenon {
 
-/// All that Tenon needs of MPI. Every rank has to make the same calls in the same order, from one thread at a time. A
-/// rank that waits for others sleeps. A failure of MPI ends the job.
+/// A wrapper around the MPI calls that Tenon needs. Every rank must make the same calls in the same order, from one
+/// thread at a time. A rank sleeps while it waits for others. An MPI failure ends the job.
 class Ranks {
 public:
-  /// Joins the job. A process can do that once, and the same thread has to destroy the object.
+  /// Joins the MPI job. A process can do this only once, and the same thread must destroy the object.
   Ranks();
   ~Ranks();
   Ranks(const Ranks &) = delete;
@@ -24,21 +24,21 @@ public:
   unsigned own() const { return ownRank; }
   unsigned count() const { return rankCount; }
 
-  /// Gives every rank the words of rank 0.
+  /// Copies the `words` of rank 0 to every rank.
   void broadcast(std::vector<uint64_t> &words);
-  /// Returns the words of all ranks on this machine, one after the other.
+  /// Returns the concatenated `words` of all ranks on this machine.
   static std::vector<uint64_t> gatherOnThisMachine(llvm::ArrayRef<uint64_t> words);
-  /// Sets each bit that some rank has set.
+  /// Replaces `bits` by their bitwise OR over all ranks.
   void unite(llvm::MutableArrayRef<uint64_t> bits);
-  /// Starts to fill `all` with the value of each rank. Both are in use until wait() returns.
+  /// Starts filling `all` with the value of each rank. Both arguments stay in use until wait() returns.
   template <typename T> void startGathering(const T &value, std::vector<T> &all) {
     static_assert(std::is_trivially_copyable_v<T>);
     all.resize(count());
     startGathering(&value, all.data(), sizeof(T));
   }
-  /// Starts to send `out` to a rank, and to receive at most `in` from it. Both are in use until wait() returns.
+  /// Starts sending `out` to a rank, and receiving from it into `in`. Both buffers stay in use until wait() returns.
   void startExchange(unsigned rank, llvm::ArrayRef<uint64_t> out, llvm::MutableArrayRef<uint64_t> in);
-  /// Whether all that was started is complete. MPI may move data only while it is asked.
+  /// Returns true if all started transfers are complete. MPI may make progress only while it is polled.
   bool poll();
   void wait();
 

@@ -1,4 +1,4 @@
-//===- tenon/Engines/Contracts/ClauseAutomata.h - Clauses about actions ---===//
+//===- tenon/Engines/Contracts/ClauseAutomata.h - Clauses as automata -----===//
 
 #ifndef TENON_ENGINES_CONTRACTS_CLAUSEAUTOMATA_H
 #define TENON_ENGINES_CONTRACTS_CLAUSEAUTOMATA_H
@@ -7,24 +7,24 @@
 
 namespace tenon {
 
-/// One clause of a contract as a deterministic automaton, which goes to ERROR with whatever the clause does not allow.
-/// It is named like `Link(1)`, and has the labels that the clause writes. The name of one of the definition's
-/// `channels` stands for the values that the clause does not name. Without `arguments`, the parameters of the contract
-/// have their defaults.
+/// Translates one clause of a contract into a deterministic automaton that goes to ERROR on whatever the clause
+/// forbids. The automaton has a name like `Link(1)`, and the labels that the clause mentions. The bare name of one of
+/// the definition's `channels` stands for all values that the clause does not mention. Without `arguments`, the
+/// contract's parameters have their defaults.
 ///
-/// The time is linear in the transitions of a property, and may be exponential in a formula. A property that is not
-/// deterministic and a formula that is not about safety go to the diagnostics.
+/// Takes time linear in the transitions of a property, and possibly exponential in a formula. Reports a diagnostic for
+/// a nondeterministic property or a formula that is not a safety formula.
 Lowered<Component> clauseAutomaton(const ContractModel &contract, const ContractModel::Clause &clause,
                                    llvm::ArrayRef<Value> arguments, const ChannelNames &channels, Lowering &lowering);
 
-/// What a contract says, as properties. They are deterministic, and go to ERROR with whatever they do not allow.
+/// The clauses of a contract as deterministic properties, which go to ERROR on whatever they forbid.
 struct Clauses {
   std::vector<Component> assumptions, guarantees;
-  size_t followed = 0; ///< So many at the front of both are the halves of protocols (Protocols.h).
+  size_t followed = 0; ///< The number of leading entries in both lists that come from protocols (Protocols.h).
 };
 
-/// All clauses about the actions of one component, with its own labels. A clause that does not fit the component goes
-/// to the diagnostics.
+/// Returns all clauses about the actions of one component, over its own labels. Reports a diagnostic for a clause that
+/// does not fit the component.
 Lowered<Clauses> clausesOf(const ContractModel &contract, const ComponentModel &component, Lowering &lowering);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Engines/Contracts/Drafts.h - Contracts that Tenon writes -----===//
+//===- tenon/Engines/Contracts/Drafts.h - Contract synthesis --------------===//
 
 #ifndef TENON_ENGINES_CONTRACTS_DRAFTS_H
 #define TENON_ENGINES_CONTRACTS_DRAFTS_H
@@ -9,22 +9,23 @@ namespace tenon {
 
 struct DraftedText {
   std::string source;
-  bool hasProtocols = false; ///< It is the result of draftProtocols().
+  bool hasProtocols = false; ///< True if the source comes from draftProtocols().
 };
 
-/// Looks for a protocol for each link of a system without contracts, with limited work and without composing
-/// two parts. The result is the source of contracts with `follows`, which has not been read back, or else it is empty.
+/// Infers a protocol for each link (the channels between two parts) of a system without contracts, with limited work
+/// and without composing two parts. Returns the source of contracts with `follows`, or an empty string. The source has
+/// not been parsed or checked.
 std::string draftProtocols(const Question &question, const EngineTable &engines, Lowering &lowering);
 
-/// Returns the source of contracts that prove a question together with those that the model has. It is empty if these
-/// are enough. `answer` is what some method has said about the question, and `proves` has to read a text beside the
-/// model and try it. The result is the last text that it has accepted.
+/// Returns the source of contracts that prove a question together with the model's own, or empty source if those
+/// suffice. `answer` is any method's answer to the question. `proves` must parse a text together with the model and try
+/// the proof; the result is the last text that it accepted.
 ///
-/// Protocols come first. Then the assumptions of a rule are taken if each is about a copy of a definition. If they are
-/// not, or their text is long, the n-way circular rule looks for others (CircularAssumptions.h), about the processes
-/// and about the operands of the system. Where the model has contracts, it looks only at the copies that refuse runs of
-/// the last premise. Each such search has a fixed amount of work. It fails with a sentence if contracts do not apply,
-/// or if none are found.
+/// Protocols are tried first. Next come the assumptions of an assume-guarantee rule, if each describes a copy of a
+/// definition. If they do not, or their text is long, the n-way circular rule (CircularAssumptions.h) looks for
+/// assumptions about the processes and about the operands of the system. If the model has contracts, it considers only
+/// the copies that refute counterexamples of the final premise. Each such search has a fixed work limit. Fails with a
+/// user-visible message if contracts do not apply, or none are found.
 llvm::Expected<DraftedText> draftContracts(const Question &question, const Answer &answer, const EngineTable &engines,
                                            Lowering &lowering, llvm::function_ref<bool(llvm::StringRef)> proves);
 

@@ -7,19 +7,19 @@
 
 namespace tenon {
 
-/// Source that asks of a definition what its contract asks, as `check system satisfies property;`.
+/// Source text for a goal `check system satisfies property;` that is equivalent to the contract of a definition.
 struct IsolatedContract {
   std::string system, property, source;
 };
 
-/// The system consists of the definition with these arguments, and of a `given` process that does all that the
-/// assumptions allow or that breaks a guarantee at once. It has to be read as one of SemaOptions::isolated. The new
-/// names are added to `taken`. The source is as large as the product of the clauses. It fails at a limit and after an
-/// error in a clause.
+/// Rewrites a contract as a plain goal. The system consists of the definition with these arguments, and a `given`
+/// process that does everything that the assumptions allow or that breaks a guarantee at once. The system must be
+/// listed in SemaOptions::isolated when it is read. New names are added to `taken`. The source is as large as the
+/// product of the clauses. Fails if the budget runs out or a clause has an error.
 llvm::Expected<IsolatedContract> isolateContract(const ContractModel &contract, llvm::ArrayRef<Value> arguments,
                                                  llvm::StringSet<> &taken, Lowering &lowering);
 
-/// The arguments of the copies of a definition in a system, each once. It lowers nothing.
+/// Returns the distinct argument lists with which a system instantiates a definition. Lowers nothing.
 std::vector<std::vector<Value>> argumentsIn(llvm::StringRef system, llvm::StringRef definition, Lowering &lowering);
 
 } // namespace tenon

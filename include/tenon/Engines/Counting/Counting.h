@@ -1,9 +1,10 @@
 //===- tenon/Engines/Counting/Counting.h - Proofs by counting -------------===//
 //
-// How often each action has happened fixes the value of every counter, and restricts where the other leaves can be. If
-// no solution of these linear equations has a fault, then no reachable state has one (Corbett and Avrunin, "Using
-// integer programming to verify general safety and liveness properties", 1995). Traps exclude further solutions
-// (Esparza and Melzer, "Verification of safety properties using integer programming: beyond the state equation", 2000).
+// The number of times that each action has occurred fixes the value of every counter, and restricts the states of the
+// other leaves (the LTSs of the network). If no solution of these linear state equations has a fault, then no reachable
+// state has one (Corbett and Avrunin, "Using integer programming to verify general safety and liveness properties",
+// 1995). Traps exclude further solutions (Esparza and Melzer, "Verification of safety properties using integer
+// programming: beyond the state equation", 2000).
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,17 +18,17 @@ namespace tenon {
 struct CountingResult {
   enum class Outcome {
     Proved,
-    Solvable, ///< A solution has a fault, and no trap excludes it. It need not be reachable.
-    TooLarge, ///< The leaves have too many states that no counter sums up.
-    GivenUp,  ///< The budget has ended, or the solver does not know.
+    Solvable, ///< A solution has a fault, and no trap excludes it. It may be unreachable.
+    TooLarge, ///< The leaves have too many states that no counter summarizes.
+    GivenUp, ///< The budget ran out, or the solver answered unknown.
   };
   Outcome outcome = Outcome::GivenUp;
-  CountingProof proof = {}; ///< For Proved.
+  CountingProof proof = {}; ///< Set only if the outcome is Proved.
 };
 
-/// Tries to prove that a network without an observer has none of the faults. It ignores priority, which only removes
-/// runs and never the last step of a state. The equations are at most linear in the size of the leaves, and do not grow
-/// with the range of a counter. To solve them is NP-hard, so the budget should have a limit. The work of the solver is
+/// Tries to prove that a network without an observer has none of the faults. Ignores priority, which only removes runs
+/// and never the last enabled step of a state. The equations are at most linear in the size of the leaves, and do not
+/// grow with the range of a counter. Solving them is NP-hard, so the budget should have a limit. The solver's work is
 /// counted if the budget has a Budget::onWork.
 CountingResult proveByCounting(const Network &network, CountedFaults faults, const Budget &budget);
 

@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Proves freedom from deadlock, safety and formulas about prefixes by proveByCounting(). It never finds a violation.
-/// Without a proof it fails with the reason, as with an obstacle, so that the other engines get the task.
+/// Creates the engine that proves deadlock freedom, safety and formulas about finite prefixes by proveByCounting(). It
+/// never finds a violation. Without a proof it fails with an obstacle, so that the other engines get the task.
 std::unique_ptr<Engine> countingEngine();
 
 } // namespace tenon

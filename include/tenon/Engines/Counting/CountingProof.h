@@ -1,4 +1,4 @@
-//===- tenon/Engines/Counting/CountingProof.h - A proof, and its check ----===//
+//===- tenon/Engines/Counting/CountingProof.h - Counting certificates -----===//
 
 #ifndef TENON_ENGINES_COUNTING_COUNTINGPROOF_H
 #define TENON_ENGINES_COUNTING_COUNTINGPROOF_H
@@ -8,33 +8,34 @@
 
 namespace tenon {
 
-/// The faults that a network is to be free of.
+/// The kinds of fault that a proof has to rule out.
 struct CountedFaults {
   bool error = false, deadlock = false;
 };
 
-/// What is needed to set up equations that all reachable states satisfy, and no state with a fault.
+/// A certificate: the data for linear equations that every reachable state satisfies, and no faulty state does.
 struct CountingProof {
   struct Leaf {
-    /// The zone of each state, numbered from 0. The states of a zone offer the same actions, fail by the same actions,
-    /// and stand alike in the rule of rest.
+    /// The zone (equivalence class) of each state, numbered from 0. The states of a zone offer the same actions, reach
+    /// ERROR by the same actions, and have the same RestRule::Standing.
     std::vector<uint32_t> zoneOf;
-    /// A counter has a value for each state. All transitions with the same action change it by the same amount.
+    /// The value of each counter in each state. All transitions with the same action change a counter by the same
+    /// amount.
     std::vector<std::vector<int32_t>> counters;
-    bool hasFlow = false; ///< The proof also counts how often each zone is entered and left.
+    bool hasFlow = false; ///< True if the proof also counts how often each zone is entered and left.
   };
-  /// Pairs of a leaf and one of its zones. At the start, and after every step, some leaf is in such a zone.
+  /// A set of (leaf, zone) pairs, at least one of which is occupied initially and after every step.
   using Trap = std::vector<std::pair<uint32_t, uint32_t>>;
 
   std::vector<Leaf> leaves;
   std::vector<Trap> traps;
-  bool needsIntegers = false; ///< Otherwise the equations have no solution even in fractions.
+  bool needsIntegers = false; ///< False if the equations have no solution even over the rationals.
 };
 
-/// Whether the proof shows that the network has none of the faults. It checks the zones, counters and traps against
-/// the transitions, sets up equations of its own, and has a new solver refute them. So it trusts the solver, but shares
-/// no code with proveByCounting(). Beside the solver, it takes one pass over the transitions for each counter and at
-/// most one for each trap. Returns nullopt if the budget ends or the solver gives up.
+/// Returns true if the proof shows that the network has none of the faults. Checks the zones, counters and traps
+/// against the transitions, builds its own equations, and has a fresh solver refute them. So it trusts the solver, but
+/// shares no code with proveByCounting(). Apart from the solver, it takes one pass over the transitions per counter and
+/// at most one per trap. Returns nullopt if the budget runs out or the solver gives up.
 std::optional<bool> certifyCounting(const Network &network, CountedFaults faults, const CountingProof &proof,
                                     const Budget &budget);
 

@@ -9,11 +9,12 @@ namespace tenon {
 
 constexpr llvm::StringLiteral ViewsMethod = "views";
 
-/// Proves a task with Task::followsFrom by a SizeProver, if a constant gives the number of threads or copies. Its cost
-/// does not depend on that number. Without a proof it fails with the reason, so that the other engines get the task.
+/// Creates the engine that proves a task with Task::followsFrom by a SizeProver, if a constant gives the number of
+/// threads or instances. Its cost does not depend on that number. Without a proof it fails with the reason, so that the
+/// other engines get the task.
 ///
-/// The schedule keeps engines for networks away from unbounded data, so the table has one for each `input`. That for
-/// networks has the name, and also takes programs when it is asked for.
+/// The schedule does not run engines for networks on unbounded data, so the engine table has one for each `input`. The
+/// one for networks has the method's name, and also accepts programs if the user asks for it.
 std::unique_ptr<Engine> viewsEngine(Engine::Input input);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Engines/Provers/Enabling.h - When a step is possible with some input -===//
+//===- tenon/Engines/Provers/Enabling.h - Enabledness of steps ------------===//
 
 #ifndef TENON_ENGINES_PROVERS_ENABLING_H
 #define TENON_ENGINES_PROVERS_ENABLING_H
@@ -10,13 +10,13 @@
 
 namespace tenon {
 
-/// A deadlock is a state in which no step is possible whatever the environment sends. This takes the inputs out of
-/// guards, and starts a solver only where one of them has many values.
+/// Eliminates the inputs from guards by existential quantification, since a deadlock is a state in which no step is
+/// enabled for any input. Starts a solver only if an input has many values.
 class Enabling {
 public:
   explicit Enabling(TermContext &terms) : terms(terms) {}
 
-  /// A condition on the variables alone; null if none was found.
+  /// Returns the condition on the variables under which some input enables the step, or null if none was found.
   Term of(const SystemStep &step);
 
 private:

@@ -1,8 +1,8 @@
 //===- tenon/Engines/Provers/GuessedProof.h - Guess and check -------------===//
 //
-// Conditions are guessed from the text of a system and from some of its runs. Those that a step can break are dropped,
-// until the rest is an invariant. This finds what the other engines for data seldom do: equations between polynomials,
-// bounds such as `sum <= 255 * i`, and what all elements in a part of a long array have in common.
+// Candidate invariants are guessed from the code of a system and from some of its runs. Those that a step can violate
+// are dropped, until the rest is inductive. This finds what the other engines for data rarely do: polynomial equations,
+// bounds such as `sum <= 255 * i`, and properties of all elements in a segment of a long array.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,9 +13,9 @@
 
 namespace tenon {
 
-/// Tries to prove that no violation can be reached. The verdict is Holds or Unknown. It names an engine only if the
-/// facts of Intervals, on which it builds, are enough. With `certifies`, it is Holds only if certifyInvariant() agrees.
-/// It suits systems with few places and variables.
+/// Tries to prove that no violation is reachable. The verdict is Holds or Unknown. The answer names an engine only if
+/// the facts of Intervals, on which this builds, suffice. With `certifies`, the verdict is Holds only if
+/// certifyInvariant() agrees. Suits systems with few control states and variables.
 ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const Budget &budget);
 
 } // namespace tenon

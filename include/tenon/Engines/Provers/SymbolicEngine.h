@@ -7,13 +7,14 @@
 
 namespace tenon {
 
-/// Decides deadlock and safety of programs with finite data by a search of their compiled steps. It has the place of
-/// the direct search in their schedule, and fails where a step has millions of inputs.
+/// Creates the engine that decides deadlock and safety of programs with finite data, by an explicit search of their
+/// compiled steps. It is the direct search in the schedule for programs, and fails if a step has millions of inputs.
 std::unique_ptr<Engine> statesEngine(SearchOptions options = {});
 
-/// Adds a row for each ProgramEngine. The search of sets is the method `symbolic`, and begins where statesEngine() does
-/// not apply. Beside that engine, all are a last resort unless the programs have numbers of a wide range. A task with a
-/// limit on states gets only single states, and one with a limit on sets only the searches.
+/// Adds an engine for each ProgramEngine to the table. The symbolic search is the method `symbolic`, and runs first
+/// where statesEngine() does not apply. Where that engine does apply, all these are a last resort unless the programs
+/// have numbers with a wide range. A task with a limit on states gets only the explicit search, and one with a limit on
+/// sets only the searches.
 void addEnginesForData(EngineTable &table, Reductions reductions = {});
 
 } // namespace tenon

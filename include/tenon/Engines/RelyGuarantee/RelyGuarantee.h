@@ -7,16 +7,16 @@
 
 namespace tenon {
 
-/// The engine `contracts`. It leaves a task to `ofActions` unless clauses or the goal speak of variables, or a part
-/// with a contract shares some or is spawned by the system. Then it reasons by rely and guarantee (Jones, "Tentative
-/// steps toward a development method for interfering programs", 1983). Its evidence has a ContractReport.
+/// Creates the engine `contracts`. It uses rely/guarantee reasoning (Jones, "Tentative steps toward a development
+/// method for interfering programs", 1983) if clauses or the goal mention variables, or a part with a contract shares
+/// variables or is spawned by the system. Other tasks are delegated to `ofActions`. Its evidence has a ContractReport.
 ///
-/// Each definition is checked once for each list of arguments. Its places are listed, and its values are binary
-/// decision diagrams, so the time depends on the sizes of the types and on the parts without a contract. If a premise
-/// fails, the goal is violated if a short search of the whole system says so, and else unknown.
+/// Each definition is checked once for each argument list. Control states are enumerated and values are binary decision
+/// diagrams, so the time depends on the sizes of the types and on the parts without a contract. If a premise fails, the
+/// goal is violated if a short search of the whole system confirms that, and unknown otherwise.
 ///
-/// A mistake in a clause goes to the diagnostics. Real numbers, and integers that a system starts with or gets from
-/// outside without a range, are obstacles.
+/// A mistake in a clause is reported as a diagnostic. Real numbers are an obstacle, and so are unbounded integers that
+/// a system starts with or gets from outside.
 std::unique_ptr<Engine> relyGuaranteeEngine(std::unique_ptr<Engine> ofActions);
 
 } // namespace tenon

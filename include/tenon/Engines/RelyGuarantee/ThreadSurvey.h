@@ -1,6 +1,7 @@
-//===- tenon/Engines/RelyGuarantee/ThreadSurvey.h - A thread alone --------===//
+//===- tenon/Engines/RelyGuarantee/ThreadSurvey.h - One thread's behavior -===//
 //
-// A thread that does nothing keeps any guarantee. So a repair has to know more than the verdict on its contract.
+// A thread that does nothing satisfies any guarantee. So a repair needs to know what the thread does, not just the
+// verdict on its contract.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,20 +16,20 @@
 
 namespace tenon {
 
-/// One copy of a definition with contracts. It means the same in all versions of a model that share their labels.
+/// One instance of a definition with contracts. It means the same in all versions of a model that share a label table.
 struct ThreadCase {
   std::string definition;
-  std::vector<std::string> contracts; ///< Their titles, as findContract() takes them.
+  std::vector<std::string> contracts; ///< The titles of the contracts, as findContract() takes them.
   std::vector<Value> arguments;
-  /// A spawned thread begins with these shared values and arguments. Other variables begin as they are declared.
+  /// The initial shared values and arguments of a spawned thread. Other variables start as declared.
   std::map<std::string, DataValue> start = {};
 };
 
-/// Something that a thread is there for.
+/// A useful effect of a thread, which a repair should preserve.
 struct Deed {
   enum class Kind : uint8_t {
     Action,
-    Change, ///< It changes a shared variable that is no mutex, or a variable that a clause reads.
+    Change, ///< A change of a shared variable other than a mutex, or of a variable that a clause reads.
     Assertion,
     End
   };
@@ -38,37 +39,37 @@ struct Deed {
   bool operator<(const Deed &other) const { return kind != other.kind ? kind < other.kind : name < other.name; }
 };
 
-/// The statements of some steps by their texts, and what these steps do.
+/// A set of steps: the source text of their statements, and their effects.
 struct ThreadSteps {
   std::set<std::string> statements;
-  std::set<std::string> reads; ///< The shared variables that they read, without the mutexes.
+  std::set<std::string> reads; ///< The shared variables that the steps read, except mutexes.
   std::set<Deed> deeds;
-  std::set<Deed> repeated; ///< These deeds lie on a cycle of the steps.
+  std::set<Deed> repeated; ///< The effects that lie on a cycle of the steps.
 };
 
 struct ThreadSurvey {
   Verdict verdict = Verdict::Unknown;
-  uint32_t depth = 0;               ///< The thread breaks its contract with so many steps of its own.
+  uint32_t depth = 0; ///< The number of its own steps after which the thread violates its contract.
   std::string fault;                ///< The statement of the last of these steps.
-  std::vector<std::string> mutexes; ///< The single mutexes that its clauses read.
+  std::vector<std::string> mutexes; ///< The single mutexes that the thread's clauses read.
 
-  // The rest is about the runs that keep the contract.
-  ThreadSteps written;           ///< The code has these steps, whatever the values are.
-  ThreadSteps taken;             ///< Some run has these.
-  std::set<std::string> failing; ///< These statements can break the contract after such a run.
-  std::set<std::string> stalls;  ///< It can wait at these statements so that nothing that is assumed lets it go on.
-  bool canIdle = false;          ///< It can come to a state from which no run leads to a deed or a fault.
-  bool canKeepMutex = false;     ///< It can end while it holds a mutex.
-  /// It counts the pairs of shared values before and after a step that changes them.
+  // The remaining members describe the runs that satisfy the contract.
+  ThreadSteps written; ///< All steps in the code, reachable or not.
+  ThreadSteps taken; ///< The steps that some run takes.
+  std::set<std::string> failing; ///< The statements that can violate the contract after such a run.
+  std::set<std::string> stalls; ///< The statements at which the thread can block forever under its assumptions.
+  bool canIdle = false; ///< True if it can reach a state from which no run leads to an effect or a fault.
+  bool canKeepMutex = false; ///< True if it can end while holding a mutex.
+  /// The number, in decimal, of (before, after) pairs of shared values in steps that change them.
   std::string sharedSteps;
 };
 
-/// Checks a thread beside any environment that its assumptions allow. The runs of a thread that breaks its contract are
-/// surveyed only `despiteFault`. This takes a search forward and one backward over the diagrams of one premise. The
-/// verdict is unknown at the end of the budget, after an error in the model, and where the engine declines.
+/// Checks a thread in any environment that its assumptions allow. If it violates its contract, its runs are surveyed
+/// only with `despiteFault`. Takes one forward and one backward BDD search of one premise. The verdict is unknown if
+/// the budget runs out, the model has an error, or the engine does not apply.
 ThreadSurvey surveyThread(const ThreadCase &thread, bool despiteFault, Lowering &lowering, const Budget &budget);
 
-/// The lists of arguments with which the systems of a model spawn a definition.
+/// Returns the argument lists with which the systems of a model spawn a definition.
 std::vector<std::vector<Value>> spawnedArgumentsOf(llvm::StringRef definition, const Model &model);
 
 } // namespace tenon

@@ -1,8 +1,9 @@
 //===- tenon/Engines/Saturation/Forest.h - Multi-valued decision diagrams -===//
 //
-// A node of level k stands for a set of vectors of k numbers. Its edges say, for each first number, which node of level
-// k - 1 holds the rests. The diagrams are quasi-reduced: no edge skips a level, and no two nodes are alike, so equal
-// sets are equal nodes. Edges to the empty set are left out, because a level may have thousands of values.
+// A node of level k stands for a set of vectors of k numbers. For each first number, an edge leads to the node of level
+// k - 1 with the rest of the vectors. The diagrams are quasi-reduced: no edge skips a level, and no two nodes are
+// alike, so equal sets are equal nodes. Edges to the empty set are left out, because a level may have thousands of
+// values.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,7 +30,7 @@ struct Edge {
   friend bool operator==(const Edge &, const Edge &) = default;
 };
 
-/// The value of level k is element k - 1.
+/// One vector of a set. Element k - 1 is the value of level k.
 using Point = std::vector<uint32_t>;
 
 inline uint32_t mix(uint64_t a, uint64_t b) {
@@ -47,7 +48,7 @@ struct CacheEntry {
   uint32_t hash() const { return mix(uint64_t(node) << 32 | operand, tag); }
 };
 
-/// The same for an operation on up to three sets.
+/// A cache entry for an operation on up to three sets.
 struct ImageEntry {
   Node node = Empty;
   uint32_t relation = 0;
@@ -57,28 +58,29 @@ struct ImageEntry {
   uint32_t hash() const { return mix(uint64_t(node) << 32 | relation, uint64_t(within) << 32 | base); }
 };
 
-/// Owns nodes and the caches of operations on them. All work goes to the meter, which is stopped with Limit::Memory if
-/// a table may not grow, or if there are more nodes than the budget allows states. An operation on two sets takes time
-/// proportional to the pairs of nodes that it meets, and recurses once for each level.
+/// Owns the nodes and the operation caches. All work is charged to the meter, which is stopped with Limit::Memory if a
+/// table may not grow, or if the nodes exceed the budget's state limit. An operation on two sets takes time
+/// proportional to the pairs of nodes that it visits, and recurses once for each level.
 class Forest {
 public:
   static constexpr size_t UsualGarbage = size_t(128) << 20;
 
-  /// The first collection is due at so many bytes.
+  /// `firstCollection` is the size in bytes that triggers the first garbage collection.
   explicit Forest(Meter &meter, size_t firstCollection = UsualGarbage);
 
-  /// They are sorted by values, and stay where they are until the next collection.
+  /// Returns the edges of a node, sorted by value. They stay valid until the next collection.
   llvm::ArrayRef<Edge> edges(Node node) const { return {records[node].edges, records[node].size}; }
   Node child(Node node, uint32_t value) const;
-  /// The size of the set, rounded, and at most the greatest double.
+  /// Returns the size of the set, rounded, and capped at the greatest double.
   double size(Node node) const { return sizes[node]; }
-  /// The greatest size() of any node so far.
+  /// Returns the greatest size() of any node so far.
   double greatestSize() const { return greatest; }
   bool contains(Node node, llvm::ArrayRef<uint32_t> point) const;
-  /// The nodes of a set that is not empty, for each level from 0 on.
+  /// Returns the nodes of a nonempty set for each level, starting at level 0.
   std::vector<std::vector<Node>> layers(Node root);
 
-  /// A node is built by pushing its edges in the order of their values. Other nodes may be built in between.
+  /// Starts a node. Push its edges in the order of their values, then call finish(). Other nodes may be built in
+  /// between.
   size_t begin() const { return pending.size(); }
   void push(uint32_t value, Node child) {
     if (child != Empty)
@@ -92,7 +94,7 @@ public:
   }
   Node subtract(Node a, Node b);
 
-  /// The cache for cheap operations, which forgets at will. The tags from FirstFreeTag on are the caller's.
+  /// The lossy cache for cheap operations. The caller may use the tags from FirstFreeTag on.
   static constexpr uint32_t FirstFreeTag = 2;
   bool recall(CacheEntry &key) const {
     const CacheEntry &entry = recent[key.hash() & (recent.size() - 1)];
@@ -100,11 +102,11 @@ public:
     return entry.hasKey(key);
   }
   Node remember(CacheEntry key, Node result);
-  /// The cache for costly operations, which forgets only results about garbage.
+  /// The cache for expensive operations, which drops only the entries about collected nodes.
   bool lookUp(ImageEntry &key) const;
   Node store(ImageEntry key, Node result);
 
-  /// Counts the work of so many accesses to tables, which cost more in a large forest.
+  /// Charges the work of this many table accesses, which cost more in a large forest.
   bool spend(size_t accesses) { return meter.spend(accesses * accessCost); }
   size_t bytes() const;
   size_t nodeCount() const { return records.size() - unused.size(); }
@@ -134,7 +136,7 @@ private:
   void mark(Node root, std::vector<bool> &isAlive) const;
 
   Meter &meter;
-  std::vector<LargeTable<Edge>> arena; ///< No piece grows beyond its first capacity.
+  std::vector<LargeTable<Edge>> arena; ///< The edge storage. No chunk grows beyond its initial capacity.
   LargeTable<Record> records;
   LargeTable<double> sizes;
   std::vector<Node> unused;

@@ -7,15 +7,15 @@
 
 namespace tenon::diagram {
 
-/// A WorkMeter that also tells the budget how far the search has got. Once it has stopped, all operations on diagrams
-/// return at once, with results that mean nothing and that no cache keeps. Its owner calls settle() at the end.
+/// A WorkMeter that also reports the search's progress to the budget. Once it has stopped, all operations on diagrams
+/// return at once, with meaningless results that are not cached. Its owner must call settle() at the end.
 class Meter final : public WorkMeter {
 public:
-  /// It stops with Limit::States after `most`.
+  /// Creates a meter that stops with Limit::States after `most` work.
   explicit Meter(const Budget &budget, Work most = Endless);
 
-  double reachable = 0;       ///< The system has at least so many states. The budget is told as the work goes on.
-  const char *news = nullptr; ///< If it is set, the budget is told this in place of that number.
+  double reachable = 0; ///< A lower bound on the reachable states, which is reported as progress.
+  const char *news = nullptr; ///< If set, this text is reported instead of `reachable`.
 
 private:
   void showProgress() const override;

@@ -6,8 +6,8 @@
 // diagram and not on the number of states. That size depends on the order of the levels, so several orders take turns
 // until one is done.
 //
-// Each node counts as a state for the budget's limit on states. The budget hears how many states are known to be
-// reachable. Traces need not be shortest.
+// Each node counts as a state for the budget's state limit. The number of states known to be reachable is reported as
+// progress. Traces need not be shortest.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,46 +22,48 @@
 
 namespace tenon {
 
-/// The recursion takes some hundred bytes of stack for each component.
+/// The maximum number of components. The recursion takes a few hundred bytes of stack for each.
 constexpr size_t MaxSaturatedComponents = 8000;
 
-/// The network must have no observer, and at most MaxSaturatedComponents components.
+/// Options for the searches below, whose network must have no observer, and at most MaxSaturatedComponents components.
 struct SaturationOptions {
-  /// Give up with Budget::Limit::States after the work that a direct search of so many states takes; 0: never.
+  /// If nonzero, give up with Budget::Limit::States after the work of a direct search of this many states.
   uint64_t maxStates = 0;
-  /// If it is set, it gets the reachable states once they are all known.
+  /// If set, receives the reachable states once they are all known.
   StateDiagram *evidence = nullptr;
-  /// After ERROR, so much more work goes into counting all states. If that is not enough, the counts are 0. Without
-  /// any, they are those of the states found so far.
+  /// The extra work for counting all states after ERROR is found. If it does not suffice, the counts are 0. If it is 0,
+  /// the counts are those of the states found so far.
   Work countingWork = 0;
-  size_t firstCollection = diagram::Forest::UsualGarbage; ///< Garbage is first collected at so many bytes.
-  unsigned firstOrder = 0;                 ///< The list of orders is tried from here on, round and round.
-  Work firstTurn = 8 * WorkPerMillisecond; ///< The work of the first order before others join; at least 8.
+  /// The size in bytes that triggers the first garbage collection.
+  size_t firstCollection = diagram::Forest::UsualGarbage;
+  unsigned firstOrder = 0; ///< The index of the first variable order to try; the list is cyclic.
+  Work firstTurn = 8 * WorkPerMillisecond; ///< The work that the first order gets before others join; at least 8.
 };
 
-/// Finds ERROR and deadlocks. The counts are those of searchSafety() when that explores everything. If only ERROR
-/// matters, or the first finding, the search ends when it sees ERROR, and counts the states that it has found by then.
-/// Of `aim`, only what is wanted and `stopAtFirst` are read.
+/// Searches for ERROR and deadlocks. The counts equal those of an exhaustive searchSafety(). If only ERROR or the first
+/// finding matters, the search ends when it sees ERROR, and counts the states found by then. Reads only the wanted
+/// findings and `stopAtFirst` from `aim`.
 SafetySearch saturateSafety(const Network &network, const SafetyOptions &aim, const Budget &budget,
                             const SaturationOptions &options = {});
 
-/// What saturation has found out about commands.
+/// The result of saturation on a system of guarded commands.
 struct CommandSearch {
-  std::optional<ProgramRun> run = {}; ///< It leads to the fault, if there is one.
+  std::optional<ProgramRun> run = {}; ///< The counterexample, if there is one.
   SearchStatistics statistics = {};
   Budget::Limit limit = Budget::Limit::None;
-  bool hasOverflowed = false; ///< The limit is that a wide cell took over 1,024 values, or one of more than 32 bits.
-  bool reachesError = false;  ///< It is set only if there is no deadlock.
+  /// True if the limit is that a wide cell took over 1,024 values, or a value of more than 32 bits.
+  bool hasOverflowed = false;
+  bool reachesError = false; ///< True if ERROR is reachable. Set only if there is no deadlock.
 };
 
-/// The same for the commands of a system, which looks for a deadlock or else for a violation. The states are those of
+/// Searches a system of commands for a deadlock if `wantsDeadlock`, and otherwise for a violation. A state consists of
 /// the cells, of which there may be at most MaxSaturatedComponents. Each enabled command counts as a transition.
 CommandSearch saturateCommands(CommandSystem &system, bool wantsDeadlock, diagram::Meter &meter,
                                const SaturationOptions &options = {});
 
 /// Proves that no command fails, and that each reachable state has a path of `usable` commands to each target, by one
-/// backward closure for each. A target is where one of its commands is enabled. The result has the counts, and there is
-/// none if that is false, or if the meter stops.
+/// backward closure per target. A target is the set of states in which one of its commands is enabled. Returns the
+/// counts, or nullopt if the claim is false or the meter stops.
 std::optional<SearchStatistics> proveAlwaysReachable(CommandSystem &system, const llvm::BitVector &usable,
                                                      llvm::ArrayRef<std::vector<Command>> targets,
                                                      diagram::Meter &meter);
@@ -71,12 +73,12 @@ std::optional<SearchStatistics> proveAlwaysReachable(CommandSystem &system, cons
 ProgressSearch saturateProgress(const Network &network, llvm::ArrayRef<ProgressRequirement> requirements,
                                 const Budget &budget, const SaturationOptions &options = {});
 
-/// The figures of the LTS that compose() would build.
+/// The size of the LTS that compose() would build.
 struct CompositionSize {
   llvm::APInt states, transitions, deadlocks, errorTransitions;
 };
 
-/// Fails with the budget's message when the budget ends.
+/// Computes that size without building the LTS. Fails with the budget's message if the budget runs out.
 llvm::Expected<CompositionSize> countComposition(const Network &network, const Budget &budget,
                                                  const SaturationOptions &options = {});
 

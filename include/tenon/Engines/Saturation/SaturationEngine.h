@@ -7,12 +7,12 @@
 
 namespace tenon {
 
-/// Decides deadlock, safety, progress and formulas about prefixes by the searches of Saturation.h, also under priority.
-/// It also decides deadlock and safety of programs with finite data.
+/// Creates the engine that decides deadlock, safety, progress and formulas about finite prefixes by the searches of
+/// Saturation.h, also under priority. It also decides deadlock and safety of programs with finite data.
 std::unique_ptr<Engine> saturationEngine();
 
-/// Proves that no thread of a system with finite data gets stuck, and gives the counts. There is no result if the
-/// method does not apply, if the system can reach ERROR, if some thread may be stuck, or if the budget ends.
+/// Proves that no thread of a system with finite data gets stuck, and returns the counts. Returns nullopt if the method
+/// does not apply, the system can reach ERROR, some thread may get stuck, or the budget runs out.
 std::optional<SearchStatistics> saturateThreads(const SystemModel &system, Lowering &lowering, const Budget &budget);
 
 } // namespace tenon

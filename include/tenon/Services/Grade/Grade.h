@@ -1,4 +1,4 @@
-//===- tenon/Services/Grade/Grade.h - The submissions to an exercise ------===//
+//===- tenon/Services/Grade/Grade.h - Grading of submissions --------------===//
 
 #ifndef TENON_SERVICES_GRADE_GRADE_H
 #define TENON_SERVICES_GRADE_GRADE_H
@@ -15,7 +15,7 @@ namespace tenon {
 /// How much a student is told. The results hold nothing above the chosen level, so no output format can give it away.
 enum class HintLevel { Goals, Run, Place, Edit };
 
-/// Other ways to grade (docs/teaching.md). The command line or the exercise may ask for each.
+/// Alternative grading modes (docs/teaching.md). The command line or the exercise may enable each.
 struct GradeModes {
   bool lenient = false, partialCredit = false, byStudent = false;
 };
@@ -23,31 +23,31 @@ struct GradeModes {
 struct GradeOptions {
   GradeModes modes;
   HintLevel hints = HintLevel::Run;
-  double seconds = 10;                  ///< The processor time for each submission. Its hint gets as much again.
+  double seconds = 10; ///< The processor time for each submission, and as much again for its hint.
   double memory = 1;                    ///< GiB for each submission.
   uint64_t maxStates = 0;               ///< The state limit for a component with data.
   std::optional<uint64_t> searchStates; ///< The state limit for a system.
   unsigned jobs = 1;
   CheckOptions check; ///< How the goals are answered.
   SemaOptions sema;
-  /// It is called when the submissions are found and noted as inputs. If it fails, none is graded.
+  /// Called once the submissions are found and recorded as inputs. If it fails, none is graded.
   std::function<llvm::Error()> beforeMarking;
 };
 
-/// A criterion earns points. It is a goal of the exercise, or the requirement to behave like the reference.
+/// Something that earns points: a goal of the exercise, or the requirement to behave like the reference solution.
 struct Criterion {
   std::string name;
   double points = 1;
 };
 
-/// How a submission does on one criterion.
+/// A submission's result on one criterion.
 struct Mark {
   enum class Verdict { Holds, Violated, Vacuous, Unknown };
 
   Verdict verdict = Verdict::Unknown;
   std::vector<std::string> trace = {}, cycle = {};
   std::string reason = {};   ///< What is wrong at the end of the run.
-  bool isAboutState = false; ///< The reason describes the state after the run, as `it is stuck` does.
+  bool isAboutState = false; ///< True if the reason describes the state after the run, as `it is stuck` does.
 
   bool holds() const { return verdict == Verdict::Holds; }
   /// Gives the mark a reason that describes the state after its run.
@@ -61,7 +61,7 @@ struct Mark {
   std::string word() const;
 };
 
-/// A change of the student's text. With all of its hints, a submission passes.
+/// A suggested edit of the student's text. With all its hints applied, a submission passes.
 struct GradeHint {
   int line = 0;
   std::string edit;
@@ -71,22 +71,22 @@ struct Submission {
   enum class Status { Passed, Failed, Error, Undecided };
 
   std::string file;
-  std::string student, id; ///< They are known only when grading by student, and the id only from an export.
+  std::string student, id; ///< Known only when grading by student; the ID only from a Moodle or Canvas export.
   Status status = Status::Error;
-  std::string reason; ///< Why it is undecided.
+  std::string reason; ///< Why the submission is undecided.
   double points = 0;
   std::vector<Mark> marks; ///< One for each criterion, or none.
   std::vector<GradeHint> hints;
   std::string diff;
   std::vector<PlacedDiagnostic> diagnostics;
-  std::vector<std::string> assumed; ///< What lenient grading has taken for granted.
+  std::vector<std::string> assumed; ///< The assumptions that lenient grading has made.
   std::vector<std::string> remarks; ///< How partial credit came about, and what else the grade depends on.
 
-  std::string text;                              ///< In UTF-8.
-  std::map<std::string, std::vector<int>> lines; ///< Where the text names each action of the runs.
+  std::string text; ///< The source, in UTF-8.
+  std::map<std::string, std::vector<int>> lines; ///< The lines on which the text names each action of the runs.
   std::string likeness;                          ///< The key by which submissions are grouped.
-  std::vector<std::string> includes;             ///< Real paths, or those within an archive.
-  std::vector<std::string> inputs;               ///< All files that its process has read.
+  std::vector<std::string> includes; ///< The included files, as real paths or paths within an archive.
+  std::vector<std::string> inputs; ///< All files that the grading process has read.
   bool lacksSystem = false;
 
   /// Returns the status as reports name it.
@@ -96,31 +96,31 @@ struct Submission {
 /// Why a file or folder is not graded.
 struct SkippedFile {
   std::string reason;
-  bool mayBeSubmission = false; ///< Somebody's grade may be missing or wrong because of it.
+  bool mayBeSubmission = false; ///< True if a student's grade may be missing or wrong as a result.
 };
 
 struct Gradebook {
   std::string exercise, system;
   HintLevel hints = HintLevel::Run;
-  std::vector<Criterion> criteria; ///< The goals, and last the behavior.
-  /// A group holds the submissions with the same verdicts and the same runs of actions that count, or the same error.
-  /// The largest comes first.
+  std::vector<Criterion> criteria; ///< The goals, followed by the criterion for behavior.
+  /// The submissions, grouped by equal verdicts and equal runs of graded actions, or by equal errors. The largest group
+  /// comes first.
   std::vector<std::vector<Submission>> groups;
   std::map<std::string, SkippedFile> skipped;
-  std::vector<std::string> notes; ///< They tell the teacher which goals and possible submissions are not graded.
+  std::vector<std::string> notes; ///< Notes for the teacher on which goals and possible submissions are not graded.
   GradeModes modes;
-  std::string stopped = {}; ///< Why the run has ended early, if it has. What had no grade by then is undecided.
+  std::string stopped = {}; ///< Why grading ended early, if it did. Submissions without a grade by then are undecided.
 
-  /// A possible submission stays one, whatever else is said of its path.
+  /// Records a skipped file. An entry that is marked as a possible submission is never overwritten.
   void skip(llvm::StringRef path, llvm::StringRef reason, bool mayBeSubmission = false) {
     if (SkippedFile &file = skipped[path.str()]; !file.mayBeSubmission)
       file = {reason.str(), mayBeSubmission};
   }
 };
 
-/// Grades files, and the models in folders and ZIP archives (docs/teaching.md). Each is a model of its own in a process
-/// of its own, whose systems take the place of the references. Fails if the exercise is wrong or if there are no
-/// submissions. If the budget ends, the book has the grades that were finished.
+/// Grades files, and the models in folders and ZIP archives (docs/teaching.md). Each is loaded as a separate model in
+/// its own process, and its systems replace the exercise's references. Fails if the exercise is invalid or there are no
+/// submissions. If the budget runs out, the result has the grades that were finished.
 llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
                                 const GradeOptions &options, const Budget &budget);
 
@@ -130,10 +130,10 @@ void writeGradeText(const Gradebook &book, bool quiet, llvm::raw_ostream &os);
 void writeGradeCsv(const Gradebook &book, llvm::raw_ostream &os);
 /// Writes the object `grades` of docs/schema.json.
 void writeGradeJson(const Gradebook &book, llvm::raw_ostream &os);
-/// Creates the folder for pages. Fails if they could not be written there.
+/// Creates the folder for the HTML pages. Fails if they could not be written there.
 llvm::Error prepareGradePages(llvm::StringRef folder);
-/// Writes `index.html` and `group-N.html`, or a page for each student, in place of those of an earlier run. Fails
-/// rather than replace other files.
+/// Writes `index.html` and `group-N.html`, or a page for each student, replacing those of an earlier run. Fails rather
+/// than overwrite other files.
 llvm::Error writeGradePages(const Gradebook &book, llvm::StringRef folder);
 
 } // namespace tenon
