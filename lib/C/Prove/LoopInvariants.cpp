@@ -1,4 +1,4 @@
-//===- LoopInvariants.cpp - A proof in the terms of C ---------------------===//
+//===- LoopInvariants.cpp - Invariants in terms of the C source -----------===//
 
 #include "LoopInvariants.h"
 

@@ -1,4 +1,4 @@
-//===- CounterpartEdits.cpp - Missing and surplus halves ------------------===//
+//===- CounterpartEdits.cpp - Unmatched unlocks, signals and joins --------===//
 
 #include "Proposals.h"
 

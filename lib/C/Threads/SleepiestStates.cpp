@@ -1,4 +1,4 @@
-//===- SleepiestStates.cpp - States that stand for others -----------------===//
+//===- SleepiestStates.cpp - Subsuming states with fewer sleepers ---------===//
 
 #include "SleepiestStates.h"
 
