@@ -9,6 +9,7 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
 
 using namespace llvm;
 
@@ -22,6 +23,8 @@ struct OutputFile {
   FileKind kind = FileKind::Report;
   bool isNewVersion = false;      ///< It gets the first argument's source, repaired or formatted.
   StringRef markup = StringRef(); ///< The format of a report in XML or HTML.
+
+  bool isReport() const { return kind == FileKind::Report && !isNewVersion; }
 };
 
 } // namespace
@@ -101,12 +104,10 @@ static bool readsAnyName(const Options &options) {
   return options.command == Command::Follow || options.command == Command::Grade;
 }
 
-/// Returns the file argument that follows an output on the command line, if a pattern could have listed the two so.
-static std::optional<StringRef> siblingBehind(const Options &options, StringRef path) {
+/// Returns the file argument that directly follows an output on the command line, as it does after `-o PATTERN`.
+static std::optional<StringRef> argumentBehind(const Options &options, StringRef path) {
   for (auto [word, next] : zip(options.words, drop_begin(options.words)))
-    if (word == path && is_contained(options.arguments, next) && fileIdentity(next) &&
-        sys::path::parent_path(next) == sys::path::parent_path(path) &&
-        (path < next || path.compare_insensitive(next) < 0))
+    if (word == path && is_contained(options.arguments, next) && sys::fs::exists(next))
       return next;
   return std::nullopt;
 }
@@ -124,36 +125,41 @@ static bool namesAllFiles(const Options &options, StringRef path, StringRef endi
   return true;
 }
 
-/// Says whether the output seems to be the first file of a pattern, as in `-o *.log` or `-o logs/*`. A model is often
-/// written beside another one, so it takes more evidence than a report.
+/// Says whether the output seems to be the first file of a pattern, as in `-o *.txt`. A model is often written beside
+/// another one, so it takes more evidence than a report.
 static bool beginsPattern(const Options &options, const OutputFile &file) {
-  std::optional<StringRef> sibling = siblingBehind(options, file.path);
-  if (!sibling)
-    return false;
+  std::optional<StringRef> next = argumentBehind(options, file.path);
   StringRef extension = sys::path::extension(file.path);
-  bool isReport = file.kind == FileKind::Report && !file.isNewVersion;
-  if (extension == sys::path::extension(*sibling))
-    return isReport || namesAllFiles(options, file.path, extension);
-  return readsAnyName(options) && (sibling->starts_with(file.path) || namesAllFiles(options, file.path, ""));
+  if (!next || extension != sys::path::extension(*next) || file.path.count('/') != next->count('/') ||
+      (file.path > *next && file.path.compare_insensitive(*next) > 0))
+    return false;
+  return file.isReport() || (sys::path::parent_path(file.path) == sys::path::parent_path(*next) &&
+                             namesAllFiles(options, file.path, extension));
 }
 
-/// Says whether a file that is named like the logs or submissions of the call seems to be another one of them. An
-/// earlier report names one of them, begins with the name of another log, or names the model in JSON.
-static bool seemsToBeInput(const Options &options, StringRef path, StringRef text) {
-  auto inputs = make_filter_range(drop_begin(options.arguments),
-                                  [](StringRef input) { return input != "-" && fileIdentity(input); });
-  return any_of(inputs, [&](StringRef input) { return sys::path::extension(input) == sys::path::extension(path); }) &&
-         none_of(inputs, [&](StringRef input) { return text.contains(input); }) &&
-         !sys::fs::is_regular_file(text.split("  ").first) &&
-         !(options.json && text.contains(options.arguments.front()));
+/// Says whether a text begins like a report of `follow` or `grade`, in JSON, CSV or text.
+static bool isReportOnInputs(StringRef text) {
+  constexpr size_t LongestFirstLine = 1 << 16;
+  static const Regex Beginning("^([{]\n  \"tool\": \"tenon\",|(name,id,)?submission,group,status,points,|group +points |"
+                               "coverage: |[^\n]+  [a-z]+  [^\n]+ explains [0-9]+ event)");
+  return Beginning.match(text.take_front(LongestFirstLine));
 }
 
 static Error checkIsEarlierReport(const Options &options, const OutputFile &file) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> old = MemoryBuffer::getFile(file.path);
   StringRef text = old ? (*old)->getBuffer() : "";
-  if (!file.markup.empty() && !file.path.ends_with_insensitive("." + file.markup.str()) && !text.starts_with('<'))
+  if (!file.markup.empty() && text.starts_with('<'))
+    return Error::success();
+  if (!file.markup.empty() && !file.path.ends_with_insensitive("." + file.markup.str()))
     return problem(file.option + " would replace '" + file.path + "', which is not " + file.markup);
-  if (readsAnyName(options) && !options.arguments.empty() && seemsToBeInput(options, file.path, text))
+  if (!readsAnyName(options) || options.arguments.empty() || isReportOnInputs(text))
+    return Error::success();
+  // A rotated log, such as `app.log.1`, begins with the name of the current one.
+  auto isNamedAlike = [&](StringRef input) {
+    return input != "-" && fileIdentity(input) &&
+           (sys::path::extension(input) == sys::path::extension(file.path) || file.path.starts_with(input));
+  };
+  if (argumentBehind(options, file.path) || any_of(drop_begin(options.arguments), isNamedAlike))
     return problem(file.option + " would replace '" + file.path +
                    "', which seems to be an input and no earlier report; name another file, or remove this one first");
   return Error::success();
@@ -166,11 +172,11 @@ static Error checkOutputFile(const Options &options, const OutputFile &file) {
     return error;
   if (!discardsContent(file.path) || isInput(file.path))
     return Error::success();
-  if (beginsPattern(options, file))
+  if (!readsAnyName(options) && beginsPattern(options, file))
     return problem(file.option + " would replace '" + file.path +
                    "', which seems to be an input, as in a pattern; if it is the output, write " + file.option + "=" +
                    file.path);
-  return file.kind == FileKind::Report && !file.isNewVersion ? checkIsEarlierReport(options, file) : Error::success();
+  return file.isReport() ? checkIsEarlierReport(options, file) : Error::success();
 }
 
 Error checkMainOutput(const Options &options) {

@@ -37,10 +37,13 @@ bool LoopExits::endsWithFailure(const Instruction &now) const {
     return false;
   const Instruction *status = &sourceOf(code, now, 0);
   // The library may check the status first, and `-1` is the negation of a constant.
-  while (status->from.size() == 1 &&
-         (status->code == Code::Call ? program.functions[status->constant].isLibrary : status->op == Op::Negate))
+  auto passesOn = [&](const Instruction &step) {
+    return step.code == Code::Call ? program.functions[step.constant].name == CheckOfStatus : step.op == Op::Negate;
+  };
+  while (status->from.size() == 1 && passesOn(*status))
     status = &sourceOf(code, *status, 0);
-  return status->code == Code::Constant && status->constant != 0;
+  constexpr int64_t ExitStatuses = 256; // The system keeps only the lowest byte.
+  return status->code == Code::Constant && status->constant % ExitStatuses != 0;
 }
 
 /// An exception that the program cannot catch is a failure. One of the library stands for an error of the system.

@@ -7,6 +7,7 @@
 #include "tenon/Check/Goals/LiveSystem.h"
 #include "tenon/Check/Goals/MethodNames.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
+#include "tenon/Check/Runs/Exchange.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SymmetricThreads.h"
 #include "tenon/Lower/UnboundedData.h"
@@ -87,12 +88,20 @@ static bool runsStraightToEnd(const Program &program) {
   return !is_contained(components.trivial, false) && any_of(program.locations, std::mem_fn(&ProgramLocation::end));
 }
 
+/// Whether a program can crash, restart or wake up spuriously. A thread is stuck even if such a step is possible.
+static bool hasOptionalSteps(const Program &program) {
+  return any_of(program.transitions, [&](const ProgramTransition &transition) {
+    return transition.isSpurious || isCrash(program, transition);
+  });
+}
+
 /// If all runs are finite, a thread can get stuck only on the way to a state without steps. That state is a deadlock,
-/// since a thread with an end is not excused there. A step that a bound cuts would hide the deadlock.
+/// since a thread with an end is not excused there. A step that a bound cuts would hide the deadlock, and so would a
+/// step that does not count as a way out.
 static bool getsStuckOnlyInDeadlock(const SystemModel &system, Lowering &lowering) {
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
   return programs && !programs->bound && all_of(programs->components, [](const Program &program) {
-           return program.isShared || runsStraightToEnd(program);
+           return !hasOptionalSteps(program) && (program.isShared || runsStraightToEnd(program));
          });
 }
 

@@ -40,7 +40,7 @@ TYPES = [
     Type("real", "typedef real T;", ("0", "0.5", "1"), (0, 0.5), "{x} + 0.5", False),
     Type("bool", "typedef bool T;", ("false", "true", "false"), (False, True), "!{x}"),
     Type("enum", "enum T { RED, AMBER, GREEN }", ("RED", "AMBER", "GREEN"), ("RED", "AMBER")),
-    Type("enum with gaps", "enum T { OK = 200, GONE = 204, MOVED = 207 }", ("OK", "GONE", "MOVED"), ("OK", "GONE")),
+    Type("enum with gaps", "enum T { OK = 200, GONE = 204, MOVED = 207 }", ("OK", "GONE", "MOVED"), (200, 204)),
     Type("record", "struct T { 0..1 key; bool on; }", ("{0, false}", "{1, false}", "{1, true}"),
          ({"key": 0, "on": False}, {"key": 1, "on": False})),
     Type("wide record", "struct T { real share; bits[32] mask; int count; }", ("{0, 0, 0}", "{0.5, 1, 1}", "{1, 2, 2}"),
