@@ -146,10 +146,15 @@ endfunction()
 # Adds the library tenonNAME of the current folder, whose public headers are in the same folder under include/tenon.
 # Programs get all libraries as TENON_LIBRARIES, except those that stand APART. In a library of level 2, the COLD sources
 # only prepare a search or print, and are optimized less. The sources of a FOLDER replace those of the current one.
+# With SUBFOLDERS, the sources in all folders below belong to the library too.
 function(tenon_add_library name)
-  cmake_parse_arguments(ARG APART "OPTIMIZE;FOLDER" "DEPENDS;COLD" ${ARGN})
+  cmake_parse_arguments(ARG "APART;SUBFOLDERS" "OPTIMIZE;FOLDER" "DEPENDS;COLD" ${ARGN})
   cmake_path(APPEND CMAKE_CURRENT_SOURCE_DIR ${ARG_FOLDER} *.cpp OUTPUT_VARIABLE pattern)
-  file(GLOB sources CONFIGURE_DEPENDS ${pattern})
+  if(ARG_SUBFOLDERS)
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${pattern})
+  else()
+    file(GLOB sources CONFIGURE_DEPENDS ${pattern})
+  endif()
   add_library(tenon${name} STATIC ${sources})
   target_link_libraries(tenon${name} PUBLIC tenonOptions)
   tenon_use_libraries(tenon${name} PUBLIC ${ARG_DEPENDS})

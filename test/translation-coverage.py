@@ -18,7 +18,7 @@ from pathlib import Path
 
 TRANSLATION = re.compile(
     r"/lib/(Front/Sema/(Component\w+|AutomatonElaborator|Data(Places|Quantifiers|Syntax|Typer))"
-    r"|Lower/(AtomicSteps|BodyLowering|ComponentBuilder|DataTerms|KeptLoops|LoopChoices"
+    r"|Lower/\w+/(AtomicSteps|BodyLowering|ComponentBuilder|DataTerms|KeptLoops|LoopChoices"
     r"|Shared\w+|StepLoops|StepPaths|StepTransitions))\.cpp$"
 )
 MESSAGE = re.compile(r"\b(error|warning|note|reject|refuse\w*|report\w+|llvm_unreachable)\(")

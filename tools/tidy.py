@@ -23,10 +23,12 @@ CHATTER = re.compile(r"warnings? generated\.$|^Suppressed|^Use -header")
 
 
 def unit_of(file: Path) -> Path:
-    """A file belongs to the sources of its folder, and so does a public header."""
+    """A file belongs to the sources of its folder, and so does a public header. A library may take its subfolders."""
+    folder = file.parent
     if file.is_relative_to(ROOT / "include/tenon"):
-        return ROOT / "lib" / file.parent.relative_to(ROOT / "include/tenon")
-    return file.parent
+        folder = ROOT / "lib" / folder.relative_to(ROOT / "include/tenon")
+    library = folder.parent / "CMakeLists.txt"
+    return folder.parent if library.is_file() and "SUBFOLDERS" in library.read_text() else folder
 
 
 def write_units(files: list[Path], folder: Path) -> list[Path]:
