@@ -116,16 +116,16 @@ static std::vector<LabelId> namesBefore(const LabelOperation *operation, const S
   return names;
 }
 
-bool hasLongerLabel(const SystemLeaf &leaf, ArrayRef<LabelId> actions, const LongerLabel &longer, LabelTable &labels) {
+bool hasExtendedLabel(const SystemLeaf &leaf, ArrayRef<LabelId> actions, const ExtendedLabel &longer, LabelTable &labels) {
   return is_contained(namesBefore(longer.operation, leaf, actions, labels), longer.label);
 }
 
 void dropUnusedClauses(SystemLeaf &leaf, ArrayRef<LabelId> actions, const Model &model,
-                       function_ref<bool(const LongerLabel &)> isOfChannel) {
+                       function_ref<bool(const ExtendedLabel &)> isOfChannel) {
   LabelTable &labels = *model.labels;
   DenseMap<const LabelOperation *, DenseSet<LabelId>> unused;
   for (LabelId action : actions)
-    for (const LongerLabel &longer : longerLabels(action, leaf, labels))
+    for (const ExtendedLabel &longer : extendedLabelsOf(action, leaf, labels))
       if ((!isOfChannel || !isOfChannel(longer)) &&
           none_of(namesBefore(longer.operation, leaf, actions, labels),
                   [&](LabelId name) { return labels.covers(longer.label, name); }))
@@ -187,7 +187,7 @@ LoweredLts Lowering::property(const DefinitionRef &definition, const ChannelName
   LoweredLts whole = lts(definition, channels);
   if (!whole || channels.empty())
     return whole;
-  return std::make_shared<const Lts>(channels.overValues(*whole, occurring));
+  return std::make_shared<const Lts>(channels.expandChannels(*whole, occurring));
 }
 
 LoweredLts Lowering::property(const DefinitionRef &definition, const Network &network) {

@@ -26,14 +26,14 @@ LoweredLts processWithOuterValues(const SystemLeaf &leaf, const ChannelNames &ch
 void addValueOfEvent(Program &program, LabelId event, LabelId value);
 
 /// Returns true if one of a leaf's actions has the `longer` label at the point where that label's operation applies.
-bool hasLongerLabel(const SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, const LongerLabel &longer,
+bool hasExtendedLabel(const SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, const ExtendedLabel &longer,
                     LabelTable &labels);
 
 /// Removes the relabeling and hiding clauses that have no effect on a leaf with these actions, such as a clause for
 /// `c[1]` when the leaf has only a plain `c`. Otherwise they would capture the messages that the leaf is given later.
 /// Clauses that satisfy `isOfChannel` are kept.
 void dropUnusedClauses(SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, const Model &model,
-                       llvm::function_ref<bool(const LongerLabel &)> isOfChannel = nullptr);
+                       llvm::function_ref<bool(const ExtendedLabel &)> isOfChannel = nullptr);
 
 /// Returns the synchronization rules of processes that were given messages from valuesInLeaf(). `plain` holds the
 /// processes without those messages. An added message takes part only in the rules of `values`. Returns nothing if the

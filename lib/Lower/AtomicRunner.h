@@ -30,7 +30,7 @@ public:
 
   /// How to translate loops over the members of a container that make choices, but have no label or fairness.
   enum class MemberLoops {
-    AsEachSuits, ///< Each loop gets the form that would be best if it were the only one.
+    BestForEach, ///< Each loop gets the form that would be best if it were the only one.
     WhileFew, ///< Like the previous mode, but the step is refused once these loops together cost too much.
     Compact, ///< A loop is never unrolled if it has a compact form.
   };
@@ -46,7 +46,7 @@ public:
     bool keepsLoops = true; ///< If false, every loop is unrolled, which may make more of its results constant.
     bool writesOutDecisions = false; ///< See SemaOptions::writesOutDecisions.
     DutyRecords dutyRecords = DutyRecords();
-    MemberLoops memberLoops = MemberLoops::AsEachSuits;
+    MemberLoops memberLoops = MemberLoops::BestForEach;
   };
 
   static DutyRecords addDutyRecords(llvm::ArrayRef<StepPath::Piece> pieces, std::vector<ProgramVariable> &variables);
@@ -55,7 +55,7 @@ public:
   ComputedBody compute(const ir::Stmt &body, const llvm::DenseMap<const ir::Variable *, VariableId> &own);
   std::vector<AtomicStep> steps(llvm::ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants);
 
-  std::vector<PlaceAccess> earlyReads; ///< The reads for ProgramLocation::reads.
+  std::vector<SharedAccess> earlyReads; ///< The reads for ProgramLocation::reads.
   bool leavesRange = false; ///< True if a value may leave its range, which rules out ProgramAction::halves.
   bool hasManyLoops = false; ///< True if the step was refused because of MemberLoops::WhileFew.
   std::set<VariableId> returning; ///< The variables that may leave their ranges and return (see JointStep).
@@ -80,7 +80,7 @@ private:
 
   /// The symbolic state of one path through the step. Paths with the same `choice` have mutually exclusive guards, and
   /// agree up to their communication.
-  struct Way {
+  struct PathState {
     AtomicStep step;
     Phase before, now;
     std::map<VariableId, Term> values; ///< The current values of the assigned variables.
@@ -98,110 +98,110 @@ private:
   };
 
   /// Not a std::vector, which would copy the paths when it grows, because their move constructor may throw.
-  using Ways = llvm::SmallVector<Way, 0>;
+  using Paths = llvm::SmallVector<PathState, 0>;
 
   llvm::ArrayRef<ProgramVariable> trustedVariables() const;
   Term simplified(Term term) const;
   Diagnostic &refuse(llvm::SMRange where, const llvm::Twine &message);
 
   // Values
-  Term current(const Way &way, VariableId id) const;
-  Term substituted(Term term, const Way &way, llvm::DenseMap<Term, Term> &done);
-  void noteAccess(PlaceAccess access, Way &way);
-  void addAttempt(Way way, llvm::ArrayRef<PlaceAccess> reads = {});
-  void addAttemptsAtMeeting(const Way &way);
-  Term valueOf(const ir::Expr &expression, Way &way);
-  Term valueOf(const ir::Expr &expression, Way &way, llvm::DenseMap<Term, Term> &done);
+  Term current(const PathState &way, VariableId id) const;
+  Term substituted(Term term, const PathState &way, llvm::DenseMap<Term, Term> &done);
+  void noteAccess(SharedAccess access, PathState &way);
+  void addAttempt(PathState way, llvm::ArrayRef<SharedAccess> reads = {});
+  void addAttemptsAtSync(const PathState &way);
+  Term valueOf(const ir::Expr &expression, PathState &way);
+  Term valueOf(const ir::Expr &expression, PathState &way, llvm::DenseMap<Term, Term> &done);
   std::vector<Term> scalarsOf(Term value);
   static llvm::ArrayRef<ir::ExprRef> partsOf(const ir::ExprRef &e);
-  std::vector<Term> valuesOf(const ir::ExprRef &row, Way &way);
-  std::vector<Term> sentOf(const ir::ExprRef &row, llvm::ArrayRef<DataType> types, Way &way);
+  std::vector<Term> valuesOf(const ir::ExprRef &row, PathState &way);
+  std::vector<Term> sentOf(const ir::ExprRef &row, llvm::ArrayRef<DataType> types, PathState &way);
   std::vector<DataType> typesOfResult(const MessageType *message) const;
-  void check(Way &way, Term condition, Cause cause = {});
-  void checkDespiteTypes(Way &way, Term condition);
+  void check(PathState &way, Term condition, Cause cause = {});
+  void checkDespiteTypes(PathState &way, Term condition);
   Term orNever(Term condition) const;
-  void checkStretched(Way &way);
-  static void addCauses(Way &way, llvm::ArrayRef<Cause> more);
+  void checkStretched(PathState &way);
+  static void addCauses(PathState &way, llvm::ArrayRef<Cause> more);
   bool trustsInputs(const ProgramAction &action) const;
-  bool isKnownWithin(const Way &way, const ProgramVariable &type, Term value) const;
-  Term staysInOpenRange(DataType range, Term array, llvm::DenseMap<Term, Term> &done);
-  void checkOpenRange(Way &way, const ProgramVariable &type, Term value);
-  void checkRange(Way &way, const ProgramVariable &type, Term scalar);
-  bool looksForPartner(const Way &way) const { return needsPartner && !way.step.communication; }
-  void await(Way &way, Term condition);
-  void assume(Way &way, Term condition);
-  Term evaluateBranch(const ir::Expr &condition, Way &way, Term &earlierFailure, bool mayPartPartners);
+  bool isKnownWithin(const PathState &way, const ProgramVariable &type, Term value) const;
+  Term staysInParametricRange(DataType range, Term array, llvm::DenseMap<Term, Term> &done);
+  void checkParametricRange(PathState &way, const ProgramVariable &type, Term value);
+  void checkRange(PathState &way, const ProgramVariable &type, Term scalar);
+  bool looksForPartner(const PathState &way) const { return needsPartner && !way.step.communication; }
+  void await(PathState &way, Term condition);
+  void assume(PathState &way, Term condition);
+  Term evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure, bool mayPartPartners);
   Term withDefinedElements(Term term, llvm::DenseMap<Term, Term> &done);
   Term afterFailure(Term earlierFailure, Term condition);
-  void keepFailure(Way &way, Term earlierFailure, Term outcome);
-  void narrow(Way &way, Term condition);
-  void require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch);
+  void keepFailure(PathState &way, Term earlierFailure, Term outcome);
+  void narrow(PathState &way, Term condition);
+  void require(PathState &way, const ir::Expr &condition, bool isNegated, bool isBranch);
   static bool hasComputedPositions(Term array, llvm::SmallPtrSetImpl<Term> &seen);
-  Term mayLeaveRange(const Way &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
-  Term lastDoubtfulPosition(const Way &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
-  void checkByLoop(Way &way, const ProgramVariable &type, Term array, Term tested = nullptr);
-  Term storedArray(Way &way, const ProgramVariable &type, Term array, bool checks, Term tested = nullptr);
-  void store(Way &way, const ir::ExprRef &target, llvm::ArrayRef<Term> values, bool checks = true,
-             const decltype(Way::values) *earlier = nullptr);
+  Term mayLeaveRange(const PathState &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
+  Term lastUncheckedPosition(const PathState &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
+  void checkByLoop(PathState &way, const ProgramVariable &type, Term array, Term tested = nullptr);
+  Term storedArray(PathState &way, const ProgramVariable &type, Term array, bool checks, Term tested = nullptr);
+  void store(PathState &way, const ir::ExprRef &target, llvm::ArrayRef<Term> values, bool checks = true,
+             const decltype(PathState::values) *earlier = nullptr);
 
   // Actions
   bool isBuffered(const ir::Stmt &action) const;
   void suggestSharing(const ir::Stmt &action);
-  void pause(Way &way);
-  void refuseOverflow(const Way &way);
-  void meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label);
-  void communicate(Way &way, const ir::Stmt &source);
-  Ways pick(const ir::Stmt &source, Way way);
-  void addDuty(const ir::Stmt &s, std::vector<Term> recorded, Way &way);
-  void askFairness(const ir::Stmt &s, Way &way);
-  void noteRead(const ir::Stmt &read, Way &way);
-  Ways runSimple(const ir::Stmt &s, Way way);
+  void pause(PathState &way);
+  void refuseOverflow(const PathState &way);
+  void meet(PathState &way, const ir::Stmt &source, ActionKind kind, LabelId label);
+  void communicate(PathState &way, const ir::Stmt &source);
+  Paths pick(const ir::Stmt &source, PathState way);
+  void addDuty(const ir::Stmt &s, std::vector<Term> recorded, PathState &way);
+  void askFairness(const ir::Stmt &s, PathState &way);
+  void noteRead(const ir::Stmt &read, PathState &way);
+  Paths runSimple(const ir::Stmt &s, PathState way);
 
   // Control
-  void join(Way &way, const Way &other);
-  Ways joined(Ways ways, Kind arrived = Kind::Block);
-  Ways advance(const ir::Stmt &statement, Ways ways);
-  bool isRuledOut(const ir::Expr &condition, const Way &way);
-  bool endsByRanges(const ir::Expr &test, Term goesOn, Way &way);
-  Ways branch(const ir::Stmt &statement, Ways ways, Ways &others);
+  void join(PathState &way, const PathState &other);
+  Paths joined(Paths ways, Kind arrived = Kind::Block);
+  Paths advance(const ir::Stmt &statement, Paths ways);
+  bool isRuledOut(const ir::Expr &condition, const PathState &way);
+  bool endsByRanges(const ir::Expr &test, Term goesOn, PathState &way);
+  Paths branch(const ir::Stmt &statement, Paths ways, Paths &others);
 
   // The forms of a loop (StepLoops.cpp)
 
-  /// A snapshot of the state that takeBack() restores.
-  struct Mark {
+  /// A snapshot of the state that rollBack() restores.
+  struct Checkpoint {
     unsigned statements;
     uint64_t effortOverMembers;
-    std::vector<PlaceAccess> earlyReads;
+    std::vector<SharedAccess> earlyReads;
     size_t attempts;
   };
 
   /// A loop with several paths through its body, in a form whose size is independent of the number of iterations.
   struct CompactLoop {
-    Ways ways = {};
+    Paths ways = {};
     bool followsMembers = false; ///< True if the cost depends on the number of members in the current state.
     int64_t capacity = 0; ///< The maximum number of iterations in any state, if each one multiplies the paths.
     int64_t wastedNumbers = 0; ///< A rough upper bound on the choice numbers that are tried but encode no path.
   };
 
-  Mark mark() const { return {statements, effortOverMembers, earlyReads, attempts.size()}; }
-  void takeBack(const Mark &mark);
-  void chooseUpTo(Term index, Term high, const llvm::DynamicAPInt &most, Way &way);
-  bool isSettled(const Way &way) const;
-  Ways runBody(const ir::Stmt &loop, Ways ways, Ways &left);
-  Ways runRound(const ir::Stmt &loop, Way way, Ways &left);
-  bool endsByItself(const ir::Stmt &loop, Way way);
+  Checkpoint mark() const { return {statements, effortOverMembers, earlyReads, attempts.size()}; }
+  void rollBack(const Checkpoint &mark);
+  void chooseUpTo(Term index, Term high, const llvm::DynamicAPInt &most, PathState &way);
+  bool isSettled(const PathState &way) const;
+  Paths runBody(const ir::Stmt &loop, Paths ways, Paths &left);
+  Paths runIteration(const ir::Stmt &loop, PathState way, Paths &left);
+  bool endsByItself(const ir::Stmt &loop, PathState way);
   bool mattersToBound(const ir::Stmt &loop);
-  Ways runFailedRounds(const ir::Stmt &loop, Way way, Ways &left);
-  void finishFailed(const ir::Stmt &loop, Ways &ways, Ways &left);
-  std::optional<Ways> writeOutLoop(const ir::Stmt &loop, Ways ways, llvm::function_ref<bool(size_t ways)> givesUp = {});
-  std::optional<Ways> writeOutIfItFits(const ir::Stmt &loop, const Way &way, unsigned most, int64_t capacity = 0);
+  Paths runFailedIterations(const ir::Stmt &loop, PathState way, Paths &left);
+  void finishFailed(const ir::Stmt &loop, Paths &ways, Paths &left);
+  std::optional<Paths> unrollStepLoop(const ir::Stmt &loop, Paths ways, llvm::function_ref<bool(size_t ways)> givesUp = {});
+  std::optional<Paths> unrollIfItFits(const ir::Stmt &loop, const PathState &way, unsigned most, int64_t capacity = 0);
   bool countsMembers(Term rounds) const;
-  bool goesThroughMembers(const ir::Stmt &loop, const Way &way);
-  bool hasFewFixedRounds(const ir::Stmt &loop, Way way);
-  std::optional<CompactLoop> compactLoop(const ir::Stmt &loop, const Way &way);
-  std::optional<Ways> runBranchingLoop(const ir::Stmt &loop, const Way &way);
-  std::optional<Ways> runLoopOverMembers(const ir::Stmt &loop, const Way &way);
-  Ways runLoop(const ir::Stmt &loop, Way way);
+  bool iteratesOverMembers(const ir::Stmt &loop, const PathState &way);
+  bool hasFewFixedIterations(const ir::Stmt &loop, PathState way);
+  std::optional<CompactLoop> compactLoop(const ir::Stmt &loop, const PathState &way);
+  std::optional<Paths> runBranchingLoop(const ir::Stmt &loop, const PathState &way);
+  std::optional<Paths> runLoopOverMembers(const ir::Stmt &loop, const PathState &way);
+  Paths runLoop(const ir::Stmt &loop, PathState way);
 
   // Loops that become Loop terms (KeptLoops.cpp)
 
@@ -218,7 +218,7 @@ private:
   };
 
   /// One symbolic iteration of a loop. It starts with a placeholder (an Index term) for each value that it may change.
-  struct Round {
+  struct Iteration {
     std::map<VariableId, Term> indices = {};
     /// Placeholders for further variables, used only if these turn out to change.
     std::map<VariableId, Term> spareIndices = {};
@@ -230,67 +230,67 @@ private:
     std::vector<CarriedValue> values = {}; ///< The loop-carried values, starting with those of `indices`.
     /// The paths that leave the loop, followed by the one that continues, which has its values from before the
     /// iteration.
-    Ways ways = {};
-    bool hasOtherWays = false; ///< True if further paths continue the loop, which `ways` omits.
+    Paths ways = {};
+    bool hasOtherPaths = false; ///< True if further paths continue the loop, which `ways` omits.
     bool hasRivals = false; ///< True if another path may be enabled together with the continuing one.
     bool hasAttempts = false; ///< True if some path ends an attempt after its communication.
     bool hasAccesses = false; ///< True if any path has accesses. They are not recorded in `ways`.
-    std::vector<PlaceAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the continuing path.
+    std::vector<SharedAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the continuing path.
     DecisionCount decisions = {};
   };
 
-  static std::array<Term *, 5> flagsOf(Way &way);
+  static std::array<Term *, 5> flagsOf(PathState &way);
   Term carriedIndex(size_t number, const Sort &sort, const IndexRange &range);
   std::map<VariableId, Term> indicesFor(const ir::Stmt &loop);
-  Way wayInto(const Round &round, Way way) const;
-  bool fillRound(const ir::Stmt &loop, Way &before, Round &round);
-  bool correctGuesses(Way &before, Round &round);
-  bool settleRound(const ir::Stmt &loop, Way &before, Round &round);
-  std::optional<int64_t> mostRoundsOf(const ir::Stmt &loop, const Round &round, const Way &before);
-  bool isWorthWritingOut(const Round &round, int64_t rounds);
-  void addResults(const Round &round, Term test, int64_t rounds, llvm::ArrayRef<Term> wanted,
+  PathState pathAtIterationStart(const Iteration &round, PathState way) const;
+  bool executeLoopBody(const ir::Stmt &loop, PathState &before, Iteration &round);
+  bool dropRefutedGuesses(PathState &before, Iteration &round);
+  bool findLoopFixpoint(const ir::Stmt &loop, PathState &before, Iteration &round);
+  std::optional<int64_t> maxIterationsOf(const ir::Stmt &loop, const Iteration &round, const PathState &before);
+  bool isWorthUnrolling(const Iteration &round, int64_t rounds);
+  void addResults(const Iteration &round, Term test, int64_t rounds, llvm::ArrayRef<Term> wanted,
                   std::vector<Term> &results);
-  std::vector<Term> allResultsOf(const Round &round, Term test, int64_t rounds);
-  std::vector<Term> resultsOf(const Round &round, Term test, int64_t rounds, const Way &before);
-  void instantiate(llvm::ArrayRef<Term *> places, const Round &round, llvm::ArrayRef<Term> values);
-  Ways waysBehind(Round round, int64_t rounds, const Way &before);
-  bool keepWaitsBehind(const ir::Stmt &loop, Way &way);
-  bool hasPlainRounds(const ir::Stmt &loop) const;
-  void guessCounters(const ir::Stmt &loop, const Way &before, Round &round);
-  std::optional<Ways> keepLoop(const ir::Stmt &loop, Way way);
-  std::optional<int64_t> findUsualRound(const ir::Stmt &loop, Way &way, Round &round);
-  void noteAccessesOfRounds(Round &round, int64_t rounds, Term counter, Term isCompleted, Way &way);
-  Term choosePosition(const Round &round, int64_t rounds, Way &way);
-  Ways runUsualRounds(const ir::Stmt &loop, Round round, int64_t rounds, Way way, Ways &left);
-  std::optional<CompactLoop> skipUsualRounds(const ir::Stmt &loop, const Way &start, UsualBranch usual);
+  std::vector<Term> allResultsOf(const Iteration &round, Term test, int64_t rounds);
+  std::vector<Term> resultsOf(const Iteration &round, Term test, int64_t rounds, const PathState &before);
+  void instantiate(llvm::ArrayRef<Term *> places, const Iteration &round, llvm::ArrayRef<Term> values);
+  Paths pathsAfterLoop(Iteration round, int64_t rounds, const PathState &before);
+  bool keepWaitsAfterMessage(const ir::Stmt &loop, PathState &way);
+  bool hasSinglePathBody(const ir::Stmt &loop) const;
+  void guessCounters(const ir::Stmt &loop, const PathState &before, Iteration &round);
+  std::optional<Paths> buildLoopTerm(const ir::Stmt &loop, PathState way);
+  std::optional<int64_t> findUsualIteration(const ir::Stmt &loop, PathState &way, Iteration &round);
+  void noteLoopAccesses(Iteration &round, int64_t rounds, Term counter, Term isCompleted, PathState &way);
+  Term choosePosition(const Iteration &round, int64_t rounds, PathState &way);
+  Paths runUsualIterations(const ir::Stmt &loop, Iteration round, int64_t rounds, PathState way, Paths &left);
+  std::optional<CompactLoop> skipUsualIterations(const ir::Stmt &loop, const PathState &start, UsualBranch usual);
 
   // Loops whose decisions are one choice (LoopChoices.cpp)
 
   /// The temporaries that hold the digits of the number that encodes a loop's decisions.
   struct Digits {
-    VariableId ofLaterRounds, ofRound;
+    VariableId ofLaterIterations, ofIteration;
     VariableId unused; ///< The sum of the digits that earlier iterations have left unused.
   };
 
-  /// The count of numbers from which a loop chooses in a state. `all` is `ofRound` to the power of `rounds`.
+  /// The count of numbers from which a loop chooses in a state. `all` is `ofIteration` to the power of `rounds`.
   struct LoopNumbers {
-    Term ofRound = nullptr, rounds = nullptr, all = nullptr;
+    Term ofIteration = nullptr, rounds = nullptr, all = nullptr;
     bool hasGaps = false, spansFollowMembers = true; ///< As in DecisionCount.
   };
 
   static bool makesDecisions(const ir::Stmt &code);
-  bool partsWays(const ir::Stmt &code) const;
+  bool splitsPaths(const ir::Stmt &code) const;
   Digits digits() const;
-  Term takeDigit(Way &way, VariableId from, Term base);
-  void takeDigitOfRound(Way &way);
-  Ways decideBranch(const ir::Stmt &select, Way way);
-  Ways decideValue(const ir::Stmt &pick, Way way);
-  void countDecision(Way &way, Term outcomes);
-  Ways countInnerLoop(const ir::Stmt &loop, Way way);
-  std::optional<LoopNumbers> numbersOf(const ir::Stmt &loop, Way way);
-  Term chooseNumber(const LoopNumbers &numbers, const llvm::DynamicAPInt &most, Way &way);
-  std::optional<Ways> runByNumber(const ir::Stmt &loop, Term number, Way way, Ways &left);
-  std::optional<CompactLoop> numberDecisions(const ir::Stmt &loop, Way way);
+  Term takeDigit(PathState &way, VariableId from, Term base);
+  void takeIterationDigit(PathState &way);
+  Paths decideBranch(const ir::Stmt &select, PathState way);
+  Paths decideValue(const ir::Stmt &pick, PathState way);
+  void countDecision(PathState &way, Term outcomes);
+  Paths countInnerLoop(const ir::Stmt &loop, PathState way);
+  std::optional<LoopNumbers> numbersOf(const ir::Stmt &loop, PathState way);
+  Term chooseNumber(const LoopNumbers &numbers, const llvm::DynamicAPInt &most, PathState &way);
+  std::optional<Paths> runByNumber(const ir::Stmt &loop, Term number, PathState way, Paths &left);
+  std::optional<CompactLoop> numberDecisions(const ir::Stmt &loop, PathState way);
 
   // Loops that ask for fairness (LoopDuties.cpp)
 
@@ -304,30 +304,30 @@ private:
   const DeferredDuty *deferred(const ir::Stmt &s) const;
   bool recordsDuty(VariableId id) const;
   Term wantedPass() const;
-  void recordPass(const DeferredDuty &duty, Way &way);
-  Term choosePass(Term passes, Way &way);
-  void serveRecorded(Way &way);
-  Ways claimDuties(Ways ways);
-  std::optional<CompactLoop> deferDuties(const ir::Stmt &loop, const Way &way);
+  void recordPass(const DeferredDuty &duty, PathState &way);
+  Term choosePass(Term passes, PathState &way);
+  void serveRecorded(PathState &way);
+  Paths claimDuties(Paths ways);
+  std::optional<CompactLoop> deferDuties(const ir::Stmt &loop, const PathState &way);
 
   // Statements
-  Term hasNoBranch(const ir::Stmt &select, const Way &way);
-  Ways runSelect(const ir::Stmt &select, Way way);
-  Ways withoutBlocked(Ways ways) const;
+  Term hasNoBranch(const ir::Stmt &select, const PathState &way);
+  Paths runSelect(const ir::Stmt &select, PathState way);
+  Paths withoutBlocked(Paths ways) const;
   bool spend(const ir::Stmt &statement);
-  Ways runLocked(const ir::Stmt &locked, Way way);
-  static Ways only(Way way);
-  Ways run(const ir::Stmt &statement, Way way);
-  Ways follow(const StepPath::Piece &piece, Way way);
-  AtomicStep finished(Way &way);
+  Paths runLocked(const ir::Stmt &locked, PathState way);
+  static Paths only(PathState way);
+  Paths run(const ir::Stmt &statement, PathState way);
+  Paths follow(const StepPath::Piece &piece, PathState way);
+  AtomicStep finished(PathState &way);
   void completeHalves(ProgramAction &action);
 
   static constexpr unsigned MaxStatements = 100'000;
   /// The first IDs of the runner's own Index terms. The layout pass numbers the indices of binders from 0.
   static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
-  /// Loops nested deeper than MaxLoopDepth are unrolled, for at most MaxRounds iterations.
-  static constexpr unsigned MaxLoopDepth = 4, MaxRounds = 256;
-  static constexpr uint32_t FirstRoundIndex = FirstOwnIndex - MaxLoopDepth, WantedPassIndex = FirstRoundIndex - 1;
+  /// Loops nested deeper than MaxLoopDepth are unrolled, for at most MaxIterations iterations.
+  static constexpr unsigned MaxLoopDepth = 4, MaxIterations = 256;
+  static constexpr uint32_t FirstIterationIndex = FirstOwnIndex - MaxLoopDepth, WantedPassIndex = FirstIterationIndex - 1;
 
   llvm::ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
@@ -341,7 +341,7 @@ private:
   mutable RangeSimplifier ranges{trustedVariables(), terms};
   RangeSimplifier declaredRanges{variables, terms};
   Term never = terms.boolean(false);
-  Term withheldFailure = never; ///< The failure condition that evaluateBranch() has removed from the current path.
+  Term deferredFailure = never; ///< The failure condition that evaluateBranch() has removed from the current path.
   std::optional<Diagnostic> &problem;
   DataTerms expressions, unranged;
   ArrayElements elements{terms};
@@ -354,7 +354,7 @@ private:
   bool needsPartner = false; ///< True if some path through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< Always Now, except during a store.
   Stretched storing{};
-  Ways attempts;
+  Paths attempts;
   llvm::ArrayRef<StepPath::Piece> path;
   std::optional<BoundSlice> boundSlice; ///< Built on demand, since few steps need it.
   bool makesHalves = false;
@@ -362,7 +362,7 @@ private:
   bool seeksCompactForm = false; ///< True while running iterations for compactLoop().
   const ir::Stmt *decidingLoop = nullptr; ///< The loop whose chosen number decides each `select` being run.
   const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that the path had on entering `decidingLoop`.
-  Term numbersOfRound = nullptr; ///< If set, each iteration of `decidingLoop` consumes one digit in this base.
+  Term iterationBase = nullptr; ///< If set, each iteration of `decidingLoop` consumes one digit in this base.
   DecisionCount *counted = nullptr; ///< The decisions of the current iteration, if they are being counted.
   DutyRecords dutyRecords;
   std::vector<DeferredDuty> deferredDuties;

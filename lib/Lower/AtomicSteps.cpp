@@ -31,11 +31,11 @@ AtomicRunner::AtomicRunner(const Frame &frame, TermContext &terms, std::optional
 }
 
 ComputedBody AtomicRunner::compute(const ir::Stmt &body, const DenseMap<const ir::Variable *, VariableId> &own) {
-  Way start;
+  PathState start;
   start.now.failure = never;
-  Ways ways = run(body, std::move(start));
+  Paths ways = run(body, std::move(start));
   assert((problem || ways.size() == 1) && "the function neither waits nor chooses");
-  Way way = problem ? Way() : std::move(ways.front());
+  PathState way = problem ? PathState() : std::move(ways.front());
   ComputedBody result{
       .defined = problem ? never : terms.notOf(way.now.failure), .causes = way.step.action.causes, .reads = earlyReads};
   // The order of the ids keeps that of the terms free of addresses.
@@ -51,16 +51,16 @@ std::vector<AtomicStep> AtomicRunner::steps(ArrayRef<StepPath::Piece> pieces, bo
   path = pieces;
   makesHalves = withHalves;
   picksConstants = withConstants;
-  Ways ways(1);
+  Paths ways(1);
   ways.front().now.failure = ways.front().before.failure = never;
   needsPartner = any_of(pieces, [](const StepPath::Piece &piece) {
-    return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::meetsPartner));
+    return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::isSynchronization));
   });
   for (const StepPath::Piece &piece : pieces)
-    for (Way &way : std::exchange(ways, {}))
+    for (PathState &way : std::exchange(ways, {}))
       llvm::move(follow(piece, std::move(way)), std::back_inserter(ways));
   std::vector<AtomicStep> all;
-  for (Way &way : concat<Way>(ways, attempts))
+  for (PathState &way : concat<PathState>(ways, attempts))
     if (!problem)
       completeHalves(all.emplace_back(finished(way)).action);
   return all;
@@ -82,13 +82,13 @@ Diagnostic &AtomicRunner::refuse(SMRange where, const Twine &message) {
 // Values
 //===----------------------------------------------------------------------===//
 
-Term AtomicRunner::current(const Way &way, VariableId id) const {
+Term AtomicRunner::current(const PathState &way, VariableId id) const {
   if (auto assigned = way.values.find(id); assigned != way.values.end())
     return assigned->second;
   return id < stateVariables ? terms.variable(id, variables[id].sort) : constantOf(terms, leastValue(variables[id]));
 }
 
-Term AtomicRunner::substituted(Term term, const Way &way, DenseMap<Term, Term> &done) {
+Term AtomicRunner::substituted(Term term, const PathState &way, DenseMap<Term, Term> &done) {
   if (term->operands().empty())
     return term->op() != TermOp::Variable ? term : current(way, term->variable());
   if (Term known = done.lookup(term))
@@ -103,7 +103,7 @@ Term AtomicRunner::substituted(Term term, const Way &way, DenseMap<Term, Term> &
                                                    : terms.make(term->op(), operands, term->sort());
 }
 
-void AtomicRunner::noteAccess(PlaceAccess access, Way &way) {
+void AtomicRunner::noteAccess(SharedAccess access, PathState &way) {
   Term isReached = terms.andOf(way.now.guard);
   bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
   if (!access.isWrite && !isEarly)
@@ -114,12 +114,12 @@ void AtomicRunner::noteAccess(PlaceAccess access, Way &way) {
   if (!isEarly)
     return;
   access.indices.insert(access.indices.begin(), way.step.action.choices.begin(), way.step.action.choices.end());
-  Term hasFailed = terms.orOf({way.now.failure, withheldFailure, orNever(way.lateFailure)});
+  Term hasFailed = terms.orOf({way.now.failure, deferredFailure, orNever(way.lateFailure)});
   addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
 }
 
 /// Ends a copy of a way that has met its partner, whatever the rest of the step would do.
-void AtomicRunner::addAttempt(Way way, ArrayRef<PlaceAccess> reads) {
+void AtomicRunner::addAttempt(PathState way, ArrayRef<SharedAccess> reads) {
   if (!makesAttempts)
     return;
   way.now.guard.push_back(terms.notOf(orNever(way.lateFailure)));
@@ -139,21 +139,21 @@ void AtomicRunner::addAttempt(Way way, ArrayRef<PlaceAccess> reads) {
 
 /// Adds the attempts that end at the meeting. One lets the partners get to their reads. The other makes the reads so
 /// far, to which a partner may have opened the way by what it has stored in its first half.
-void AtomicRunner::addAttemptsAtMeeting(const Way &way) {
+void AtomicRunner::addAttemptsAtSync(const PathState &way) {
   addAttempt(way);
-  std::vector<PlaceAccess> reads = way.step.action.accesses;
-  erase_if(reads, std::mem_fn(&PlaceAccess::isWrite));
+  std::vector<SharedAccess> reads = way.step.action.accesses;
+  erase_if(reads, std::mem_fn(&SharedAccess::isWrite));
   if (!reads.empty() && !way.step.action.isOperation())
     addAttempt(way, reads);
 }
 
-Term AtomicRunner::valueOf(const ir::Expr &expression, Way &way) {
+Term AtomicRunner::valueOf(const ir::Expr &expression, PathState &way) {
   DenseMap<Term, Term> done;
   return valueOf(expression, way, done);
 }
 
 /// `done` has the substitutions that were made since the last store of the way.
-Term AtomicRunner::valueOf(const ir::Expr &expression, Way &way, DenseMap<Term, Term> &done) {
+Term AtomicRunner::valueOf(const ir::Expr &expression, PathState &way, DenseMap<Term, Term> &done) {
   DefinedTerm lowered = expressions.lower(expression);
   if (!problem)
     problem = expressions.problem;
@@ -164,7 +164,7 @@ Term AtomicRunner::valueOf(const ir::Expr &expression, Way &way, DenseMap<Term, 
     addCauses(way, cause);
   }
   auto withinRanges = [&](Term term) { return way.overflow ? term : simplified(term); };
-  for (PlaceAccess &access : expressions.accessesOf(expression)) {
+  for (SharedAccess &access : expressions.accessesOf(expression)) {
     access.rewrite([&](Term term) { return substituted(withinRanges(term), way, done); });
     noteAccess(std::move(access), way);
   }
@@ -185,7 +185,7 @@ ArrayRef<ir::ExprRef> AtomicRunner::partsOf(const ir::ExprRef &e) {
   return e->op == ir::Op::Tuple ? ArrayRef(e->operands) : ArrayRef(e);
 }
 
-std::vector<Term> AtomicRunner::valuesOf(const ir::ExprRef &row, Way &way) {
+std::vector<Term> AtomicRunner::valuesOf(const ir::ExprRef &row, PathState &way) {
   DenseMap<Term, Term> done; // The columns of a container share most of their terms.
   std::vector<Term> values;
   for (const ir::ExprRef &part : partsOf(row))
@@ -194,7 +194,7 @@ std::vector<Term> AtomicRunner::valuesOf(const ir::ExprRef &row, Way &way) {
 }
 
 /// What passes of a message whose parts have these types.
-std::vector<Term> AtomicRunner::sentOf(const ir::ExprRef &row, ArrayRef<DataType> types, Way &way) {
+std::vector<Term> AtomicRunner::sentOf(const ir::ExprRef &row, ArrayRef<DataType> types, PathState &way) {
   std::vector<Term> values = valuesOf(row, way);
   return row->op == ir::Op::Tuple ? sentOfRow(values, types, inColumns, terms) : scalarsOf(values.front());
 }
@@ -204,7 +204,7 @@ std::vector<DataType> AtomicRunner::typesOfResult(const MessageType *message) co
 }
 
 /// The way goes to ERROR unless the condition holds.
-void AtomicRunner::check(Way &way, Term condition, Cause cause) {
+void AtomicRunner::check(PathState &way, Term condition, Cause cause) {
   Term broken = terms.notOf(simplified(condition));
   if (broken == never)
     return;
@@ -227,7 +227,7 @@ void AtomicRunner::check(Way &way, Term condition, Cause cause) {
 }
 
 /// Tests what the types alone would guarantee, on a way on which a variable may be outside of its range.
-void AtomicRunner::checkDespiteTypes(Way &way, Term condition) {
+void AtomicRunner::checkDespiteTypes(PathState &way, Term condition) {
   check(way, terms.implies(way.overflow, condition));
 }
 
@@ -236,7 +236,7 @@ Term AtomicRunner::orNever(Term condition) const {
 }
 
 /// Tests the variables that have been outside of their ranges, at the end of the step.
-void AtomicRunner::checkStretched(Way &way) {
+void AtomicRunner::checkStretched(PathState &way) {
   SaveAndRestore late(rangeTest, RangeTest::Late);
   for (auto [id, index, statement] : way.stretched) {
     running = statement;
@@ -253,7 +253,7 @@ void AtomicRunner::checkStretched(Way &way) {
 }
 
 /// Ways are copied at each branch, so a step that can fail in very many places names only the first of them.
-void AtomicRunner::addCauses(Way &way, ArrayRef<Cause> more) {
+void AtomicRunner::addCauses(PathState &way, ArrayRef<Cause> more) {
   constexpr size_t MaxCauses = 200;
   std::vector<Cause> &causes = way.step.action.causes.all;
   append_range(causes, more.take_front(MaxCauses - causes.size()));
@@ -266,7 +266,7 @@ bool AtomicRunner::trustsInputs(const ProgramAction &action) const {
 }
 
 /// Whether a number, or each element of an array, is within the range of a type without any test.
-bool AtomicRunner::isKnownWithin(const Way &way, const ProgramVariable &type, Term value) const {
+bool AtomicRunner::isKnownWithin(const PathState &way, const ProgramVariable &type, Term value) const {
   auto fits = [&](const auto &bounds) {
     return bounds.low && bounds.high && !(*bounds.low < *type.low) && !(*type.high < *bounds.high);
   };
@@ -277,19 +277,19 @@ bool AtomicRunner::isKnownWithin(const Way &way, const ProgramVariable &type, Te
 
 /// A condition without a part for each element, under which all of an array is within an open range. It is null unless
 /// the array is made of single values and of variables with that range.
-Term AtomicRunner::staysInOpenRange(DataType range, Term array, DenseMap<Term, Term> &done) {
+Term AtomicRunner::staysInParametricRange(DataType range, Term array, DenseMap<Term, Term> &done) {
   if (auto known = done.find(array); known != done.end())
     return known->second;
-  auto of = [&](Term part) { return staysInOpenRange(range, part, done); };
+  auto of = [&](Term part) { return staysInParametricRange(range, part, done); };
   auto both = [&](Term a, Term b) { return a && b ? terms.andOf({a, b}) : nullptr; };
   Term result = nullptr;
   if (array->op() == TermOp::Variable && array->variable() < variables.size() &&
       variables[array->variable()].item == range)
     result = terms.boolean(true);
   else if (array->op() == TermOp::Fill)
-    result = expressions.isWithinOpen(array->operand(0), range);
+    result = expressions.isWithinParametric(array->operand(0), range);
   else if (array->op() == TermOp::Store)
-    result = both(of(array->operand(0)), expressions.isWithinOpen(array->operand(2), range));
+    result = both(of(array->operand(0)), expressions.isWithinParametric(array->operand(2), range));
   else if (array->op() == TermOp::Copy)
     result = both(of(array->operand(0)), of(CopyParts(array).source));
   else if (array->op() == TermOp::IfThenElse && of(array->operand(1)) && of(array->operand(2)))
@@ -298,22 +298,22 @@ Term AtomicRunner::staysInOpenRange(DataType range, Term array, DenseMap<Term, T
 }
 
 /// Each check copies the failures before it, so one for each element of an array would take the square of its length.
-void AtomicRunner::checkOpenRange(Way &way, const ProgramVariable &type, Term value) {
+void AtomicRunner::checkParametricRange(PathState &way, const ProgramVariable &type, Term value) {
   DenseMap<Term, Term> done;
-  Term stays = value->sort().kind == SortKind::Array ? staysInOpenRange(type.item, value, done)
-                                                     : expressions.isWithinOpen(value, type.item);
+  Term stays = value->sort().kind == SortKind::Array ? staysInParametricRange(type.item, value, done)
+                                                     : expressions.isWithinParametric(value, type.item);
   if (!stays) {
     std::vector<Term> conditions;
     for (Term scalar : scalarsOf(value))
-      conditions.push_back(expressions.isWithinOpen(scalar, type.item));
+      conditions.push_back(expressions.isWithinParametric(scalar, type.item));
     stays = terms.andOf(conditions);
   }
   check(way, stays, {.range = {}, .detail = "a value is outside of its range"});
 }
 
-void AtomicRunner::checkRange(Way &way, const ProgramVariable &type, Term scalar) {
-  if (type.item.openOffset())
-    checkOpenRange(way, type, scalar);
+void AtomicRunner::checkRange(PathState &way, const ProgramVariable &type, Term scalar) {
+  if (type.item.parametricOffset())
+    checkParametricRange(way, type, scalar);
   if (!type.low || rangeTests == RangeTests::Never || isKnownWithin(way, type, scalar))
     return;
   Cause cause{FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high};
@@ -324,14 +324,14 @@ void AtomicRunner::checkRange(Way &way, const ProgramVariable &type, Term scalar
 }
 
 /// The way waits for a condition. No condition undoes a failure that only the bound can still excuse.
-void AtomicRunner::await(Way &way, Term condition) {
+void AtomicRunner::await(PathState &way, Term condition) {
   // A way that has failed still looks for its partner. Its guard must keep telling where it goes, because that ends a
   // Loop, and decides among the ways that have left early when they are joined.
   Term hasFailed = mayLeaveEarly && looksForPartner(way) ? way.now.failure : never;
   assume(way, terms.orOf({condition, orNever(way.lateFailure), hasFailed}));
 }
 
-void AtomicRunner::assume(Way &way, Term condition) {
+void AtomicRunner::assume(PathState &way, Term condition) {
   condition = simplified(condition);
   // What does not depend on the message is tested before it, so that a partner does not fail in front of a closed
   // door.
@@ -358,9 +358,9 @@ Term AtomicRunner::withDefinedElements(Term term, DenseMap<Term, Term> &done) {
 
 /// A way that has failed goes to ERROR only when its own partner is ready. So if a condition may decide which partner
 /// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
-Term AtomicRunner::evaluateBranch(const ir::Expr &condition, Way &way, Term &earlierFailure, bool mayPartPartners) {
+Term AtomicRunner::evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure, bool mayPartPartners) {
   earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
-  SaveAndRestore withheld(withheldFailure, earlierFailure);
+  SaveAndRestore withheld(deferredFailure, earlierFailure);
   return simplified(valueOf(condition, way));
 }
 
@@ -371,19 +371,19 @@ Term AtomicRunner::afterFailure(Term earlierFailure, Term condition) {
                                  : terms.ifThenElse(earlierFailure, withDefinedElements(condition, done), condition);
 }
 
-void AtomicRunner::keepFailure(Way &way, Term earlierFailure, Term outcome) {
+void AtomicRunner::keepFailure(PathState &way, Term earlierFailure, Term outcome) {
   if (earlierFailure != never)
     way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
 }
 
 /// Leaves the cases in which a condition is false to other ways. That includes a failure whose partner is still open.
-void AtomicRunner::narrow(Way &way, Term condition) {
+void AtomicRunner::narrow(PathState &way, Term condition) {
   way.now.guard.push_back(condition);
   if (looksForPartner(way))
     way.now.failure = terms.andOf({way.now.failure, condition});
 }
 
-void AtomicRunner::require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch) {
+void AtomicRunner::require(PathState &way, const ir::Expr &condition, bool isNegated, bool isBranch) {
   Term earlierFailure = nullptr, value = evaluateBranch(condition, way, earlierFailure, isBranch);
   value = afterFailure(earlierFailure, value);
   Term outcome = isNegated ? terms.notOf(value) : value;
@@ -403,7 +403,7 @@ bool AtomicRunner::hasComputedPositions(Term array, SmallPtrSetImpl<Term> &seen)
 }
 
 /// A condition without loops that holds wherever an array has an element outside of a range.
-Term AtomicRunner::mayLeaveRange(const Way &way, const ProgramVariable &type, Term array, DenseMap<Term, Term> &done) {
+Term AtomicRunner::mayLeaveRange(const PathState &way, const ProgramVariable &type, Term array, DenseMap<Term, Term> &done) {
   if (Term known = done.lookup(array))
     return known;
   if (isKnownWithin(way, type, array))
@@ -431,14 +431,14 @@ Term AtomicRunner::mayLeaveRange(const Way &way, const ProgramVariable &type, Te
 }
 
 /// A position behind which all elements of an array are within a range, so that a test can skip a list's free places.
-Term AtomicRunner::lastDoubtfulPosition(const Way &way, const ProgramVariable &type, Term array,
+Term AtomicRunner::lastUncheckedPosition(const PathState &way, const ProgramVariable &type, Term array,
                                         DenseMap<Term, Term> &done) {
   if (Term known = done.lookup(array))
     return known;
   Term none = terms.integer(-1), last = terms.integer(static_cast<int64_t>(array->sort().length) - 1);
   if (isKnownWithin(way, type, array))
     return none;
-  auto of = [&](Term part) { return lastDoubtfulPosition(way, type, part, done); };
+  auto of = [&](Term part) { return lastUncheckedPosition(way, type, part, done); };
   auto later = [&](Term a, Term b) {
     return a == none ? b : b == none ? a : terms.ifThenElse(terms.lessEqual(a, b), b, a);
   };
@@ -460,9 +460,9 @@ Term AtomicRunner::lastDoubtfulPosition(const Way &way, const ProgramVariable &t
 }
 
 /// The elements that come from the array `tested` need no second test: if one is outside, the way has failed already.
-void AtomicRunner::checkByLoop(Way &way, const ProgramVariable &type, Term array, Term tested) {
-  if (type.item.openOffset())
-    checkOpenRange(way, type, array);
+void AtomicRunner::checkByLoop(PathState &way, const ProgramVariable &type, Term array, Term tested) {
+  if (type.item.parametricOffset())
+    checkParametricRange(way, type, array);
   if (!type.low || rangeTests == RangeTests::Never)
     return;
   DenseMap<Term, Term> done, positions;
@@ -477,14 +477,14 @@ void AtomicRunner::checkByLoop(Way &way, const ProgramVariable &type, Term array
        inside = terms.number(Sort::integer(), *type.low);
   Term at = terms.index(FirstOwnIndex, DynamicAPInt(0), last->constant().numerator), element = terms.select(array, at);
   Term isOutside = simplified(terms.notOf(withinRange(terms, type, element, /*element=*/true)));
-  Term doubtful = lastDoubtfulPosition(way, type, array, positions);
+  Term doubtful = lastUncheckedPosition(way, type, array, positions);
   Term end = simplified(terms.ifThenElse(terms.lessEqual(doubtful, last), doubtful, last));
   Term outside = terms.bind(TermOp::First, at, terms.integer(0), end, isOutside, element, inside);
   checkRange(way, type, terms.ifThenElse(mayLeave, outside, inside));
 }
 
 /// The value that a whole array gets. A short one is made of its elements, and any other is checked by a loop.
-Term AtomicRunner::storedArray(Way &way, const ProgramVariable &type, Term array, bool checks, Term tested) {
+Term AtomicRunner::storedArray(PathState &way, const ProgramVariable &type, Term array, bool checks, Term tested) {
   constexpr uint64_t Short = 64;
   if (SmallPtrSet<Term, 8> seen; type.sort.length > Short || hasComputedPositions(array, seen)) {
     if (checks)
@@ -499,8 +499,8 @@ Term AtomicRunner::storedArray(Way &way, const ProgramVariable &type, Term array
 
 /// Each part of the target gets one value. All indices are computed before anything is stored, from the values
 /// `earlier` if there are any.
-void AtomicRunner::store(Way &way, const ir::ExprRef &target, ArrayRef<Term> values, bool checks,
-                         const decltype(Way::values) *earlier) {
+void AtomicRunner::store(PathState &way, const ir::ExprRef &target, ArrayRef<Term> values, bool checks,
+                         const decltype(PathState::values) *earlier) {
   auto indexOf = [&](const ir::Expr &index) {
     if (!earlier)
       return valueOf(index, way);
@@ -555,7 +555,7 @@ void AtomicRunner::suggestSharing(const ir::Stmt &action) {
 }
 
 /// Ends the first half. From here on, the shared variables have what the partners leave in them.
-void AtomicRunner::pause(Way &way) {
+void AtomicRunner::pause(PathState &way) {
   ProgramAction &first = way.step.action.halves.emplace_back();
   first.isCompound = true;
   first.choices = way.step.action.choices;
@@ -569,14 +569,14 @@ void AtomicRunner::pause(Way &way) {
 }
 
 /// The halves of a step rely on the ranges.
-void AtomicRunner::refuseOverflow(const Way &way) {
+void AtomicRunner::refuseOverflow(const PathState &way) {
   if (!way.overflow)
     return;
   leavesRange = true;
   refuse(running, "a partner could see a value outside of its range");
 }
 
-void AtomicRunner::meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
+void AtomicRunner::meet(PathState &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
   if (const ir::Stmt *first = way.step.communication; first && (isNameOfStep(*first) || isNameOfStep(source))) {
     refuse(source.range,
            isNameOfStep(*first) && isNameOfStep(source)
@@ -605,7 +605,7 @@ void AtomicRunner::meet(Way &way, const ir::Stmt &source, ActionKind kind, Label
     way.before = std::exchange(way.now, {{}, never});
 }
 
-void AtomicRunner::communicate(Way &way, const ir::Stmt &source) {
+void AtomicRunner::communicate(PathState &way, const ir::Stmt &source) {
   const ChannelModel &channel = channels[source.channel];
   ProgramAction &action = way.step.action;
   action.message = channel.message;
@@ -636,7 +636,7 @@ void AtomicRunner::communicate(Way &way, const ir::Stmt &source) {
   }
   // An operation ends before its caller goes on, and so does a writer before its reader.
   if (reads != channel.isOperation())
-    addAttemptsAtMeeting(way);
+    addAttemptsAtSync(way);
   if (!source.target)
     return;
   auto oldValueOf = [&](const ir::Variable &column) { return current(way, expressions.idOf(column)); };
@@ -649,7 +649,7 @@ void AtomicRunner::communicate(Way &way, const ir::Stmt &source) {
 }
 
 /// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.
-AtomicRunner::Ways AtomicRunner::pick(const ir::Stmt &source, Way way) {
+AtomicRunner::Paths AtomicRunner::pick(const ir::Stmt &source, PathState way) {
   const ir::Expr &span = *source.value();
   Term low = valueOf(span.low(), way), high = valueOf(span.high(), way);
   StepChoice choice{nullptr, low, terms.ifThenElse(terms.less(high, low), low, high), source.text, source.type};
@@ -666,9 +666,9 @@ AtomicRunner::Ways AtomicRunner::pick(const ir::Stmt &source, Way way) {
   // Each statement has an index of its own, by which the expansion knows its branches.
   size_t number = way.step.action.choices.size() * variables.size() + expressions.idOf(*rootOf(*source.target));
   choice.index = terms.index(FirstOwnIndex + 1 + number, least, most);
-  Ways ways;
+  Paths ways;
   auto take = [&](Term value) {
-    Way &one = ways.emplace_back(way);
+    PathState &one = ways.emplace_back(way);
     one.choice = ++choices;
     one.step.action.choices.push_back(choice);
     store(one, source.target, value, /*checks=*/false);
@@ -683,7 +683,7 @@ AtomicRunner::Ways AtomicRunner::pick(const ir::Stmt &source, Way way) {
   return withoutBlocked(std::move(ways));
 }
 
-void AtomicRunner::askFairness(const ir::Stmt &s, Way &way) {
+void AtomicRunner::askFairness(const ir::Stmt &s, PathState &way) {
   if (way.step.communication && !isNameOfStep(*way.step.communication))
     refuse(s.range, "fairness is asked for a whole step, and this one has met its partner already")
         .note(way.step.communication->range, "write the word in front of this");
@@ -694,7 +694,7 @@ void AtomicRunner::askFairness(const ir::Stmt &s, Way &way) {
 }
 
 /// Unless a loop has recorded the values, they are the present ones.
-void AtomicRunner::addDuty(const ir::Stmt &s, std::vector<Term> recorded, Way &way) {
+void AtomicRunner::addDuty(const ir::Stmt &s, std::vector<Term> recorded, PathState &way) {
   StepDuty duty{s.range.Start, s.kind == Kind::Strong, std::move(recorded)};
   if (duty.values.empty() && !s.operands.empty())
     duty.values = valuesOf(s.value(), way);
@@ -702,14 +702,14 @@ void AtomicRunner::addDuty(const ir::Stmt &s, std::vector<Term> recorded, Way &w
   way.choice = ++choices;
 }
 
-void AtomicRunner::noteRead(const ir::Stmt &read, Way &way) {
+void AtomicRunner::noteRead(const ir::Stmt &read, PathState &way) {
   Term reads = valueOf(*read.value(), way);
   way.hasRead = terms.orOf({orNever(way.hasRead), reads});
   way.overwrites = terms.andOf({orNever(way.overwrites), terms.notOf(reads)});
 }
 
-AtomicRunner::Ways AtomicRunner::runSimple(const ir::Stmt &s, Way way) {
-  Ways ways;
+AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
+  Paths ways;
   switch (s.kind) {
   case Kind::Weak:
   case Kind::Strong:
@@ -724,7 +724,7 @@ AtomicRunner::Ways AtomicRunner::runSimple(const ir::Stmt &s, Way way) {
     for (LabelId label : s.labels) {
       meet(ways.emplace_back(way), s, ActionKind::Event, label);
       if (!isNameOfStep(s))
-        addAttemptsAtMeeting(ways.back());
+        addAttemptsAtSync(ways.back());
     }
     return ways;
   case Kind::Receive:
@@ -748,7 +748,7 @@ AtomicRunner::Ways AtomicRunner::runSimple(const ir::Stmt &s, Way way) {
   case Kind::Assume:
   case Kind::Branch:
     // What waits behind the test of a message stays behind the message, so the test keeps its place (see assume()).
-    if (inColumns && isTestOfMessage(s) && isLongMessage(way.step.action.message.get()))
+    if (inColumns && isMessageCheck(s) && isLongMessage(way.step.action.message.get()))
       way.now.guard.push_back(terms.boolean(true));
     else
       require(way, *s.value(), /*isNegated=*/false, s.kind == Kind::Branch);
@@ -772,7 +772,7 @@ AtomicRunner::Ways AtomicRunner::runSimple(const ir::Stmt &s, Way way) {
 //===----------------------------------------------------------------------===//
 
 /// Makes `way` stand for `other`, too.
-void AtomicRunner::join(Way &way, const Way &other) {
+void AtomicRunner::join(PathState &way, const PathState &other) {
   way.surelyFails &= other.surelyFails;
   way.hasDecided |= other.hasDecided;
   if (way.numbers != other.numbers)
@@ -788,7 +788,7 @@ void AtomicRunner::join(Way &way, const Way &other) {
     way.values.emplace(id, current(way, id));
   for (auto &[id, value] : way.values)
     value = terms.ifThenElse(isOther, current(other, id), value);
-  for (Term Way::*member : {&Way::overflow, &Way::lateFailure, &Way::hasRead, &Way::overwrites})
+  for (Term PathState::*member : {&PathState::overflow, &PathState::lateFailure, &PathState::hasRead, &PathState::overwrites})
     if (way.*member != other.*member)
       way.*member = terms.ifThenElse(isOther, orNever(other.*member), orNever(way.*member));
   for (const Stretched &place : other.stretched)
@@ -805,10 +805,10 @@ void AtomicRunner::join(Way &way, const Way &other) {
 }
 
 /// Those that leave by `arrived` go on from here.
-AtomicRunner::Ways AtomicRunner::joined(Ways ways, Kind arrived) {
-  Ways result;
+AtomicRunner::Paths AtomicRunner::joined(Paths ways, Kind arrived) {
+  Paths result;
   std::map<std::pair<unsigned, Kind>, size_t> positions;
-  for (Way &way : reverse(ways)) {
+  for (PathState &way : reverse(ways)) {
     if (way.step.exit == arrived)
       way.step.exit = Kind::Block;
     auto [position, isNew] = positions.try_emplace({way.choice, way.step.exit}, result.size());
@@ -822,9 +822,9 @@ AtomicRunner::Ways AtomicRunner::joined(Ways ways, Kind arrived) {
 }
 
 /// Runs a statement on those ways that have not left.
-AtomicRunner::Ways AtomicRunner::advance(const ir::Stmt &statement, Ways ways) {
-  Ways result;
-  for (Way &way : ways)
+AtomicRunner::Paths AtomicRunner::advance(const ir::Stmt &statement, Paths ways) {
+  Paths result;
+  for (PathState &way : ways)
     if (way.step.exit == Kind::Block)
       llvm::move(run(statement, std::move(way)), std::back_inserter(result));
     else
@@ -834,8 +834,8 @@ AtomicRunner::Ways AtomicRunner::advance(const ir::Stmt &statement, Ways ways) {
 
 /// Whether constants and ranges rule a condition out. A variable that has been given another value than a constant is
 /// still within its range, unless the way has failed. The bounds of that value can be much wider.
-bool AtomicRunner::isRuledOut(const ir::Expr &condition, const Way &way) {
-  Way known;
+bool AtomicRunner::isRuledOut(const ir::Expr &condition, const PathState &way) {
+  PathState known;
   Term value = expressions.lower(condition).value;
   for (VariableId id : variablesOf(value)) {
     Term now = current(way, id);
@@ -847,7 +847,7 @@ bool AtomicRunner::isRuledOut(const ir::Expr &condition, const Way &way) {
 
 /// Whether a loop is over because of the ranges, although its test has the value `goesOn`. If a value has left its
 /// range, nobody can tell then whether the bound would cut the step, so it fails.
-bool AtomicRunner::endsByRanges(const ir::Expr &test, Term goesOn, Way &way) {
+bool AtomicRunner::endsByRanges(const ir::Expr &test, Term goesOn, PathState &way) {
   if (isConstant(goesOn) || (way.overflow && !rangesEndLoops) || !isRuledOut(test, way))
     return false;
   way.now.failure =
@@ -856,10 +856,10 @@ bool AtomicRunner::endsByRanges(const ir::Expr &test, Term goesOn, Way &way) {
 }
 
 /// The ways on which the condition of an `if` or a loop holds. The others are added to `others`.
-AtomicRunner::Ways AtomicRunner::branch(const ir::Stmt &statement, Ways ways, Ways &others) {
-  Ways taken;
+AtomicRunner::Paths AtomicRunner::branch(const ir::Stmt &statement, Paths ways, Paths &others) {
+  Paths taken;
   const ir::Stmt &test = statement.test();
-  for (Way &way : test.children.empty() ? std::move(ways) : advance(test.child(0), std::move(ways))) {
+  for (PathState &way : test.children.empty() ? std::move(ways) : advance(test.child(0), std::move(ways))) {
     Term earlierFailure = never, condition = evaluateBranch(*test.value(), way, earlierFailure, needsPartner);
     if (!statement.isLoop())
       condition = afterFailure(earlierFailure, condition);
@@ -882,7 +882,7 @@ AtomicRunner::Ways AtomicRunner::branch(const ir::Stmt &statement, Ways ways, Wa
 
 /// A name with data in it is a `select` with a Branch for each value that the types of its indices allow. This is the
 /// condition that an index has none of these, because a value has left its range earlier in the step.
-Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const Way &way) {
+Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const PathState &way) {
   const ir::Stmt *first = select.children.empty() ? nullptr : &select.child(0);
   while (first && first->kind == Kind::Block && !first->children.empty())
     first = &first->child(0);
@@ -903,13 +903,13 @@ Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const Way &way) {
   return simplified(terms.andOf({hasLeftRange, terms.orOf(outside)}));
 }
 
-AtomicRunner::Ways AtomicRunner::runSelect(const ir::Stmt &select, Way way) {
+AtomicRunner::Paths AtomicRunner::runSelect(const ir::Stmt &select, PathState way) {
   // Branches that each have a label part the ways anyway.
-  if (decidingLoop && !all_of(select.children, [&](const ir::StmtRef &child) { return partsWays(*child); }))
+  if (decidingLoop && !all_of(select.children, [&](const ir::StmtRef &child) { return splitsPaths(*child); }))
     return decideBranch(select, std::move(way));
-  Ways ways;
+  Paths ways;
   if (Term isLost = hasNoBranch(select, way); isLost != never) {
-    Way &alone = ways.emplace_back(way);
+    PathState &alone = ways.emplace_back(way);
     alone.choice = ++choices;
     alone.now.failure = terms.andOf({alone.now.failure, isLost});
     alone.now.guard.push_back(isLost);
@@ -926,8 +926,8 @@ AtomicRunner::Ways AtomicRunner::runSelect(const ir::Stmt &select, Way way) {
   return withoutBlocked(std::move(ways));
 }
 
-AtomicRunner::Ways AtomicRunner::withoutBlocked(Ways ways) const {
-  erase_if(ways, [&](const Way &one) {
+AtomicRunner::Paths AtomicRunner::withoutBlocked(Paths ways) const {
+  erase_if(ways, [&](const PathState &one) {
     return (is_contained(one.before.guard, never) && one.before.failure == never) ||
            (is_contained(one.now.guard, never) && one.before.failure == never && one.now.failure == never);
   });
@@ -937,7 +937,7 @@ AtomicRunner::Ways AtomicRunner::withoutBlocked(Ways ways) const {
 /// Counts a statement, and returns whether the step can go on.
 bool AtomicRunner::spend(const ir::Stmt &statement) {
   if (++effort > mostEffort && !problem)
-    refuse(running, "the loop is not worth writing out"); // writeOutIfItFits() takes this back.
+    refuse(running, "the loop is not worth writing out"); // unrollIfItFits() takes this back.
   if (++statements > MaxStatements && !problem)
     refuse(statement.range.isValid() ? statement.range : running,
            "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
@@ -953,23 +953,23 @@ bool AtomicRunner::spend(const ir::Stmt &statement) {
   return !problem;
 }
 
-AtomicRunner::Ways AtomicRunner::runLocked(const ir::Stmt &locked, Way way) {
-  Ways ways;
-  for (Way &one : run(*locked.lockedBody(), std::move(way))) {
+AtomicRunner::Paths AtomicRunner::runLocked(const ir::Stmt &locked, PathState way) {
+  Paths ways;
+  for (PathState &one : run(*locked.lockedBody(), std::move(way))) {
     Kind exit = std::exchange(one.step.exit, Kind::Block);
-    for (Way &released : run(*locked.release(), std::move(one)))
+    for (PathState &released : run(*locked.release(), std::move(one)))
       ways.emplace_back(std::move(released)).step.exit = exit;
   }
   return ways;
 }
 
-AtomicRunner::Ways AtomicRunner::only(Way way) {
-  Ways ways;
+AtomicRunner::Paths AtomicRunner::only(PathState way) {
+  Paths ways;
   ways.push_back(std::move(way));
   return ways;
 }
 
-AtomicRunner::Ways AtomicRunner::run(const ir::Stmt &statement, Way way) {
+AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState way) {
   if (is_contained({Kind::Block, Kind::Branch, Kind::Read}, statement.kind) ? problem.has_value() : !spend(statement))
     return {};
   SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
@@ -989,7 +989,7 @@ AtomicRunner::Ways AtomicRunner::run(const ir::Stmt &statement, Way way) {
   case Kind::Breakable:
   case Kind::Body: {
     SaveAndRestore cuts(cutsLoops, cutsLoops || statement.kind == Kind::Retest);
-    Ways ways = only(std::move(way));
+    Paths ways = only(std::move(way));
     for (const ir::StmtRef &child : statement.children)
       ways = advance(*child, std::move(ways));
     return joined(std::move(ways), statement.kind == Kind::Body        ? Kind::Return
@@ -997,7 +997,7 @@ AtomicRunner::Ways AtomicRunner::run(const ir::Stmt &statement, Way way) {
                                                                        : Kind::Block);
   }
   case Kind::If: {
-    Ways others, ways = advance(*statement.thenBranch(), branch(statement, only(std::move(way)), others));
+    Paths others, ways = advance(*statement.thenBranch(), branch(statement, only(std::move(way)), others));
     llvm::move(advance(*statement.elseBranch(), std::move(others)), std::back_inserter(ways));
     return joined(std::move(ways));
   }
@@ -1014,23 +1014,23 @@ AtomicRunner::Ways AtomicRunner::run(const ir::Stmt &statement, Way way) {
   default:
     break;
   }
-  if (!statement.meetsPartner())
+  if (!statement.isSynchronization())
     return runSimple(statement, std::move(way));
-  Ways ways;
-  for (Way &one : claimDuties(only(std::move(way))))
+  Paths ways;
+  for (PathState &one : claimDuties(only(std::move(way))))
     llvm::move(runSimple(statement, std::move(one)), std::back_inserter(ways));
   return ways;
 }
 
-AtomicRunner::Ways AtomicRunner::follow(const StepPath::Piece &piece, Way way) {
-  using Wanted = StepPath::Piece::Ways;
+AtomicRunner::Paths AtomicRunner::follow(const StepPath::Piece &piece, PathState way) {
+  using Wanted = StepPath::Piece::Paths;
   const ControlEdge &edge = *piece.edge;
   running = edge.range();
-  Ways ways = edge.test ? only(std::move(way)) : run(*edge.action, std::move(way));
+  Paths ways = edge.test ? only(std::move(way)) : run(*edge.action, std::move(way));
   if (piece.ways != Wanted::All)
     erase_if(ways,
-             [&](const Way &one) { return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning); });
-  for (Way &one : ways) {
+             [&](const PathState &one) { return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning); });
+  for (PathState &one : ways) {
     if (piece.ways == Wanted::Returning)
       one.step.exit = Kind::Block;
     if (edge.test)
@@ -1039,7 +1039,7 @@ AtomicRunner::Ways AtomicRunner::follow(const StepPath::Piece &piece, Way way) {
   return ways;
 }
 
-AtomicStep AtomicRunner::finished(Way &way) {
+AtomicStep AtomicRunner::finished(PathState &way) {
   ProgramAction &action = way.step.action;
   auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
   action.isCompound = true;
@@ -1082,7 +1082,7 @@ void AtomicRunner::completeHalves(ProgramAction &action) {
   std::map<VariableId, Term> stored;
   for (const ProgramAction::Store &store : halves.front().stores)
     stored[store.variable] = store.value;
-  Way alone;
+  PathState alone;
   for (VariableId id = ownVariables; id < stateVariables; ++id)
     alone.values[FirstResumed + id] = stored.contains(id) ? stored[id] : terms.variable(id, variables[id].sort);
   for (const StepInput &input : action.inputs)
@@ -1190,8 +1190,8 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
             records};
         std::optional<AtomicRunner> runner;
         std::vector<AtomicStep> all;
-        for (MemberLoops form : {MemberLoops::WhileFew, MemberLoops::Compact, MemberLoops::AsEachSuits}) {
-          if (form != MemberLoops::AsEachSuits && (!keepsLoops || model.writesOutDecisions))
+        for (MemberLoops form : {MemberLoops::WhileFew, MemberLoops::Compact, MemberLoops::BestForEach}) {
+          if (form != MemberLoops::BestForEach && (!keepsLoops || model.writesOutDecisions))
             continue;
           obstacle.reset();
           frame.memberLoops = form;

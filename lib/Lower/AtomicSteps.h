@@ -44,7 +44,7 @@ struct AtomicStep {
 
 /// Further results of atomicSteps().
 struct StepNotes {
-  std::vector<PlaceAccess> reads; ///< The reads for ProgramLocation::reads.
+  std::vector<SharedAccess> reads; ///< The reads for ProgramLocation::reads.
   JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< None if the steps have ProgramAction::halves.
   std::vector<VariableId> returning = {};                   ///< As in JointStep.
 };

@@ -147,7 +147,7 @@ void BeyondIntervals::Search::take(const Move &move, const CellRow &before) {
   bool changesReader = any_of(make_first_range(move.stores), [&](size_t cell) {
     const ProgramVariable &variable = system.variables[owner.cells[cell].variable];
     bool stays = before[cell].isKnown() && (*values)[cell].isKnown() && before[cell].low == (*values)[cell].low;
-    return !stays && !before[cell].isForgotten && isOfReader(variable, move.step, system);
+    return !stays && !before[cell].isForgotten && isReaderVariable(variable, move.step, system);
   });
   bool overwrites = move.step.overwrites && after(move, terms.andOf({move.step.guard, move.step.overwrites}), before);
   NamedStep named{.step = &move.step, .message = {}, .changesReader = changesReader, .overwrites = overwrites};

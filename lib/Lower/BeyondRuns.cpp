@@ -24,16 +24,16 @@ public:
       : owner(owner), system(owner.system), states(owner.states), comparesAll(comparesAll), waiting(waiting),
         doubtful(waiting.size()) {}
 
-  std::optional<ThreadRoles::Freed> run(const FiniteStates::Loose &start, uint64_t maxSteps, const Budget &budget);
+  std::optional<ThreadRoles::Freed> run(const FiniteStates::UnstoredState &start, uint64_t maxSteps, const Budget &budget);
   bool hasEnded() const { return isExhaustive && pending.empty() && !states.hasOverflowed(); }
 
 private:
   using Offer = FiniteStates::Offer;
 
-  bool compares(const Place &place, VariableId id) const { return comparesAll || owner.decidesSteps(place, id); }
-  void reach(FiniteStates::Loose state);
-  void noteActors(const Offer &offer, ArrayRef<DataValue> inputs, ValueRow before, const FiniteStates::Loose &after);
-  void take(const Offer &offer, ArrayRef<DataValue> inputs, const FiniteStates::Loose &before);
+  bool compares(const Place &place, VariableId id) const { return comparesAll || owner.affectsEnabledness(place, id); }
+  void reach(FiniteStates::UnstoredState state);
+  void noteActors(const Offer &offer, ArrayRef<DataValue> inputs, ValueRow before, const FiniteStates::UnstoredState &after);
+  void take(const Offer &offer, ArrayRef<DataValue> inputs, const FiniteStates::UnstoredState &before);
 
   BeyondRuns &owner;
   const ProgramSystem &system;
@@ -43,10 +43,10 @@ private:
   BitVector doubtful; ///< These might have acted in a state that was taken for the same as another.
   bool isExhaustive = true;
   StringSet<> seen;
-  std::deque<FiniteStates::Loose> pending;
+  std::deque<FiniteStates::UnstoredState> pending;
 };
 
-void BeyondRuns::Search::reach(FiniteStates::Loose state) {
+void BeyondRuns::Search::reach(FiniteStates::UnstoredState state) {
   SmallString<128> key;
   auto append = [&](int64_t number) {
     uint8_t bytes[10];
@@ -65,7 +65,7 @@ void BeyondRuns::Search::reach(FiniteStates::Loose state) {
 }
 
 void BeyondRuns::Search::noteActors(const Offer &offer, ArrayRef<DataValue> inputs, ValueRow before,
-                                    const FiniteStates::Loose &after) {
+                                    const FiniteStates::UnstoredState &after) {
   const SystemStep &step = *offer.source;
   std::vector<DataValue> values = offer.withChosen(inputs);
   states.evaluator().setInputs(values);
@@ -74,7 +74,7 @@ void BeyondRuns::Search::noteActors(const Offer &offer, ArrayRef<DataValue> inpu
   bool mayChangeElsewhere = false;
   for (const SystemStep::Update &update : step.updates) {
     VariableId id = update.variable;
-    if (!isOfReader(system.variables[id], step, system) || !states.isLive(after.place, id))
+    if (!isReaderVariable(system.variables[id], step, system) || !states.isLive(after.place, id))
       continue;
     size_t first = owner.layout.offset(id);
     size_t count = owner.layout.size(id);
@@ -86,13 +86,13 @@ void BeyondRuns::Search::noteActors(const Offer &offer, ArrayRef<DataValue> inpu
     doubtful |= plainRoleOf(named, system, owner.leaves, owner.passive).acts;
 }
 
-void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs, const FiniteStates::Loose &before) {
+void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs, const FiniteStates::UnstoredState &before) {
   if (offer.isFiltered && !states.admits(offer, inputs))
     return;
-  FiniteStates::Loose after;
+  FiniteStates::UnstoredState after;
   if (!states.follow(offer, inputs, after))
     return;
-  if (!owner.isFaithful(after)) {
+  if (!owner.agreesWithSource(after)) {
     isExhaustive = false;
     return;
   }
@@ -100,7 +100,7 @@ void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs, co
   reach(std::move(after));
 }
 
-std::optional<ThreadRoles::Freed> BeyondRuns::Search::run(const FiniteStates::Loose &start, uint64_t maxSteps,
+std::optional<ThreadRoles::Freed> BeyondRuns::Search::run(const FiniteStates::UnstoredState &start, uint64_t maxSteps,
                                                           const Budget &budget) {
   constexpr Work MaxWork = 300'000'000;
   const Work workOfStep = 1000 + 10 * start.row.size();
@@ -139,9 +139,9 @@ static StepPlan planOfNeededVariables(ProgramSystem system) {
 BeyondRuns::BeyondRuns(const ProgramSystem &system, ArrayRef<ProgramVariable> declared, ArrayRef<SystemLeaf> leaves,
                        const BitVector &passive)
     : system(system), declared(declared), leaves(leaves), passive(passive), states(system), layout(system.variables),
-      needed(planOfNeededVariables(system)), trusted(variablesWithTrustedRanges(declared, leaves)) {}
+      needed(planOfNeededVariables(system)), trusted(rangeCriticalVariables(declared, leaves)) {}
 
-bool BeyondRuns::isFaithful(const FiniteStates::Loose &state) const {
+bool BeyondRuns::agreesWithSource(const FiniteStates::UnstoredState &state) const {
   return all_of(trusted, [&](VariableId id) {
     auto fits = [&](int64_t number) {
       return declared[id].low->numerator <= number && declared[id].high->numerator >= number;
@@ -151,14 +151,14 @@ bool BeyondRuns::isFaithful(const FiniteStates::Loose &state) const {
   });
 }
 
-bool BeyondRuns::decidesSteps(const Place &place, VariableId variable) const {
+bool BeyondRuns::affectsEnabledness(const Place &place, VariableId variable) const {
   uint32_t component = system.variables[variable].component;
   return needed.components[component][place[component]].live[variable];
 }
 
 std::optional<ThreadRoles::Freed> BeyondRuns::freed(const StateMeaning &state, const BitVector &waiting,
                                                     const Budget &budget, uint64_t maxSteps) {
-  FiniteStates::Loose start{state.locations, {}};
+  FiniteStates::UnstoredState start{state.locations, {}};
   for (auto [id, value] : enumerate(state.values)) {
     // The search within the bound forgets a variable that is read only beyond it.
     if (!value && states.isLive(start.place, id))

@@ -33,9 +33,9 @@ private:
   class Search;
 
   /// Returns true if the variable's value at this place can affect which steps are enabled, now or later.
-  bool decidesSteps(const Place &place, VariableId variable) const;
+  bool affectsEnabledness(const Place &place, VariableId variable) const;
   /// Returns true if the lowered code agrees with the source in this state (TrustedRanges.h).
-  bool isFaithful(const FiniteStates::Loose &state) const;
+  bool agreesWithSource(const FiniteStates::UnstoredState &state) const;
 
   const ProgramSystem &system;
   llvm::ArrayRef<ProgramVariable> declared;

@@ -36,7 +36,7 @@ const ChannelModel &ChannelNames::signal() {
 
 /// A value that is renamed or hidden by itself may end up on a channel that nobody has declared.
 void ChannelNames::addRenamedValues(const SystemLeaf &leaf, const ChannelModel &channel) {
-  for (const LongerLabel &longer : longerLabels(channel.label, leaf, *labels)) {
+  for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, leaf, *labels)) {
     if (!channel.valuesNamed(longer.parts))
       continue;
     size_t count = longer.parts.size();
@@ -81,7 +81,7 @@ ChannelValues ChannelNames::valuesAmong(ArrayRef<LabelId> among) const {
   return values;
 }
 
-std::vector<LabelId> ChannelNames::overValues(ArrayRef<LabelId> named, const Alphabet &occurring) const {
+std::vector<LabelId> ChannelNames::expandChannels(ArrayRef<LabelId> named, const Alphabet &occurring) const {
   std::vector<LabelId> result;
   for (LabelId label : named) {
     size_t before = result.size();
@@ -94,9 +94,9 @@ std::vector<LabelId> ChannelNames::overValues(ArrayRef<LabelId> named, const Alp
   return result;
 }
 
-Lts ChannelNames::overValues(const Lts &lts, const Alphabet &occurring) const {
+Lts ChannelNames::expandChannels(const Lts &lts, const Alphabet &occurring) const {
   return mapLabels(lts, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
-    copy_if(overValues(label, occurring), std::back_inserter(images),
+    copy_if(expandChannels(label, occurring), std::back_inserter(images),
             [&](LabelId image) { return image == label || !lts.alphabet().contains(image); });
     if (images.empty())
       images.push_back(label);

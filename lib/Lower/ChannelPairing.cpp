@@ -49,7 +49,7 @@ struct ChannelUse {
 
 class ChannelPairing {
 public:
-  ChannelPairing(const ProgramSystem &system, std::vector<LocalStates> machines, const OpenLabels &openLabels)
+  ChannelPairing(const ProgramSystem &system, std::vector<LocalStates> machines, const ChannelEndLabels &openLabels)
       : system(system), openLabels(openLabels), table(*system.labels), machines(std::move(machines)),
         images(system.components.size()), blocked(system.components.size()) {}
 
@@ -99,14 +99,14 @@ private:
 
   void collectLabels(uint32_t m) {
     const Lts &lts = *machines[m].lts;
-    llvm::DenseSet<LabelId> done = labelsDoneBy(lts, /*isProperty=*/false);
+    llvm::DenseSet<LabelId> done = transitionLabelsOf(lts, /*isProperty=*/false);
     for (LabelId label : lts.alphabet().labels()) {
       auto entry = openLabels.find(label);
       if (entry == openLabels.end()) {
         events[machines[m].ruleOf(label)][m] = {label};
         continue;
       }
-      const OpenLabel *open = &entry->second;
+      const ChannelEndLabel *open = &entry->second;
       LabelId channel = machines[m].ruleOf(open->channel);
       ChannelUse &use = channels[channel];
       ValueUse &value =
@@ -186,7 +186,7 @@ private:
   }
 
   const ProgramSystem &system;
-  const OpenLabels &openLabels;
+  const ChannelEndLabels &openLabels;
   llvm::DenseMap<LabelId, size_t> ruleCounts;
   LabelTable &table;
   std::vector<LocalStates> machines;
@@ -252,7 +252,7 @@ llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, const
                                               const llvm::DenseSet<LabelId> &namedValues,
                                               const std::shared_ptr<const ProgramSystem> &joined) {
   std::vector<LocalStates> machines;
-  OpenLabels open;
+  ChannelEndLabels open;
   llvm::DenseMap<size_t, size_t> lastOfSize;
   for (const Program &program : system.components) {
     size_t &last = lastOfSize.try_emplace(program.transitions.size(), machines.size()).first->second;
@@ -263,7 +263,7 @@ llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, const
     std::optional<Lts> lts = asProcess(program, system.labels);
     StateMeanings meanings = [](StateId state) { return StateMeaning{{state}}; };
     if (!lts)
-      if (llvm::Error error = lowerToOpenLts(program, system.labels, budget, maxStates, &meanings, open).moveInto(lts))
+      if (llvm::Error error = lowerToUnpairedLts(program, system.labels, budget, maxStates, &meanings, open).moveInto(lts))
         return error;
     last = machines.size();
     machines.push_back(

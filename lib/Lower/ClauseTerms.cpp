@@ -17,14 +17,14 @@ Lowered<Term> clauseTerm(const ir::Expr &condition, const SystemModel &system, c
   if (!checkLoopsOf(condition, lowering.theDiagnostics()))
     return std::nullopt;
   TermContext &terms = *programs.terms;
-  std::vector<ProgramVariable> rows = twoRowsOf(twoRowsOf(programs.variables));
+  std::vector<ProgramVariable> rows = doubledVariables(doubledVariables(programs.variables));
   DefinedTerm lowered = DataTerms(terms, rows, variablesOfLeaves(system)).lower(condition);
   return terms.andOf({lowered.defined, lowered.value});
 }
 
-Lowered<Term> writtenOutClause(Term clause, ArrayRef<ProgramVariable> variables, TermContext &terms,
+Lowered<Term> expandClauseTerm(Term clause, ArrayRef<ProgramVariable> variables, TermContext &terms,
                                const Budget &budget) {
-  std::vector<ProgramVariable> rows = twoRowsOf(twoRowsOf(variables));
+  std::vector<ProgramVariable> rows = doubledVariables(doubledVariables(variables));
   if (std::optional<ExpansionFailure> failure = expandBinders(clause, rows, terms, budget, {.arithmetic = true}))
     return LoweringFailure{failure->limit, failure->describe(nullptr, budget)};
   return clause;

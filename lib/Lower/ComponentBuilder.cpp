@@ -28,7 +28,7 @@ static Program declare(const ComponentModel &component, const Model &model, Term
     if (!declared.isScratch && declared.declared && declared.declared->innermost().is(DataType::Kind::Queue))
       variable.queues = declared.declared;
     if (!declared.written.root.empty())
-      variable.written = std::make_shared<const WrittenVariable>(declared.written);
+      variable.written = std::make_shared<const ColumnPath>(declared.written);
     variable.isScratch = declared.isScratch;
     variable.isLock = isLock(declared);
     variable.linksThreads = declared.linksThreads;
@@ -54,7 +54,7 @@ public:
                    std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn)
       : component(source), model(model), problem(problem), mayGoOn(mayGoOn), program(declare(source, model, terms)),
         graph(controlGraphOf(source)), transitions(source, model, program.variables, terms, problem),
-        finder(graph, [this](const ir::Stmt &action) { return transitions.waysOut(action); }) {}
+        finder(graph, [this](const ir::Stmt &action) { return transitions.exitKinds(action); }) {}
 
   Program build(const StepRules &rules);
 
@@ -92,7 +92,7 @@ private:
 
 ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
   constexpr size_t PiecesBetweenPolls = 4096;
-  std::optional<RestPlace> place = isStopped ? std::nullopt : finder.stepsFrom(point);
+  std::optional<StepLocation> place = isStopped ? std::nullopt : finder.stepsFrom(point);
   if (!place) {
     if (!problem && !isStopped)
       problem

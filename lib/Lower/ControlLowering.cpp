@@ -93,7 +93,7 @@ void SpecLowering::warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const T
   auto paths = to_vector(map_range(absent, [&](LabelId label) { return model.labels->path(label); }));
   std::string hint = any_of(paths, [&](LabelPath path) { return spelling.matches(path); })
                          ? "; a label is meant exactly here, so write its indices"
-                         : spelling.suggestion(model.labels->path(spelling.mostTelling(absent, *model.labels)));
+                         : spelling.suggestion(model.labels->path(spelling.bestLabelToReport(absent, *model.labels)));
   diagnostics.warning(Warning::AbsentAction, place,
                       "the plant does not have " + compactSet(paths) + consequence + hint);
 }

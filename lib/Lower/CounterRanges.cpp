@@ -122,7 +122,7 @@ std::optional<SmallDomain> CounterAnalysis::run() {
   return smallDomainWithin({DynamicAPInt(all.low), DynamicAPInt(all.high)});
 }
 
-void boundCounters(Program &program, const ComponentModel &source, TermContext &terms) {
+void inferCounterRanges(Program &program, const ComponentModel &source, TermContext &terms) {
   constexpr size_t MaxEffort = 100'000;
   size_t effort = 0;
   std::vector<BitVector> live;

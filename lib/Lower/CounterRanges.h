@@ -20,7 +20,7 @@ inline SmallDomain hullOf(SmallDomain a, SmallDomain b) {
 /// Gives a range to each unshared `int` that the program keeps within small bounds, whatever other components do. The
 /// counter of `for (int i = 0; i < 3; i++)` gets `0..3`. Behavior is preserved. The program must still have its own
 /// variables.
-void boundCounters(Program &program, const ComponentModel &source, TermContext &terms);
+void inferCounterRanges(Program &program, const ComponentModel &source, TermContext &terms);
 
 } // namespace tenon
 

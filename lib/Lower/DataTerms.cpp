@@ -109,7 +109,7 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
   case ir::Op::Fail:
     return {terms.number(sortOf(e.type), {}), unlessIgnored(e.text, terms.boolean(false))};
   case ir::Op::Touch: {
-    PlaceAccess access{e.site, e.isWrite(), terms.boolean(true), lower(e.offset()).value};
+    SharedAccess access{e.site, e.isWrite(), terms.boolean(true), lower(e.offset()).value};
     touched[&e] = {access};
     return {terms.boolean(true), terms.boolean(true)};
   }
@@ -170,11 +170,11 @@ Term DataTerms::isInside(Term index, const Sort &array) {
 }
 
 Term DataTerms::isInside(Term index, DataType array) {
-  return ir::isOpenContainer(array) ? terms.boolean(true) : isInside(index, sortOf(array));
+  return ir::isParametricContainer(array) ? terms.boolean(true) : isInside(index, sortOf(array));
 }
 
-Term DataTerms::isWithinOpen(Term value, DataType range) {
-  Term last = terms.add(termOf(*ir::sizeSymbol()), terms.integer(range.openOffset().value_or(0)));
+Term DataTerms::isWithinParametric(Term value, DataType range) {
+  Term last = terms.add(termOf(*ir::sizeSymbol()), terms.integer(range.parametricOffset().value_or(0)));
   return terms.andOf(
       {terms.lessEqual(terms.number(Sort::integer(), range.low()), value), terms.lessEqual(value, last)});
 }

@@ -27,7 +27,7 @@ struct ComputedBody {
   llvm::DenseMap<const ir::Variable *, Term> values = decltype(values)();
   Term defined = nullptr;
   FailureCauses causes = {};
-  std::vector<PlaceAccess> reads = {};
+  std::vector<SharedAccess> reads = {};
 };
 
 using VariableIds = std::function<VariableId(const ir::Variable &)>;
@@ -43,13 +43,13 @@ public:
   /// For each failure with a text that an expression may meet, the condition under which it meets only that one.
   std::vector<FailureCauses::Cause> namedFailures(const ir::Expr &e);
   /// What an expression that has been lowered touches, up to its first failure (Touches.cpp).
-  std::vector<PlaceAccess> accessesOf(const ir::Expr &e);
+  std::vector<SharedAccess> accessesOf(const ir::Expr &e);
   /// That an index is inside of an array.
   Term isInside(Term index, const Sort &array);
   /// The same for a column. The index of an open one carries its own test.
   Term isInside(Term index, DataType array);
-  /// That a number lies within a DataType::openRange().
-  Term isWithinOpen(Term value, DataType range);
+  /// That a number lies within a DataType::parametricRange().
+  Term isWithinParametric(Term value, DataType range);
 
   TermContext &terms;
   const llvm::ArrayRef<ProgramVariable> variables;
@@ -69,7 +69,7 @@ private:
   Term unlessIgnored(llvm::StringRef failure, Term defined);
   Term apply(const ir::Expr &e, llvm::ArrayRef<Term> operands);
   Term applyCount(const ir::Expr &e, Term base, Term count);
-  std::vector<PlaceAccess> accessesOfBinder(const ir::Expr &e);
+  std::vector<SharedAccess> accessesOfBinder(const ir::Expr &e);
 
   llvm::DenseMap<const ir::Expr *, DefinedTerm> done;
   llvm::DenseMap<const ir::Stmt *, ComputedBody> bodies; ///< The columns of one value share theirs.
@@ -77,11 +77,11 @@ private:
   llvm::StringRef ignoredFailure;
   DataTerms *strict = nullptr; ///< With an ignored failure, this has lowered the same expressions without one.
   /// It is empty until something with a Touch is lowered.
-  llvm::DenseMap<const ir::Expr *, std::vector<PlaceAccess>> touched;
+  llvm::DenseMap<const ir::Expr *, std::vector<SharedAccess>> touched;
 };
 
 /// Adds accesses that happen only under a condition. Those that differ in nothing but their conditions become one.
-void addAccesses(std::vector<PlaceAccess> &list, llvm::ArrayRef<PlaceAccess> more, Term condition, TermContext &terms);
+void addAccesses(std::vector<SharedAccess> &list, llvm::ArrayRef<SharedAccess> more, Term condition, TermContext &terms);
 
 /// The ids that the variables of the leaves have in what lowerSystem() makes of a system.
 VariableIds variablesOfLeaves(const SystemModel &system);

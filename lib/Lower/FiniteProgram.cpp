@@ -34,7 +34,7 @@ struct State {
   Work workOfRow = 0; ///< What it takes to make and to look up a row like this.
 };
 
-/// A state as it is kept. Its bytes come from appendRuns().
+/// A state as it is kept. Its bytes come from encodeRunLengths().
 struct StoredState {
   Location location;
   llvm::StringRef runs;
@@ -43,7 +43,7 @@ struct StoredState {
 class Enumeration {
 public:
   Enumeration(const Program &source, const std::shared_ptr<LabelTable> &labelTable, const Budget &runBudget,
-              uint64_t mostStates, OpenLabels &openLabels)
+              uint64_t mostStates, ChannelEndLabels &openLabels)
       : program(source), opened(openLabels), table(labelTable), budget(runBudget), maxStates(mostStates),
         layout(source.variables), evaluator(source.variables), live(liveVariables(source, source.variables.size())),
         builder(labelTable) {
@@ -68,7 +68,7 @@ public:
     State state{0, std::vector<int64_t>(layout.offset(program.variables.size()))};
     for (size_t next = 0; next < states.size() && limit == Budget::Limit::None; ++next) {
       state.location = states[next].location;
-      readRuns(states[next].runs, state.row);
+      decodeRunLengths(states[next].runs, state.row);
       state.workOfRow = WorkOfNumber * std::min(state.row.size(), states[next].runs.size()) + state.row.size();
       StateId from = numberOf[next];
       if (program.locations[state.location].end)
@@ -114,7 +114,7 @@ private:
         return {{}, {}, /*isChoosing=*/true};
       StateMeaning meaning{{kept->locations[state - extra]}};
       std::vector<int64_t> row(width);
-      readRuns(llvm::StringRef(kept->runs).drop_front(kept->starts[state - extra]), row);
+      decodeRunLengths(llvm::StringRef(kept->runs).drop_front(kept->starts[state - extra]), row);
       const llvm::BitVector &isLive = matters[meaning.locations.front()];
       meaning.values.resize(isLive.size());
       for (VariableId id : isLive.set_bits())
@@ -207,7 +207,7 @@ private:
       if (!live[location][id])
         std::fill_n(row.begin() + static_cast<ptrdiff_t>(layout.offset(id)), layout.size(id), domains[id].low);
     key.clear();
-    appendRuns(row, key);
+    encodeRunLengths(row, key);
     key.append(reinterpret_cast<const char *>(&location), sizeof(location));
     auto [entry, isNew] = known.try_emplace(key, 0);
     if (isNew) {
@@ -273,7 +273,7 @@ private:
   /// `base` is the label with the values. It is tau for an undefined message.
   LabelId open(LabelId channel, LabelId base, ChannelMark mark) {
     auto sign = static_cast<char>(mark);
-    auto [entry, isNew] = openNumbers.try_emplace({channel, base, sign});
+    auto [entry, isNew] = channelEndNumbers.try_emplace({channel, base, sign});
     if (isNew) {
       pay(WorkOfLabel);
       std::optional<LabelPath> values =
@@ -385,9 +385,9 @@ private:
         addEdge(from, open(action.label, base, ChannelMark::Read), *to);
     });
     for (LabelId base : channels[action.label].read)
-      if (!own.contains(base) && (!action.isChoosy || !defined))
+      if (!own.contains(base) && (!action.blocksOutOfRange || !defined))
         addEdge(from, open(action.label, base, ChannelMark::Fail), ErrorState);
-    if (!action.isOperation() && (!action.isChoosy || !defined))
+    if (!action.isOperation() && (!action.blocksOutOfRange || !defined))
       addEdge(from, undefined(action.label, ChannelMark::Others), ErrorState);
     // What is undefined is the writer's error.
     addEdge(from, undefined(action.label, ChannelMark::Fail), from);
@@ -410,8 +410,8 @@ private:
   }
 
   const Program &program;
-  OpenLabels &opened;
-  llvm::DenseMap<std::tuple<LabelId, LabelId, char>, LabelId> openNumbers;
+  ChannelEndLabels &opened;
+  llvm::DenseMap<std::tuple<LabelId, LabelId, char>, LabelId> channelEndNumbers;
   llvm::DenseMap<const ProgramAction *, Work> workOfActions;
   std::shared_ptr<LabelTable> table;
   const Budget &budget;
@@ -436,13 +436,13 @@ private:
 
 llvm::Expected<Lts> tenon::lowerToLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
                                       const Budget &budget, uint64_t maxStates, StateMeanings *meanings) {
-  OpenLabels unwanted;
-  return lowerToOpenLts(program, labels, budget, maxStates, meanings, unwanted);
+  ChannelEndLabels unwanted;
+  return lowerToUnpairedLts(program, labels, budget, maxStates, meanings, unwanted);
 }
 
-llvm::Expected<Lts> tenon::lowerToOpenLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
+llvm::Expected<Lts> tenon::lowerToUnpairedLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
                                           const Budget &budget, uint64_t maxStates, StateMeanings *meanings,
-                                          OpenLabels &open) {
+                                          ChannelEndLabels &open) {
   assert(!findInfiniteVariable(program.variables));
   return Enumeration(program, labels, budget, maxStates, open).run(meanings);
 }

@@ -125,7 +125,7 @@ static std::shared_ptr<ExploredSystem> exploreWhole(const ProgramSystem &system,
     plan.room = room.ofStates();
     auto steps = std::make_shared<const CompiledSteps>(system, plan, /*stopsAtViolation=*/true);
     StateGraph states = exploreAll(*steps, UINT64_MAX, 1, budget);
-    if (!room.growsFor(*steps))
+    if (!room.growIfOutgrown(*steps))
       return std::make_shared<ExploredSystem>(system, steps, std::move(states));
   }
 }
@@ -161,7 +161,7 @@ namespace {
 
 class GraphBuilder {
 public:
-  GraphBuilder(std::shared_ptr<const ProgramSystem> given, ViewedSteps &steps, const GraphView &wanted,
+  GraphBuilder(std::shared_ptr<const ProgramSystem> given, LivenessSteps &steps, const GraphOptions &wanted,
                std::shared_ptr<BeyondBound> analysis)
       : programs(std::move(given)), system(*programs), viewed(steps), view(wanted), beyondBound(std::move(analysis)) {}
   SystemGraph run(StateGraph found, const std::string &name);
@@ -175,8 +175,8 @@ private:
 
   std::shared_ptr<const ProgramSystem> programs;
   const ProgramSystem &system;
-  ViewedSteps &viewed;
-  const GraphView &view;
+  LivenessSteps &viewed;
+  const GraphOptions &view;
   std::shared_ptr<BeyondBound> beyondBound;
   DenseSet<LabelId> usedChannels; ///< Some step passes a value on each of these.
   ArrayRef<ir::ExprRef> conditions = view.conditions;
@@ -324,7 +324,7 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   if ((result.limit = explored->limit()) != Budget::Limit::None)
     return std::move(result);
   numberRules();
-  if (view.threads == GraphView::Threads::Fair || view.crashesAreSpurious)
+  if (view.threads == GraphOptions::Threads::Fair || view.crashesAreSpurious)
     addRests();
   if (result.threads.beyond)
     addStateBeyond();
@@ -351,8 +351,8 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   return std::move(result);
 }
 
-static SystemGraph graphOf(ViewedSteps &steps, const std::shared_ptr<const ProgramSystem> &programs,
-                           const SystemModel &system, const GraphView &view, Lowering &lowering) {
+static SystemGraph graphOf(LivenessSteps &steps, const std::shared_ptr<const ProgramSystem> &programs,
+                           const SystemModel &system, const GraphOptions &view, Lowering &lowering) {
   const Budget &budget = lowering.theBudget();
   auto beyondBound = std::make_shared<BeyondBound>(programs, system, steps.passive, lowering);
   auto build = [&](StateGraph states) {
@@ -377,12 +377,12 @@ static SystemGraph graphOf(ViewedSteps &steps, const std::shared_ptr<const Progr
 }
 
 SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system,
-                         const GraphView &view, Lowering &lowering) {
+                         const GraphOptions &view, Lowering &lowering) {
   assert(FiniteStates::canEnumerate(*programs) && !programs->monitor && programs->cuts == CutSteps::Stay);
   for (ListRoom room;;) {
-    ViewedSteps steps(*programs, system, lowering.theModel(), view, room.ofStates());
+    LivenessSteps steps(*programs, system, lowering.theModel(), view, room.ofStates());
     SystemGraph graph = graphOf(steps, programs, system, view, lowering);
-    if (!room.growsFor(*steps.compiled))
+    if (!room.growIfOutgrown(*steps.compiled))
       return graph;
   }
 }

@@ -80,7 +80,7 @@ static SetVector<StringRef> candidatesFor(StringRef requirement, const Model &mo
   return systems;
 }
 
-bool isMeantFor(StringRef requirement, StringRef system, Lowering &lowering) {
+bool requirementAppliesTo(StringRef requirement, StringRef system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::vector<LabelId> labels = actionsOfRequirement(requirement, system, lowering);
   size_t exact = countActionsIn(system, labels, /*isExact=*/true, lowering);
@@ -98,7 +98,7 @@ bool isMeantFor(StringRef requirement, StringRef system, Lowering &lowering) {
 
 bool isAsked(const Goal &goal, Lowering &lowering) {
   return !goal.isPart || goal.kind != Goal::Kind::Satisfies || isInvariant(goal.property.text, lowering.theModel()) ||
-         isMeantFor(goal.property.text, goal.subject.text, lowering);
+         requirementAppliesTo(goal.property.text, goal.subject.text, lowering);
 }
 
 std::vector<StringRef> defaultPropertiesOf(StringRef system, Lowering &lowering) {
@@ -113,7 +113,7 @@ std::vector<StringRef> defaultPropertiesOf(StringRef system, Lowering &lowering)
                    (model.findDefinition(name) && name != system && system != defaultSystemName(model));
     if (isApart && isa<ast::ProcessDefinition, ast::CompositeDefinition>(requirement) &&
         hasVariablesFor(name, system, model, lowering.theDiagnostics().sourceManager()) &&
-        isMeantFor(name, system, lowering))
+        requirementAppliesTo(name, system, lowering))
       properties.push_back(name);
   }
   return properties;

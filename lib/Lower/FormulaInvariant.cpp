@@ -68,7 +68,7 @@ static Term conditionIn(const TemporalFormula &formula, function_ref<Term(uint32
   }
 }
 
-void watchInvariantFormula(ProgramSystem &lowered, const SystemModel &system, const AssertionModel &assertion,
+void addInvariantMonitor(ProgramSystem &lowered, const SystemModel &system, const AssertionModel &assertion,
                            Monitor::Role role, Lowering &lowering) {
   TermContext &terms = *lowered.terms;
   // A fluent is false where its condition is undefined.
@@ -86,7 +86,7 @@ void watchInvariantFormula(ProgramSystem &lowered, const SystemModel &system, co
   Term fails = terms.notOf(conditionIn(*assertion.formula, ofFluent, terms));
   monitor.program.transitions.push_back(
       {0, ProgramAction::constraint(fails), ErrorLocation, assertion.name.range, monitor.program.name});
-  suitToMonitor(lowered);
+  adaptToMonitor(lowered);
 }
 
 } // namespace tenon

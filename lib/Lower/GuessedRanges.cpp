@@ -105,7 +105,7 @@ Expected<GuessedRanges> guessRanges(const SystemModel &system, const BoundObserv
     std::optional<GuessedRange> guess =
         isInteger ? rangeAround(values, variable, whole->components[variable.component]) : std::nullopt;
     if (!guess)
-      return problem(needsRange(variable));
+      return problem(missingRangeMessage(variable));
     ranges[variable.name] = std::move(*guess);
   }
   return ranges;

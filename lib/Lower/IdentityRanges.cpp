@@ -199,7 +199,7 @@ void CopyFlow::run() {
     }
 }
 
-/// boundCounters() finds a range for each copy of a component by itself, and different ranges would tell them apart.
+/// inferCounterRanges() finds a range for each copy of a component by itself, and different ranges would tell them apart.
 static void joinRangesOfCopies(ProgramSystem &system, const SystemModel &source) {
   std::map<const char *, SmallVector<ProgramVariable *, 4>> copies;
   ProgramVariable *variable = system.variables.data();
@@ -218,7 +218,7 @@ static void joinRangesOfCopies(ProgramSystem &system, const SystemModel &source)
   }
 }
 
-void boundIdentities(ProgramSystem &system, const SystemModel &source) {
+void inferIdentityRanges(ProgramSystem &system, const SystemModel &source) {
   DenseSet<const char *> declarations;
   if (any_of(source.leaves, [&](const SystemLeaf &leaf) {
         return leaf.component && !leaf.component->isShared &&

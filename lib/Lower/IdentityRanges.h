@@ -14,7 +14,7 @@ namespace tenon {
 ///
 /// Does nothing unless `source` has several copies of a component. Behavior is preserved, provided that nothing outside
 /// the system writes its variables. The time is linear in the terms that are stored or sent.
-void boundIdentities(ProgramSystem &system, const SystemModel &source);
+void inferIdentityRanges(ProgramSystem &system, const SystemModel &source);
 
 } // namespace tenon
 

@@ -39,7 +39,7 @@ static const SystemRanges &rangesOf(const SystemModel &system, Lowering &lowerin
   Lowered<ProgramSystem> whole =
       lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true, .isHasty = true});
   if (const ProgramVariable *infinite = whole ? findInfiniteVariable(whole->variables) : nullptr)
-    ranges.whyInfinite = infinite->written ? needsRange(*infinite) : "";
+    ranges.whyInfinite = infinite->written ? missingRangeMessage(*infinite) : "";
   else if (whole && none_of(whole->components, hasWideInputs))
     for (const ProgramVariable &variable : whole->variables)
       ranges.byName[variable.name] = {variable.low, variable.high};

@@ -64,7 +64,7 @@ std::vector<JointStep> jointStepsOf(const StepPath &path, SMRange range, const S
   if (component.shared.empty())
     return steps;
   auto addMeeting = [&](const ir::Stmt &meeting) {
-    if (!meeting.meetsPartner() || isNameOfStep(meeting))
+    if (!meeting.isSynchronization() || isNameOfStep(meeting))
       return;
     ActionKind kind = meeting.kind == Kind::Action    ? ActionKind::Event
                       : meeting.kind == Kind::Receive ? ActionKind::Read

@@ -25,7 +25,7 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 /// The conditions that a way keeps beside its variables, and that a loop may have to carry as well.
-std::array<Term *, 5> AtomicRunner::flagsOf(Way &way) {
+std::array<Term *, 5> AtomicRunner::flagsOf(PathState &way) {
   return {&way.now.failure, &way.overflow, &way.lateFailure, &way.hasRead, &way.overwrites};
 }
 
@@ -62,7 +62,7 @@ std::map<VariableId, Term> AtomicRunner::indicesFor(const ir::Stmt &loop) {
 }
 
 /// The way at the beginning of a round.
-AtomicRunner::Way AtomicRunner::wayInto(const Round &round, Way way) const {
+AtomicRunner::PathState AtomicRunner::pathAtIterationStart(const Iteration &round, PathState way) const {
   for (auto [id, index] : round.indices)
     way.values[id] = index;
   for (auto [flag, index] : zip(flagsOf(way), round.flagIndices))
@@ -72,36 +72,36 @@ AtomicRunner::Way AtomicRunner::wayInto(const Round &round, Way way) const {
 }
 
 /// Fills in the rest of a round. It is false unless the way on which the round begins goes on.
-bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
+bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iteration &round) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
   DenseMap<Term, Term> done;
   Term firstTest = substituted(expressions.lower(*loop.test().value()).value, before, done);
   SaveAndRestore overMembers(isInLoopOverMembers, isInLoopOverMembers || countsMembers(firstTest));
   round.decisions = {terms.integer(1)};
   SaveAndRestore counting(counted, round.countsDecisions ? &round.decisions : nullptr);
-  Mark start = mark();
+  Checkpoint start = mark();
   earlyReads.clear();
-  Way first = wayInto(round, before);
+  PathState first = pathAtIterationStart(round, before);
   first.step.action.accesses.clear();
   first.hasDecided = false;
-  Ways &left = round.ways = {}, ways = runRound(loop, std::move(first), left);
+  Paths &left = round.ways = {}, ways = runIteration(loop, std::move(first), left);
   bool isValid = !problem;
   // Behind the meeting, each read ends an attempt of its own.
   round.hasAttempts = attempts.size() != start.attempts && before.step.communication;
   round.reads = std::move(earlyReads);
-  takeBack(start);
-  round.hasOtherWays = ways.size() > 1;
-  erase_if(ways, [&](const Way &way) { return way.choice != before.choice; });
+  rollBack(start);
+  round.hasOtherPaths = ways.size() > 1;
+  erase_if(ways, [&](const PathState &way) { return way.choice != before.choice; });
   if (!isValid || ways.size() != 1)
     return false;
 
-  Way &goesOn = left.emplace_back(std::move(ways.front()));
+  PathState &goesOn = left.emplace_back(std::move(ways.front()));
   round.accesses = goesOn.step.action.accesses;
   round.hasAccesses = round.hasAttempts || !round.reads.empty();
-  for (Way &way : left)
+  for (PathState &way : left)
     round.hasAccesses |= !std::exchange(way.step.action.accesses, before.step.action.accesses).empty();
   round.hasRivals = goesOn.hasDecided;
-  for (Way &way : left)
+  for (PathState &way : left)
     way.hasDecided |= before.hasDecided;
   round.test = terms.andOf(ArrayRef(goesOn.now.guard).drop_front(before.now.guard.size()));
   round.values.clear();
@@ -115,7 +115,7 @@ bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
 
 /// A round is run on the guess that ranges hold, and that flags and the variables without an index stay.
 /// This withdraws what it has refuted, and says whether there was anything.
-bool AtomicRunner::correctGuesses(Way &before, Round &round) {
+bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
   bool hasChanged = false;
   LoopBounds bounds(round.test, trustedVariables(), terms);
   for (auto [index, value] : zip_first(make_second_range(round.indices), round.values))
@@ -123,7 +123,7 @@ bool AtomicRunner::correctGuesses(Way &before, Round &round) {
       index = terms.index(index->variable(), index->sort(), kept);
       hasChanged = true;
     }
-  Way &after = round.ways.back();
+  PathState &after = round.ways.back();
   for (auto [id, index] : round.spareIndices)
     if (Term first = current(before, id); current(after, id) != first && !round.indices.contains(id)) {
       // A counter keeps one of the bounds that it starts with, and the Loop behind a deviation needs that.
@@ -152,17 +152,17 @@ bool AtomicRunner::correctGuesses(Way &before, Round &round) {
 }
 
 /// Runs a round until its guesses hold. It is false if the way on which the round begins does not go on.
-bool AtomicRunner::settleRound(const ir::Stmt &loop, Way &before, Round &round) {
+bool AtomicRunner::findLoopFixpoint(const ir::Stmt &loop, PathState &before, Iteration &round) {
   round.stretched = before.stretched;
   do
-    if (!fillRound(loop, before, round))
+    if (!executeLoopBody(loop, before, round))
       return false;
-  while (correctGuesses(before, round));
+  while (dropRefutedGuesses(before, round));
   return true;
 }
 
 /// It is empty if the loop has no known bound.
-std::optional<int64_t> AtomicRunner::mostRoundsOf(const ir::Stmt &loop, const Round &round, const Way &before) {
+std::optional<int64_t> AtomicRunner::maxIterationsOf(const ir::Stmt &loop, const Iteration &round, const PathState &before) {
   constexpr int64_t MostRounds = 1 << 20;
   LoopBounds bounds(round.test, trustedVariables(), terms);
   std::optional<DynamicAPInt> least = bounds.rounds(round.values);
@@ -176,13 +176,13 @@ std::optional<int64_t> AtomicRunner::mostRoundsOf(const ir::Stmt &loop, const Ro
     least = bounds.rounds(round.values);
   }
   if (!least)
-    least = bounds.roundsByDistance(round.values);
+    least = bounds.iterationsByDistance(round.values);
   return least && *least <= MostRounds ? std::optional(static_cast<int64_t>(*least)) : std::nullopt;
 }
 
 /// Copies of a round have constants in the place of its counter, which makes them quicker and tells the reductions
 /// more. That pays for few rounds, for plain ones, and for those that all run anyway.
-bool AtomicRunner::isWorthWritingOut(const Round &round, int64_t rounds) {
+bool AtomicRunner::isWorthUnrolling(const Iteration &round, int64_t rounds) {
   constexpr int64_t FewRounds = 4, FewPlainRounds = 32;
   // Each copy of an inner loop would have those of all earlier rounds within it.
   auto hasLoop = [](const CarriedValue &one) {
@@ -200,11 +200,11 @@ bool AtomicRunner::isWorthWritingOut(const Round &round, int64_t rounds) {
   // The copies of nested loops multiply, and an inner one sees the state through the indices of the outer one.
   if (isInLoopOverMembers && (endsByState || !firstTest->freeIndices().empty()))
     return rounds <= FewRounds;
-  return rounds <= (endsByState ? FewPlainRounds : MaxRounds);
+  return rounds <= (endsByState ? FewPlainRounds : MaxIterations);
 }
 
 /// Sets the results of a Loop that carries only the wanted indices, and those that they or the test depend on.
-void AtomicRunner::addResults(const Round &round, Term test, int64_t rounds, ArrayRef<Term> wanted,
+void AtomicRunner::addResults(const Iteration &round, Term test, int64_t rounds, ArrayRef<Term> wanted,
                               std::vector<Term> &results) {
   SmallPtrSet<Term, 16> needed(test->freeIndices().begin(), test->freeIndices().end());
   needed.insert(wanted.begin(), wanted.end());
@@ -223,7 +223,7 @@ void AtomicRunner::addResults(const Round &round, Term test, int64_t rounds, Arr
 
 /// The results of a loop that ends where a test fails. The records of duties come from a Loop of their own, because
 /// nothing else may mention wantedPass().
-std::vector<Term> AtomicRunner::allResultsOf(const Round &round, Term test, int64_t rounds) {
+std::vector<Term> AtomicRunner::allResultsOf(const Iteration &round, Term test, int64_t rounds) {
   std::vector<Term> records, others, results(round.values.size());
   for (auto [id, index] : round.indices)
     if (recordsDuty(id))
@@ -239,7 +239,7 @@ std::vector<Term> AtomicRunner::allResultsOf(const Round &round, Term test, int6
 
 /// The same for the ways behind the loop. The temporaries that belong to its body are mostly of no use there, so the
 /// other values come from a Loop without them.
-std::vector<Term> AtomicRunner::resultsOf(const Round &round, Term test, int64_t rounds, const Way &before) {
+std::vector<Term> AtomicRunner::resultsOf(const Iteration &round, Term test, int64_t rounds, const PathState &before) {
   std::vector<Term> lasting(round.flagIndices.begin(), round.flagIndices.end());
   for (auto [id, index] : round.indices)
     if (id < stateVariables || (before.values.contains(id) && !recordsDuty(id)))
@@ -250,7 +250,7 @@ std::vector<Term> AtomicRunner::resultsOf(const Round &round, Term test, int64_t
 }
 
 /// Puts values in the place of the indices of a round.
-void AtomicRunner::instantiate(ArrayRef<Term *> places, const Round &round, ArrayRef<Term> values) {
+void AtomicRunner::instantiate(ArrayRef<Term *> places, const Iteration &round, ArrayRef<Term> values) {
   std::vector<Term> indices, all;
   for (const CarriedValue &value : round.values)
     indices.push_back(value.index);
@@ -263,14 +263,14 @@ void AtomicRunner::instantiate(ArrayRef<Term *> places, const Round &round, Arra
 
 /// The ways behind a loop are those that leave its last round. A failure is explained by the first round that has
 /// one.
-AtomicRunner::Ways AtomicRunner::waysBehind(Round round, int64_t rounds, const Way &before) {
+AtomicRunner::Paths AtomicRunner::pathsAfterLoop(Iteration round, int64_t rounds, const PathState &before) {
   size_t earlierCauses = before.step.action.causes.all.size();
   std::vector<Term> isSound{round.test};
   for (const Cause &cause : drop_begin(round.ways.back().step.action.causes.all, earlierCauses))
     isSound.push_back(terms.notOf(cause.condition));
-  Ways ways = joined(std::move(round.ways), Kind::Break);
+  Paths ways = joined(std::move(round.ways), Kind::Break);
   std::vector<Term *> places, explanations;
-  for (Way &way : ways) {
+  for (PathState &way : ways) {
     append_range(places, make_pointer_range(way.now.guard));
     append_range(places, flagsOf(way));
     for (auto &[id, value] : way.values)
@@ -285,7 +285,7 @@ AtomicRunner::Ways AtomicRunner::waysBehind(Round round, int64_t rounds, const W
   // A step fails in a loop only if it gets there. With that in front, most states need not run the loop. A branch in
   // it may have given an earlier failure to only some of the ways.
   bool keepsEarlier = !looksForPartner(before);
-  for (Way &way : ways)
+  for (PathState &way : ways)
     if (Term &failure = way.now.failure; failure != before.now.failure)
       failure = terms.orOf({keepsEarlier ? before.now.failure : terms.andOf({before.now.failure, failure}),
                             terms.andOf({terms.andOf(before.now.guard), failure})});
@@ -294,15 +294,15 @@ AtomicRunner::Ways AtomicRunner::waysBehind(Round round, int64_t rounds, const W
 
 /// Behind a message, a wait may move in front of it (see assume()), which it cannot do from within a Loop. This returns
 /// whether no wait of the loop would, and then keeps them all behind.
-bool AtomicRunner::keepWaitsBehind(const ir::Stmt &loop, Way &way) {
+bool AtomicRunner::keepWaitsAfterMessage(const ir::Stmt &loop, PathState &way) {
   if (!way.step.action.communicates() || !way.now.guard.empty() ||
       !contains(loop, [](const ir::Stmt &s) { return s.kind == Kind::Assume; }))
     return true;
-  Mark start = mark();
-  Ways left, ways = runRound(loop, way, left);
-  takeBack(start);
-  if (any_of(ways, [](const Way &one) { return one.now.guard.empty(); }) ||
-      any_of(concat<Way>(ways, left), [&](const Way &one) { return one.before.guard != way.before.guard; }))
+  Checkpoint start = mark();
+  Paths left, ways = runIteration(loop, way, left);
+  rollBack(start);
+  if (any_of(ways, [](const PathState &one) { return one.now.guard.empty(); }) ||
+      any_of(concat<PathState>(ways, left), [&](const PathState &one) { return one.before.guard != way.before.guard; }))
     return false;
   way.now.guard.push_back(terms.boolean(true));
   return true;
@@ -313,17 +313,17 @@ bool AtomicRunner::keepWaitsBehind(const ir::Stmt &loop, Way &way) {
 //===----------------------------------------------------------------------===//
 
 /// Whether each round continues the one way on which it begins.
-bool AtomicRunner::hasPlainRounds(const ir::Stmt &loop) const {
-  return !partsWays(loop) && (decidingLoop || !makesDecisions(loop));
+bool AtomicRunner::hasSinglePathBody(const ir::Stmt &loop) const {
+  return !splitsPaths(loop) && (decidingLoop || !makesDecisions(loop));
 }
 
 /// An inner loop may be bounded only by the counter of the outer one, as in `for (int j = i; j > 0; j--)`. So an `int`
 /// in the test is guessed to stay between its first value and the first that fails the test.
-void AtomicRunner::guessCounters(const ir::Stmt &loop, const Way &before, Round &round) {
+void AtomicRunner::guessCounters(const ir::Stmt &loop, const PathState &before, Iteration &round) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
-  Mark start = mark();
-  Ways left, entering = branch(loop, only(wayInto(round, before)), left);
-  takeBack(start);
+  Checkpoint start = mark();
+  Paths left, entering = branch(loop, only(pathAtIterationStart(round, before)), left);
+  rollBack(start);
   if (entering.size() != 1)
     return;
   Term test = terms.andOf(ArrayRef(entering.front().now.guard).drop_front(before.now.guard.size()));
@@ -343,22 +343,22 @@ void AtomicRunner::guessCounters(const ir::Stmt &loop, const Way &before, Round 
 }
 
 /// The ways behind a loop that becomes a term of its own. There is no result if it has to be written out.
-std::optional<AtomicRunner::Ways> AtomicRunner::keepLoop(const ir::Stmt &loop, Way way) {
-  Round round{.indices = indicesFor(loop)};
-  if (!keepsLoops || !keepWaitsBehind(loop, way))
+std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &loop, PathState way) {
+  Iteration round{.indices = indicesFor(loop)};
+  if (!keepsLoops || !keepWaitsAfterMessage(loop, way))
     return std::nullopt;
   if (contains(*loop.loopBody(), std::mem_fn(&ir::Stmt::isLoop)))
     guessCounters(loop, way, round);
-  if (!settleRound(loop, way, round))
+  if (!findLoopFixpoint(loop, way, round))
     return std::nullopt;
-  std::optional<int64_t> rounds = mostRoundsOf(loop, round, way);
+  std::optional<int64_t> rounds = maxIterationsOf(loop, round, way);
   // A loop that a number decides gains nothing by being written out, because its decisions stay variable.
-  if (!rounds || (&loop != decidingLoop && isWorthWritingOut(round, *rounds)))
+  if (!rounds || (&loop != decidingLoop && isWorthUnrolling(round, *rounds)))
     return std::nullopt;
   if (!round.hasAccesses)
-    return waysBehind(std::move(round), *rounds, way);
-  Ways left;
-  [[maybe_unused]] Ways others = runUsualRounds(loop, std::move(round), *rounds, std::move(way), left);
+    return pathsAfterLoop(std::move(round), *rounds, way);
+  Paths left;
+  [[maybe_unused]] Paths others = runUsualIterations(loop, std::move(round), *rounds, std::move(way), left);
   assert(others.empty() && "a plain round has one way");
   return joined(std::move(left), Kind::Break);
 }
@@ -369,22 +369,22 @@ std::optional<AtomicRunner::Ways> AtomicRunner::keepLoop(const ir::Stmt &loop, W
 
 /// Fills in the round on which a way goes on as it is. The result bounds these rounds, and is empty if they cannot be a
 /// Loop.
-std::optional<int64_t> AtomicRunner::findUsualRound(const ir::Stmt &loop, Way &way, Round &round) {
+std::optional<int64_t> AtomicRunner::findUsualIteration(const ir::Stmt &loop, PathState &way, Iteration &round) {
   round.spareIndices = indicesFor(loop);
-  if (isSettled(way) || !keepWaitsBehind(loop, way) || !settleRound(loop, way, round))
+  if (isSettled(way) || !keepWaitsAfterMessage(loop, way) || !findLoopFixpoint(loop, way, round))
     return std::nullopt;
-  return mostRoundsOf(loop, round, way);
+  return maxIterationsOf(loop, round, way);
 }
 
 /// Notes the accesses of the usual rounds, each with an index that says in which round it happens. `counter` counts the
 /// rounds, and those that the way completes pass `isCompleted`.
-void AtomicRunner::noteAccessesOfRounds(Round &round, int64_t rounds, Term counter, Term isCompleted, Way &way) {
-  Term number = terms.index(FirstRoundIndex + loopDepth, DynamicAPInt(0), DynamicAPInt(rounds));
+void AtomicRunner::noteLoopAccesses(Iteration &round, int64_t rounds, Term counter, Term isCompleted, PathState &way) {
+  Term number = terms.index(FirstIterationIndex + loopDepth, DynamicAPInt(0), DynamicAPInt(rounds));
   std::vector<Term> values = allResultsOf(round, terms.andOf({round.test, terms.less(counter, number)}), rounds);
-  Term inState = LoopBounds(round.test, trustedVariables(), terms).roundsInState(round.values);
+  Term inState = LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values);
   Term isRun = inState ? terms.lessEqual(number, inState) : terms.boolean(true);
-  auto inSomeRound = [&](std::vector<PlaceAccess> accesses, Term condition) {
-    for (PlaceAccess &access : accesses) {
+  auto inSomeRound = [&](std::vector<SharedAccess> accesses, Term condition) {
+    for (SharedAccess &access : accesses) {
       access.condition = terms.andOf({isRun, terms.equal(counter, number), condition, access.condition});
       access.rewrite([&](Term term) {
         instantiate(&term, round, values);
@@ -400,24 +400,24 @@ void AtomicRunner::noteAccessesOfRounds(Round &round, int64_t rounds, Term count
 }
 
 /// Lets a way choose after how many usual rounds it does something else.
-Term AtomicRunner::choosePosition(const Round &round, int64_t rounds, Way &way) {
+Term AtomicRunner::choosePosition(const Iteration &round, int64_t rounds, PathState &way) {
   size_t id = way.step.action.choices.size() * variables.size();
   Term position = terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), DynamicAPInt(rounds));
-  Term inState = LoopBounds(round.test, trustedVariables(), terms).roundsInState(round.values);
+  Term inState = LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values);
   chooseUpTo(position, inState ? inState : terms.integer(rounds), DynamicAPInt(rounds), way);
   return position;
 }
 
 /// Runs the usual rounds as a Loop, and then the first round that is not one of them. It adds the ways that leave the
 /// loop there to `left`, and returns those that go on.
-AtomicRunner::Ways AtomicRunner::runUsualRounds(const ir::Stmt &loop, Round round, int64_t rounds, Way way,
-                                                Ways &left) {
+AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Iteration round, int64_t rounds, PathState way,
+                                                Paths &left) {
   // Only the round that is run for itself makes attempts, so a copy of the way stops at each position for them.
   if (round.hasAttempts && !round.hasRivals) {
-    Round stopping = round;
+    Iteration stopping = round;
     stopping.hasRivals = true;
-    Ways ignored;
-    runUsualRounds(loop, std::move(stopping), rounds, way, ignored);
+    Paths ignored;
+    runUsualIterations(loop, std::move(stopping), rounds, way, ignored);
   }
   Term counter = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 1, Sort::integer(),
                               {DynamicAPInt(0), DynamicAPInt(rounds)});
@@ -426,10 +426,10 @@ AtomicRunner::Ways AtomicRunner::runUsualRounds(const ir::Stmt &loop, Round roun
   if (position || round.hasAccesses)
     round.values.push_back({counter, terms.integer(0), terms.add(counter, terms.integer(1))});
   if (round.hasAccesses)
-    noteAccessesOfRounds(round, rounds, counter, terms.andOf({round.test, isUsual}), way);
+    noteLoopAccesses(round, rounds, counter, terms.andOf({round.test, isUsual}), way);
   round.test = terms.andOf({isUsual, round.test});
 
-  Way last = wayInto(round, way);
+  PathState last = pathAtIterationStart(round, way);
   for (Cause cause : drop_begin(round.ways.back().step.action.causes.all, way.step.action.causes.all.size())) {
     cause.condition = terms.andOf({isUsual, cause.condition});
     addCauses(last, cause);
@@ -437,10 +437,10 @@ AtomicRunner::Ways AtomicRunner::runUsualRounds(const ir::Stmt &loop, Round roun
   if (position)
     last.now.guard.push_back(terms.equal(counter, position));
   round.ways = only(std::move(last));
-  last = std::move(waysBehind(std::move(round), rounds, way).front());
+  last = std::move(pathsAfterLoop(std::move(round), rounds, way).front());
 
-  Ways others;
-  for (Way &next : runRound(loop, last, left)) {
+  Paths others;
+  for (PathState &next : runIteration(loop, last, left)) {
     if (next.choice != last.choice) {
       others.push_back(std::move(next));
       continue;
@@ -460,7 +460,7 @@ AtomicRunner::Ways AtomicRunner::runUsualRounds(const ir::Stmt &loop, Round roun
 }
 
 /// There is no result if the ways differ from the usual one too often.
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualRounds(const ir::Stmt &loop, const Way &start,
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const ir::Stmt &loop, const PathState &start,
                                                                        UsualBranch usual) {
   constexpr unsigned MostDeviations = 3, MostLoops = 64;
   auto decidesInRounds = [&](const ir::Stmt &s) { return &s != &loop && s.isLoop() && makesDecisions(s); };
@@ -469,18 +469,18 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualRounds(const ir:
 
   SaveAndRestore branches(usualBranch, usual);
   CompactLoop result;
-  Ways left;
-  SmallVector<std::pair<Way, unsigned>, 0> pending{{start, 0}};
+  Paths left;
+  SmallVector<std::pair<PathState, unsigned>, 0> pending{{start, 0}};
   for (unsigned loops = 0; !pending.empty(); ++loops) {
     auto [way, deviations] = pending.pop_back_val();
     if (deviations > MostDeviations || loops == MostLoops || problem)
       return std::nullopt;
-    Round round;
-    std::optional<int64_t> rounds = findUsualRound(loop, way, round);
-    if (Term inState = rounds ? LoopBounds(round.test, trustedVariables(), terms).roundsInState(round.values) : nullptr)
+    Iteration round;
+    std::optional<int64_t> rounds = findUsualIteration(loop, way, round);
+    if (Term inState = rounds ? LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values) : nullptr)
       result.followsMembers |= countsMembers(inState);
-    for (Way &next : rounds ? runUsualRounds(loop, std::move(round), *rounds, std::move(way), left)
-                            : runRound(loop, std::move(way), left)) {
+    for (PathState &next : rounds ? runUsualIterations(loop, std::move(round), *rounds, std::move(way), left)
+                            : runIteration(loop, std::move(way), left)) {
       if (next.step.communication == start.step.communication) {
         pending.emplace_back(std::move(next), deviations + 1);
         continue;

@@ -64,7 +64,7 @@ static bool collect(Evaluator &evaluator, ArrayRef<const RelabelPattern *> claus
 /// A model of processes keeps the verdicts of LTSA, so it gets only a warning.
 static void reportSlips(DiagnosticEngine &diagnostics, DenseSet<const char *> &warned, const WrittenLabels &written,
                         const Alphabet &alphabet, const Twine &owner, const Model &model) {
-  for (const LabelSlip &slip : labelSlips(written.labels, alphabet)) {
+  for (const LabelTypo &slip : labelSlips(written.labels, alphabet)) {
     SMRange place = written.places[slip.index];
     if (!warned.insert(place.Start.getPointer()).second)
       continue;

@@ -21,7 +21,7 @@ struct EarlierVersion {
 
 } // namespace
 
-bool TracedParts::takeFrom(const TracedParts &known, const PartSource &source) {
+bool PartCache::takeFrom(const PartCache &known, const PartCacheKey &source) {
   auto alike = known.positions.find(source.code);
   if (alike == known.positions.end())
     return false;
@@ -33,7 +33,7 @@ bool TracedParts::takeFrom(const TracedParts &known, const PartSource &source) {
   return true;
 }
 
-void TracedParts::add(PartSource source, Program program, ComponentLabels ownLabels) {
+void PartCache::add(PartCacheKey source, Program program, ComponentLabels ownLabels) {
   if (source.code)
     positions[source.code].push_back(sources.size());
   sources.push_back(std::move(source));
@@ -53,20 +53,20 @@ static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
 }
 
 /// `earlier` may be null. It has to be made with the same options.
-static Lowered<TracedParts> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
-                                          bool inColumns, const TracedParts *earlier = nullptr) {
-  if (std::string why = whyLooksUndefined(system, lowering.theModel()); !why.empty())
+static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
+                                          bool inColumns, const PartCache *earlier = nullptr) {
+  if (std::string why = whyPeeksUndefined(system, lowering.theModel()); !why.empty())
     return LoweringFailure{Budget::Limit::States, std::move(why)};
   if (options.ranges == RangeTests::AtOnce && system.hasBound())
     options.ranges = RangeTests::AfterBound;
-  TracedParts result;
+  PartCache result;
   result.parts.terms = earlier ? std::make_shared<TermContext>(earlier->parts.terms, earlier->parts.terms->size())
                                : std::make_shared<TermContext>();
   ChannelNames channels(system, lowering.theModel());
   llvm::DenseSet<const ComponentModel *> originals = originalsIn(lowering.theModel());
   for (const SystemLeaf &leaf : system.leaves) {
     if (leaf.component) {
-      PartSource source{leaf.component, elasticVariablesOf(leaf, system), boundedVariablesOf(leaf, system).flip()};
+      PartCacheKey source{leaf.component, elasticVariablesOf(leaf, system), boundedVariablesOf(leaf, system).flip()};
       if (leaf.component->code && originals.contains(leaf.component))
         source.code = leaf.component->code.get();
       if (!result.takeFrom(result, source) && !(earlier && result.takeFrom(*earlier, source))) {
@@ -92,7 +92,7 @@ static Lowered<TracedParts> lowerEachPart(const SystemModel &system, Lowering &l
   return result;
 }
 
-bool tenon::areKept(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options) {
+bool tenon::arePartsCached(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options) {
   return options.clean && options.ranges != RangeTests::Never &&
          lowering.theModel().findSystem(system.name) == &system &&
          llvm::all_of(system.leaves, std::mem_fn(&SystemLeaf::component));
@@ -107,7 +107,7 @@ void tenon::reusePartsOf(Lowering &earlier, Lowering &lowering) {
 }
 
 /// Returns the parts that an earlier version has of this system, or null.
-static const TracedParts *earlierPartsOf(const SystemModel &system, Lowering &lowering, bool inColumns) {
+static const PartCache *earlierPartsOf(const SystemModel &system, Lowering &lowering, bool inColumns) {
   Lowering *earlier = lowering.memo<EarlierVersion>().lowering;
   if (!earlier || earlier->theModel().writesOutDecisions != lowering.theModel().writesOutDecisions)
     return nullptr;
@@ -116,17 +116,17 @@ static const TracedParts *earlierPartsOf(const SystemModel &system, Lowering &lo
   return isSame ? &latest : nullptr;
 }
 
-Lowered<SystemParts> tenon::partsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
+Lowered<SystemParts> tenon::lowerPartsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
                                         bool inColumns) {
-  if (!areKept(system, lowering, options)) {
-    Lowered<TracedParts> traced = lowerEachPart(system, lowering, options, inColumns);
+  if (!arePartsCached(system, lowering, options)) {
+    Lowered<PartCache> traced = lowerEachPart(system, lowering, options, inColumns);
     if (!traced)
       return traced.failure();
     return std::move(traced->parts);
   }
   LatestParts &latest = latestPartsOf(lowering, inColumns);
   if (latest.system != &system) {
-    Lowered<TracedParts> traced =
+    Lowered<PartCache> traced =
         lowerEachPart(system, lowering, options, inColumns, earlierPartsOf(system, lowering, inColumns));
     if (!traced)
       return traced.failure();
@@ -137,7 +137,7 @@ Lowered<SystemParts> tenon::partsInForm(const SystemModel &system, Lowering &low
 }
 
 Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
-  return partsInForm(system, lowering, options, /*inColumns=*/false);
+  return lowerPartsInForm(system, lowering, options, /*inColumns=*/false);
 }
 
 bool tenon::triesColumns(const SystemModel &system, Lowering &lowering) {
@@ -147,5 +147,5 @@ bool tenon::triesColumns(const SystemModel &system, Lowering &lowering) {
 }
 
 bool tenon::prepareParts(const SystemModel &system, Lowering &lowering) {
-  return static_cast<bool>(partsInForm(system, lowering, {}, triesColumns(system, lowering)));
+  return static_cast<bool>(lowerPartsInForm(system, lowering, {}, triesColumns(system, lowering)));
 }

@@ -16,37 +16,37 @@
 namespace tenon {
 
 /// A cache key: all that a component's program depends on, apart from the options and the model's channels.
-struct PartSource {
+struct PartCacheKey {
   const void *code = nullptr; ///< Identifies the code, or else the component. Null for a process.
   llvm::BitVector elastic = {}, ignoredByBound = {};
 
-  bool operator==(const PartSource &) const = default;
+  bool operator==(const PartCacheKey &) const = default;
 };
 
 /// The parts of a system with their cache keys, so that identical parts are not translated again.
-struct TracedParts {
+struct PartCache {
   /// Appends a copy of the part in `known` with an equal key, if any. Its terms must be in this object's TermContext.
-  bool takeFrom(const TracedParts &known, const PartSource &source);
-  void add(PartSource source, Program program, ComponentLabels ownLabels);
+  bool takeFrom(const PartCache &known, const PartCacheKey &source);
+  void add(PartCacheKey source, Program program, ComponentLabels ownLabels);
 
   SystemParts parts;
-  std::vector<PartSource> sources = {};
+  std::vector<PartCacheKey> sources = {};
   std::vector<ComponentLabels> labels = {};
-  llvm::DenseMap<const void *, std::vector<size_t>> positions{}; ///< By PartSource::code.
+  llvm::DenseMap<const void *, std::vector<size_t>> positions{}; ///< By PartCacheKey::code.
 };
 
 /// The parts of the most recently lowered system, which its goals and its review all start from.
-struct LatestParts : TracedParts {
+struct LatestParts : PartCache {
   const SystemModel *system = nullptr;
   std::optional<ProgramSystem> connected = {};
 };
 
 LatestParts &latestPartsOf(Lowering &lowering, bool inColumns);
 /// Returns true if a system's parts are cached in LatestParts. A process's program can be too large to keep twice.
-bool areKept(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options);
+bool arePartsCached(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options);
 
 /// Like lowerParts(), but the caller decides whether long messages pass in columns (ColumnMessages.h).
-Lowered<SystemParts> partsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
+Lowered<SystemParts> lowerPartsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
                                  bool inColumns);
 /// Returns true if columns may be usable. Only the rules of the connected parts say for certain who sends a list.
 bool triesColumns(const SystemModel &system, Lowering &lowering);

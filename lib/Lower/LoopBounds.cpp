@@ -40,12 +40,12 @@ void LoopBounds::assume(Term number, const TermBounds &limits) {
 std::optional<DynamicAPInt> LoopBounds::rounds(ArrayRef<CarriedValue> values) {
   std::optional<DynamicAPInt> least;
   for (const CarriedValue &value : values)
-    if (std::optional<DynamicAPInt> own = roundsBy(value); own && (!least || *own < *least))
+    if (std::optional<DynamicAPInt> own = iterationsBy(value); own && (!least || *own < *least))
       least = own;
   return least;
 }
 
-std::optional<DynamicAPInt> LoopBounds::roundsBy(const CarriedValue &value) {
+std::optional<DynamicAPInt> LoopBounds::iterationsBy(const CarriedValue &value) {
   if (value.index->sort() != Sort::integer() || value.next->op() != TermOp::Add ||
       count(value.next->operands(), value.index) != 1)
     return std::nullopt;
@@ -213,7 +213,7 @@ private:
 
 } // namespace
 
-Term LoopBounds::roundsBegun(ArrayRef<CarriedValue> values, Term reached) {
+Term LoopBounds::iterationsBegun(ArrayRef<CarriedValue> values, Term reached) {
   Term least = nullptr;
   Conjuncts ofTest(test, terms), ofReached(reached, terms);
   for (Term comparison : ofTest.all) {
@@ -228,8 +228,8 @@ Term LoopBounds::roundsBegun(ArrayRef<CarriedValue> values, Term reached) {
   return least;
 }
 
-std::optional<DynamicAPInt> LoopBounds::roundsByDistance(ArrayRef<CarriedValue> values) {
-  Term rounds = roundsInState(values);
+std::optional<DynamicAPInt> LoopBounds::iterationsByDistance(ArrayRef<CarriedValue> values) {
+  Term rounds = iterationsInState(values);
   std::optional<Rational> most = rounds ? before.bounds(rounds).high : std::nullopt;
   return most ? std::optional(most->numerator) : std::nullopt;
 }
@@ -250,7 +250,7 @@ Term LoopBounds::extreme(Term number, bool isGreatest, ArrayRef<CarriedValue> va
   if (fallsBy(isGreatest ? number : terms.make(TermOp::Negate, number, Sort::integer()), 0, values))
     return withValues(number, values, &CarriedValue::first, terms);
 
-  if (Term rounds = isGreatest && fallsBy(number, -1, values) ? roundsInState(values) : nullptr)
+  if (Term rounds = isGreatest && fallsBy(number, -1, values) ? iterationsInState(values) : nullptr)
     return terms.add(withValues(number, values, &CarriedValue::first, terms), rounds);
 
   TermOp op = number->op();

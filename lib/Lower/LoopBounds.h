@@ -26,12 +26,12 @@ public:
 
   /// Returns a term that bounds the iterations which pass the test. If the test compares two numbers that each
   /// iteration brings closer, as in `i < #q`, that is their distance before the loop. Otherwise returns null.
-  Term roundsInState(llvm::ArrayRef<CarriedValue> values) { return roundsBegun(values, test); }
-  /// Like roundsInState(), for the iterations that get to a point where `reached` holds. The last may then fail the
+  Term iterationsInState(llvm::ArrayRef<CarriedValue> values) { return iterationsBegun(values, test); }
+  /// Like iterationsInState(), for the iterations that get to a point where `reached` holds. The last may then fail the
   /// test.
-  Term roundsBegun(llvm::ArrayRef<CarriedValue> values, Term reached);
-  /// Returns the maximum of roundsInState() over all states, if there is one.
-  std::optional<llvm::DynamicAPInt> roundsByDistance(llvm::ArrayRef<CarriedValue> values);
+  Term iterationsBegun(llvm::ArrayRef<CarriedValue> values, Term reached);
+  /// Returns the maximum of iterationsInState() over all states, if there is one.
+  std::optional<llvm::DynamicAPInt> iterationsByDistance(llvm::ArrayRef<CarriedValue> values);
   /// Returns a loop-invariant upper bound on a number over all iterations, or null.
   Term greatest(Term number, llvm::ArrayRef<CarriedValue> values) {
     return extreme(number, /*isGreatest=*/true, values);
@@ -41,7 +41,7 @@ public:
   Term arbitrary = nullptr;
 
 private:
-  std::optional<llvm::DynamicAPInt> roundsBy(const CarriedValue &value);
+  std::optional<llvm::DynamicAPInt> iterationsBy(const CarriedValue &value);
   Term distanceOf(Term comparison, llvm::ArrayRef<CarriedValue> values);
   Term withoutArbitrary(Term number);
   bool isAtMost(const LinearForm &sum, int64_t limit, unsigned cases);

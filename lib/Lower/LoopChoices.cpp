@@ -32,9 +32,9 @@ bool AtomicRunner::makesDecisions(const ir::Stmt &code) {
 }
 
 /// Whether the ways through the code may differ in a label, a fairness or a reply, which no number can stand for.
-bool AtomicRunner::partsWays(const ir::Stmt &code) const {
+bool AtomicRunner::splitsPaths(const ir::Stmt &code) const {
   return contains(code, [&](const ir::Stmt &s) {
-    return s.meetsPartner() || (s.asksFairness() && !deferred(s)) || s.kind == Kind::Reply;
+    return s.isSynchronization() || (s.isFairnessMark() && !deferred(s)) || s.kind == Kind::Reply;
   });
 }
 
@@ -49,27 +49,27 @@ AtomicRunner::Digits AtomicRunner::digits() const {
 }
 
 /// Removes the lowest digit from a temporary, and returns it.
-Term AtomicRunner::takeDigit(Way &way, VariableId from, Term base) {
+Term AtomicRunner::takeDigit(PathState &way, VariableId from, Term base) {
   Term number = current(way, from);
   way.values[from] = terms.make(TermOp::Divide, {number, base}, Sort::integer());
   return terms.make(TermOp::Remainder, {number, base}, Sort::integer());
 }
 
-void AtomicRunner::takeDigitOfRound(Way &way) {
-  auto [ofLaterRounds, ofRound, unused] = digits();
-  way.values[unused] = terms.add(current(way, unused), current(way, ofRound));
-  Term digit = takeDigit(way, ofLaterRounds, numbersOfRound);
-  way.values[ofRound] = digit;
+void AtomicRunner::takeIterationDigit(PathState &way) {
+  auto [ofLaterIterations, ofIteration, unused] = digits();
+  way.values[unused] = terms.add(current(way, unused), current(way, ofIteration));
+  Term digit = takeDigit(way, ofLaterIterations, iterationBase);
+  way.values[ofIteration] = digit;
 }
 
 /// The branches exclude each other by the number of the loop around them, so they are joined like those of an `if`.
-AtomicRunner::Ways AtomicRunner::decideBranch(const ir::Stmt &select, Way way) {
+AtomicRunner::Paths AtomicRunner::decideBranch(const ir::Stmt &select, PathState way) {
   Term branches = terms.integer(std::max<int64_t>(std::ssize(select.children), 1));
   countDecision(way, branches);
-  Term digit = takeDigit(way, digits().ofRound, branches);
-  Ways ways;
+  Term digit = takeDigit(way, digits().ofIteration, branches);
+  Paths ways;
   for (auto [number, child] : enumerate(select.children)) {
-    Way taking = way;
+    PathState taking = way;
     if (&child != &select.children.back()) {
       Term isTaken = terms.equal(digit, terms.integer(static_cast<int64_t>(number)));
       narrow(taking, isTaken);
@@ -80,7 +80,7 @@ AtomicRunner::Ways AtomicRunner::decideBranch(const ir::Stmt &select, Way way) {
   return joined(withoutBlocked(std::move(ways)));
 }
 
-AtomicRunner::Ways AtomicRunner::decideValue(const ir::Stmt &pick, Way way) {
+AtomicRunner::Paths AtomicRunner::decideValue(const ir::Stmt &pick, PathState way) {
   const ir::Expr &span = *pick.value();
   Term one = terms.integer(1), low = valueOf(span.low(), way), high = valueOf(span.high(), way);
   Term values = greaterOf(terms.add(terms.subtract(high, low), one), one, terms);
@@ -88,7 +88,7 @@ AtomicRunner::Ways AtomicRunner::decideValue(const ir::Stmt &pick, Way way) {
   // A choice of its own passes over what a filter excludes, and a digit does not.
   if (counted && (isConstant(values) || !isConstant(expressions.lower(span.filter()).value)))
     counted->followsMembers = false;
-  store(way, pick.target, terms.add(low, takeDigit(way, digits().ofRound, values)), /*checks=*/false);
+  store(way, pick.target, terms.add(low, takeDigit(way, digits().ofIteration, values)), /*checks=*/false);
   await(way, terms.lessEqual(low, high));
   await(way, valueOf(span.filter(), way));
   return withoutBlocked(only(std::move(way)));
@@ -98,7 +98,7 @@ AtomicRunner::Ways AtomicRunner::decideValue(const ir::Stmt &pick, Way way) {
 // Counting the numbers
 //===----------------------------------------------------------------------===//
 
-void AtomicRunner::countDecision(Way &way, Term outcomes) {
+void AtomicRunner::countDecision(PathState &way, Term outcomes) {
   if (!counted)
     return;
   counted->hasGaps |= way.numbers != terms.integer(1) && outcomes != terms.integer(1);
@@ -111,7 +111,7 @@ void AtomicRunner::countDecision(Way &way, Term outcomes) {
 }
 
 /// An inner loop is one decision of the round that is being counted.
-AtomicRunner::Ways AtomicRunner::countInnerLoop(const ir::Stmt &loop, Way way) {
+AtomicRunner::Paths AtomicRunner::countInnerLoop(const ir::Stmt &loop, PathState way) {
   if (std::optional<LoopNumbers> numbers = numbersOf(loop, way)) {
     countDecision(way, numbers->all);
     counted->followsMembers &= numbers->spansFollowMembers;
@@ -123,31 +123,31 @@ AtomicRunner::Ways AtomicRunner::countInnerLoop(const ir::Stmt &loop, Way way) {
 }
 
 /// There is no result if nothing that is known in front of the loop bounds its rounds or their decisions.
-std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt &loop, Way way) {
+std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt &loop, PathState way) {
   // The round that is counted takes all its digits from one index, which stands for any number.
-  SaveAndRestore<Term> oneIndex(numbersOfRound, nullptr);
+  SaveAndRestore<Term> oneIndex(iterationBase, nullptr);
   way.numbers = terms.integer(1);
-  Round round{.spareIndices = indicesFor(loop), .countsDecisions = true};
-  round.indices.emplace(digits().ofRound, round.spareIndices.at(digits().ofRound));
-  if (loopDepth == MaxLoopDepth || !settleRound(loop, way, round) || !round.decisions.isComplete)
+  Iteration round{.spareIndices = indicesFor(loop), .countsDecisions = true};
+  round.indices.emplace(digits().ofIteration, round.spareIndices.at(digits().ofIteration));
+  if (loopDepth == MaxLoopDepth || !findLoopFixpoint(loop, way, round) || !round.decisions.isComplete)
     return std::nullopt;
   // A way that goes on with a label leaves the deciding loop, and an inner one has no such exit.
-  if (round.hasOtherWays && &loop != decidingLoop)
+  if (round.hasOtherPaths && &loop != decidingLoop)
     return std::nullopt;
   LoopBounds bounds(round.test, trustedVariables(), terms);
-  bounds.arbitrary = round.indices.at(digits().ofRound);
-  LoopNumbers numbers{.ofRound = bounds.greatest(round.decisions.numbers, round.values)};
+  bounds.arbitrary = round.indices.at(digits().ofIteration);
+  LoopNumbers numbers{.ofIteration = bounds.greatest(round.decisions.numbers, round.values)};
   // A loop over a set of flags decides only for its members.
   Term tested = terms.andOf(round.decisions.commonGuard.value_or(std::vector<Term>()));
-  numbers.rounds = loop.operands.empty() ? bounds.roundsBegun(round.values, tested)
+  numbers.rounds = loop.operands.empty() ? bounds.iterationsBegun(round.values, tested)
                                          : greaterOf(valueOf(*loop.value(), way), terms.integer(0), terms);
-  if (!numbers.ofRound || !numbers.rounds)
+  if (!numbers.ofIteration || !numbers.rounds)
     return std::nullopt;
   // The length of a message has no range, so the most rounds bound it. One more round may begin and fail the test.
-  if (std::optional<int64_t> most = ranges.bounds(numbers.rounds).high ? std::nullopt : mostRoundsOf(loop, round, way))
+  if (std::optional<int64_t> most = ranges.bounds(numbers.rounds).high ? std::nullopt : maxIterationsOf(loop, round, way))
     numbers.rounds = lesserOf(numbers.rounds, terms.integer(*most + 1), terms);
   numbers.rounds = simplified(numbers.rounds);
-  numbers.all = terms.make(TermOp::Power, {numbers.ofRound, numbers.rounds}, Sort::integer());
+  numbers.all = terms.make(TermOp::Power, {numbers.ofIteration, numbers.rounds}, Sort::integer());
   numbers.hasGaps = round.decisions.hasGaps;
   numbers.spansFollowMembers = round.decisions.followsMembers;
   return numbers;
@@ -165,8 +165,8 @@ static int64_t numbersTried(const DynamicAPInt &base, const DynamicAPInt &most) 
 }
 
 /// Lets the way choose the number for the deciding loop, which is at most `most` in any state.
-Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &most, Way &way) {
-  size_t id = way.step.action.choices.size() * variables.size() + digits().ofRound;
+Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &most, PathState &way) {
+  size_t id = way.step.action.choices.size() * variables.size() + digits().ofIteration;
   // Other engines need a copy for each number, and can make these only if its range is not huge.
   Term index =
       terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), most < INT32_MAX ? std::optional(most) : std::nullopt);
@@ -176,34 +176,34 @@ Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &
 
 /// Runs the deciding loop for a number, and adds the ways behind it to `left`. The result has those that have got a
 /// label and go on to another round, for which the number does not decide. It is empty if the loop cannot be run so.
-std::optional<AtomicRunner::Ways> AtomicRunner::runByNumber(const ir::Stmt &loop, Term number, Way way, Ways &left) {
-  auto [ofLaterRounds, ofRound, unused] = digits();
+std::optional<AtomicRunner::Paths> AtomicRunner::runByNumber(const ir::Stmt &loop, Term number, PathState way, Paths &left) {
+  auto [ofLaterIterations, ofIteration, unused] = digits();
   Term zero = terms.integer(0);
-  way.values[ofLaterRounds] = numbersOfRound ? number : zero;
-  way.values[ofRound] = numbersOfRound ? zero : number;
+  way.values[ofLaterIterations] = iterationBase ? number : zero;
+  way.values[ofIteration] = iterationBase ? zero : number;
   way.values[unused] = zero;
-  Ways others;
-  if (partsWays(loop)) {
-    Round round;
-    std::optional<int64_t> rounds = keepsLoops ? findUsualRound(loop, way, round) : std::nullopt;
+  Paths others;
+  if (splitsPaths(loop)) {
+    Iteration round;
+    std::optional<int64_t> rounds = keepsLoops ? findUsualIteration(loop, way, round) : std::nullopt;
     if (!rounds)
       return std::nullopt;
-    others = runUsualRounds(loop, std::move(round), *rounds, std::move(way), left);
+    others = runUsualIterations(loop, std::move(round), *rounds, std::move(way), left);
     left = joined(std::move(left), Kind::Break);
   } else {
     left = runLoop(loop, std::move(way));
   }
-  for (Way &one : concat<Way>(left, others)) {
+  for (PathState &one : concat<PathState>(left, others)) {
     // A way that has failed passes with any number, for the same reason as in await().
     Term hasFailed = looksForPartner(one) ? one.now.failure : never;
-    for (VariableId id : {ofLaterRounds, ofRound, unused})
+    for (VariableId id : {ofLaterIterations, ofIteration, unused})
       one.now.guard.push_back(terms.orOf({terms.equal(current(one, id), zero), hasFailed}));
   }
   return others;
 }
 
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir::Stmt &loop, Way way) {
-  if (!loop.target || decidingLoop || !makesDecisions(loop) || !keepWaitsBehind(loop, way))
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir::Stmt &loop, PathState way) {
+  if (!loop.target || decidingLoop || !makesDecisions(loop) || !keepWaitsAfterMessage(loop, way))
     return std::nullopt;
   SaveAndRestore deciding(decidingLoop, &loop);
   SaveAndRestore label(labelBeforeLoop, way.step.communication);
@@ -220,23 +220,23 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir:
 
   bool isOverFlags = !loop.operands.empty();
   CompactLoop result{.followsMembers = countsMembers(numbers->rounds) && numbers->spansFollowMembers && !isOverFlags};
-  if (numbers->hasGaps && isConstant(numbers->ofRound))
-    result.wastedNumbers = numbersTried(numbers->ofRound->constant().numerator, most);
+  if (numbers->hasGaps && isConstant(numbers->ofIteration))
+    result.wastedNumbers = numbersTried(numbers->ofIteration->constant().numerator, most);
   if (rounds)
     result.capacity = static_cast<int64_t>(std::min(rounds->numerator, DynamicAPInt(INT32_MAX)));
 
   // A loop over flags skips rounds, and a test decides before its round. Both take digits from the whole number.
   bool hasDigitForEachRound = !isOverFlags && !makesDecisions(loop.test());
-  SaveAndRestore base(numbersOfRound, hasDigitForEachRound ? numbers->ofRound : nullptr);
+  SaveAndRestore base(iterationBase, hasDigitForEachRound ? numbers->ofIteration : nullptr);
   Term number = chooseNumber(*numbers, most, way);
-  std::optional<Ways> others = runByNumber(loop, number, way, result.ways);
+  std::optional<Paths> others = runByNumber(loop, number, way, result.ways);
   // A way has only one label, so this recursion ends.
-  auto hasGotLabel = [&](const Way &one) { return one.step.communication != way.step.communication; };
+  auto hasGotLabel = [&](const PathState &one) { return one.step.communication != way.step.communication; };
   if (!others || !all_of(*others, hasGotLabel))
     return std::nullopt;
   decidingLoop = nullptr;
-  numbersOfRound = nullptr;
-  for (Way &other : *others)
+  iterationBase = nullptr;
+  for (PathState &other : *others)
     llvm::move(runLoop(loop, std::move(other)), std::back_inserter(result.ways));
   return result;
 }

@@ -26,7 +26,7 @@ AtomicRunner::DutyRecords AtomicRunner::addDutyRecords(ArrayRef<StepPath::Piece>
                                                        std::vector<ProgramVariable> &variables) {
   DutyRecords records;
   auto add = [&](const ir::Stmt &s) {
-    if (!s.asksFairness() || !records.try_emplace(&s, variables.size()).second)
+    if (!s.isFairnessMark() || !records.try_emplace(&s, variables.size()).second)
       return;
     variables.emplace_back().sort = Sort::integer();
     if (!s.operands.empty())
@@ -56,7 +56,7 @@ Term AtomicRunner::wantedPass() const {
 }
 
 /// A statement with too few passes keeps the values of its last one, so one choice does for all statements.
-void AtomicRunner::recordPass(const DeferredDuty &duty, Way &way) {
+void AtomicRunner::recordPass(const DeferredDuty &duty, PathState &way) {
   Term passes = current(way, duty.passes);
   way.values[duty.passes] = terms.add(passes, terms.integer(1));
   if (duty.values.empty())
@@ -92,7 +92,7 @@ static DynamicAPInt mostPasses(Term count, DenseMap<Term, DynamicAPInt> &done) {
 }
 
 /// Lets a way choose the pass that it serves. The longest of its records has so many.
-Term AtomicRunner::choosePass(Term passes, Way &way) {
+Term AtomicRunner::choosePass(Term passes, PathState &way) {
   DenseMap<Term, DynamicAPInt> done;
   DynamicAPInt last = mostPasses(passes, done) - 1;
   if (last == 0)
@@ -104,7 +104,7 @@ Term AtomicRunner::choosePass(Term passes, Way &way) {
 }
 
 /// Gives a way the duties of which it has a record, and clears these records.
-void AtomicRunner::serveRecorded(Way &way) {
+void AtomicRunner::serveRecorded(PathState &way) {
   // A way fails even where its guard is false, so the choice needs a value there too.
   Term passes = terms.integer(1);
   for (const DeferredDuty &duty : deferredDuties)
@@ -124,12 +124,12 @@ void AtomicRunner::serveRecorded(Way &way) {
 }
 
 /// Parts the ways by the deferred duties that they have passed.
-AtomicRunner::Ways AtomicRunner::claimDuties(Ways ways) {
+AtomicRunner::Paths AtomicRunner::claimDuties(Paths ways) {
   if (deferredDuties.empty())
     return ways;
   Term zero = terms.integer(0);
   for (const DeferredDuty &duty : deferredDuties)
-    for (Way &way : std::exchange(ways, {})) {
+    for (PathState &way : std::exchange(ways, {})) {
       // The count is the same for each choice, but shares its Loop with the values.
       Term passes = terms.instantiate(current(way, duty.passes), wantedPass(), zero);
       Term isServed = terms.less(zero, passes);
@@ -142,20 +142,20 @@ AtomicRunner::Ways AtomicRunner::claimDuties(Ways ways) {
         way.values[duty.passes] = passes;
       ways.push_back(std::move(way));
     }
-  for (Way &way : ways)
+  for (PathState &way : ways)
     serveRecorded(way);
   return ways;
 }
 
 /// There is no result if the loop has no duties that are left to defer, or still no compact form.
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::deferDuties(const ir::Stmt &loop, const Way &way) {
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::deferDuties(const ir::Stmt &loop, const PathState &way) {
   std::map<VariableId, Term> stored = indicesFor(loop);
   auto changes = [&](const ir::ExprRef &value) {
     return any_of(variablesOf(expressions.lower(*value).value), [&](VariableId id) { return stored.contains(id); });
   };
   std::vector<DeferredDuty> duties;
   auto add = [&](const ir::Stmt &s) {
-    if (!s.asksFairness() || deferred(s))
+    if (!s.isFairnessMark() || deferred(s))
       return;
     DeferredDuty &duty = duties.emplace_back(DeferredDuty{&s, dutyRecords.at(&s)});
     if (!s.operands.empty() && any_of(partsOf(s.value()), changes))

@@ -66,7 +66,7 @@ struct Substitution {
 };
 } // namespace
 
-bool followsSource(Lowering &lowering) {
+bool isUnmodifiedLowering(Lowering &lowering) {
   return !lowering.isWithoutProperties() && !lowering.memo<Substitution>().isInUse;
 }
 

@@ -192,7 +192,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
                                                   : rulesWithValues(*system, actions, plain, values, model, budget);
   if (!rules)
     return LoweringFailure::outOf(budget);
-  if (!rules->merged.empty() && (composesLikeLtsa || rules->tooManyWays)) {
+  if (!rules->merged.empty() && (composesLikeLtsa || rules->nameWithTooManyRules)) {
     whole.insert(rules->merged.begin(), rules->merged.end());
     return processNetwork(composite, arguments, std::move(whole), values);
   }
@@ -246,7 +246,7 @@ static void reportUnbounded(const SystemModel &system, const std::string &why, D
 static void boundAllCounters(ProgramSystem &parts, const SystemModel &system) {
   for (auto [leaf, part] : zip(system.leaves, parts.components))
     if (leaf.component)
-      boundCounters(part, *leaf.component, *parts.terms);
+      inferCounterRanges(part, *leaf.component, *parts.terms);
 }
 
 /// Why some part by itself has too many states or steps. It is empty if none has.
@@ -257,7 +257,7 @@ static std::string whyInfiniteParts(const ProgramSystem &parts) {
     if (const ProgramVariable *found = findInfiniteVariable(variables)) {
       ProgramVariable named = *found;
       named.name = found->isShared ? found->name : part.name + "." + found->name;
-      return needsRange(named);
+      return missingRangeMessage(named);
     }
     for (const ProgramTransition &step : part.transitions)
       if (any_of(step.action.inputs, [](const StepInput &input) { return !smallDomainOf(input.type()); }))
@@ -341,13 +341,13 @@ bool Lowering::hasQuickParts(const SystemModel &system, Work work) {
   return false;
 }
 
-OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphView &view) {
+OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphOptions &view) {
   Lowered<ProgramSystem> programs = lowerSystem(system, *this, {.keepsChoices = true, .isClosed = true});
   if (!programs)
     return programs.failure();
   if (!FiniteStates::canEnumerate(*programs))
     return LoweringFailure{Budget::Limit::States, whyUnbounded(system, *this)};
-  GraphView limited = view;
+  GraphOptions limited = view;
   if (budget.stateLimit() == UINT64_MAX)
     limited.maxStates = std::min(view.maxStates, DefaultGraphStates);
   auto result = std::make_shared<const SystemGraph>(
@@ -433,7 +433,7 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   };
   auto isChannel = [&](LabelId label) { return channels.names().find(channels.names().channelOf(label)) != nullptr; };
   if (Error obstacle = infinite.empty()
-                           ? cutIntoProviders(*programs, system, isChannel, limits, ruleMeaningsOf(system.name, *this))
+                           ? splitSharedAccesses(*programs, system, isChannel, limits, ruleMeaningsOf(system.name, *this))
                            : createStringError(infinite)) {
     std::string reason = toString(std::move(obstacle));
     if (Budget::Limit limit = limits.exceeded(); limit != Budget::Limit::None && infinite.empty())
@@ -447,7 +447,7 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   }
   DenseSet<LabelId> values;
   for (auto [leaf, program] : zip(system.leaves, programs->components)) {
-    channels.spellValues(program, values);
+    channels.normalizeValueLabels(program, values);
     // The names of the states of a process are found by the name of its LTS.
     program.name =
         leaf.component && system.isFlat ? leaf.name : instanceName(leaf.definition, leaf.arguments, *model.labels);

@@ -13,7 +13,7 @@ namespace tenon {
 
 using PlacedLabels = std::map<LabelId, SMRange>;
 
-static void checkMemberIndices(const PlacedLabels &all, const OpenConstant &open, const LabelTable &labels) {
+static void checkMemberIndices(const PlacedLabels &all, const ParametricConstant &open, const LabelTable &labels) {
   StringMap<DataType> ranges; // By the path in front of the index.
   for (const auto &[label, range] : all) {
     LabelPath path = labels.path(label);
@@ -38,7 +38,7 @@ static void checkMemberIndices(const PlacedLabels &all, const OpenConstant &open
   }
 }
 
-void checkOpenAlphabets(const OpenConstant &open, ArrayRef<Program> parts, const Model &model) {
+void checkParametricAlphabets(const ParametricConstant &open, ArrayRef<Program> parts, const Model &model) {
   if (open.code.hasPrivateActions)
     return checkMemberIndices(open.writtenLabels, open, *model.labels);
   LabelTable &labels = *model.labels;

@@ -21,7 +21,7 @@ static Term constantRequiredBy(Term guard, Term variable) {
   return nullptr;
 }
 
-static void countByChanges(Program &process, Term counter, const ScopedVariables &scopes, TermContext &terms) {
+static void rewriteAsIncrements(Program &process, Term counter, const ScopedVariables &scopes, TermContext &terms) {
   VariableId id = counter->variable();
   for (ProgramTransition &transition : process.transitions) {
     if (transition.to == ErrorLocation)
@@ -37,7 +37,7 @@ static void countByChanges(Program &process, Term counter, const ScopedVariables
   }
 }
 
-void countByChanges(Program &process, const ScopedVariables &scopes, TermContext &terms) {
+void rewriteAsIncrements(Program &process, const ScopedVariables &scopes, TermContext &terms) {
   for (VariableId id = 0; id < process.variables.size(); ++id) {
     Term variable = terms.variable(id, Sort::integer());
     auto counts = [&](const ProgramAction::Store &store) {
@@ -45,7 +45,7 @@ void countByChanges(Program &process, const ScopedVariables &scopes, TermContext
              is_contained(store.value->operands(), variable);
     };
     if (any_of(process.transitions, [&](const ProgramTransition &one) { return any_of(one.action.stores, counts); }))
-      countByChanges(process, variable, scopes, terms);
+      rewriteAsIncrements(process, variable, scopes, terms);
   }
 }
 

@@ -16,7 +16,7 @@ namespace {
 
 class FamilyFinder {
 public:
-  FamilyFinder(OpenSystem &system, const OpenConstant &open) : system(system), open(open) {}
+  FamilyFinder(ParametricSystem &system, const ParametricConstant &open) : system(system), open(open) {}
 
   void run() {
     for (auto [number, leaf] : enumerate(open.leaves))
@@ -43,7 +43,7 @@ private:
   uint32_t componentOf(Owner owner) const { return sides[owner.side][owner.pair]; }
   DataType numbersOf(unsigned pair) const { return open.leaves[sides[0][pair]].member.value_or(MemberIndex()).range; }
   bool fits(MemberIndex index, Owner owner) const {
-    return index.side == owner.side && ir::surplusOf(index.range) == ir::surplusOf(numbersOf(owner.pair));
+    return index.side == owner.side && ir::sizeOffsetOf(index.range) == ir::sizeOffsetOf(numbersOf(owner.pair));
   }
 
   bool areTwins(uint32_t one, uint32_t other) const {
@@ -88,7 +88,7 @@ private:
         program.events.insert(lower_bound(program.events, label), label);
         for (Location at = 0; at < program.locations.size(); ++at)
           program.transitions.emplace_back(ProgramTransition{at, {}, at, {}, {}}).action.label = label;
-        sortByOrigin(program);
+        sortBySourceLocation(program);
       }
   }
 
@@ -129,19 +129,19 @@ private:
     system.families.resize(together.getNumClasses());
     for (unsigned side : {0, 1})
       for (unsigned pair = 0; pair < sides[0].size(); ++pair) {
-        OpenSystem::Family &family = system.families[together[pair]];
+        ParametricSystem::Family &family = system.families[together[pair]];
         uint32_t number = componentOf({pair, side});
         const SystemLeaf &leaf = open.system.leaves[number];
         if (family.name.empty())
           family = {leaf.parent || stemOf(pair).empty() ? leaf.definition : stemOf(pair),
-                    int64_t(numbersOf(pair).low()), ir::surplusOf(numbersOf(pair))};
+                    int64_t(numbersOf(pair).low()), ir::sizeOffsetOf(numbersOf(pair))};
         family.components[side].push_back(number);
         family.positions.push_back(addedVariableOf(programs, number, PositionName)->variable());
       }
   }
 
-  OpenSystem &system;
-  const OpenConstant &open;
+  ParametricSystem &system;
+  const ParametricConstant &open;
   ProgramSystem &programs = system.programs;
   const LabelTable &labels = *programs.labels;
   std::array<std::vector<uint32_t>, 2> sides; ///< The components at the same place are a *pair*.
@@ -151,7 +151,7 @@ private:
 
 } // namespace
 
-void findFamilies(OpenSystem &system, const OpenConstant &open) {
+void findFamilies(ParametricSystem &system, const ParametricConstant &open) {
   FamilyFinder(system, open).run();
 }
 

@@ -15,16 +15,16 @@ enum class ChannelMark : char {
 };
 
 /// One side of a communication that has not been joined yet.
-struct OpenLabel {
+struct ChannelEndLabel {
   ChannelMark mark = ChannelMark::Write;
   LabelId channel = 0;
   std::optional<LabelPath> values; ///< There are none if the message is undefined.
 };
-using OpenLabels = llvm::DenseMap<LabelId, OpenLabel>;
+using ChannelEndLabels = llvm::DenseMap<LabelId, ChannelEndLabel>;
 
 /// This is lowerToLts(), which also says what the labels of the communications stand for.
-llvm::Expected<Lts> lowerToOpenLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
-                                   const Budget &budget, uint64_t maxStates, StateMeanings *meanings, OpenLabels &open);
+llvm::Expected<Lts> lowerToUnpairedLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
+                                   const Budget &budget, uint64_t maxStates, StateMeanings *meanings, ChannelEndLabels &open);
 
 } // namespace tenon
 

@@ -1,6 +1,6 @@
 //===- OpenLowering.h - The stages of lowering a parametric system --------===//
 //
-// Each stage reports unsupported constructs through the `decline` callback of the OpenConstant.
+// Each stage reports unsupported constructs through the `decline` callback of the ParametricConstant.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,30 +19,30 @@ constexpr llvm::StringLiteral PositionName = "_position", HoldsStepName = "_hold
 
 /// Returns a program for each leaf, over its own position and the other symbols. A process becomes a component of the
 /// SystemModel (OpenParts.cpp).
-SystemParts lowerOpenParts(OpenConstant &open, Lowering &lowering, const LanguageOptions &language);
+SystemParts lowerParametricParts(ParametricConstant &open, Lowering &lowering, const LanguageOptions &language);
 
 /// Lowers a process, turning its indices over parametric ranges into variables (OpenProcesses.cpp).
-Program lowerOpenProcess(const ProcessModel &process, const OpenLeaf &leaf, Lowering &lowering,
+Program lowerParametricProcess(const ProcessModel &process, const ParametricLeaf &leaf, Lowering &lowering,
                          const LanguageOptions &language, TermContext &terms);
 
 /// The variables of a process that are in scope at each location.
 using ScopedVariables = llvm::DenseMap<Location, std::vector<VariableId>>;
 
 /// Rewrites the assignments of constants to a process's counters as increments and decrements (OpenCounters.cpp).
-void countByChanges(Program &process, const ScopedVariables &scopes, TermContext &terms);
+void rewriteAsIncrements(Program &process, const ScopedVariables &scopes, TermContext &terms);
 
 /// Declines distinct labels that may be equal for some N, and labels that name message values (OpenAlphabets.cpp).
-void checkOpenAlphabets(const OpenConstant &open, llvm::ArrayRef<Program> parts, const Model &model);
+void checkParametricAlphabets(const ParametricConstant &open, llvm::ArrayRef<Program> parts, const Model &model);
 
 /// Finds the families of the joined programs, and gives single processes the positions of their partners
 /// (OpenFamilies.cpp).
-void findFamilies(OpenSystem &system, const OpenConstant &open);
+void findFamilies(ParametricSystem &system, const ParametricConstant &open);
 
 /// Blocks other components during an atomic step that is split into pieces. Returns the condition that such a step is
 /// in progress (OpenPieces.cpp).
-Term guardPieces(OpenSystem &system, const OpenConstant &open);
+Term guardSplitSteps(ParametricSystem &system, const ParametricConstant &open);
 
-inline void sortByOrigin(Program &program) {
+inline void sortBySourceLocation(Program &program) {
   llvm::stable_sort(program.transitions,
                     [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
 }

@@ -11,9 +11,9 @@ namespace tenon {
 
 namespace {
 
-class OpenPartLowering {
+class ParametricPartLowering {
 public:
-  OpenPartLowering(OpenConstant &open, Lowering &lowering, const LanguageOptions &language)
+  ParametricPartLowering(ParametricConstant &open, Lowering &lowering, const LanguageOptions &language)
       : open(open), lowering(lowering), language(language) {}
 
   SystemParts run() {
@@ -47,11 +47,11 @@ private:
     leaf.store = kept;
   }
 
-  Program ofComponent(SystemLeaf &leaf, const OpenLeaf &own) {
+  Program ofComponent(SystemLeaf &leaf, const ParametricLeaf &own) {
     ComponentModel component = *leaf.component;
     if (own.member)
       component.variables.push_back(addedColumn(PositionName, DataType(), nullptr));
-    if (const ir::VariableRef &lock = open.code.piecesLock;
+    if (const ir::VariableRef &lock = open.code.splitStepLock;
         lock && is_contained(map_range(component.shared, std::mem_fn(&VariableModel::name)), lock->name))
       component.variables.push_back(addedColumn(HoldsStepName, lock->type, lock->initial));
     replaceComponent(leaf, std::move(component));
@@ -67,9 +67,9 @@ private:
 
   /// The ordinary lowering fails at a symbolic constant. But it would take a symbolic parameter for a label, also in a
   /// process that this one runs.
-  bool mayHaveSymbolicParameter(const ProcessModel &process, const OpenLeaf &own) const {
+  bool mayHaveSymbolicParameter(const ProcessModel &process, const ParametricLeaf &own) const {
     auto isSymbolic = [&](const ParameterModel &one) { return open.unpacked(one.defaultValue).symbolic != nullptr; };
-    return any_of(own.arguments, [](const OpenValue &value) { return value.symbolic != nullptr; }) ||
+    return any_of(own.arguments, [](const ParametricValue &value) { return value.symbolic != nullptr; }) ||
            (runsOthers(process) && any_of(lowering.theModel().processes, [&](const ProcessModel &other) {
               return any_of(other.parameters, isSymbolic);
             }));
@@ -86,11 +86,11 @@ private:
     return any_of(process.locals, [](const LocalModel &local) { return runsOthers(local.body); });
   }
 
-  Program ofProcess(SystemLeaf &leaf, const OpenLeaf &own) {
+  Program ofProcess(SystemLeaf &leaf, const ParametricLeaf &own) {
     const ProcessModel *process = lowering.theModel().findProcess(leaf.definition);
     Program program;
     if (process && !runsOthers(*process)) {
-      program = lowerOpenProcess(*process, own, lowering, language, terms);
+      program = lowerParametricProcess(*process, own, lowering, language, terms);
     } else if (LtsRef lts = process && mayHaveSymbolicParameter(*process, own) ? LtsRef() : lowering.process(leaf)) {
       program = programOf(*lts, leaf.name);
     } else {
@@ -100,7 +100,7 @@ private:
     if (own.member) {
       ProgramVariable &position = program.variables.emplace_back(variableOf(PositionName.str(), DataType()));
       position.isScratch = true;
-      position.written = std::make_shared<const WrittenVariable>(WrittenVariable{position.name});
+      position.written = std::make_shared<const ColumnPath>(ColumnPath{position.name});
     }
     ComponentModel component;
     component.name = component.declaredName = leaf.definition;
@@ -139,12 +139,12 @@ private:
     SMRange range = action.causes.all.empty() ? SMRange() : action.causes.all.front().range;
     for (Program &reporter : reporters) {
       reporter.transitions.push_back({reporter.initial, failure, reporter.initial, range, {}});
-      sortByOrigin(reporter);
+      sortBySourceLocation(reporter);
     }
   }
 
-  void simplify(Program &program, const OpenLeaf &own) {
-    OpenSimplifier simplified(terms, open.code, own.member);
+  void simplify(Program &program, const ParametricLeaf &own) {
+    ParametricSimplifier simplified(terms, open.code, own.member);
     Term symbol = termOfSymbol(ir::positionSymbol(), terms), position = symbol;
     for (auto [id, variable] : enumerate(program.variables))
       if (variable.isScratch && variable.name == PositionName)
@@ -158,7 +158,7 @@ private:
     program = cleaned(std::move(program), variables, terms);
   }
 
-  OpenConstant &open;
+  ParametricConstant &open;
   Lowering &lowering;
   const LanguageOptions &language;
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
@@ -168,8 +168,8 @@ private:
 
 } // namespace
 
-SystemParts lowerOpenParts(OpenConstant &open, Lowering &lowering, const LanguageOptions &language) {
-  return OpenPartLowering(open, lowering, language).run();
+SystemParts lowerParametricParts(ParametricConstant &open, Lowering &lowering, const LanguageOptions &language) {
+  return ParametricPartLowering(open, lowering, language).run();
 }
 
 } // namespace tenon

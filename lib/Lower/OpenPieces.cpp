@@ -32,7 +32,7 @@ static DenseSet<Location> locationsWithinSteps(const Program &program, const Com
   return inside;
 }
 
-static void followLock(OpenSystem &system, uint32_t number, Term lock, Term holds, const OpenConstant &open) {
+static void followLock(ParametricSystem &system, uint32_t number, Term lock, Term holds, const ParametricConstant &open) {
   Program &program = system.programs.components[number];
   const ComponentModel &source = *open.system.leaves[number].component;
   DenseSet<Location> inside = locationsWithinSteps(program, source, lock, system.programs.terms->boolean(true));
@@ -53,11 +53,11 @@ static void followLock(OpenSystem &system, uint32_t number, Term lock, Term hold
   }
 }
 
-Term guardPieces(OpenSystem &system, const OpenConstant &open) {
+Term guardSplitSteps(ParametricSystem &system, const ParametricConstant &open) {
   ProgramSystem &programs = system.programs;
   TermContext &terms = *programs.terms;
   auto found = find_if(programs.variables, [&](const ProgramVariable &variable) {
-    return open.code.piecesLock && variable.name == open.code.piecesLock->name;
+    return open.code.splitStepLock && variable.name == open.code.splitStepLock->name;
   });
   if (found == programs.variables.end())
     return terms.boolean(false);

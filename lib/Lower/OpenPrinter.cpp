@@ -14,11 +14,11 @@ namespace {
 
 class OpenPrinter {
 public:
-  OpenPrinter(const OpenSystem &system, raw_ostream &out) : system(system), out(out) {}
+  OpenPrinter(const ParametricSystem &system, raw_ostream &out) : system(system), out(out) {}
 
   void run() {
     out << "from " << textOf(system.size) << " = " << system.leastSize << '\n';
-    for (const OpenSystem::Family &family : system.families) {
+    for (const ParametricSystem::Family &family : system.families) {
       out << "family " << family.name << " has " << sizePlus(family.surplus) << " members from " << family.firstNumber
           << ':';
       for (uint32_t component : family.components[0])
@@ -27,7 +27,7 @@ public:
     }
     for (uint32_t component = 0; component < programs.components.size(); ++component)
       if (none_of(system.families,
-                  [&](const OpenSystem::Family &one) { return is_contained(one.components[1], component); }))
+                  [&](const ParametricSystem::Family &one) { return is_contained(one.components[1], component); }))
         printComponent(component);
     if (programs.initially)
       out << "initially " << textOf(programs.initially) << '\n';
@@ -68,10 +68,10 @@ private:
   void printVariable(VariableId id) {
     const ProgramVariable &variable = programs.variables[id];
     if (id == system.size->variable() ||
-        is_contained(map_range(system.selectors, std::mem_fn(&OpenSystem::Selector::array)), id))
+        is_contained(map_range(system.selectors, std::mem_fn(&ParametricSystem::Selector::array)), id))
       return;
     out << (variable.isShared ? "shared " : "  ") << printType(variable) << ' ' << variable.name;
-    auto array = find_if(system.arrays, [&](const OpenSystem::Array &one) { return one.variable == id; });
+    auto array = find_if(system.arrays, [&](const ParametricSystem::Array &one) { return one.variable == id; });
     if (array != system.arrays.end())
       out << '[' << sizePlus(array->surplus) << ']';
     if (uint64_t width = array == system.arrays.end() ? variable.sort.length : array->width; width > 1)
@@ -99,14 +99,14 @@ private:
     out << '\n';
   }
 
-  const OpenSystem &system;
+  const ParametricSystem &system;
   const ProgramSystem &programs = system.programs;
   raw_ostream &out;
 };
 
 } // namespace
 
-std::string print(const OpenSystem &system) {
+std::string print(const ParametricSystem &system) {
   std::string text;
   raw_string_ostream out(text);
   OpenPrinter(system, out).run();

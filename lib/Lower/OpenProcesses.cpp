@@ -21,9 +21,9 @@ namespace tenon {
 
 namespace {
 
-class OpenProcessLowering {
+class ParametricProcessLowering {
 public:
-  OpenProcessLowering(const ProcessModel &process, const OpenLeaf &leaf, Lowering &lowering,
+  ParametricProcessLowering(const ProcessModel &process, const ParametricLeaf &leaf, Lowering &lowering,
                       const LanguageOptions &language, TermContext &terms)
       : process(process), lowering(lowering), terms(terms), plain(labels, lowering.theDiagnostics(), language),
         parameters(leaf.arguments) {
@@ -38,7 +38,7 @@ private:
 
   /// The indices and guards around a place in the text.
   struct Context {
-    OpenEnvironment env;
+    ParametricEnvironment env;
     ExprRef isWritten = ir::truth(true);                   ///< The ordinary lowering would get here.
     std::vector<std::pair<ExprRef, ExprRef>> domains = {}; ///< Each variable with its Span.
   };
@@ -60,7 +60,7 @@ private:
 
   Term termOf(const ExprRef &e, SMRange range);
   ExprRef variableFor(const IndexPattern &index);
-  Location locationOf(const void *node, const OpenEnvironment &env, SMRange range);
+  Location locationOf(const void *node, const ParametricEnvironment &env, SMRange range);
   void bind(const IndexPattern &index, const ExprRef &span, Context &context);
   bool isFirstVisit(Location location, const Context &context);
   void addLocal(const LocalModel &local, size_t index, Context context);
@@ -68,8 +68,8 @@ private:
   void addAction(const AlternativeModel &alternative, size_t position, const Move &start, const Context &context);
   void noteInAlphabet(const GuardedLabel &action, const Context &context);
   void arrive(const Move &move, Location target);
-  void enter(const BodyModel &body, const OpenEnvironment &env, const Move &move);
-  ExprRef enterLocal(const LocalModel &local, ArrayRef<OpenValue> values, OpenEnvironment env, Move move);
+  void enter(const BodyModel &body, const ParametricEnvironment &env, const Move &move);
+  ExprRef enterLocal(const LocalModel &local, ArrayRef<ParametricValue> values, ParametricEnvironment env, Move move);
   void rename();
   void complete();
   void skipStart();
@@ -77,11 +77,11 @@ private:
   const ProcessModel &process;
   Lowering &lowering;
   TermContext &terms;
-  OpenConstant &open = *lowering.theModel().open;
+  ParametricConstant &open = *lowering.theModel().open;
   LabelTable &labels = *lowering.theModel().labels;
   Evaluator plain;
-  OpenEvaluator evaluator{open, labels, plain};
-  OpenEnvironment parameters;
+  ParametricEvaluator evaluator{open, labels, plain};
+  ParametricEnvironment parameters;
   Program program;
   StringMap<ExprRef> variables;
   std::map<std::pair<const void *, std::vector<std::pair<LabelId, int32_t>>>, Location> locations;
@@ -91,18 +91,18 @@ private:
 
 } // namespace
 
-Term OpenProcessLowering::termOf(const ExprRef &e, SMRange range) {
+Term ParametricProcessLowering::termOf(const ExprRef &e, SMRange range) {
   ExprRef code = e->constant ? e : open.compile(e, lowering.theDiagnostics());
   if (!code)
     return terms.number(sortOf(e->type), {});
   DefinedTerm lowered = DataTerms(terms, program.variables, std::mem_fn(&ir::Variable::number)).lower(*code);
-  OpenSimplifier simplified(terms, open.code, evaluator.member);
+  ParametricSimplifier simplified(terms, open.code, evaluator.member);
   if (simplified(lowered.defined) != terms.boolean(true))
     open.code.decline(range, "this may divide by zero for some " + open.code.constant);
   return simplified(lowered.value);
 }
 
-ir::ExprRef OpenProcessLowering::variableFor(const IndexPattern &index) {
+ir::ExprRef ParametricProcessLowering::variableFor(const IndexPattern &index) {
   ExprRef &known = variables[index.variable];
   if (!known) {
     std::shared_ptr<ir::Variable> variable = ir::newVariable(index.variable, DataType(), ir::Storage::Observed);
@@ -111,16 +111,16 @@ ir::ExprRef OpenProcessLowering::variableFor(const IndexPattern &index) {
     ProgramVariable &own = program.variables.emplace_back(variableOf(variable->name, DataType()));
     own.range = index.range;
     own.initial = terms.integer(0);
-    own.written = std::make_shared<const WrittenVariable>(WrittenVariable{own.name});
+    own.written = std::make_shared<const ColumnPath>(ColumnPath{own.name});
   }
   return known;
 }
 
-Location OpenProcessLowering::locationOf(const void *node, const OpenEnvironment &env, SMRange range) {
+Location ParametricProcessLowering::locationOf(const void *node, const ParametricEnvironment &env, SMRange range) {
   constexpr size_t MaxLocations = 5000;
   constexpr Work WorkOfVisit = 5000;
   std::vector<std::pair<LabelId, int32_t>> key;
-  for (const OpenValue &value : env)
+  for (const ParametricValue &value : env)
     key.emplace_back(value.symbolic ? ~LabelId(0) : value.fixed.label(), value.symbolic ? 0 : value.fixed.number());
   auto [entry, isNew] = locations.try_emplace({node, key}, program.locations.size());
   if (isNew)
@@ -130,8 +130,8 @@ Location OpenProcessLowering::locationOf(const void *node, const OpenEnvironment
   return entry->second;
 }
 
-void OpenProcessLowering::bind(const IndexPattern &index, const ExprRef &span, Context &context) {
-  std::optional<DataType> range = openRangeOf(span->operands[0], span->operands[1]);
+void ParametricProcessLowering::bind(const IndexPattern &index, const ExprRef &span, Context &context) {
+  std::optional<DataType> range = parametricRangeOf(span->operands[0], span->operands[1]);
   if (range)
     open.code.admit(*range);
   else
@@ -145,14 +145,14 @@ void OpenProcessLowering::bind(const IndexPattern &index, const ExprRef &span, C
   context.domains.emplace_back(variableFor(index), span);
 }
 
-bool OpenProcessLowering::isFirstVisit(Location location, const Context &context) {
+bool ParametricProcessLowering::isFirstVisit(Location location, const Context &context) {
   std::vector<VariableId> ids;
   for (const ExprRef &variable : make_first_range(context.domains))
     ids.push_back(variable->variable->number);
   return scopes.try_emplace(location, std::move(ids)).second;
 }
 
-void OpenProcessLowering::addLocal(const LocalModel &local, size_t index, Context context) {
+void ParametricProcessLowering::addLocal(const LocalModel &local, size_t index, Context context) {
   if (index == local.indices.size() || evaluator.hasFailed())
     return addBody(*local.body, context);
   const IndexPattern &pattern = local.indices[index];
@@ -160,7 +160,7 @@ void OpenProcessLowering::addLocal(const LocalModel &local, size_t index, Contex
     bind(pattern, span, context);
     return addLocal(local, index + 1, context);
   }
-  for (const OpenValue &value : evaluator.valuesOf(pattern, parameters)) {
+  for (const ParametricValue &value : evaluator.valuesOf(pattern, parameters)) {
     if (pattern.slot != NoSlot)
       context.env[pattern.slot] = value;
     addLocal(local, index + 1, context);
@@ -168,7 +168,7 @@ void OpenProcessLowering::addLocal(const LocalModel &local, size_t index, Contex
 }
 
 /// Adds the transitions of each choice in a body, whether or not a run gets there.
-void OpenProcessLowering::addBody(const BodyModel &body, const Context &context) {
+void ParametricProcessLowering::addBody(const BodyModel &body, const Context &context) {
   if (evaluator.hasFailed())
     return;
   Context inner = context;
@@ -176,9 +176,9 @@ void OpenProcessLowering::addBody(const BodyModel &body, const Context &context)
   for (const BodyModel::Branch &branch : body.branches) {
     ExprRef holds = evaluator.condition(*branch.condition, context.env);
     inner.isWritten = bothOf(isLeft, holds);
-    if (!holds->isSurely(false))
+    if (!holds->isConstantBool(false))
       addBody(*branch.body, inner);
-    if (holds->isSurely(true))
+    if (holds->isConstantBool(true))
       return;
     inner.isWritten = isLeft = bothOf(isLeft, negation(holds));
   }
@@ -192,12 +192,12 @@ void OpenProcessLowering::addBody(const BodyModel &body, const Context &context)
   for (const AlternativeModel *alternative : body.alternatives) {
     ExprRef guard = alternative->guard ? evaluator.condition(*alternative->guard, context.env) : ir::truth(true);
     inner.isWritten = bothOf(context.isWritten, guard);
-    if (!guard->isSurely(false))
+    if (!guard->isConstantBool(false))
       addAction(*alternative, 0, {.from = from, .guard = guard}, inner);
   }
 }
 
-void OpenProcessLowering::addAction(const AlternativeModel &alternative, size_t position, const Move &start,
+void ParametricProcessLowering::addAction(const AlternativeModel &alternative, size_t position, const Move &start,
                                     const Context &context) {
   const LabelPattern &pattern = *alternative.actions[position];
   for (const GuardedLabel &action : evaluator.expand(pattern, context.env)) {
@@ -211,7 +211,7 @@ void OpenProcessLowering::addAction(const AlternativeModel &alternative, size_t 
     behind.env = action.environment;
     for (const LabelPattern::Part &part : pattern.parts)
       if (const IndexPattern &index = part.index; index.slot != NoSlot)
-        if (const OpenValue &value = action.environment[index.slot]; value.range) {
+        if (const ParametricValue &value = action.environment[index.slot]; value.range) {
           bind(index, ir::spanOf(*value.range), behind);
           move.stores.emplace_back(variableFor(index), value.symbolic);
         }
@@ -228,14 +228,14 @@ void OpenProcessLowering::addAction(const AlternativeModel &alternative, size_t 
   }
 }
 
-void OpenProcessLowering::noteInAlphabet(const GuardedLabel &action, const Context &context) {
+void ParametricProcessLowering::noteInAlphabet(const GuardedLabel &action, const Context &context) {
   constexpr size_t MaxWitnesses = 81;
   std::optional<MemberIndex> partner = evaluator.member ? std::nullopt : open.memberIn(labels.path(action.label));
   std::vector<ExprRef> witnesses{bothOf(context.isWritten, action.condition)};
   for (const auto &[variable, span] : context.domains) {
     std::vector<ExprRef> values = span->operands;
-    if (partner && openRangeOf(values[0], values[1]) == partner->range)
-      values.push_back(OpenEvaluator::numberOf(*partner).symbolic);
+    if (partner && parametricRangeOf(values[0], values[1]) == partner->range)
+      values.push_back(ParametricEvaluator::numberOf(*partner).symbolic);
     for (const ExprRef &witness : std::exchange(witnesses, {}))
       for (const ExprRef &value : values)
         if (ExprRef instance = substitute(witness, {{variable->variable.get(), value}});
@@ -246,7 +246,7 @@ void OpenProcessLowering::noteInAlphabet(const GuardedLabel &action, const Conte
     alphabet[action.label].push_back(termOf(witness, process.name.range));
 }
 
-void OpenProcessLowering::arrive(const Move &move, Location target) {
+void ParametricProcessLowering::arrive(const Move &move, Location target) {
   ProgramAction action;
   action.label = move.label;
   action.isCompound = true;
@@ -259,7 +259,7 @@ void OpenProcessLowering::arrive(const Move &move, Location target) {
 }
 
 /// The values in `env` are over the variables before the move.
-void OpenProcessLowering::enter(const BodyModel &body, const OpenEnvironment &env, const Move &move) {
+void ParametricProcessLowering::enter(const BodyModel &body, const ParametricEnvironment &env, const Move &move) {
   constexpr unsigned MaxHops = 16;
   if (move.hops > MaxHops)
     open.code.decline(body.range, "this local process may stand for itself without an action");
@@ -270,9 +270,9 @@ void OpenProcessLowering::enter(const BodyModel &body, const OpenEnvironment &en
   Move rest = move;
   for (const BodyModel::Branch &branch : body.branches) {
     ExprRef holds = evaluator.condition(*branch.condition, env);
-    if (!holds->isSurely(false))
+    if (!holds->isConstantBool(false))
       enter(*branch.body, env, rest.onlyIf(holds));
-    if (holds->isSurely(true))
+    if (holds->isConstantBool(true))
       return;
     rest = rest.onlyIf(negation(holds));
   }
@@ -281,7 +281,7 @@ void OpenProcessLowering::enter(const BodyModel &body, const OpenEnvironment &en
   rest.stores.clear();
   if (body.kind == BodyModel::Kind::If || body.target != BodyModel::Target::Local)
     return arrive(rest, body.target == BodyModel::Target::Error ? ErrorLocation : locationOf(nullptr, {}, body.range));
-  std::vector<OpenValue> values;
+  std::vector<ParametricValue> values;
   for (const Expression *index : body.indices)
     values.push_back(evaluator.evaluate(*index, env));
   ++rest.hops;
@@ -293,35 +293,35 @@ void OpenProcessLowering::enter(const BodyModel &body, const OpenEnvironment &en
 }
 
 /// `values` are for the last indices of the definition. Returns the condition that it has them.
-ir::ExprRef OpenProcessLowering::enterLocal(const LocalModel &local, ArrayRef<OpenValue> values, OpenEnvironment env,
+ir::ExprRef ParametricProcessLowering::enterLocal(const LocalModel &local, ArrayRef<ParametricValue> values, ParametricEnvironment env,
                                             Move move) {
   if (values.empty()) {
     enter(*local.body, env, move);
     return ir::truth(true);
   }
   const IndexPattern &index = local.indices.take_back(values.size()).front();
-  const OpenValue &value = values.front();
-  auto isLabel = [](const OpenValue &one) { return !one.symbolic && one.fixed.isLabel(); };
-  auto goOn = [&](const OpenValue &bound, const ExprRef &fits) {
+  const ParametricValue &value = values.front();
+  auto isLabel = [](const ParametricValue &one) { return !one.symbolic && one.fixed.isLabel(); };
+  auto goOn = [&](const ParametricValue &bound, const ExprRef &fits) {
     if (index.slot != NoSlot)
       env[index.slot] = bound;
-    return fits->isSurely(false) ? fits : bothOf(fits, enterLocal(local, values.drop_front(), env, move.onlyIf(fits)));
+    return fits->isConstantBool(false) ? fits : bothOf(fits, enterLocal(local, values.drop_front(), env, move.onlyIf(fits)));
   };
   if (ExprRef span = evaluator.symbolicSpanOf(index, parameters)) {
     if (index.slot != NoSlot)
       move.stores.emplace_back(variableFor(index), value.number());
-    bool isSame = value.range && value.range == openRangeOf(span->operands[0], span->operands[1]);
+    bool isSame = value.range && value.range == parametricRangeOf(span->operands[0], span->operands[1]);
     return goOn({.symbolic = value.number()},
                 isSame || isLabel(value) ? ir::truth(isSame) : isInDomain(value.number(), span));
   }
   ExprRef isDefined = ir::truth(false);
-  for (const OpenValue &one : evaluator.valuesOf(index, parameters))
+  for (const ParametricValue &one : evaluator.valuesOf(index, parameters))
     if (!one.symbolic && !value.symbolic ? one.fixed == value.fixed : !isLabel(one) && !isLabel(value))
       isDefined = eitherOf(isDefined, goOn(one, ir::binary(ir::Op::Equal, value.number(), one.number())));
   return isDefined;
 }
 
-void OpenProcessLowering::rename() {
+void ParametricProcessLowering::rename() {
   Relabelling relabelling(lowering.theModel().labels, evaluator.pairsOf(process.relabels, parameters));
   LabelMatcher listed(lowering.theModel().labels,
                       process.hiding ? evaluator.labelsOf(*process.hiding->set, parameters) : std::vector<LabelId>());
@@ -345,11 +345,11 @@ void OpenProcessLowering::rename() {
     for (LabelId image : imagesOf(label))
       append_range(alphabet[image], conditions);
   alphabet.erase(LabelTable::Tau);
-  sortByOrigin(program);
+  sortBySourceLocation(program);
 }
 
 /// A property goes to ERROR with what it does not offer.
-void OpenProcessLowering::complete() {
+void ParametricProcessLowering::complete() {
   std::vector<ProgramTransition> added;
   for (const auto &entry : alphabet) {
     program.events.push_back(entry.first);
@@ -371,11 +371,11 @@ void OpenProcessLowering::complete() {
     }
   }
   append_range(program.transitions, added);
-  sortByOrigin(program);
+  sortBySourceLocation(program);
 }
 
 /// The first location only finds out where the process begins. That is mostly known.
-void OpenProcessLowering::skipStart() {
+void ParametricProcessLowering::skipStart() {
   ArrayRef<ProgramTransition> starts = program.from(0);
   if (starts.size() != 1 || starts.front().to == ErrorLocation)
     return;
@@ -384,7 +384,7 @@ void OpenProcessLowering::skipStart() {
     program.variables[store.variable].initial = store.value;
 }
 
-Program OpenProcessLowering::run() {
+Program ParametricProcessLowering::run() {
   program.name = program.process = process.name.text;
   const LocalModel &first = process.locals.front();
   if (!first.indices.empty())
@@ -399,13 +399,13 @@ Program OpenProcessLowering::run() {
   rename();
   complete();
   skipStart();
-  countByChanges(program, scopes, terms);
+  rewriteAsIncrements(program, scopes, terms);
   return std::move(program);
 }
 
-Program lowerOpenProcess(const ProcessModel &process, const OpenLeaf &leaf, Lowering &lowering,
+Program lowerParametricProcess(const ProcessModel &process, const ParametricLeaf &leaf, Lowering &lowering,
                          const LanguageOptions &language, TermContext &terms) {
-  return OpenProcessLowering(process, leaf, lowering, language, terms).run();
+  return ParametricProcessLowering(process, leaf, lowering, language, terms).run();
 }
 
 } // namespace tenon

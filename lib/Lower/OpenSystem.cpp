@@ -33,10 +33,10 @@ namespace tenon {
 
 namespace {
 
-/// Adds to the joined programs what an OpenSystem says about their variables.
+/// Adds to the joined programs what an ParametricSystem says about their variables.
 class OpenVariables {
 public:
-  OpenVariables(OpenSystem &system, const OpenConstant &open) : system(system), open(open) {}
+  OpenVariables(ParametricSystem &system, const ParametricConstant &open) : system(system), open(open) {}
 
   void run() {
     VariableId id = 0;
@@ -46,7 +46,7 @@ public:
     system.size = terms.variable(id - open.system.leaves.back().component->variables.size(), Sort::integer());
     if (Term all = withSize(simplified(terms.andOf(initially))); all != terms.boolean(true))
       programs.initially = all;
-    Term isWithinStep = guardPieces(system, open);
+    Term isWithinStep = guardSplitSteps(system, open);
     if (open.invariant) {
       addSelectors(*open.invariant);
       system.violation = withSize(terms.andOf({terms.notOf(isWithinStep), terms.notOf(termOf(*open.invariant))}));
@@ -65,20 +65,20 @@ private:
   void describe(VariableId id, const VariableModel &column) {
     ProgramVariable &variable = programs.variables[id];
     Term length = terms.integer(column.type.size());
-    if (ir::isOpenContainer(column.type)) {
+    if (ir::isParametricContainer(column.type)) {
       uint32_t width = column.type.size() / DataType::array(DataType(), column.type.index()).size();
-      system.arrays.push_back({id, ir::surplusOf(column.type), width});
-      length = terms.multiply(terms.integer(width), terms.add(sizeSymbol, terms.integer(ir::surplusOf(column.type))));
+      system.arrays.push_back({id, ir::sizeOffsetOf(column.type), width});
+      length = terms.multiply(terms.integer(width), terms.add(sizeSymbol, terms.integer(ir::sizeOffsetOf(column.type))));
     }
     if (Term position = variable.initial ? addedVariableOf(programs, variable.component, PositionName) : nullptr)
       variable.initial = terms.instantiate(variable.initial, termOfSymbol(ir::positionSymbol(), terms), position);
     // A local variable is mostly assigned before it is read, and more initial values do no harm.
-    if (variable.initial || column.isLocal || !column.item.openOffset())
+    if (variable.initial || column.isLocal || !column.item.parametricOffset())
       return;
     DataTerms ranges(terms, {}, {});
     Term whole = terms.variable(id, variable.sort), at = terms.index(0, std::nullopt, std::nullopt);
     Term isOutside =
-        terms.notOf(ranges.isWithinOpen(column.type.isArray() ? terms.select(whole, at) : whole, column.item));
+        terms.notOf(ranges.isWithinParametric(column.type.isArray() ? terms.select(whole, at) : whole, column.item));
     if (column.type.isArray())
       isOutside = terms.bind(TermOp::Exists, at, terms.integer(0), terms.add(length, terms.integer(-1)),
                              terms.boolean(true), isOutside);
@@ -118,12 +118,12 @@ private:
     return simplified(terms.andOf({lowered.defined, lowered.value}));
   }
 
-  OpenSystem &system;
-  const OpenConstant &open;
+  ParametricSystem &system;
+  const ParametricConstant &open;
   ProgramSystem &programs = system.programs;
   TermContext &terms = *programs.terms;
   Term sizeSymbol = termOfSymbol(ir::sizeSymbol(), terms);
-  OpenSimplifier simplified{terms, open.code, std::nullopt};
+  ParametricSimplifier simplified{terms, open.code, std::nullopt};
   VariableIds idsInRows = variablesOfLeaves(open.system);
   DenseMap<VariableId, VariableId> selectors; ///< By their ids in the second row.
   std::vector<Term> initially;
@@ -131,7 +131,7 @@ private:
 
 } // namespace
 
-static std::string whyNotOpen(const Model &model, StringRef system, StringRef property) {
+static std::string whyNotParametric(const Model &model, StringRef system, StringRef property) {
   // An `initially` is not among them, because it applies only at the sizes at which the system uses its variables.
   constexpr FeatureSet Handled{Feature::Invariant, Feature::Acceptance, Feature::Fairness, Feature::StepArguments,
                                Feature::StepValues};
@@ -147,7 +147,7 @@ static std::string whyNotOpen(const Model &model, StringRef system, StringRef pr
 }
 
 /// People see `w[i]` and `w[j]`.
-static void nameRepresentatives(OpenConstant &open) {
+static void nameRepresentatives(ParametricConstant &open) {
   for (SystemLeaf &leaf : open.system.leaves) {
     leaf.shownName.clear();
     for (PathPart part : leaf.prefix)
@@ -157,25 +157,25 @@ static void nameRepresentatives(OpenConstant &open) {
   }
 }
 
-static std::optional<OpenSystem> lowerAnalyzed(const Model &model, DiagnosticEngine &diagnostics, const Budget &budget,
+static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, DiagnosticEngine &diagnostics, const Budget &budget,
                                                const LanguageOptions &language) {
-  OpenConstant &open = *model.open;
-  if (std::string why = whyLooksUndefined(open.system, model); !why.empty())
+  ParametricConstant &open = *model.open;
+  if (std::string why = whyPeeksUndefined(open.system, model); !why.empty())
     open.code.decline({}, why);
   nameRepresentatives(open);
   Lowering lowering(model, diagnostics, budget, language);
-  SystemParts parts = lowerOpenParts(open, lowering, language);
-  checkOpenAlphabets(open, parts.programs, model);
+  SystemParts parts = lowerParametricParts(open, lowering, language);
+  checkParametricAlphabets(open, parts.programs, model);
   if (diagnostics.hasErrors())
     return std::nullopt;
   Lowered<ProgramSystem> programs = joinParts(open.system, std::move(parts), lowering, {.keepsChoices = true});
   if (!programs)
     return std::nullopt;
-  OpenSystem system{.programs = std::move(*programs), .leastSize = open.code.leastSize};
+  ParametricSystem system{.programs = std::move(*programs), .leastSize = open.code.leastSize};
   findFamilies(system, open);
   // Only a number of threads or copies cannot come near the end of 32 bits.
-  if (system.families.empty() && open.code.needsModestSize.isValid())
-    open.code.decline(open.code.needsModestSize,
+  if (system.families.empty() && open.code.overflowProneRange.isValid())
+    open.code.decline(open.code.overflowProneRange,
                       "FSP computes this with 32 bits, which a large " + open.code.constant + " may exceed");
   OpenVariables(system, open).run();
   return diagnostics.hasErrors() ? std::nullopt : std::optional(std::move(system));
@@ -197,13 +197,13 @@ static SizeObstacle firstObstacleIn(const DiagnosticEngine &diagnostics, const S
   return {{}, "the translation has reached a limit"};
 }
 
-std::variant<OpenSystem, SizeObstacle> lowerOpenSystem(const Model &model, const SourceMgr &sources, StringRef constant,
+std::variant<ParametricSystem, SizeObstacle> lowerParametricSystem(const Model &model, const SourceMgr &sources, StringRef constant,
                                                        StringRef system, StringRef property, const Budget &budget) {
-  if (std::string why = whyNotOpen(model, system, property); !why.empty())
+  if (std::string why = whyNotParametric(model, system, property); !why.empty())
     return SizeObstacle{{}, why};
   DiagnosticEngine diagnostics(sources);
   StringSet<> clauses;
-  auto open = std::make_shared<OpenConstant>();
+  auto open = std::make_shared<ParametricConstant>();
   open->original = &model;
   open->systemName = system;
   open->propertyName = property;
@@ -214,11 +214,11 @@ std::variant<OpenSystem, SizeObstacle> lowerOpenSystem(const Model &model, const
   };
   LanguageOptions language;
   auto change = [&](SemaOptions &options) {
-    options.openConstant = open;
+    options.parametricConstant = open;
     language = options.language;
   };
   std::shared_ptr<const Model> again = model.analyzeAgain(change, diagnostics);
-  std::optional<OpenSystem> result = again ? lowerAnalyzed(*again, diagnostics, budget, language) : std::nullopt;
+  std::optional<ParametricSystem> result = again ? lowerAnalyzed(*again, diagnostics, budget, language) : std::nullopt;
   open->code.decline = nullptr;
   if (!result)
     return firstObstacleIn(diagnostics, clauses, constant);

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-OpenSimplifier::OpenSimplifier(TermContext &terms, const ir::OpenContext &open, std::optional<MemberIndex> member)
+ParametricSimplifier::ParametricSimplifier(TermContext &terms, const ir::ParametricContext &open, std::optional<MemberIndex> member)
     : terms(terms) {
   Term size = termOfSymbol(ir::sizeSymbol(), terms);
   limits.push_back({size, terms.integer(open.leastSize), nullptr});
@@ -16,49 +16,49 @@ OpenSimplifier::OpenSimplifier(TermContext &terms, const ir::OpenContext &open, 
     limits.push_back({termOfSymbol(ir::partnerSymbol(side), terms), terms.integer(0), nullptr});
   if (member)
     limits.push_back({termOfSymbol(ir::positionSymbol(), terms), terms.integer(0),
-                      terms.add(size, terms.integer(ir::surplusOf(member->range) - 1))});
+                      terms.add(size, terms.integer(ir::sizeOffsetOf(member->range) - 1))});
 }
 
 /// The factor of each summand. The constant has the key null.
-using OpenSummands = SmallDenseMap<Term, DynamicAPInt, 8>;
+using ParametricSummands = SmallDenseMap<Term, DynamicAPInt, 8>;
 
-static void addOpenSummands(Term term, const DynamicAPInt &factor, OpenSummands &sum) {
+static void addParametricSummands(Term term, const DynamicAPInt &factor, ParametricSummands &sum) {
   if (isConstant(term))
     sum[nullptr] += factor * term->constant().numerator;
   else if (term->op() == TermOp::Negate)
-    addOpenSummands(term->operand(0), -factor, sum);
+    addParametricSummands(term->operand(0), -factor, sum);
   else if (term->op() == TermOp::Multiply && isConstant(term->operand(0)))
-    addOpenSummands(term->operand(1), factor * term->operand(0)->constant().numerator, sum);
+    addParametricSummands(term->operand(1), factor * term->operand(0)->constant().numerator, sum);
   else if (term->op() != TermOp::Add)
     sum[term] += factor;
   else
     for (Term operand : term->operands())
-      addOpenSummands(operand, factor, sum);
+      addParametricSummands(operand, factor, sum);
 }
 
 /// Whether `a + gap <= b` is sure. Each index is replaced by its worse bound, the innermost first.
-bool OpenSimplifier::isAtMost(Term a, Term b, int64_t gap) const {
-  OpenSummands excess;
-  addOpenSummands(a, DynamicAPInt(1), excess);
-  addOpenSummands(b, DynamicAPInt(-1), excess);
+bool ParametricSimplifier::isAtMost(Term a, Term b, int64_t gap) const {
+  ParametricSummands excess;
+  addParametricSummands(a, DynamicAPInt(1), excess);
+  addParametricSummands(b, DynamicAPInt(-1), excess);
   for (const Limits &one : reverse(limits)) {
     DynamicAPInt factor = std::exchange(excess[one.index], DynamicAPInt(0));
     if (factor > 0 && !one.high)
       return false;
     if (factor != 0)
-      addOpenSummands(factor > 0 ? one.high : one.low, factor, excess);
+      addParametricSummands(factor > 0 ? one.high : one.low, factor, excess);
   }
   return excess[nullptr] + gap <= 0 &&
          all_of(excess, [](const auto &summand) { return !summand.first || summand.second == 0; });
 }
 
 /// A binder or a loop may hide an outer index, of which nothing is known within it.
-void OpenSimplifier::hide(Term index) {
+void ParametricSimplifier::hide(Term index) {
   auto mentions = [&](Term term) { return term && term->mentionsIndex(index); };
   erase_if(limits, [&](const Limits &one) { return one.index == index || mentions(one.low) || mentions(one.high); });
 }
 
-Term OpenSimplifier::ofBinder(Term binder) {
+Term ParametricSimplifier::ofBinder(Term binder) {
   SmallVector<Term, 6> operands(binder->operands());
   Term index = operands.front();
   for (size_t i = 1; i < operands.size(); ++i)
@@ -78,7 +78,7 @@ Term OpenSimplifier::ofBinder(Term binder) {
   return terms.make(binder->op(), operands, binder->sort());
 }
 
-Term OpenSimplifier::ofResult(Term result) {
+Term ParametricSimplifier::ofResult(Term result) {
   LoopParts loop(result->operand(0));
   for (CarriedValue &value : loop.values)
     value.first = (*this)(value.first);
@@ -93,7 +93,7 @@ Term OpenSimplifier::ofResult(Term result) {
   return terms.loop(loop.rounds, test, loop.values)[positionOfResult(result)];
 }
 
-Term OpenSimplifier::compute(Term term) {
+Term ParametricSimplifier::compute(Term term) {
   if (term->op() == TermOp::Result)
     return ofResult(term);
   if (isBinder(term->op()))
@@ -112,7 +112,7 @@ Term OpenSimplifier::compute(Term term) {
   return terms.make(term->op(), operands, term->sort());
 }
 
-Term OpenSimplifier::operator()(Term term) {
+Term ParametricSimplifier::operator()(Term term) {
   if (!term || term->operands().empty())
     return term;
   if (Term known = done.lookup(term))

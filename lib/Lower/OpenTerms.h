@@ -16,10 +16,10 @@ inline Term termOfSymbol(const ir::VariableRef &symbol, TermContext &terms) {
 
 /// Folds the comparisons that follow from the minimum of N and from the bounds of positions and binders. That removes
 /// most index checks.
-class OpenSimplifier {
+class ParametricSimplifier {
 public:
   /// `member` gives the bounds of the position symbol.
-  OpenSimplifier(TermContext &terms, const ir::OpenContext &open, std::optional<MemberIndex> member);
+  ParametricSimplifier(TermContext &terms, const ir::ParametricContext &open, std::optional<MemberIndex> member);
   /// Returns the simplified term. The argument may be null.
   Term operator()(Term term);
 

@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-DenseSet<LabelId> labelsDoneBy(const Lts &lts, bool isProperty) {
+DenseSet<LabelId> transitionLabelsOf(const Lts &lts, bool isProperty) {
   DenseSet<LabelId> labels;
   for (StateId state = 0; state < lts.stateCount() && labels.size() < lts.alphabet().size(); ++state)
     for (const Transition &transition : lts.successors(state))
@@ -58,13 +58,13 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
       for (Participant::Part &part : parts)
         part.isChannel |= step.message && part.written == step.label;
     for (LabelId channel : labels->channels)
-      for (const LongerLabel &longer : longerLabels(channel, participant.leaf, *model.labels))
+      for (const ExtendedLabel &longer : extendedLabelsOf(channel, participant.leaf, *model.labels))
         if (model.channels[*model.findChannel(channel)].valuesNamed(longer.parts)) {
           LabelId value = model.labels->extended(channel, longer.parts);
           parts.push_back({value, value, done.contains(channel), /*isChannel=*/true});
         }
   } else if (LtsRef lts = lowering.process(participant.leaf)) {
-    done = labelsDoneBy(*lts, participant.isProperty);
+    done = transitionLabelsOf(*lts, participant.isProperty);
     add(lts->alphabet().labels(), false);
   } else {
     return std::nullopt;

@@ -19,7 +19,7 @@ public:
   ProcessLowering(Lowering &lowering, const ProcessModel &process, llvm::ArrayRef<Value> arguments, std::string name);
   LoweredLts run();
   /// Instead of run(): the names of its states (StateNames.h).
-  std::vector<WrittenState> written();
+  std::vector<SourceState> written();
 
 private:
   /// The states of one local definition.
@@ -109,7 +109,7 @@ private:
   bool keepsPlaces = false;
   std::vector<StateId> firstWithin; ///< If places are kept: for each explicit state, the first that was made for it.
   llvm::DenseMap<StateId, llvm::SMRange> firstAction;               ///< Likewise, for each state with transitions.
-  llvm::DenseMap<StateId, std::vector<WrittenState::Offer>> offers; ///< Likewise, with the labels as they are written.
+  llvm::DenseMap<StateId, std::vector<SourceState::Offer>> offers; ///< Likewise, with the labels as they are written.
 
   /// A reference to a state that does not exist.
   struct Undefined {

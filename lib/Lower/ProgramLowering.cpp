@@ -288,7 +288,7 @@ static Lowered<ProgramSystem> connectParts(const SystemModel &system, SystemPart
   if (!result)
     return result;
   bool inColumns = hasMessagesInColumns(result->components);
-  if (inColumns && !channels.arePartnersAlike(*result)) {
+  if (inColumns && !channels.longMessageTypesMatch(*result)) {
     Lowered<SystemParts> withScalars = lowerParts(system, lowering, options);
     if (!withScalars)
       return withScalars.failure();
@@ -300,7 +300,7 @@ static Lowered<ProgramSystem> connectParts(const SystemModel &system, SystemPart
     channels.followValues(program, *result->terms, inColumns);
     // The reductions for threads need the ranges of their counters.
     if (leaf.component && !leaf.component->shared.empty())
-      boundCounters(program, *leaf.component, *result->terms);
+      inferCounterRanges(program, *leaf.component, *result->terms);
   }
   if (!keepNeededHalves(*result, lowering.theDiagnostics()))
     return std::nullopt;
@@ -313,12 +313,12 @@ static Lowered<ProgramSystem> completed(Lowered<ProgramSystem> result, const Sys
   if (!result)
     return result;
   if (options.isClosed)
-    boundIdentities(*result, system);
+    inferIdentityRanges(*result, system);
   if (options.ranges != RangeTests::Never)
     if (LoweredInPlace restricted = addRestrictions(*result, system, lowering, options.isHasty); !restricted)
       return restricted.failure();
   if (!options.keepsChoices && hasChoices(*result))
-    if (LoweredInPlace copied = writeOut(*result, lowering, {.binders = false}); !copied)
+    if (LoweredInPlace copied = expandWithinBudget(*result, lowering, {.binders = false}); !copied)
       return copied.failure();
   return result;
 }
@@ -333,9 +333,9 @@ Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &l
   Activity activity("translating");
   bool inColumns = options.keepsChoices && triesColumns(system, lowering);
   LatestParts &latest = latestPartsOf(lowering, inColumns);
-  bool isKept = areKept(system, lowering, options) && !options.isOpen;
+  bool isKept = arePartsCached(system, lowering, options) && !options.isOpen;
   if (!isKept || latest.system != &system || !latest.connected) {
-    Lowered<SystemParts> parts = partsInForm(system, lowering, options, inColumns);
+    Lowered<SystemParts> parts = lowerPartsInForm(system, lowering, options, inColumns);
     if (!parts)
       return parts.failure();
     Lowered<ProgramSystem> connected = connectParts(system, std::move(*parts), lowering, options);
@@ -551,7 +551,7 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
         observer && model.findSystem(system.name) == &system)
       lowered.monitor->explain = std::bind_front(reasonOfCondition, observer, &system);
   }
-  suitToMonitor(lowered);
+  adaptToMonitor(lowered);
   return IsLowered;
 }
 

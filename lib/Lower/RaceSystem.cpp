@@ -57,14 +57,14 @@ Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lo
 }
 
 /// The condition that the place of an access has one of so many scalars from `first` on.
-static Term overlaps(const PlaceAccess &access, Term first, int64_t count, TermContext &terms) {
+static Term overlaps(const SharedAccess &access, Term first, int64_t count, TermContext &terms) {
   return terms.andOf({terms.less(first, terms.add(access.offset, terms.integer(access.site->size))),
                       terms.less(access.offset, terms.add(first, terms.integer(count)))});
 }
 
 /// Lets an action happen only if it makes the access of its origin, at a place that is sought.
 static void requireAccess(ProgramAction &action, const RaceSystem::Origin &origin,
-                          function_ref<Term(const PlaceAccess &)> isSought, TermContext &terms) {
+                          function_ref<Term(const SharedAccess &)> isSought, TermContext &terms) {
   for (auto [number, access] : enumerate(origin.accesses)) {
     Term happens = terms.andOf({isSought(access), access.condition});
     for (const StepChoice &index : reverse(access.indices))
@@ -76,7 +76,7 @@ static void requireAccess(ProgramAction &action, const RaceSystem::Origin &origi
 void RaceSystem::narrow(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const {
   TermContext &terms = *programs.terms;
   requireAccess(
-      probe, origin, [&](const PlaceAccess &access) { return overlaps(access, terms.integer(first), count, terms); },
+      probe, origin, [&](const SharedAccess &access) { return overlaps(access, terms.integer(first), count, terms); },
       terms);
 }
 
@@ -127,12 +127,12 @@ private:
     uint32_t component;
     Location from;
     const ProgramTransition *step;     ///< It has to be possible, unless it is null.
-    std::vector<PlaceAccess> accesses; ///< As in Origin.
+    std::vector<SharedAccess> accesses; ///< As in Origin.
     int64_t begin = 0, end = 0;        ///< It stays between these scalars.
     int64_t claim = 0;                 ///< The number of the claim that it makes, from 1.
     std::set<int64_t> rivals = {};     ///< Those that it may conflict with.
 
-    const PlaceAccess &access() const { return accesses.front(); }
+    const SharedAccess &access() const { return accesses.front(); }
     bool isAlone() const { return !step || step->action.label == LabelTable::Tau; }
     bool isOfOperation() const { return step && answersCall(step->action); }
     /// An operation runs for its caller, so it is a rival of what its own provider does next.
@@ -175,7 +175,7 @@ private:
   void collectUses(uint32_t component) {
     const Program &program = system.components[component];
     for (Location at = 0; at < program.locations.size(); ++at)
-      for (const PlaceAccess &read : program.locations[at].reads)
+      for (const SharedAccess &read : program.locations[at].reads)
         addUse({component, at, nullptr, {read}});
     for (const ProgramTransition &step : program.transitions)
       for (auto [number, access] : enumerate(step.action.accesses))
@@ -185,7 +185,7 @@ private:
           addUse({component, step.from, &step, {access}});
   }
 
-  int64_t claimOf(const PlaceAccess &access) {
+  int64_t claimOf(const SharedAccess &access) {
     Claim claim{access.site->variable.get(), access.site->size, access.isWrite};
     if (!is_contained(claims, claim))
       claims.push_back(claim);
@@ -301,7 +301,7 @@ private:
   }
 
   void addProbe(const Use &use) {
-    auto isClaimed = [&](const PlaceAccess &access) {
+    auto isClaimed = [&](const SharedAccess &access) {
       std::vector<Term> cases;
       for (int64_t number : use.rivals) {
         int64_t size = claims[number - 1].size; // Two places of one size are the same, or have nothing in common.

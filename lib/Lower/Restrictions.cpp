@@ -79,7 +79,7 @@ BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system) 
 
 Term breachOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs) {
   TermContext &terms = *programs.terms;
-  std::vector<ProgramVariable> variables = twoRowsOf(programs.variables);
+  std::vector<ProgramVariable> variables = doubledVariables(programs.variables);
   DefinedTerm broken = DataTerms(terms, variables, variablesOfLeaves(system)).lower(negation);
   return simplifiedByRanges(withInstancesForSteps(terms.implies(broken.defined, broken.value), variables, terms),
                             variables, terms);

@@ -20,7 +20,7 @@ static size_t lengthOfRun(ValueRow row) {
   return length;
 }
 
-void appendRuns(ValueRow row, std::string &bytes) {
+void encodeRunLengths(ValueRow row, std::string &bytes) {
   constexpr size_t BytesOfNumber = 10;
   while (!row.empty()) {
     size_t length = lengthOfRun(row);
@@ -32,7 +32,7 @@ void appendRuns(ValueRow row, std::string &bytes) {
   }
 }
 
-void readRuns(StringRef bytes, MutableArrayRef<int64_t> row) {
+void decodeRunLengths(StringRef bytes, MutableArrayRef<int64_t> row) {
   for (const uint8_t *next = bytes.bytes_begin(); !row.empty();) {
     int64_t number = decodeSLEB128AndInc(next, bytes.bytes_end());
     auto length = static_cast<size_t>(decodeULEB128AndInc(next, bytes.bytes_end()));

@@ -12,10 +12,10 @@
 namespace tenon {
 
 /// Appends the encoding of a row. Different rows have different encodings.
-void appendRuns(ValueRow row, std::string &bytes);
+void encodeRunLengths(ValueRow row, std::string &bytes);
 
-/// Decodes the output of appendRuns() into a row of the same length. Trailing bytes are ignored.
-void readRuns(llvm::StringRef bytes, llvm::MutableArrayRef<int64_t> row);
+/// Decodes the output of encodeRunLengths() into a row of the same length. Trailing bytes are ignored.
+void decodeRunLengths(llvm::StringRef bytes, llvm::MutableArrayRef<int64_t> row);
 
 /// Returns true if all numbers of a row lie in the domain.
 bool isWithin(ValueRow row, SmallDomain domain);

@@ -180,11 +180,11 @@ AccessSides AccessCutter::cut(const ProgramAction &action, AccessSignatures &sig
   AccessSides sides;
   auto &[caller, provider] = sides;
   Side callers{Shared}, providers{Own};
-  DividedCondition defined = divideCondition(action.defined, variables, terms);
+  SplitCondition defined = splitBySharing(action.defined, variables, terms);
   provider.definedAfter = unlessTrue(translated(defined.shared, providers));
   // A step fails even where its guard does not hold, so the caller must not hold back one that can fail later.
-  DividedCondition guard = provider.definedAfter && action.guard ? DividedCondition{terms.boolean(true), action.guard}
-                                                                 : divideCondition(action.guard, variables, terms);
+  SplitCondition guard = provider.definedAfter && action.guard ? SplitCondition{terms.boolean(true), action.guard}
+                                                                 : splitBySharing(action.guard, variables, terms);
   provider.guardAfter = unlessTrue(translated(guard.shared, providers));
   caller.defined = unlessTrue(defined.own);
   caller.guard = unlessTrue(guard.own);
@@ -413,7 +413,7 @@ Error SharedConnector::run() {
   return Error::success();
 }
 
-Error cutIntoProviders(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
+Error splitSharedAccesses(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
                        const Budget &budget, RuleMeanings &meanings) {
   if (none_of(programs.components, std::mem_fn(&Program::isShared)))
     return Error::success();

@@ -30,7 +30,7 @@ namespace tenon {
 /// Fails if a step also communicates, two partners use shared variables, there are too many combinations, or the budget
 /// runs out. The result is only for building transition systems, and has no causes of failures. The time is linear in
 /// the programs and the combinations.
-llvm::Error cutIntoProviders(ProgramSystem &programs, const SystemModel &system,
+llvm::Error splitSharedAccesses(ProgramSystem &programs, const SystemModel &system,
                              llvm::function_ref<bool(LabelId)> isChannel, const Budget &budget, RuleMeanings &meanings);
 
 } // namespace tenon

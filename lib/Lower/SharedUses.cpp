@@ -30,7 +30,7 @@ public:
       return true;
     if (!(readsShared || e.mayFail) || !visited.insert(&e).second)
       return false;
-    if ((e.op == ir::Op::And || e.op == ir::Op::Or) && e.operand(0).isSurely(e.op == ir::Op::Or))
+    if ((e.op == ir::Op::And || e.op == ir::Op::Or) && e.operand(0).isConstantBool(e.op == ir::Op::Or))
       return false;
     return (e.body && finds(*e.body)) ||
            any_of(e.operands, [&](const ir::ExprRef &operand) { return finds(*operand); });
@@ -67,7 +67,7 @@ static bool namesSharedVariable(const ComponentModel &component) {
     for (const ControlEdge &edge : graph.points[reached[next++]].edges) {
       if ((edge.action && finder.finds(*edge.action)) || (edge.test && finder.finds(*edge.test->value())))
         return true;
-      if (!edge.test || !edge.test->value()->isSurely(edge.isNegated))
+      if (!edge.test || !edge.test->value()->isConstantBool(edge.isNegated))
         reach(edge.to);
       if (edge.isAtomic() && !component.isAutomaton)
         for (Point to : {edge.breakTo, edge.continueTo, edge.returnTo})

@@ -16,7 +16,7 @@ namespace tenon {
 // Variables
 //===----------------------------------------------------------------------===//
 
-bool isBookkeeping(const ProgramVariable &variable, const ProgramSystem &system) {
+bool isAuxiliary(const ProgramVariable &variable, const ProgramSystem &system) {
   return variable.isScratch || variable.linksThreads || programAt(system, variable.component).isBuffer ||
          (variable.written && isHiddenMember(*variable.written));
 }
@@ -89,12 +89,12 @@ static Term weakened(Term condition, bool isWanted, const ProgramSystem &system)
     return condition->op() == TermOp::And ? terms.andOf(operands) : terms.orOf(operands);
   }
   bool isHidden = any_of(variablesOf(condition), [&](VariableId id) {
-    return id < system.variables.size() && isBookkeeping(system.variables[id], system);
+    return id < system.variables.size() && isAuxiliary(system.variables[id], system);
   });
   return isHidden ? terms.boolean(isWanted) : condition;
 }
 
-Term withoutBookkeeping(Term condition, const ProgramSystem &system) {
+Term withoutAuxiliaries(Term condition, const ProgramSystem &system) {
   return weakened(condition, /*isWanted=*/true, system);
 }
 

@@ -17,8 +17,8 @@ void ProcessLowering::finishOffers() {
   evaluator.expandRelabels(process.relabels, env, oldToNew);
   Relabelling relabelling(lowering.theModel().labels, oldToNew);
   std::optional<Hiding> hiding = process.hiding ? lowering.hiding(*process.hiding, env) : std::nullopt;
-  for (std::vector<WrittenState::Offer> &own : make_second_range(offers))
-    for (const WrittenState::Offer &offer : std::exchange(own, {})) {
+  for (std::vector<SourceState::Offer> &own : make_second_range(offers))
+    for (const SourceState::Offer &offer : std::exchange(own, {})) {
       SmallVector<LabelId, 1> images;
       relabelling.apply(offer.label, images);
       for (LabelId image : images)
@@ -26,7 +26,7 @@ void ProcessLowering::finishOffers() {
     }
 }
 
-std::vector<WrittenState> ProcessLowering::written() {
+std::vector<SourceState> ProcessLowering::written() {
   keepsPlaces = true;
   if (!expand() || resolved(0) == ErrorState)
     return {};
@@ -58,9 +58,9 @@ std::vector<WrittenState> ProcessLowering::written() {
     builder.add(edge.from, edge.label, resolved(edge.to));
   std::vector<StateId> order;
   builder.build(name, LtsBuilder::Keep::All).reachableFrom(resolved(0), order);
-  std::vector<WrittenState> result;
+  std::vector<SourceState> result;
   for (StateId state : order) {
-    WrittenState &own = result.emplace_back(WrittenState{names[state], names[state], firstAction.lookup(state)});
+    SourceState &own = result.emplace_back(SourceState{names[state], names[state], firstAction.lookup(state)});
     own.offers = offers.lookup(state);
     if (own.name.empty())
       own.name = std::to_string(result.size() - 1);
@@ -102,12 +102,12 @@ std::string asWritten(const ProgramTransition &transition, const std::string &de
 
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {
   std::vector<std::string> names;
-  for (WrittenState &state : writtenStates(lts.name(), lts.stateCount(), lowering))
+  for (SourceState &state : sourceStatesOf(lts.name(), lts.stateCount(), lowering))
     names.push_back(std::move(state.name));
   return names;
 }
 
-std::vector<WrittenState> writtenStates(StringRef instance, size_t count, Lowering &lowering) {
+std::vector<SourceState> sourceStatesOf(StringRef instance, size_t count, Lowering &lowering) {
   const Model &model = lowering.theModel();
   // Operations on labels keep the name of the instance and the numbers of its states.
   auto [name, rest] = instance.split('(');

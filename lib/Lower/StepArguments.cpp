@@ -23,7 +23,7 @@ DenseSet<LabelId> stepsWithArguments(const ProgramSystem &system) {
   return names;
 }
 
-void spellArguments(ProgramSystem &system, const DenseSet<LabelId> &names) {
+void addArgumentsToLabels(ProgramSystem &system, const DenseSet<LabelId> &names) {
   for (Program &program : system.components)
     for (ProgramTransition &transition : program.transitions) {
       ProgramAction &action = transition.action;

@@ -33,7 +33,7 @@ Point StepFinder::restAfter(Point point) {
   return skip(point, restsAt, {Kind::Pass, Kind::Entry, Kind::Finish});
 }
 
-std::optional<RestPlace> StepFinder::stepsFrom(Point point) {
+std::optional<StepLocation> StepFinder::stepsFrom(Point point) {
   const ControlPoint &start = graph.points[point];
   place = {};
   place.isAccepting = start.isAccepting;
@@ -52,7 +52,7 @@ void StepFinder::add(std::optional<Point> to, bool onlyFails) {
 }
 
 bool StepFinder::addsMark(const ControlEdge &entry) const {
-  std::optional<RestPlace> first = StepFinder(graph, waysOut).stepsFrom(entry.to);
+  std::optional<StepLocation> first = StepFinder(graph, exitKinds).stepsFrom(entry.to);
   return first && ((first->isIdle && !entry.isIdle) || (first->isAccepting && !graph.points[entry.to].isAccepting));
 }
 
@@ -112,7 +112,7 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
   case ControlEdge::Kind::Access:
     if (std::exchange(progress.hasAccessed, true))
       return add(from);
-    progress.roundsWithoutAccess = 0;
+    progress.iterationsWithoutAccess = 0;
     break;
   case ControlEdge::Kind::Entry:
     // A location has a mark for all values or for none, so it must not get that of a function that only some reach.
@@ -125,15 +125,15 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
     break;
   case ControlEdge::Kind::Exit:
     progress.hasAccessed = true;
-    progress.roundsWithoutAccess = 0;
+    progress.iterationsWithoutAccess = 0;
     break;
   case ControlEdge::Kind::Round:
-    ++progress.roundsWithoutAccess;
+    ++progress.iterationsWithoutAccess;
     break;
   case ControlEdge::Kind::Repeat:
     // The test of the loop has run the rounds without an access up to one that fails (IR/Passes/OrderLoops.cpp). So a
     // step takes this path only to ERROR.
-    if (progress.roundsWithoutAccess != 0)
+    if (progress.iterationsWithoutAccess != 0)
       return add(edge.to);
     ++progress.laps;
     break;
@@ -149,7 +149,7 @@ void StepFinder::enterWithArguments(Point from, const ControlEdge &entry, Progre
   size_t failing = place.paths.size();
   add(from, /*onlyFails=*/true);
   walk(entry.to, progress);
-  auto needsPartner = [](const ir::Stmt &s) { return s.meetsPartner() && !isNameOfStep(s); };
+  auto needsPartner = [](const ir::Stmt &s) { return s.isSynchronization() && !isNameOfStep(s); };
   place.paths[failing].awaitsPartner = any_of(drop_begin(place.paths, failing + 1), [&](const StepPath &path) {
     return any_of(path.pieces, [&](const StepPath::Piece &piece) {
       return piece.edge->action && contains(*piece.edge->action, needsPartner);
@@ -158,12 +158,12 @@ void StepFinder::enterWithArguments(Point from, const ControlEdge &entry, Progre
 }
 
 void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
-  using Ways = StepPath::Piece::Ways;
+  using Paths = StepPath::Piece::Paths;
   // Computing an argument can become a part of the next statement's step, which must not get the mark of the call.
   place.isIdle |= edge.isIdle && (edge.endsStep || edge.test || progress.hasAccessed);
   if (edge.failsAssume && onPath.contains({*edge.failsAssume, progress.laps}))
     return;
-  auto goOn = [&](Ways ways, Point to, bool endsStep) {
+  auto goOn = [&](Paths ways, Point to, bool endsStep) {
     pieces.push_back({&edge, ways});
     progress.path = ++paths;
     progress.hasBegun = true;
@@ -173,12 +173,12 @@ void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
   // An initializer is always possible, so as a step of its own it would choose the branch that it begins.
   bool endsWithEdge = edge.endsStep && !(edge.joinsBranch && progress.hasChosen);
   if (!edge.isAtomic() || edge.returnEndsStep)
-    return goOn(Ways::All, edge.to, endsWithEdge);
-  auto [returns, hasOthers] = waysOut(*edge.action);
+    return goOn(Paths::All, edge.to, endsWithEdge);
+  auto [returns, hasOthers] = exitKinds(*edge.action);
   if (hasOthers || !returns)
-    goOn(Ways::Others, edge.to, endsWithEdge);
+    goOn(Paths::Others, edge.to, endsWithEdge);
   if (returns)
-    goOn(Ways::Returning, edge.returnTo, /*endsStep=*/false);
+    goOn(Paths::Returning, edge.returnTo, /*endsStep=*/false);
 }
 
 } // namespace tenon

@@ -23,9 +23,9 @@ inline bool isNameOfStep(const ir::Stmt &action) {
 struct StepPath {
   /// A Work edge, and which exits of its action the path takes.
   struct Piece {
-    enum class Ways { All, Returning, Others };
+    enum class Paths { All, Returning, Others };
     const ControlEdge *edge;
-    Ways ways = Ways::All;
+    Paths ways = Paths::All;
   };
   llvm::SmallVector<Piece, 2> pieces;
   std::optional<Point> to; ///< The target. If empty, the last piece ends the step and determines the target.
@@ -35,7 +35,7 @@ struct StepPath {
 };
 
 /// A location: a point at which control rests between steps, with the steps that start there.
-struct RestPlace {
+struct StepLocation {
   std::vector<StepPath> paths;
   std::string name;
   llvm::SMRange range;
@@ -45,23 +45,23 @@ struct RestPlace {
 class StepFinder {
 public:
   /// Returns whether an action can exit by `return`, and whether it can exit otherwise.
-  using WaysOut = std::function<std::pair<bool, bool>(const ir::Stmt &)>;
+  using ExitKinds = std::function<std::pair<bool, bool>(const ir::Stmt &)>;
   /// The limit on the total number of pieces in a component's paths. That number is quadratic in the accesses of an
   /// expression if each access can be skipped.
   static constexpr size_t MaxPieces = 4'000'000;
 
-  StepFinder(const ControlGraph &graph, WaysOut waysOut) : graph(graph), waysOut(std::move(waysOut)) {}
+  StepFinder(const ControlGraph &graph, ExitKinds exitKinds) : graph(graph), exitKinds(std::move(exitKinds)) {}
 
   /// Returns where control comes to rest after a step that ends at this point.
   Point restAfter(Point point);
   /// Returns the steps that start at a point, or nothing if MaxPieces is exceeded.
-  std::optional<RestPlace> stepsFrom(Point point);
+  std::optional<StepLocation> stepsFrom(Point point);
 
 private:
   struct Progress {
     uint32_t path = 0; ///< A unique ID of the current list of pieces.
     uint32_t laps = 0; ///< The number of Repeat edges passed. After each, a point may be visited again.
-    uint32_t roundsWithoutAccess = 0; ///< The iterations begun since the path's access, or since its start.
+    uint32_t iterationsWithoutAccess = 0; ///< The iterations begun since the path's access, or since its start.
     bool hasAccessed = false, hasBegun = false, hasChosen = false;
   };
 
@@ -75,11 +75,11 @@ private:
   void add(std::optional<Point> to, bool onlyFails = false);
 
   const ControlGraph &graph;
-  WaysOut waysOut;
+  ExitKinds exitKinds;
   llvm::DenseMap<Point, Point> passedTo, restsAt;
   size_t totalPieces = 0;
 
-  RestPlace place;
+  StepLocation place;
   llvm::SmallVector<StepPath::Piece, 2> pieces;
   uint32_t paths = 0;
   bool isUnfair = false; ///< True if the current path is unfair so far.

@@ -232,8 +232,8 @@ std::vector<ProgramTransition> StepTransitions::ofPlain(const ControlEdge &edge)
 // Paths
 //===----------------------------------------------------------------------===//
 
-std::pair<bool, bool> StepTransitions::waysOut(const ir::Stmt &action) {
-  auto [known, isNew] = knownWays.try_emplace(&action);
+std::pair<bool, bool> StepTransitions::exitKinds(const ir::Stmt &action) {
+  auto [known, isNew] = knownExits.try_emplace(&action);
   ControlEdge alone{ControlEdge::Kind::Work, 0, &action};
   if (isNew)
     for (const AtomicStep &step :
@@ -274,7 +274,7 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
     ProgramTransition &transition =
         all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});
     transition.isAttempt = step.isAttempt;
-    if (const ir::Stmt *own = step.communication; own && !isHandOver(step.action.message.get())) {
+    if (const ir::Stmt *own = step.communication; own && !isRendezvous(step.action.message.get())) {
       transition.text = sourceText(!own->operands.empty() ? own->value()->range
                                    : own->target          ? own->target->range
                                                           : SMRange());

@@ -17,11 +17,11 @@ public:
                   TermContext &terms, std::optional<Diagnostic> &problem);
 
   std::vector<ProgramTransition> of(const StepPath &path);
-  /// Implements StepFinder::WaysOut.
-  std::pair<bool, bool> waysOut(const ir::Stmt &action);
+  /// Implements StepFinder::ExitKinds.
+  std::pair<bool, bool> exitKinds(const ir::Stmt &action);
 
   StepRules rules;
-  std::vector<PlaceAccess> reads; ///< The reads for ProgramLocation::reads, which of() collects.
+  std::vector<SharedAccess> reads; ///< The reads for ProgramLocation::reads, which of() collects.
   std::vector<JointStep> jointSteps; ///< The joint steps of the paths, which of() collects.
 
 private:
@@ -42,7 +42,7 @@ private:
   std::optional<Diagnostic> &problem;
   DataTerms expressions;
   std::vector<ProgramVariable> withTemporaries;
-  llvm::DenseMap<const ir::Stmt *, std::pair<bool, bool>> knownWays;
+  llvm::DenseMap<const ir::Stmt *, std::pair<bool, bool>> knownExits;
 };
 
 } // namespace tenon

@@ -20,7 +20,7 @@ namespace {
 /// Finds out which threads can act or come to rest after each state of a quotient.
 class WaitingThreads {
 public:
-  WaitingThreads(const ViewedSteps &viewed, const StateGraph &states, const Budget &budget);
+  WaitingThreads(const LivenessSteps &viewed, const StateGraph &states, const Budget &budget);
 
   /// Whether all can, after all states. It is false if the budget ends.
   bool areAllFreed();
@@ -40,7 +40,7 @@ private:
   void begin(StateId s);
   bool follow(StateId s);
 
-  const ViewedSteps &steps;
+  const LivenessSteps &steps;
   const StateGraph &graph;
   WorkMeter meter;
   const size_t threads = steps.system.components.size();
@@ -51,7 +51,7 @@ private:
 
 } // namespace
 
-WaitingThreads::WaitingThreads(const ViewedSteps &viewed, const StateGraph &states, const Budget &budget)
+WaitingThreads::WaitingThreads(const LivenessSteps &viewed, const StateGraph &states, const Budget &budget)
     : steps(viewed), graph(states), meter(budget), waits(graph.size() * threads), waitingCount(graph.size()) {
   for (const NamedStep &named : steps.compiled->namedSteps()) {
     // The symmetries are not known to keep a condition under which a step overwrites.
@@ -115,7 +115,7 @@ bool WaitingThreads::areAllFreed() {
   return open.empty() && !meter.isStopped();
 }
 
-static std::optional<FreeThreads> searchQuotient(const ViewedSteps &steps, const Lowering &lowering) {
+static std::optional<NoStuckThreadProof> searchQuotient(const LivenessSteps &steps, const Lowering &lowering) {
   const Budget &budget = lowering.theBudget();
   uint64_t maxStates = budget.stateLimit() == UINT64_MAX ? DefaultGraphStates : UINT64_MAX;
   if (!steps.isSymmetric || steps.compiled->initialCount() > maxStates)
@@ -126,14 +126,14 @@ static std::optional<FreeThreads> searchQuotient(const ViewedSteps &steps, const
       !WaitingThreads(steps, graph, budget).areAllFreed())
     return std::nullopt;
 
-  FreeThreads proof{{}, steps.compiled->hasSeenCut()};
+  NoStuckThreadProof proof{{}, steps.compiled->hasSeenCut()};
   proof.reachesError = any_of(graph.transitions, [](const Transition &t) { return t.target == ErrorState; });
   proof.statistics.states = graph.size() - 1;
   proof.statistics.transitions = graph.transitions.size() - graph.rowStart[1];
   return proof;
 }
 
-std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes) {
+std::optional<NoStuckThreadProof> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes) {
   constexpr double WorkOfBit = 150 * WorkPerMillisecond;
   constexpr unsigned RoomOnWalks = 32;
   std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true});
@@ -144,7 +144,7 @@ std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &l
     return std::nullopt;
 
   ListRoom room;
-  if (room.lacksGuessFor(*programs)) {
+  if (room.needsLengthGuess(*programs)) {
     StepPlan plan = planSteps(*programs, {});
     plan.room = {RoomOnWalks, RoomOnWalks};
     CompiledSteps walked(*programs, std::move(plan), /*stopsAtViolation=*/true);
@@ -156,9 +156,9 @@ std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &l
     proofs.inherit(lowering.theBudget());
     proofs.limitWork(static_cast<Work>(WorkOfBit * bits));
     passes.longestList = room.lengthInProofs();
-    ViewedSteps steps(*programs, system, lowering.theModel(), {.threads = GraphView::Threads::Stuck, .passes = passes},
+    LivenessSteps steps(*programs, system, lowering.theModel(), {.threads = GraphOptions::Threads::Stuck, .passes = passes},
                       room.ofStates(), &proofs);
-    if (std::optional<FreeThreads> proof = searchQuotient(steps, lowering); proof || !room.growsFor(*steps.compiled))
+    if (std::optional<NoStuckThreadProof> proof = searchQuotient(steps, lowering); proof || !room.growIfOutgrown(*steps.compiled))
       return proof;
   }
 }

@@ -145,7 +145,7 @@ void followValues(Program &program, const SystemModel &system, const Model &mode
   SystemChannels(system, model).followValues(program, terms);
 }
 
-void SystemChannels::spellValues(Program &program, DenseSet<LabelId> &values) const {
+void SystemChannels::normalizeValueLabels(Program &program, DenseSet<LabelId> &values) const {
   DenseMap<LabelId, LabelId> spelled;
   for (LabelId &label : program.events)
     if (LabelId channel = known.channelOf(label), old = label; channel != label) {
@@ -163,7 +163,7 @@ void SystemChannels::spellValues(Program &program, DenseSet<LabelId> &values) co
 //===----------------------------------------------------------------------===//
 
 void SystemChannels::findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role) {
-  for (const LongerLabel &longer : longerLabels(channel.label, system.leaves[leaf], labels)) {
+  for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, system.leaves[leaf], labels)) {
     std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.parts);
     if (!values)
       continue;
@@ -180,20 +180,20 @@ SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
   SystemLeaf result = system.leaves[leaf];
   const std::vector<LabelId> events = program.events;
   DenseSet<LabelId> settled(events.begin(), events.end());
-  auto isOfChannel = [&](const LongerLabel &longer) { return namedValues.contains({longer.operation, longer.label}); };
+  auto isOfChannel = [&](const ExtendedLabel &longer) { return namedValues.contains({longer.operation, longer.label}); };
   for (LabelId event : events)
-    for (const LongerLabel &longer : longerLabels(event, result, labels)) {
+    for (const ExtendedLabel &longer : extendedLabelsOf(event, result, labels)) {
       LabelId own = labels.extended(event, longer.parts);
-      if (!isOfChannel(longer) || !settled.insert(own).second || hasLongerLabel(result, events, longer, labels))
+      if (!isOfChannel(longer) || !settled.insert(own).second || hasExtendedLabel(result, events, longer, labels))
         continue;
       addValueOfEvent(program, event, own);
       splitOff.push_back({leaf, own});
     }
   // A value that has been renamed can be renamed again.
-  auto isOfValue = [&](const LongerLabel &longer) {
+  auto isOfValue = [&](const ExtendedLabel &longer) {
     for (auto [user, values] : zip(system.leaves, singleValues))
       if (is_contained(user.operations, longer.operation) &&
-          hasLongerLabel(user, SmallVector<LabelId>(make_first_range(values)), longer, labels))
+          hasExtendedLabel(user, SmallVector<LabelId>(make_first_range(values)), longer, labels))
         return true;
     return isOfChannel(longer);
   };
@@ -223,7 +223,7 @@ static void restrictMessages(ProgramAction &action, Term condition, TermContext 
   }
   action.guardAfter = terms.andOf({condition, orTrue(action.guardAfter)});
   action.definedAfter = terms.implies(condition, orTrue(action.definedAfter));
-  for (const StepInput &input : action.isChoosy ? std::vector<StepInput>() : action.inputs)
+  for (const StepInput &input : action.blocksOutOfRange ? std::vector<StepInput>() : action.inputs)
     action.definedAfter = terms.andOf({input.admits(terms, input.name), action.definedAfter});
   action.isCompound = true;
 }
@@ -258,7 +258,7 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
       input.low = DynamicAPInt(*min_element(values));
       input.high = DynamicAPInt(*max_element(values));
     }
-  action.isChoosy = true;
+  action.blocksOutOfRange = true;
   restrictMessages(action, isMessage(channel, values, terms), terms);
 }
 
@@ -473,13 +473,13 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
       split, connected, model, [&](LabelId label) { return known.channelOf(label); }, lowering.theBudget());
   if (!rules)
     return LoweringFailure::outOf(lowering.theBudget());
-  if (rules->tooManyWays)
+  if (rules->nameWithTooManyRules)
     lowering.theDiagnostics()
         .error(system.range, "in '" + system.name + "' the merged action '" +
-                                 labels.plainText(*rules->tooManyWays).str() + "' can happen in more than " +
+                                 labels.plainText(*rules->nameWithTooManyRules).str() + "' can happen in more than " +
                                  Twine(SyncRules::MaxWays) + " ways")
         .note("the ways multiply with each composition that has several labels of this name; merge fewer of them");
-  if (rules->tooManyWays ||
+  if (rules->nameWithTooManyRules ||
       !all_of(rules->all, [&](const SyncRule &rule) { return addRule(rule, result, lowering.theDiagnostics()); }))
     return std::nullopt;
   llvm::sort(result.hidden);
@@ -493,7 +493,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
   if (!spellSteps(*rules, system, known, result, lowering.theDiagnostics()))
     return std::nullopt;
   if (system.isFlat)
-    settleCalls(result.components, system.isAlone || isOpen, *result.terms);
+    resolveCalls(result.components, system.isAlone || isOpen, *result.terms);
   if (!isOpen && !system.isPart)
     for (Program &program : result.components)
       limitEnvironment(program, *result.terms);
@@ -514,7 +514,7 @@ bool SystemChannels::mayPassColumns() const {
          });
 }
 
-bool SystemChannels::arePartnersAlike(const ProgramSystem &connectedParts) const {
+bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) const {
   auto isAlike = [&](const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
     const ChannelModel *channel = known.find(action.label);
@@ -541,7 +541,7 @@ void SystemChannels::dropUnusedClearing(std::vector<Program> &programs, size_t b
     erase_if(programs[buffer].transitions, [&](const ProgramTransition &t) { return t.action.label == clear; });
 }
 
-void SystemChannels::settleCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const {
+void SystemChannels::resolveCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const {
   DenseSet<const MessageType *> offered;
   for (const auto &[name, users] : channels)
     if (!users.readers.empty())

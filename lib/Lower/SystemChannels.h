@@ -39,17 +39,17 @@ public:
   /// Returns true if components pass long lists, and no relabeling in the system names a single message.
   bool mayPassColumns() const;
   /// Returns true if each long list received in the result of connect() is sent by a component, with the same type.
-  bool arePartnersAlike(const ProgramSystem &connectedParts) const;
+  bool longMessageTypesMatch(const ProgramSystem &connectedParts) const;
 
   /// Renames the events that name values to the form in a component's LTS (`c#1.3` for `c.3#1`), and adds them to
   /// `values`.
-  void spellValues(Program &program, llvm::DenseSet<LabelId> &values) const;
+  void normalizeValueLabels(Program &program, llvm::DenseSet<LabelId> &values) const;
 
 private:
   /// Resolves the calls whose meaning depends on the other components, given a program for each leaf. An operation
   /// without a caller never happens, unless the system `isOpen`. A call of a missing provider, as in `p[i].f()`, goes
   /// to ERROR. A buffer is cleared by any one of the components that can clear it.
-  void settleCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const;
+  void resolveCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const;
 
   struct Users {
     llvm::SmallVector<size_t, 2> readers, writers; ///< Numbers of leaves.

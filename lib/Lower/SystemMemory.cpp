@@ -151,7 +151,7 @@ void gatherVariables(ProgramSystem &system) {
     if (!isUser && (offset == 0 || ids.empty()))
       continue;
     for (ProgramLocation &location : program.locations)
-      for (PlaceAccess &read : location.reads)
+      for (SharedAccess &read : location.reads)
         read.rewrite([&](Term term) {
           return system.terms->substitute(
               term, [&](VariableId id) { return system.terms->variable(ids[id], system.variables[ids[id]].sort); });

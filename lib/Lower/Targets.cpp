@@ -57,7 +57,7 @@ static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) 
     blockFailuresOf(half, system);
 }
 
-void suitToMonitor(ProgramSystem &system) {
+void adaptToMonitor(ProgramSystem &system) {
   if (!system.monitor)
     return;
   if (system.monitor->role == Monitor::Role::Property)
@@ -100,8 +100,8 @@ void blockFailures(ProgramSystem &system) {
 }
 
 void blockFailures(Network &network, const Lts &property, MutableArrayRef<Operand> operands) {
-  LtsRef seen = network.seenPartOf(property);
-  DenseSet<LabelId> harmless = labelsDoneBy(*seen, /*isProperty=*/true);
+  LtsRef seen = network.restrictToVisible(property);
+  DenseSet<LabelId> harmless = transitionLabelsOf(*seen, /*isProperty=*/true);
   auto isTarget = [&](LabelId rule) { return seen->alphabet().contains(rule) && !harmless.contains(rule); };
   DenseMap<const Lts *, std::pair<LtsRef, LtsRef>> blocked; // The old one is kept, so that its address stays its own.
   auto block = [&](Component &component) {

@@ -6,10 +6,10 @@ using namespace llvm;
 
 namespace tenon {
 
-void addAccesses(std::vector<PlaceAccess> &list, ArrayRef<PlaceAccess> more, Term condition, TermContext &terms) {
-  for (PlaceAccess access : more) {
+void addAccesses(std::vector<SharedAccess> &list, ArrayRef<SharedAccess> more, Term condition, TermContext &terms) {
+  for (SharedAccess access : more) {
     access.condition = terms.andOf({condition, access.condition});
-    auto same = find_if(list, [&](const PlaceAccess &other) {
+    auto same = find_if(list, [&](const SharedAccess &other) {
       return other.site == access.site && other.offset == access.offset && other.isWrite == access.isWrite &&
              other.indices == access.indices;
     });
@@ -20,12 +20,12 @@ void addAccesses(std::vector<PlaceAccess> &list, ArrayRef<PlaceAccess> more, Ter
   }
 }
 
-std::vector<PlaceAccess> DataTerms::accessesOf(const ir::Expr &e) {
+std::vector<SharedAccess> DataTerms::accessesOf(const ir::Expr &e) {
   if (touched.empty() || !e.mayFail || e.op == ir::Op::Tabulate)
     return {};
   if (auto known = touched.find(&e); known != touched.end())
     return known->second;
-  std::vector<PlaceAccess> all;
+  std::vector<SharedAccess> all;
   if (isBinder(e.op)) {
     all = accessesOfBinder(e);
   } else if (is_contained({ir::Op::And, ir::Op::Or, ir::Op::Conditional}, e.op)) {
@@ -45,11 +45,11 @@ std::vector<PlaceAccess> DataTerms::accessesOf(const ir::Expr &e) {
 }
 
 /// A binder goes through its values up to the first that fails or decides.
-std::vector<PlaceAccess> DataTerms::accessesOfBinder(const ir::Expr &e) {
+std::vector<SharedAccess> DataTerms::accessesOfBinder(const ir::Expr &e) {
   const ir::Expr &span = e.domain();
   DefinedTerm low = lower(span.low()), high = lower(span.high()), counts = lower(span.filter()),
               body = lower(e.instance());
-  std::vector<PlaceAccess> all = accessesOf(span.low()), inner;
+  std::vector<SharedAccess> all = accessesOf(span.low()), inner;
   addAccesses(all, accessesOf(span.high()), low.defined, terms);
   if (e.op > ir::Op::Sum) // Only the filter of a minimum or maximum is evaluated in the source.
     inner = accessesOf(span.filter());
@@ -62,7 +62,7 @@ std::vector<PlaceAccess> DataTerms::accessesOfBinder(const ir::Expr &e) {
   Term stops = terms.implies(counts.defined, terms.andOf({counts.value, terms.implies(body.defined, decides)}));
   Term index = termOf(*e.variable);
   Term last = terms.bind(TermOp::First, index, low.value, high.value, stops, index, high.value);
-  for (PlaceAccess &access : inner) {
+  for (SharedAccess &access : inner) {
     access.condition = terms.andOf({access.condition, terms.lessEqual(index, last)});
     access.indices.insert(access.indices.begin(), {index, low.value, high.value});
   }

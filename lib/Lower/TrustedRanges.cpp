@@ -108,7 +108,7 @@ private:
 
 } // namespace
 
-std::vector<VariableId> variablesWithTrustedRanges(ArrayRef<ProgramVariable> variables, ArrayRef<SystemLeaf> leaves) {
+std::vector<VariableId> rangeCriticalVariables(ArrayRef<ProgramVariable> variables, ArrayRef<SystemLeaf> leaves) {
   TrustFinder finder;
   DenseSet<const ComponentModel *> added;
   for (const SystemLeaf &leaf : leaves)

@@ -26,7 +26,7 @@ static std::string hasTooManyValues(const ProgramVariable &variable) {
          toString(variable.item) + ")";
 }
 
-std::string needsRange(const ProgramVariable &variable) {
+std::string missingRangeMessage(const ProgramVariable &variable) {
   return hasTooManyValues(variable) + "; it takes a range or a few bits, with up to 65,536 values";
 }
 
@@ -43,14 +43,14 @@ static bool receivesTooMany(const ProgramAction &action, const ProgramSystem &pr
 static std::string whyArbitrary(const ProgramSystem &programs, const SystemModel &system) {
   for (const ProgramVariable &variable : programs.variables)
     if (!FiniteStates::domainOf(variable))
-      return needsRange(variable);
+      return missingRangeMessage(variable);
   for (auto [number, program] : enumerate(programs.components)) {
     for (const ProgramTransition &step : program.transitions) {
       if (!receivesTooMany(step.action, programs))
         continue;
       for (const ProgramAction::Store &store : step.action.stores)
         if (mentionsInputs(store.value) && !smallDomainOf(programs.variables[store.variable]))
-          return needsRange(programs.variables[store.variable]);
+          return missingRangeMessage(programs.variables[store.variable]);
       return whyInfinite(system);
     }
     for (auto [id, variable] : enumerate(programs.variables))

@@ -41,10 +41,10 @@ BitVector passiveComponents(const ProgramSystem &system, ArrayRef<SystemLeaf> le
   return passive;
 }
 
-ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
-                         const GraphView &view, StateRoom room, const Budget *proofs)
+LivenessSteps::LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
+                         const GraphOptions &view, StateRoom room, const Budget *proofs)
     : system(programs), valuations{BitVector(view.conditions.size())}, strong(source.leaves.size()),
-      leaves(source.leaves), isFair(view.threads == GraphView::Threads::Fair) {
+      leaves(source.leaves), isFair(view.threads == GraphOptions::Threads::Fair) {
   DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
   for (const ir::ExprRef &condition : view.conditions) {
     DefinedTerm term = expressions.lower(*condition);
@@ -61,7 +61,7 @@ ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &sourc
   }
 }
 
-uint32_t ViewedSteps::valuationOf(const uint64_t *state) {
+uint32_t LivenessSteps::valuationOf(const uint64_t *state) {
   uint32_t position = 0;
   for (const auto &test : tests) {
     size_t entry = position + test(state);
@@ -80,7 +80,7 @@ uint32_t ViewedSteps::valuationOf(const uint64_t *state) {
 }
 
 /// Whether it can depend on the location or the variables of this component that another thread is able to move.
-bool ViewedSteps::isAwaited(uint32_t component) const {
+bool LivenessSteps::isAwaited(uint32_t component) const {
   return any_of(system.components[component].transitions, [&](const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
     return any_of(system.components, [&](const Program &other) {
@@ -125,7 +125,7 @@ void observeWrites(ProgramSystem &system) {
 }
 
 /// The passes keep whatever a monitor sees, so they are shown one that sees what the view does.
-StepPlan ViewedSteps::plan(const GraphView &view, const Budget *proofs) {
+StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
   ProgramSystem &watched = planned.emplace(system);
   if (!conditions.empty() || !view.labels.empty()) {
     Program &monitor = watched.monitor.emplace().program;
@@ -152,11 +152,11 @@ StepPlan ViewedSteps::plan(const GraphView &view, const Budget *proofs) {
     steps.namesSteps = true;
     return steps;
   }
-  if (view.threads == GraphView::Threads::Stuck)
+  if (view.threads == GraphOptions::Threads::Stuck)
     observeWrites(watched);
   // Whether a call has changed its provider shows only in the variables that are kept.
   StepPasses passes{.resetDead = view.passes.resetDead,
-                    .dropUnused = view.passes.dropUnused && view.threads != GraphView::Threads::Stuck,
+                    .dropUnused = view.passes.dropUnused && view.threads != GraphOptions::Threads::Stuck,
                     .mergeLocal = view.passes.mergeLocal,
                     .orderBuffers = view.passes.orderBuffers && (!isFair || hasExclusiveQueue(system)),
                     .mergePrivate = view.passes.mergePrivate,
@@ -168,7 +168,7 @@ StepPlan ViewedSteps::plan(const GraphView &view, const Budget *proofs) {
   if (isFair)
     keepOrderAtContestedQueues(system, steps);
   // An eager component has to move, but it never has to crash or to take an unfair step.
-  bool seesThreads = view.threads != GraphView::Threads::Ignored || view.crashesAreSpurious;
+  bool seesThreads = view.threads != GraphOptions::Threads::Ignored || view.crashesAreSpurious;
   for (uint32_t component = 0; seesThreads && component < leaves.size(); ++component)
     if (const ComponentModel *source = leaves[component].component;
         (source && (source->crash || source->unfair.isValid())) || (isFair && isAwaited(component)))
@@ -179,7 +179,7 @@ StepPlan ViewedSteps::plan(const GraphView &view, const Budget *proofs) {
 }
 
 /// A component with `weak` or `strong` has no fairness as a thread, and is no reliable partner without a duty.
-void ViewedSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) const {
+void LivenessSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) const {
   BitVector served;
   const std::string *values = named.dutyValues.data();
   for (auto mover : named.step->movers) {
@@ -245,7 +245,7 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
   return role;
 }
 
-ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
+ThreadRoles::Role LivenessSteps::roleOf(const NamedStep &named) const {
   ThreadRoles::Role role = plainRoleOf(named, system, leaves, passive);
   if (named.step->movers.empty() || role.isCrash)
     return role;

@@ -53,7 +53,7 @@ Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budge
   return network;
 }
 
-LoweredLts orFromCompiledSteps(LoweredLts composed, StringRef name, Lowering &lowering) {
+LoweredLts orExploreWhole(LoweredLts composed, StringRef name, Lowering &lowering) {
   const SystemModel *system = lowering.theModel().findSystem(name);
   if (!composed.failure().hasTooManyStates() || !system || system->leaves.size() < 2)
     return composed;

@@ -9,12 +9,12 @@
 namespace tenon {
 
 WorkMeter::WorkMeter(const Budget &budget, const MeterOptions &options)
-    : budget(budget), nextPoll(std::max<uint64_t>(std::min(options.firstPortion, options.most), 1)), options(options) {
+    : budget(budget), nextPoll(std::max<uint64_t>(std::min(options.firstBatch, options.most), 1)), options(options) {
   assert(options.portion != 0 && "a meter without a portion would count as stopped");
 }
 
 WorkMeter::~WorkMeter() {
-  if (options.spendsRest && total != passedOn)
+  if (options.chargesRemainder && total != passedOn)
     budget.spend((total - passedOn) * options.unit);
 }
 
@@ -28,7 +28,7 @@ void WorkMeter::note(uint64_t units) {
 bool WorkMeter::poll() {
   if (reached == Budget::Limit::None) {
     reached = passOn();
-    options.spendsRest &= reached == Budget::Limit::None;
+    options.chargesRemainder &= reached == Budget::Limit::None;
   }
   planPoll();
   return !isStopped();

@@ -67,7 +67,7 @@ void runJobs(size_t count, size_t atOnce, function_ref<std::string(size_t job)> 
     while (next < count && pool.hasRoom() && pool.start(next, [&] { return work(next); }))
       ++next;
     if (pool.isIdle())
-      failBySystem("cannot start a process", errnoAsErrorCode());
+      reportSystemFailure("cannot start a process", errnoAsErrorCode());
     if (std::optional<EndedJob> ended = pool.poll(WorkerPool::PollMilliseconds))
       onEnd(*ended);
   }

@@ -49,7 +49,7 @@ static cl::opt<std::string>
                cl::value_desc("pass"), cl::cat(category));
 static cl::opt<bool> printControl("control-graph", cl::desc("Verify and print the control graphs of components"),
                                   cl::cat(category));
-static cl::opt<std::string> openConstant("open",
+static cl::opt<std::string> parametricConstant("open",
                                          cl::desc("Print the system of --definition with this constant as a symbol"),
                                          cl::value_desc("name"), cl::cat(category));
 static cl::opt<bool> listPasses("list-passes", cl::desc("Print the passes there are"), cl::cat(category));
@@ -264,7 +264,7 @@ static ExitCode runOnSystem(const Model &model, Frontend &frontend, StepPasses p
   if (!isLowered)
     return ExitCode::BadInput;
   return print([&](raw_ostream &os) {
-    StepPlan plan = planWithCopies(*system, passes, budget);
+    StepPlan plan = planWithExpansion(*system, passes, budget);
     os << describePlan(plan.copies ? *plan.copies : *system, plan);
     return Error::success();
   });
@@ -352,7 +352,7 @@ static ExitCode printControlGraphs() {
   });
 }
 
-static ExitCode printOpenSystem() {
+static ExitCode printParametricSystem() {
   Frontend frontend;
   const Model *model = frontend.parse(input) ? frontend.analyze({}) : nullptr;
   if (!model) {
@@ -360,9 +360,9 @@ static ExitCode printOpenSystem() {
     return ExitCode::BadInput;
   }
   const SourceMgr &sources = frontend.diagnosticEngine().sourceManager();
-  auto result = lowerOpenSystem(*model, sources, openConstant, only, watcher, Budget());
+  auto result = lowerParametricSystem(*model, sources, parametricConstant, only, watcher, Budget());
   return print([&](raw_ostream &os) {
-    if (const auto *system = std::get_if<OpenSystem>(&result))
+    if (const auto *system = std::get_if<ParametricSystem>(&result))
       os << tenon::print(*system);
     if (const auto *obstacle = std::get_if<SizeObstacle>(&result)) {
       os << "obstacle";
@@ -379,8 +379,8 @@ static ExitCode run() {
     return printPasses();
   if (input.empty())
     return fail("a file is needed ('-' is standard input)");
-  if (!openConstant.empty())
-    return only.empty() ? fail("--open needs --definition") : printOpenSystem();
+  if (!parametricConstant.empty())
+    return only.empty() ? fail("--open needs --definition") : printParametricSystem();
   if (printControl)
     return printAfter.empty() && passNames.empty()
                ? printControlGraphs()
@@ -425,7 +425,7 @@ static ExitCode run() {
 }
 
 int main(int argc, char **argv) {
-  reportFailuresOfSystem();
+  installFailureHandlers();
   acceptOnly(category);
   cl::SetVersionPrinter([](raw_ostream &os) { os << "tenon-opt " << TENON_VERSION_STRING << '\n'; });
   if (!cl::ParseCommandLineOptions(argc, argv, "Tenon's pass runner\n", &errs()))

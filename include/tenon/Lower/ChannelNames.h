@@ -52,10 +52,10 @@ public:
 
   /// Replaces each channel name by its messages in `occurring`. Other labels are kept, as is a channel name that has no
   /// such message or is itself in `occurring`. The time is about linear in the result.
-  std::vector<LabelId> overValues(llvm::ArrayRef<LabelId> named, const Alphabet &occurring) const;
+  std::vector<LabelId> expandChannels(llvm::ArrayRef<LabelId> named, const Alphabet &occurring) const;
   /// Expands the labels of a process likewise. A message that the process names explicitly keeps only its own
   /// transitions.
-  Lts overValues(const Lts &lts, const Alphabet &occurring) const;
+  Lts expandChannels(const Lts &lts, const Alphabet &occurring) const;
 
   /// Returns the channel without data that is used when a message is renamed to a plain name, as in `/{yes/c[1]}`.
   static const ChannelModel &signal();

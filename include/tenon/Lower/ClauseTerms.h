@@ -14,7 +14,7 @@ Lowered<Term> clauseTerm(const ir::Expr &condition, const SystemModel &system, c
 
 /// Expands the binders and the wide arithmetic of a clauseTerm() over the ranges of `variables`, which are the
 /// variables of one row. Fails if the expansion reaches a limit.
-Lowered<Term> writtenOutClause(Term clause, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms,
+Lowered<Term> expandClauseTerm(Term clause, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms,
                                const Budget &budget);
 
 } // namespace tenon

@@ -26,7 +26,7 @@ inline bool onlyStores(const ir::Stmt &s) {
 
 /// Returns true if a statement can be the action of a Work edge.
 inline bool isWork(const ir::Stmt &s) {
-  return onlyStores(s) || s.meetsPartner() || s.isAtomic() || s.kind == ir::Stmt::Kind::Assume;
+  return onlyStores(s) || s.isSynchronization() || s.isAtomic() || s.kind == ir::Stmt::Kind::Assume;
 }
 
 struct ControlEdge {

@@ -20,7 +20,7 @@ namespace tenon {
 std::vector<LabelId> actionsOfRequirement(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
 
 /// Returns true if `check S;` or the default checks apply the requirement to this system.
-bool isMeantFor(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
+bool requirementAppliesTo(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
 
 /// Returns false only for a goal of `check S;` whose requirement is meant for another system. Such a goal is skipped.
 bool isAsked(const Goal &goal, Lowering &lowering);

@@ -17,7 +17,7 @@ TemporalFormulaRef invariantPartOf(const TemporalFormulaRef &formula, const Mode
 /// Adds an invariant formula as the monitor of `lowered`, which is lowerSystem() of `system`. The system must have the
 /// formula's variables. The monitor goes to ERROR where the condition is false. With the role Target, the system's own
 /// failures are blocked.
-void watchInvariantFormula(ProgramSystem &lowered, const SystemModel &system, const AssertionModel &assertion,
+void addInvariantMonitor(ProgramSystem &lowered, const SystemModel &system, const AssertionModel &assertion,
                            Monitor::Role role, Lowering &lowering);
 
 } // namespace tenon

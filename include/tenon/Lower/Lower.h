@@ -31,7 +31,7 @@
 namespace tenon {
 
 struct ControlTask;
-struct GraphView;
+struct GraphOptions;
 struct LeafAction;
 struct ProgramOptions;
 struct SystemGraph;
@@ -79,7 +79,7 @@ public:
   /// into parts. It is empty if none does.
   std::string whyIndivisible(llvm::StringRef system) const { return indivisibleSystems.lookup(system); }
   /// Runs lowerToGraph() on a system with finite data.
-  OrFailure<std::shared_ptr<const SystemGraph>> graph(const SystemModel &system, const GraphView &view);
+  OrFailure<std::shared_ptr<const SystemGraph>> graph(const SystemModel &system, const GraphOptions &view);
 
   /// A primitive process with actual parameters (empty: the defaults). Its cost is linear in the index values of its
   /// local processes and in the transitions they have.

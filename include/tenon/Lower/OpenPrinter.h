@@ -8,7 +8,7 @@
 namespace tenon {
 
 /// Returns the families, variables and transitions as text (docs/ir.md), without each family's second representative.
-std::string print(const OpenSystem &system);
+std::string print(const ParametricSystem &system);
 
 } // namespace tenon
 

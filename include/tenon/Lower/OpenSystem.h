@@ -25,7 +25,7 @@ class Model;
 
 /// An overapproximation of the model for every N >= `leastSize`. It reaches all values of the declared variables that
 /// the model reaches, and reaches ERROR if the model does. It says nothing about deadlocks.
-struct OpenSystem {
+struct ParametricSystem {
   /// A family of N + `surplus` members, whose positions count from 0.
   struct Family {
     std::string name;        ///< `Worker`, or `w` for `w[1..N]:Worker`.
@@ -79,7 +79,7 @@ struct SizeObstacle {
 /// or a safety property, or is empty. Each relevant use of the constant either stays symbolic or yields an obstacle, as
 /// does each unsupported feature. Reports no diagnostics and does not change the model, so it can run alongside other
 /// engines. The time does not depend on the constant's value in the model.
-std::variant<OpenSystem, SizeObstacle> lowerOpenSystem(const Model &model, const llvm::SourceMgr &sources,
+std::variant<ParametricSystem, SizeObstacle> lowerParametricSystem(const Model &model, const llvm::SourceMgr &sources,
                                                        llvm::StringRef constant, llvm::StringRef system,
                                                        llvm::StringRef property, const Budget &budget);
 

@@ -32,7 +32,7 @@ struct Participant {
 std::vector<Participant> participantsOf(llvm::StringRef system, Lowering &lowering);
 
 /// Returns the labels on the transitions of an LTS. For a property, returns only those that it allows somewhere.
-llvm::DenseSet<LabelId> labelsDoneBy(const Lts &lts, bool isProperty);
+llvm::DenseSet<LabelId> transitionLabelsOf(const Lts &lts, bool isProperty);
 
 /// Returns the channel in `channels` of which `label` is a message (`c` for `c.3`), or else the label itself.
 LabelId withoutValue(LabelId label, const llvm::DenseSet<LabelId> &channels, const LabelTable &table);

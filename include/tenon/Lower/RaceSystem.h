@@ -30,7 +30,7 @@ struct RaceSystem {
     uint32_t position = 0; ///< The index of a Step's transition in the original system.
     /// The access of a Claim or a Probe. A Probe with ProgramAction::halves also lists the access as seen by its second
     /// half.
-    std::vector<PlaceAccess> accesses = {};
+    std::vector<SharedAccess> accesses = {};
   };
 
   /// The original system plus one memory (an owner of shared variables) with two variables for the claim.

@@ -13,7 +13,7 @@
 namespace tenon {
 
 /// Returns true if a variable is not model data, but implements threads, buffers, locks or statements.
-bool isBookkeeping(const ProgramVariable &variable, const ProgramSystem &system);
+bool isAuxiliary(const ProgramVariable &variable, const ProgramSystem &system);
 
 /// Returns the source variable that a column belongs to, without its component. A scratch variable is named by the
 /// source text that it was created for.
@@ -31,8 +31,8 @@ std::string shownLocation(const Program &program, Location location);
 /// always at one location. For a single program, returns only the location.
 std::string shownPlace(const ProgramSystem &system, const Place &place);
 
-/// Returns a consequence of the condition without isBookkeeping() variables. The time is linear in its printed size.
-Term withoutBookkeeping(Term condition, const ProgramSystem &system);
+/// Returns a consequence of the condition without isAuxiliary() variables. The time is linear in its printed size.
+Term withoutAuxiliaries(Term condition, const ProgramSystem &system);
 
 } // namespace tenon
 

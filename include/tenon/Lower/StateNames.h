@@ -15,7 +15,7 @@
 namespace tenon {
 
 /// The place in the source that defines a state of a process.
-struct WrittenState {
+struct SourceState {
   std::string name; ///< The name from namesOfStates().
   std::string local;   ///< The local process that the state is, or lies within.
   llvm::SMRange range; ///< The range of the state's first action, or else of its local process.
@@ -28,7 +28,7 @@ struct WrittenState {
 
 /// Describes the states of the process instance whose LTS has this name and `count` states. The result is empty
 /// whenever that of namesOfStates() is.
-std::vector<WrittenState> writtenStates(llvm::StringRef instance, size_t count, Lowering &lowering);
+std::vector<SourceState> sourceStatesOf(llvm::StringRef instance, size_t count, Lowering &lowering);
 
 /// Returns the statement at a source range on one line, with the middle elided if it is long.
 std::string quoteOf(llvm::SMRange range);

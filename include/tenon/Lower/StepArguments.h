@@ -17,7 +17,7 @@ llvm::DenseSet<LabelId> stepsWithArguments(const ProgramSystem &system);
 
 /// Puts the arguments into the labels of the steps with these visible names, by sending them on a channel that has no
 /// reader. The system comes from lowerSystem(). The time is linear in its size.
-void spellArguments(ProgramSystem &system, const llvm::DenseSet<LabelId> &names);
+void addArgumentsToLabels(ProgramSystem &system, const llvm::DenseSet<LabelId> &names);
 
 } // namespace tenon
 

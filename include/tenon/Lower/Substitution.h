@@ -8,7 +8,7 @@ namespace tenon {
 class Lowering;
 
 /// Returns true if a lowering builds the systems as the source has them: with their properties, and no substitute().
-bool followsSource(Lowering &lowering);
+bool isUnmodifiedLowering(Lowering &lowering);
 
 } // namespace tenon
 

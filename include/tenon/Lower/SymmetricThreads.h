@@ -16,7 +16,7 @@
 
 namespace tenon {
 
-struct FreeThreads {
+struct NoStuckThreadProof {
   SearchStatistics statistics;
   bool meetsBound = false, reachesError = false;
 };
@@ -24,7 +24,7 @@ struct FreeThreads {
 /// Proves that from every state of a system with finite data, each thread can still act or come to rest, as
 /// searchStuck() would. Returns nothing if the system has no symmetry, a thread may be stuck, or the budget runs out.
 /// Stores the transitions of the quotient, and one bit per state and thread.
-std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes);
+std::optional<NoStuckThreadProof> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes);
 
 } // namespace tenon
 

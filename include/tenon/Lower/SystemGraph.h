@@ -19,10 +19,10 @@ namespace tenon {
 
 class Lowering;
 struct SystemGraph;
-class ViewedSteps;
+class LivenessSteps;
 
 /// What a question observes in a graph, and how the graph is built. The reductions preserve all that is observed.
-struct GraphView {
+struct GraphOptions {
   enum class Threads {
     Ignored,
     Fair, ///< Observes where each thread is enabled. A state in which no thread has to move gets a silent loop.
@@ -38,7 +38,7 @@ struct GraphView {
   uint64_t firstPart = UINT64_MAX;
   std::function<bool(const SystemGraph &)> isEnough = {};
   /// If set, replaces the default exploration, and returns the states that the graph is to have.
-  std::function<StateGraph(ViewedSteps &)> choosePart = {};
+  std::function<StateGraph(LivenessSteps &)> choosePart = {};
   /// True if crashes and restarts count as spurious steps, which are never forced. A state with no other steps then
   /// gets a silent loop. Threads::Fair does not need this, because a crash is not a move of a thread.
   bool crashesAreSpurious = false;
@@ -75,7 +75,7 @@ struct SystemGraph {
 /// the time of a deadlock search with as many states, and the memory of exploreAll(). `system` and `lowering` must
 /// outlive the result's ThreadRoles::freedBeyond.
 SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system,
-                         const GraphView &view, Lowering &lowering);
+                         const GraphOptions &view, Lowering &lowering);
 
 } // namespace tenon
 

@@ -18,7 +18,7 @@ namespace tenon {
 /// accepting. Under a target, a step that would go to ERROR is also blocked, unless it is an action of the target.
 /// Under a property, this only calls letThreadsStayUnstarted(). Locations and transitions keep their numbers, so each
 /// run is also a run of the original system. The time is linear.
-void suitToMonitor(ProgramSystem &system);
+void adaptToMonitor(ProgramSystem &system);
 
 /// Blocks each step that would go to ERROR, unless it takes the monitor to ERROR too. If the system starts in ERROR,
 /// the monitor sees nothing.

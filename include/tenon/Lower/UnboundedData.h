@@ -13,7 +13,7 @@ namespace tenon {
 std::string whyUnbounded(const SystemModel &system, Lowering &lowering);
 
 /// Returns a message saying that the variable has too many values, and how to fix that.
-std::string needsRange(const ProgramVariable &variable);
+std::string missingRangeMessage(const ProgramVariable &variable);
 
 } // namespace tenon
 

@@ -31,13 +31,13 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
 /// distinguishes a write from spinning. Skips a variable that has too many initial values.
 void observeWrites(ProgramSystem &system);
 
-/// The compiled steps of a system after the reductions that a GraphView allows, with their effect on threads and
+/// The compiled steps of a system after the reductions that a GraphOptions allows, with their effect on threads and
 /// conditions. Both lowerToGraph() and the on-the-fly search use them. Only `compiled` is safe to share among threads.
-class ViewedSteps {
+class LivenessSteps {
 public:
   /// `programs` is lowerSystem() of `source`, and both must outlive this object. Given a budget for `proofs`, a search
   /// for stuck threads also uses symmetry, and its steps then have NamedStep::images. `room` is passed to the StepPlan.
-  ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphView &view,
+  LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphOptions &view,
               StateRoom room, const Budget *proofs = nullptr);
 
   ThreadRoles::Role roleOf(const NamedStep &named) const;
@@ -54,7 +54,7 @@ public:
 
 private:
   bool isAwaited(uint32_t component) const;
-  StepPlan plan(const GraphView &view, const Budget *proofs);
+  StepPlan plan(const GraphOptions &view, const Budget *proofs);
   void addDuties(const NamedStep &named, ThreadRoles::Role &role) const;
 
   llvm::ArrayRef<SystemLeaf> leaves;

@@ -17,12 +17,12 @@ inline LoweredInPlace asLowered(const std::optional<ExpansionFailure> &failure, 
 }
 
 /// Runs expandBinders() under the budget of the lowering.
-inline LoweredInPlace writeOut(ProgramSystem &system, Lowering &lowering, const ExpansionOptions &options = {}) {
+inline LoweredInPlace expandWithinBudget(ProgramSystem &system, Lowering &lowering, const ExpansionOptions &options = {}) {
   return asLowered(expandBinders(system, lowering.theBudget(), options), lowering);
 }
 
 /// Runs expandBinders() on a single program that has its own variables.
-inline LoweredInPlace writeOut(Program &program, TermContext &terms, Lowering &lowering) {
+inline LoweredInPlace expandWithinBudget(Program &program, TermContext &terms, Lowering &lowering) {
   return asLowered(expandBinders(program, program.variables, terms, lowering.theBudget()), lowering);
 }
 

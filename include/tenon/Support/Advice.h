@@ -13,16 +13,16 @@
 namespace tenon {
 
 /// True if the user can pass options. The language server clears this before it starts any work.
-inline bool readerHasCommandLine = true;
+inline bool userHasCommandLine = true;
 
 /// Returns the part of a message that suggests an option, or an empty string if the user cannot pass options.
 inline std::string optionAdvice(const llvm::Twine &advice) {
-  return readerHasCommandLine ? advice.str() : std::string();
+  return userHasCommandLine ? advice.str() : std::string();
 }
 
 /// Returns how the user selects a method: `--method=NAME`, or `using NAME` in a goal.
 inline std::string methodAdvice(const llvm::Twine &method) {
-  return readerHasCommandLine ? ("--method=" + method).str() : ("`using " + method + "`").str();
+  return userHasCommandLine ? ("--method=" + method).str() : ("`using " + method + "`").str();
 }
 
 } // namespace tenon

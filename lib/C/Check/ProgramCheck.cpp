@@ -143,7 +143,7 @@ static ProgramAnswers checkReading(const Program &program, const SourceMgr &sour
   ThreadOptions searching = options.threads;
   if (options.hasTimeLimit)
     searching.workAfterFinding.reset();
-  searching.wantsStuck &= searching.listsStuck || !(program.isTask || program.allows(Warning::StuckThread, {}));
+  searching.wantsStuck &= searching.listsStuck || !(program.isSvCompTask || program.allows(Warning::StuckThread, {}));
   ProgramAnswers result = program.hasThreads ? checkWithThreads(program, sources, options, searching, budget)
                                              : checkWithoutThreads(program, sources, options, searching, budget);
   for (Answer &answer : result.answers)
@@ -193,7 +193,7 @@ ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, cons
     if (options.threads.wantsCoverage && program.trustsSecondReading(Program::Evidence::Violation))
       result.coverage = searchThreads(builtIn, sources, options.threads, budget).coverage;
   }
-  auto isAsWanted = std::mem_fn(&Answer::asWanted);
+  auto isAsWanted = std::mem_fn(&Answer::meetsExpectation);
   if (program.release && all_of(result.answers, isAsWanted)) {
     if (ProgramAnswers release = checkReading(*program.release, sources, options, budget);
         !all_of(release.answers, isAsWanted)) {

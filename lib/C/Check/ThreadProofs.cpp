@@ -39,11 +39,11 @@ ProgramAnswers searchAndProve(const Program &program, const SourceMgr &sources, 
   };
   std::optional<ProofSearch> provers;
   std::optional<Answer> decided;
-  auto playUpTo = [&](unsigned round) {
+  auto runRoundsUpTo = [&](unsigned round) {
     if (!provers)
       provers.emplace(program, sources, options.bounded, replay, budget);
     if (!decided)
-      decided = provers->playUpTo(round);
+      decided = provers->runRoundsUpTo(round);
   };
 
   // The work of a round doubles, and that between two rounds grows twice as fast.
@@ -55,7 +55,7 @@ ProgramAnswers searchAndProve(const Program &program, const SourceMgr &sources, 
   taking.onWork = [&](Work work) {
     spent += work;
     if (spent >> (2 * rounds) > WorkOfOpening)
-      playUpTo(++rounds);
+      runRoundsUpTo(++rounds);
     return true;
   };
   ThreadOptions sharing = searching;
@@ -64,7 +64,7 @@ ProgramAnswers searchAndProve(const Program &program, const SourceMgr &sources, 
   Answer &safety = result.answers.front();
   if (safety.verdict == Verdict::Violated || (safety.verdict == Verdict::Holds && !decided))
     return result;
-  playUpTo(options.hasTimeLimit ? UINT_MAX : 1);
+  runRoundsUpTo(options.hasTimeLimit ? UINT_MAX : 1);
   if (!decided) {
     safety.verboseNotes.push_back(provers->whyUndecided());
     return result;

@@ -213,7 +213,7 @@ void FunctionTranslator::compareBytes(Part part, Register a, Register b, Label i
   writer.jumpUnless(writer.compute(Op::Equal, ScalarType::integer(), {padding, decides}), ifDifferent);
   writer.jumpUnless(writer.produce({.code = Code::Thread,
                                     .from = {writer.constant(1)},
-                                    .constant = static_cast<int64_t>(ThreadPrimitive::Upto),
+                                    .constant = static_cast<int64_t>(ThreadPrimitive::AnyUpTo),
                                     .type = ScalarType::integer()}),
                     ifDifferent);
   writer.emit({.code = Code::Jump, .target = end});

@@ -123,7 +123,7 @@ void FunctionTranslator::callDefinition(CallBase &call, llvm::Function *callee) 
     arguments.push_back({area, whole.types.pointer()});
   if (isDirect) {
     made.constant = whole.functionFor(callee);
-    if (program.functions[made.constant].passesOrderOn && !program.functions[id].isSynchronized &&
+    if (program.functions[made.constant].forwardsMemoryOrder && !program.functions[id].isSynchronized &&
         mayAskForWeakOrder(call, *callee))
       made.order = bytecode::MemoryOrder::Relaxed;
   } else {
@@ -176,7 +176,7 @@ void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t fi
 
 /// Translates assumptions, assertions and inputs, and returns whether the call is one of these.
 bool FunctionTranslator::callVerifier(CallBase &call, StringRef name) {
-  if (std::optional<Code> claim = claimOf(name); claim && call.arg_size() > 0) {
+  if (std::optional<Code> claim = assertOrAssumeCodeOf(name); claim && call.arg_size() > 0) {
     writer.emit({.code = *claim, .from = {writer.convert(operandOf(call.getArgOperand(0)), ScalarType::boolean())}});
     takeResult(call, {writer.constant(0), ScalarType::integer()});
     return true;
@@ -266,7 +266,7 @@ bool FunctionTranslator::callExpectation(CallBase &call, StringRef symbol) {
 void FunctionTranslator::checkStatus(llvm::Value *status) {
   auto *known = dyn_cast<Constant>(status);
   if (whole.checksStatus && !(known && known->isNullValue()) && !program.allows(Warning::ExitStatus, writer.range))
-    writer.callLibrary(CheckOfStatus, operandOf(status));
+    writer.callLibrary(CheckStatusFunction, operandOf(status));
 }
 
 /// The form of a block that this `operator new` gives, or that this `operator delete` takes.
@@ -324,7 +324,7 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
     arguments.insert(arguments.begin(), {writer.constant(formOf(symbol)), ScalarType::integer()});
   if (takesExitStatus(external.function) && !arguments.empty())
     checkStatus(call.getArgOperand(0));
-  if (external.function == "abort" && (program.isTask || program.allows(Warning::Abort, writer.range)))
+  if (external.function == "abort" && (program.isSvCompTask || program.allows(Warning::Abort, writer.range)))
     external.function = AllowedAbort;
   if (external.stream && *external.stream < arguments.size()) {
     writer.callLibrary(external.streamTest, arguments[*external.stream]);
@@ -334,7 +334,7 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
     arguments.front().in = limitToRow(call.getArgOperand(0));
   // The competition lets an allocation fail where a sanitizer would report its arguments.
   if (std::string test = "__before_" + external.function;
-      !program.isTask && LibraryLinker::hasFunction(test, libraryExtension()))
+      !program.isSvCompTask && LibraryLinker::hasFunction(test, libraryExtension()))
     writer.callLibrary(test, arguments);
   if (external.hasFormat)
     return callFormatted(call, external.function, external.stream.has_value(), arguments);

@@ -12,7 +12,7 @@
 namespace tenon::seq::bitcode {
 
 /// A dependent-library name that marks a module in which NDEBUG would have disabled some assertions.
-constexpr llvm::StringLiteral MarkOfNdebug = "tenon-ndebug";
+constexpr llvm::StringLiteral NdebugMarker = "tenon-ndebug";
 
 /// Clang's output for one file.
 struct Compilation {

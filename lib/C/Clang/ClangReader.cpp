@@ -170,7 +170,7 @@ static bool definesNdebug(const TranslationUnit &unit, const Module &module) {
   const NamedMDNode *libraries = module.getNamedMetadata("llvm.dependent-libraries");
   return (last != unit.flags.rend() && last->starts_with("-D")) ||
          (libraries && any_of(libraries->operands(), [](const MDNode *library) {
-            return cast<MDString>(library->getOperand(0))->getString() == MarkOfNdebug;
+            return cast<MDString>(library->getOperand(0))->getString() == NdebugMarker;
           }));
 }
 

@@ -37,11 +37,11 @@ Register CodeWriter::produce(bytecode::Instruction instruction) {
   return result;
 }
 
-Register CodeWriter::give(bytecode::Value value) {
+Register CodeWriter::emitValue(bytecode::Value value) {
   using Kind = bytecode::Value::Kind;
   if (value.kind == Kind::Pointer) {
     VarId variable = value.object() - 1;
-    Code code = whole.program.variables[variable].isThreadLocal ? Code::LocateOwn : Code::Locate;
+    Code code = whole.program.variables[variable].isThreadLocal ? Code::ThreadLocalAddress : Code::GlobalAddress;
     return moved(produce({.code = code, .constant = variable}), value.offset());
   }
   Code code = value.kind == Kind::Number     ? Code::Constant
@@ -52,7 +52,7 @@ Register CodeWriter::give(bytecode::Value value) {
 }
 
 void CodeWriter::cutOff(const Twine &description) {
-  emit({.code = Code::Unsupported, .constant = whole.lacks(description)});
+  emit({.code = Code::Unsupported, .constant = whole.addUnsupported(description)});
 }
 
 Register CodeWriter::compute(Op op, ScalarType type, ArrayRef<Register> operands) {

@@ -39,8 +39,8 @@ public:
   void emit(bytecode::Instruction instruction);
   /// Appends an instruction, and returns a new register with its result.
   Register produce(bytecode::Instruction instruction);
-  Register give(bytecode::Value value);
-  Register constant(int64_t number) { return give({number}); }
+  Register emitValue(bytecode::Value value);
+  Register constant(int64_t number) { return emitValue({number}); }
   void move(Register to, Register from) { emit({.to = to, .from = {from}}); }
   void jumpUnless(Register condition, Label target) {
     emit({.code = Code::Branch, .target = target, .from = {condition}});

@@ -38,7 +38,7 @@ static std::vector<std::string> splitAsShell(StringRef line) {
   return words;
 }
 
-Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &arguments,
+Expected<std::vector<std::string>> splitCommand(const std::optional<std::vector<std::string>> &arguments,
                                                   StringRef line, StringRef folder) {
   BumpPtrAllocator memory;
   // CMake doubles each escaped dollar sign, as its build tools need it.

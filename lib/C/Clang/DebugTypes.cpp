@@ -128,7 +128,7 @@ TypeId DebugTypes::arrayOf(TypeId element, int64_t length) {
   ObjectType made;
   made.kind = ObjectType::Kind::Array;
   made.element = element;
-  made.length = std::clamp<int64_t>(length, 1, std::max<int64_t>(FarApart / program.types[element].bytes, 1));
+  made.length = std::clamp<int64_t>(length, 1, std::max<int64_t>(UnrelatedDistance / program.types[element].bytes, 1));
   made.cells = made.length * program.types[element].cells;
   made.bytes = made.length * program.types[element].bytes;
   return add(std::move(made));

@@ -85,7 +85,7 @@ size_t positionOfFormat(StringRef function) {
   return function == "snprintf" ? 2 : function == "sprintf" || function == "sscanf" ? 1 : 0;
 }
 
-std::optional<bytecode::Code> claimOf(StringRef name) {
+std::optional<bytecode::Code> assertOrAssumeCodeOf(StringRef name) {
   if (is_contained({"assume", "__CPROVER_assume", "__VERIFIER_assume"}, name))
     return bytecode::Code::Assume;
   if (is_contained({"assert", "__CPROVER_assert", "__VERIFIER_assert"}, name))
@@ -100,7 +100,7 @@ bool isModelled(StringRef symbol) {
   };
   std::string name = demangledName(symbol);
   return symbol.starts_with("llvm.") || symbol.starts_with("__ubsan_expect_") ||
-         !externalFor(symbol).function.empty() || any_of(mathFunctions(), isMath) || claimOf(name) ||
+         !externalFor(symbol).function.empty() || any_of(mathFunctions(), isMath) || assertOrAssumeCodeOf(name) ||
          typeOfInputFunction(name) || !debugModeFunctionFor(symbol, "").empty();
 }
 

@@ -55,7 +55,7 @@ std::unique_ptr<llvm::Module> makeStandardTypes(llvm::LLVMContext &context);
 size_t positionOfFormat(llvm::StringRef function);
 
 /// Returns the opcode for a function such as `assume`, which a program may call without defining it.
-std::optional<bytecode::Code> claimOf(llvm::StringRef name);
+std::optional<bytecode::Code> assertOrAssumeCodeOf(llvm::StringRef name);
 /// Returns true if Tenon has a model for calls of this function when no file defines it.
 bool isModelled(llvm::StringRef symbol);
 /// Describes an unmodelled call, as the subject of a sentence.

@@ -25,20 +25,20 @@ Parts FunctionTranslator::partsOf(llvm::Type *type) const {
 }
 
 /// An instruction has no room for all bits of a `long double`, so such a constant is loaded from a variable.
-Register FunctionTranslator::giveConstant(Constant *scalar) {
+Register FunctionTranslator::emitConstant(Constant *scalar) {
   if (bytecode::Value value = whole.valueOf(scalar); !bytecode::exceedsDouble(value))
-    return writer.give(value);
+    return writer.emitValue(value);
   auto *holder = new GlobalVariable(*source.getParent(), scalar->getType(), /*isConstant=*/true,
                                     GlobalValue::PrivateLinkage, scalar);
   holder->setAlignment(whole.layout.getABITypeAlign(scalar->getType()));
-  return writer.load(writer.give(whole.valueOf(holder)), partsOf(scalar->getType()).front());
+  return writer.load(writer.emitValue(whole.valueOf(holder)), partsOf(scalar->getType()).front());
 }
 
 FunctionTranslator::Registers FunctionTranslator::registersOf(llvm::Value *value) {
   Registers parts;
   if (auto *constant = dyn_cast<Constant>(value)) {
     for (Constant *scalar : scalarsOf(constant))
-      parts.push_back(giveConstant(scalar));
+      parts.push_back(emitConstant(scalar));
     return parts;
   }
   auto [entry, isNew] = values.try_emplace(value);
@@ -64,12 +64,12 @@ void FunctionTranslator::define(llvm::Value *value, ArrayRef<Register> parts) {
 
 /// The result of a function has one register. If it needs more, each thread has a place for them.
 Register FunctionTranslator::resultSlots() {
-  return writer.give(bytecode::Value::pointer(whole.library.variable("__results") + 1));
+  return writer.emitValue(bytecode::Value::pointer(whole.library.variable("__results") + 1));
 }
 
 /// Has the instructions that follow stand where this one does.
 void FunctionTranslator::locate(const llvm::Instruction &instruction) {
-  SourceMap::Spot spot = isOwn ? whole.sources.spotOf(instruction.getDebugLoc()) : SourceMap::Spot();
+  SourceMap::SourceSpot spot = isOwn ? whole.sources.spotOf(instruction.getDebugLoc()) : SourceMap::SourceSpot();
   // The place of a call in C++ is that of the name behind the dot.
   bool isMemberCall = isa<CallBase>(instruction) && spot.rest.Start != spot.phrase.Start &&
                       StringRef(".>").contains(spot.rest.Start.getPointer()[-1]);
@@ -170,7 +170,7 @@ void FunctionTranslator::branch(BranchInst &branch) {
     std::swap(first, second);
   }
   bool isDirect = second->phis().empty() && !writer.isPlaced(labels.lookup(second)) &&
-                  none_of(make_second_range(locals), [&](const Local &local) { return liesIn(scope, local.block); });
+                  none_of(make_second_range(locals), [&](const Local &local) { return isNestedIn(scope, local.block); });
   Label otherwise = isDirect ? labels.lookup(second) : writer.newLabel();
   writer.emit(
       {.code = Code::Branch, .target = otherwise, .from = {condition}, .statement = decides ? writer.statement : None});

@@ -31,7 +31,7 @@ private:
     Register in = None; ///< Holds the value if `isInRegister`, and otherwise a pointer to the object.
     const llvm::DIType *type = nullptr;
     bool isInRegister = false;
-    bool hasMarks = false; ///< True if `llvm.lifetime` intrinsics delimit its lifetime, instead of the call.
+    bool hasLifetimeMarkers = false; ///< True if `llvm.lifetime` intrinsics delimit its lifetime, instead of the call.
     /// The block with which the local dies if Clang gives it no lifetime intrinsics, as for a compound literal or a
     /// variable that a jump may bypass.
     const llvm::DIScope *block = nullptr;
@@ -45,7 +45,7 @@ private:
   // Values and control (FunctionTranslator.cpp).
   Parts partsOf(llvm::Type *type) const;
   ScalarType typeOf(const llvm::Value *value) const { return partsOf(value->getType()).front().type; }
-  Register giveConstant(llvm::Constant *scalar);
+  Register emitConstant(llvm::Constant *scalar);
   Registers registersOf(llvm::Value *value);
   Register registerOf(llvm::Value *value);
   Operand operandOf(llvm::Value *value) { return {registerOf(value), typeOf(value)}; }
@@ -67,11 +67,11 @@ private:
   VarId addTemporary(int64_t bytes);
   void addLocals();
   Register declare(VarId variable, int64_t bytes, llvm::ArrayRef<Register> count = {});
-  void beginLife(const Local &local, llvm::AllocaInst &slot);
+  void beginLifetime(const Local &local, llvm::AllocaInst &slot);
   void allocate(llvm::AllocaInst &slot);
-  void markLife(llvm::IntrinsicInst &mark);
+  void translateLifetimeMarker(llvm::IntrinsicInst &mark);
   void restoreStack(llvm::IntrinsicInst &restore);
-  static bool liesIn(const llvm::DIScope *inner, const llvm::DIScope *block);
+  static bool isNestedIn(const llvm::DIScope *inner, const llvm::DIScope *block);
   void leaveScopes(const llvm::DIScope *from, const llvm::DIScope *to);
   bool isSlotOfResult(llvm::Value *pointer);
   void endArgument(llvm::CallBase &call);

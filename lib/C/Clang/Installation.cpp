@@ -112,7 +112,7 @@ std::optional<std::string> defaultStandardOf(StringRef compiler, bool isCxx) {
   return std::nullopt;
 }
 
-bool isThisMachine(StringRef triple) {
+bool matchesHost(StringRef triple) {
   Triple target(Triple::normalize(triple)), own(sys::getProcessTriple());
   return target.getArch() == own.getArch() && target.getOS() == own.getOS() && !target.isX32();
 }

@@ -98,7 +98,7 @@ void FunctionTranslator::callIntrinsic(IntrinsicInst &call) {
   switch (call.getIntrinsicID()) {
   case Intrinsic::lifetime_start:
   case Intrinsic::lifetime_end:
-    return markLife(call);
+    return translateLifetimeMarker(call);
   case Intrinsic::stackrestore:
     return restoreStack(call);
   case Intrinsic::memcpy:
@@ -130,7 +130,7 @@ void FunctionTranslator::callIntrinsic(IntrinsicInst &call) {
     return define(&call, writer.constant(0));
   case Intrinsic::returnaddress:
   case Intrinsic::frameaddress:
-    return define(&call, writer.give({static_cast<int64_t>(Gap::Kind::Address), bytecode::Value::Kind::Open}));
+    return define(&call, writer.emitValue({static_cast<int64_t>(Gap::Kind::Address), bytecode::Value::Kind::Open}));
   case Intrinsic::vaend:
   case Intrinsic::prefetch:
   case Intrinsic::donothing:

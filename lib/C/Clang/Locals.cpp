@@ -42,13 +42,13 @@ struct AddressUses {
         if (isa<BitCastInst>(user))
           open.push_back(user);
         else if (user->isLifetimeStartOrEnd())
-          hasMarks |= cast<IntrinsicInst>(user)->getIntrinsicID() == Intrinsic::lifetime_start;
+          hasLifetimeMarkers |= cast<IntrinsicInst>(user)->getIntrinsicID() == Intrinsic::lifetime_start;
         else if (!isAccess || (getLoadStoreType(user) != type && !(isWord(type) && isWord(getLoadStoreType(user)))))
           needsObject = true;
       }
   }
 
-  bool hasMarks = false, needsObject = false;
+  bool hasLifetimeMarkers = false, needsObject = false;
 };
 
 } // namespace
@@ -82,7 +82,7 @@ FunctionTranslator::Local &FunctionTranslator::addLocal(llvm::Value *storage, ll
 
   AddressUses uses(storage, type);
   local.isInRegister = !uses.needsObject && partsOf(type).size() == 1 && !type->isAggregateType();
-  local.hasMarks = uses.hasMarks;
+  local.hasLifetimeMarkers = uses.hasLifetimeMarkers;
   return local;
 }
 
@@ -91,7 +91,7 @@ Register FunctionTranslator::declare(VarId variable, int64_t bytes, ArrayRef<Reg
       {.code = Code::Declare, .from = SmallVector<Register, 2>(count), .constant = variable, .size = bytes});
 }
 
-void FunctionTranslator::beginLife(const Local &local, AllocaInst &slot) {
+void FunctionTranslator::beginLifetime(const Local &local, AllocaInst &slot) {
   if (local.isInRegister)
     return writer.emit({.code = Code::Forget, .to = local.in});
   bytecode::Instruction made{.code = Code::Declare,
@@ -135,16 +135,16 @@ void FunctionTranslator::addLocals() {
       Local &local = addLocal(slot, slot->getAllocatedType(), slot->getAlign());
       local.isInRegister &= !slot->isArrayAllocation();
       values[slot] = {local.in};
-      if (slot->isStaticAlloca() && !local.hasMarks && !isSlotOfResult(slot))
+      if (slot->isStaticAlloca() && !local.hasLifetimeMarkers && !isSlotOfResult(slot))
         local.block = blockOf(*slot);
       // The call for the attribute `cleanup` stands outside of the block.
       if (any_of(slot->users(), [&](const User *user) {
             const DebugLoc &place = cast<llvm::Instruction>(user)->getDebugLoc();
-            return place && !liesIn(place->getScope(), local.block);
+            return place && !isNestedIn(place->getScope(), local.block);
           }))
         local.block = nullptr;
-      if (local.isInRegister || (slot->isStaticAlloca() && !local.hasMarks))
-        beginLife(local, *slot);
+      if (local.isInRegister || (slot->isStaticAlloca() && !local.hasLifetimeMarkers))
+        beginLifetime(local, *slot);
       else
         writer.emit({.code = Code::Constant, .to = local.in});
     }
@@ -159,16 +159,16 @@ void FunctionTranslator::allocate(AllocaInst &slot) {
   writer.jumpUnless(writer.compute(Op::NotEqual, whole.types.pointer(), {local.in, writer.constant(0)}), isFirst);
   writer.cutOff("the repeated call of `alloca`");
   writer.place(isFirst);
-  beginLife(local, slot);
+  beginLifetime(local, slot);
 }
 
-void FunctionTranslator::markLife(IntrinsicInst &mark) {
+void FunctionTranslator::translateLifetimeMarker(IntrinsicInst &mark) {
   llvm::Value *pointer = mark.getArgOperand(mark.arg_size() - 1);
   const Local *local = localAt(pointer);
-  if (local && !local->hasMarks)
+  if (local && !local->hasLifetimeMarkers)
     return;
   if (mark.getIntrinsicID() == Intrinsic::lifetime_start)
-    beginLife(*local, *cast<AllocaInst>(pointer->stripPointerCasts()));
+    beginLifetime(*local, *cast<AllocaInst>(pointer->stripPointerCasts()));
   else if (!local || !local->isInRegister)
     writer.emit({.code = Code::Release, .from = {registerOf(pointer)}});
 }
@@ -188,7 +188,7 @@ void FunctionTranslator::restoreStack(IntrinsicInst &restore) {
     }
 }
 
-bool FunctionTranslator::liesIn(const DIScope *inner, const DIScope *block) {
+bool FunctionTranslator::isNestedIn(const DIScope *inner, const DIScope *block) {
   while (block && inner && inner != block)
     inner = inner->getScope();
   return block && inner;
@@ -199,11 +199,11 @@ void FunctionTranslator::leaveScopes(const DIScope *from, const DIScope *to) {
   if (from == to)
     return;
   for (auto &[storage, local] : locals) {
-    if (!liesIn(from, local.block) || liesIn(to, local.block))
+    if (!isNestedIn(from, local.block) || isNestedIn(to, local.block))
       continue;
     if (!local.isInRegister)
       writer.emit({.code = Code::Release, .from = {local.in}});
-    beginLife(local, *cast<AllocaInst>(storage));
+    beginLifetime(local, *cast<AllocaInst>(storage));
   }
 }
 
@@ -215,10 +215,10 @@ void FunctionTranslator::endArgument(CallBase &call) {
                    ? dyn_cast<AllocaInst>(call.getArgOperand(0)->stripPointerCasts())
                    : nullptr;
   const Local *local = slot && slot->getName().starts_with("agg.tmp") ? localAt(slot) : nullptr;
-  if (!local || local->hasMarks)
+  if (!local || local->hasLifetimeMarkers)
     return;
   writer.emit({.code = Code::Release, .from = {local->in}});
-  beginLife(*local, *slot);
+  beginLifetime(*local, *slot);
 }
 
 /// After its body, a destructor destroys the members and then the bases, from the last to the first. Those without a
@@ -266,7 +266,7 @@ void FunctionTranslator::endDestroyedObject() {
 
 void FunctionTranslator::releaseLocals() {
   for (const Local &local : reverse(make_second_range(locals)))
-    if (!local.isInRegister && !local.hasMarks)
+    if (!local.isInRegister && !local.hasLifetimeMarkers)
       writer.emit({.code = Code::Release, .from = {local.in}});
 }
 

@@ -20,7 +20,7 @@ class ProgramTranslator;
 struct Part {
   ScalarType type;
   int64_t offset = 0; ///< The byte offset within the whole value in memory.
-  unsigned size() const { return std::min(type.bytes(), bytecode::WidestValue); }
+  unsigned size() const { return std::min(type.bytes(), bytecode::MaxValueBytes); }
 };
 using Parts = llvm::SmallVector<Part, 2>;
 

@@ -50,11 +50,11 @@ ProgramTranslator::ProgramTranslator(const Linkage &linkage, SourceMap &sources,
       reached(linkage.reached()) {
   program.allows = [&diagnostics](Warning kind, SMRange place) { return diagnostics.allows(kind, place); };
   for (const std::unique_ptr<Module> &module : linkage.modules())
-    program.isTask |= any_of(*module, [](const llvm::Function &function) { return marksTask(function.getName()); });
-  checksStatus = !program.isTask && none_of(reached, isSourceOfInput);
+    program.isSvCompTask |= any_of(*module, [](const llvm::Function &function) { return marksSvCompTask(function.getName()); });
+  checksStatus = !program.isSvCompTask && none_of(reached, isSourceOfInput);
 }
 
-int64_t ProgramTranslator::lacks(const Twine &description) {
+int64_t ProgramTranslator::addUnsupported(const Twine &description) {
   code.lacking.push_back(description.str());
   return std::ssize(code.lacking);
 }
@@ -103,7 +103,7 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
   made.isSynchronized = made.isSystem && isInStandardLibrary(debug);
-  made.passesOrderOn = made.isSynchronized && (countMemoryOrders(*function) > 0 || revealsUseCount(*debug));
+  made.forwardsMemoryOrder = made.isSynchronized && (countMemoryOrders(*function) > 0 || revealsUseCount(*debug));
   made.managesLifetime = isConstructorOrDestructor(function->getName());
   made.typeHash = typeHashOf(*function);
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
@@ -299,14 +299,14 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
     }
   }
   for (llvm::Function *destructor : linkage.destructors())
-    writer.callLibrary("atexit", {{writer.give(addressOf(destructor)), types.pointer()}});
+    writer.callLibrary("atexit", {{writer.emitValue(addressOf(destructor)), types.pointer()}});
   auto call = [&](llvm::Function *callee) {
     bytecode::Value table = bytecode::Value::pointer(addArguments(arguments) + 1);
     bytecode::Value environment = bytecode::Value::pointer(library.variable("__settings") + 1);
     int64_t count = std::ssize(arguments) + 1;
     bytecode::Instruction made{.code = bytecode::Code::Call, .isDiscarded = true, .constant = functionFor(callee)};
     for (size_t i = 0; i < callee->arg_size() + callee->isVarArg(); ++i)
-      made.from.push_back(writer.give(i == 0 ? bytecode::Value{count} : i == 1 ? table : environment));
+      made.from.push_back(writer.emitValue(i == 0 ? bytecode::Value{count} : i == 1 ? table : environment));
     return writer.produce(std::move(made));
   };
   for_each(linkage.constructors(), call);
@@ -315,7 +315,7 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
   writer.range = program.functions[own].range;
   if (checksStatus && !main->use_empty() && main->getReturnType()->isIntegerTy(32) &&
       !program.allows(Warning::ExitStatus, writer.range))
-    writer.callLibrary(CheckOfStatus, {{status, ScalarType::integer()}});
+    writer.callLibrary(CheckStatusFunction, {{status, ScalarType::integer()}});
   writer.range = {};
   writer.callLibrary("__end_program", {});
   writer.emit({.code = bytecode::Code::Unsupported});

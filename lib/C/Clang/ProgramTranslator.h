@@ -33,7 +33,7 @@ public:
   /// Adds a variable, which reports show only if it has a name. `type` may be null.
   VarId addVariable(llvm::StringRef name, const llvm::DIType *type, int64_t bytes, int64_t alignment);
   /// Records an unmodelled feature, and returns the `constant` for its Unsupported instruction.
-  int64_t lacks(const llvm::Twine &description);
+  int64_t addUnsupported(const llvm::Twine &description);
   /// Returns a function that only unwinds the stack.
   FunctionId unwinder() const { return unwinding; }
   /// Returns true if calling `pthread_exit` from this function could skip a destructor.

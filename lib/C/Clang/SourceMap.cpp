@@ -75,7 +75,7 @@ SMRange SourceMap::lineAt(const DIFile *file, unsigned line) {
   return {start, start};
 }
 
-SourceMap::Spot SourceMap::spotOf(const DILocation *location) {
+SourceMap::SourceSpot SourceMap::spotOf(const DILocation *location) {
   File *file = location ? fileOf(location->getFile()) : nullptr;
   SMLoc place = file ? at(file, location->getLine(), location->getColumn()) : SMLoc();
   if (!place.isValid())

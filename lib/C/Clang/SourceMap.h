@@ -34,11 +34,11 @@ public:
   /// Returns an empty range at the first word of a line, since the debug information has no column for a declaration.
   llvm::SMRange lineAt(const llvm::DIFile *file, unsigned line);
 
-  struct Spot {
+  struct SourceSpot {
     llvm::SMRange phrase; ///< The enclosing simple statement or condition.
     llvm::SMRange rest; ///< The part of `phrase` from the exact location on.
   };
-  Spot spotOf(const llvm::DILocation *location);
+  SourceSpot spotOf(const llvm::DILocation *location);
   /// Returns true if a phrase from spotOf() is in the parentheses of an `if` or a loop.
   bool isCondition(llvm::SMRange phrase) const { return conditions.contains(phrase.Start.getPointer()); }
 

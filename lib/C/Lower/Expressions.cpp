@@ -31,7 +31,7 @@ std::vector<Value> Translator::values(llvm::ArrayRef<ExprId> ids) {
 /// An operand without effects needs no branch. Only its checks depend on whether it is evaluated.
 Value Translator::valueIf(const ExprRef &isEvaluated, ExprId id) {
   llvm::SaveAndRestore within(writer.guard, andOf(writer.guard, isEvaluated));
-  return isEvaluated->isSurely(false) ? Value() : value(id);
+  return isEvaluated->isConstantBool(false) ? Value() : value(id);
 }
 
 Flow Translator::test(ExprId id) {
@@ -64,11 +64,11 @@ Value Translator::connect(ExprId id) {
 Value Translator::valueByBranch(ExprId tested, llvm::function_ref<Value(bool)> valueFor) {
   Flow other = test(tested);
   Value first = valueFor(true);
-  if (other.ways.empty())
+  if (other.paths.empty())
     return first;
   std::swap(writer.flow, other);
   Value second = valueFor(false);
-  if (other.ways.empty())
+  if (other.paths.empty())
     return second;
   ExprRef either = writer.newTemporary(first.expr->type);
   writer.store(either, second.expr);
@@ -88,7 +88,7 @@ Value Translator::choose(const Expr &node) {
   return {choiceOf(holds, first.expr, second.expr), first.targets};
 }
 
-Value Translator::checked(const Held &held) {
+Value Translator::checked(const CellContent &held) {
   writer.check(held.isSet);
   return lastRead = held.value;
 }

@@ -71,7 +71,7 @@ struct Object {
   Slot filled; ///< The length of a prefix of `row` that is initialized, whatever its flags say.
 };
 
-struct Findings {
+struct FixpointFacts {
   void note(bool &finding) { hasGrown |= !std::exchange(finding, true); }
   template <typename Member> void note(std::set<Member> &set, std::type_identity_t<Member> member) {
     hasGrown |= set.insert(member).second;
@@ -82,12 +82,12 @@ struct Findings {
   }
 
   bool hasGrown = false;
-  std::set<StmtId> writtenOut; ///< The loops that must be unrolled.
+  std::set<StmtId> unrolled; ///< The loops that must be unrolled.
   std::map<std::tuple<Context, uint32_t, uint32_t>, Context> contexts;
   std::map<std::pair<Context, StmtId>, Loop> loops;
   std::map<std::pair<Context, VarId>, int64_t> objectNumbers;
   std::map<int64_t, Object> objects;
-  std::map<int64_t, Slot> restingPlaces; ///< The condition variable that each thread waits on, or 0.
+  std::map<int64_t, Slot> sleepSlots; ///< The condition variable that each thread waits on, or 0.
   std::map<int64_t, int64_t> mutexes; ///< The mutex of each condition variable, by address.
 };
 

@@ -4,14 +4,14 @@
 
 namespace tenon::seq::lowering {
 
-ExprRef unfailing(const ExprRef &e) {
+ExprRef withoutFailure(const ExprRef &e) {
   return e->mayFail ? ir::make(ir::Expr{ir::Op::Sure, e->type, {e}}) : ir::folded(e);
 }
 
 ExprRef compute(ir::Op op, const ExprRef &a, const ExprRef &b) {
   if ((op == ir::Op::Equal || op == ir::Op::NotEqual) && a->op == ir::Op::ToInt && knownValueOf(b) == 0)
     return op == ir::Op::Equal ? notOf(a->operands.front()) : a->operands.front();
-  return unfailing(ir::binary(op, a, b));
+  return withoutFailure(ir::binary(op, a, b));
 }
 
 /// Constants move to the right and are added up there, so the address of an object drops out of an index.
@@ -52,11 +52,11 @@ ExprRef notOf(const ExprRef &condition) {
 }
 
 ExprRef andOf(const ExprRef &a, const ExprRef &b) {
-  return b->isSurely(false) ? b : ir::bothOf(a, b);
+  return b->isConstantBool(false) ? b : ir::bothOf(a, b);
 }
 
 ExprRef orOf(const ExprRef &a, const ExprRef &b) {
-  return b->isSurely(true) ? b : ir::eitherOf(a, b);
+  return b->isConstantBool(true) ? b : ir::eitherOf(a, b);
 }
 
 ExprRef asNumber(const ExprRef &condition) {

@@ -83,7 +83,7 @@ ExprRef Integers::wrap(Bounded value, ScalarType type) {
   ExprRef isInside = fits(value, type);
   // Before a loop, arbitrary numbers often wrap around. Sizes seldom do.
   bool isLikely = slots.loops.empty() && type.width < ScalarType::wide().width;
-  if ((isLikely ? isInside : writer.expect(isInside))->isSurely(true))
+  if ((isLikely ? isInside : writer.expect(isInside))->isConstantBool(true))
     return value.expr;
   auto [low, high] = rangeOf(type);
   Integer size = powerOfTwo(type.width);
@@ -182,7 +182,7 @@ ExprRef Integers::shift(const Expr &node, const Bounded &a, const ExprRef &count
   ExprRef exact = isLeft ? number(0) : choiceOf(isLess(a.expr, number(0)), number(-1), number(0));
   Integer factor(1);
   for (unsigned distance = 0; distance < node.type.width; ++distance)
-    if (ExprRef isMeant = isEqual(count, number(distance)); !isMeant->isSurely(false)) {
+    if (ExprRef isMeant = isEqual(count, number(distance)); !isMeant->isConstantBool(false)) {
       factor = powerOfTwo(distance);
       exact = choiceOf(isMeant, isLeft ? productOf(a.expr, number(factor)) : halve(a, distance), exact);
     }

@@ -129,7 +129,7 @@ void Objects::destroy(Object &object) {
   slots.write(object.extent, number(-1));
 }
 
-Held Objects::get(Object &object, const ExprRef &cell) {
+CellContent Objects::get(Object &object, const ExprRef &cell) {
   auto [contents, index] = locate(object, cell);
   Value value{slots.read(contents.value, index), contents.value.targets};
   if (!index)
@@ -137,7 +137,7 @@ Held Objects::get(Object &object, const ExprRef &cell) {
   ExprRef filled = slots.read(object.filled);
   if (knownValueOf(filled) >= object.capacity)
     return {value};
-  if (!fillsUpwards(object))
+  if (!isInitializedInOrder(object))
     return {value, orOf(isLess(index, filled), slots.read(contents.isSet, index))};
   writer.relyOn(isLess(index, filled));
   return {value};
@@ -148,7 +148,7 @@ void Objects::markSet(Object &object, const ExprRef &index, const ExprRef &isSet
   writer.check(orOf(isSet, isAtMost(filled, index)));
   if (knownValueOf(filled) >= object.capacity)
     return;
-  if (!fillsUpwards(object))
+  if (!isInitializedInOrder(object))
     return slots.write(rowOf(object).isSet, isSet, index);
   Flow others = writer.branch(andOf(isSet, isEqual(index, filled)));
   slots.write(object.filled, sumOf(filled, number(1)));
@@ -161,11 +161,11 @@ void Objects::noteTargets(const Object &holder, Slot &slot, const Targets &targe
     findings.note(slot.targets, target);
     for (Loop *loop : numbered(target).loops)
       if (!llvm::is_contained(holder.loops, loop))
-        findings.note(findings.writtenOut, loop->statement);
+        findings.note(findings.unrolled, loop->statement);
   }
 }
 
-void Objects::put(Object &object, const ExprRef &cell, const Held &held) {
+void Objects::put(Object &object, const ExprRef &cell, const CellContent &held) {
   if (!writer.isReached())
     return;
   auto [contents, index] = locate(object, cell);

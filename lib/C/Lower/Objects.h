@@ -8,7 +8,7 @@
 namespace tenon::seq::lowering {
 
 /// The value of a cell, and whether it is initialized.
-struct Held {
+struct CellContent {
   Value value = {};
   ExprRef isSet = ir::truth(true);
 };
@@ -16,7 +16,7 @@ struct Held {
 /// Stores the cells of objects in slots. A cell holds a value of its own type. The caller must ensure that cells exist.
 class Objects {
 public:
-  Objects(const Program &program, Findings &findings, StepWriter &writer, Slots &slots, Integers &integers)
+  Objects(const Program &program, FixpointFacts &findings, StepWriter &writer, Slots &slots, Integers &integers)
       : program(program), findings(findings), writer(writer), slots(slots), integers(integers) {}
 
   /// Returns the object with this number. The global variable v has the number v + 1.
@@ -31,8 +31,8 @@ public:
   /// Begins the lifetime of an object, with uninitialized cells.
   void create(Object &object, const ExprRef &count);
   void destroy(Object &object);
-  Held get(Object &object, const ExprRef &cell);
-  void put(Object &object, const ExprRef &cell, const Held &held);
+  CellContent get(Object &object, const ExprRef &cell);
+  void put(Object &object, const ExprRef &cell, const CellContent &held);
   /// Gives all cells one value.
   void fill(Object &object, const ExprRef &value);
   /// Gives the values of an input to a variable that has not been used yet.
@@ -46,12 +46,12 @@ private:
   /// Returns the storage of a cell, and its index there if the storage is an array.
   std::pair<Object::Contents &, ExprRef> locate(Object &object, const ExprRef &cell);
   /// Returns true if the cells of an array are expected to be initialized in ascending order.
-  bool fillsUpwards(const Object &object) const { return writer.options.isOptimistic && !structOf(object); }
+  bool isInitializedInOrder(const Object &object) const { return writer.options.isOptimistic && !structOf(object); }
   void markSet(Object &object, const ExprRef &index, const ExprRef &isSet);
   void noteTargets(const Object &holder, Slot &slot, const Targets &targets);
 
   const Program &program;
-  Findings &findings;
+  FixpointFacts &findings;
   StepWriter &writer;
   Slots &slots;
   Integers &integers;

@@ -28,7 +28,7 @@ ExprRef Pointers::isInMember(TypeId layout, const ExprRef &cell, ScalarType type
     ExprRef own = differenceOf(position, number(member.cell));
     ExprRef isInside =
         andOf(isAtMost(number(0), own), isAtMost(sumOf(own, count), number(program.types[member.type].cells)));
-    if (!isInside->isSurely(false))
+    if (!isInside->isConstantBool(false))
       isInAny = orOf(isInAny, andOf(isInside, isInMember(member.type, own, type, count)));
   }
   return isInAny;
@@ -42,7 +42,7 @@ std::vector<Pointers::Place> Pointers::placesOf(const Value &pointer, std::optio
     Object &object = objects.numbered(target);
     ExprRef cell = cellIn(target, pointer), end = sumOf(cell, count);
     bool isProtected = isWrite && object.variable && object.variable->isLiteral && writer.options.checkUndefined;
-    if (isProtected || isBetween(end, 0, object.capacity)->isSurely(false))
+    if (isProtected || isBetween(end, 0, object.capacity)->isConstantBool(false))
       continue;
     ExprRef isInside = andOf(isAtMost(number(0), cell), isAtMost(end, slots.read(object.extent)));
     if (!type || !objects.structOf(object)) {
@@ -56,7 +56,7 @@ std::vector<Pointers::Place> Pointers::placesOf(const Value &pointer, std::optio
       places.push_back({&object, cell, own, andOf(isInside, isInMember(object.layout, cell, own, count))});
     }
   }
-  llvm::erase_if(places, [](const Place &place) { return place.condition->isSurely(false); });
+  llvm::erase_if(places, [](const Place &place) { return place.condition->isConstantBool(false); });
   return places;
 }
 
@@ -64,17 +64,17 @@ bool Pointers::expectAny(llvm::ArrayRef<Place> places, bool isRequired) {
   ExprRef isAny = ir::truth(false);
   for (const Place &place : places)
     isAny = orOf(isAny, place.condition);
-  return writer.expect(isAny, isRequired)->isSurely(true);
+  return writer.expect(isAny, isRequired)->isConstantBool(true);
 }
 
-Held Pointers::load(const Value &pointer, ScalarType type) {
+CellContent Pointers::load(const Value &pointer, ScalarType type) {
   std::vector<Place> places = placesOf(pointer, type, number(1), /*isWrite=*/false);
   bool isSure = expectAny(places, checksBounds());
-  Held result;
+  CellContent result;
   for (const Place &place : llvm::reverse(places)) {
     llvm::SaveAndRestore within(writer.guard,
                                 isSure && places.size() == 1 ? writer.guard : andOf(writer.guard, place.condition));
-    Held held = objects.get(*place.object, place.cell);
+    CellContent held = objects.get(*place.object, place.cell);
     if (place.object->isIndexed)
       integers.assumeWithin(held.value.expr, place.type);
     ExprRef isMeant = isSure && &place == &places.back() ? ir::truth(true) : place.condition;
@@ -88,7 +88,7 @@ Held Pointers::load(const Value &pointer, ScalarType type) {
   return result;
 }
 
-void Pointers::store(const Value &pointer, ScalarType type, const Held &held) {
+void Pointers::store(const Value &pointer, ScalarType type, const CellContent &held) {
   std::vector<Place> places = placesOf(pointer, type, number(1), /*isWrite=*/true);
   if (expectAny(places, checksBounds()) && !places.empty())
     places.back().condition = ir::truth(true);
@@ -105,7 +105,7 @@ void Pointers::store(const Value &pointer, ScalarType type, const Held &held) {
 ExprRef Pointers::isRowOf(TypeId layout, const ExprRef &cell, TypeId element, const ExprRef &count, bool isStep) const {
   const ObjectType &inner = program.types[program.innermost(layout)];
   ExprRef position = inner.cells == 1 ? number(0) : compute(ir::Op::Remainder, cell, number(inner.cells));
-  if (program.isLaidOutAlike(layout, element))
+  if (program.hasCompatibleLayout(layout, element))
     return isEqual(position, number(0));
   ExprRef isInAny = ir::truth(false);
   for (const ObjectType::Member &member : inner.members) {
@@ -114,7 +114,7 @@ ExprRef Pointers::isRowOf(TypeId layout, const ExprRef &cell, TypeId element, co
     const ObjectType &type = program.types[member.type];
     int64_t room = type.cells - (isStep && type.kind != ObjectType::Kind::Array);
     ExprRef isInside = andOf(isAtMost(number(0), own), isAtMost(sumOf(own, count), number(room)));
-    if (!isInside->isSurely(false))
+    if (!isInside->isConstantBool(false))
       isInAny = orOf(isInAny, andOf(isInside, isRowOf(member.type, own, element, count, isStep)));
   }
   return isInAny;
@@ -123,13 +123,13 @@ ExprRef Pointers::isRowOf(TypeId layout, const ExprRef &cell, TypeId element, co
 /// A pointer that has been cast to a type which its object does not have, or that steps out of a member, moves by
 /// bytes. Cells cannot express that.
 void Pointers::checkRow(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep) {
-  if (!program.mayMissStructs() && !isStep)
+  if (!program.mayHaveInvalidStructs() && !isStep)
     return;
   const ObjectType &wanted = program.types[program.innermost(element)];
   ExprRef isBack = isLess(cells, number(0)), count = choiceOf(isBack, differenceOf(number(0), cells), cells);
   for (int64_t target : pointer.targets) {
     const Object &object = objects.numbered(target);
-    if (!program.hasPointerCasts && (!objects.structOf(object) || program.isLaidOutAlike(object.layout, element)))
+    if (!program.hasPointerCasts && (!objects.structOf(object) || program.hasCompatibleLayout(object.layout, element)))
       continue;
     ExprRef first = sumOf(cellIn(target, pointer), choiceOf(isBack, cells, number(0)));
     ExprRef isRow = object.layout != None
@@ -139,13 +139,13 @@ void Pointers::checkRow(const Value &pointer, TypeId element, const ExprRef &cel
   }
 }
 
-ExprRef Pointers::isBehindArray(TypeId layout, const ExprRef &cell) const {
+ExprRef Pointers::isPastArrayEnd(TypeId layout, const ExprRef &cell) const {
   const ObjectType &inner = program.types[program.innermost(layout)];
   ExprRef isAny = ir::truth(false);
   for (const ObjectType::Member &member : inner.members) {
     const ObjectType &type = program.types[member.type];
     ExprRef own = differenceOf(compute(ir::Op::Remainder, cell, number(inner.cells)), number(member.cell));
-    isAny = orOf(isAny, andOf(isBetween(own, 0, type.cells - 1), isBehindArray(member.type, own)));
+    isAny = orOf(isAny, andOf(isBetween(own, 0, type.cells - 1), isPastArrayEnd(member.type, own)));
     if (type.kind == ObjectType::Kind::Array)
       isAny = orOf(isAny, isEqual(own, number(type.cells)));
   }
@@ -157,7 +157,7 @@ void Pointers::checkOrdered(const Value &low, const Value &high) {
   for (int64_t target : low.targets)
     if (const Object &object = objects.numbered(target); objects.structOf(object) && high.targets.contains(target))
       writer.check(notOf(andOf(andOf(belongsTo(target, low), belongsTo(target, high)),
-                               andOf(isLess(low.expr, high.expr), isBehindArray(object.layout, cellIn(target, low))))));
+                               andOf(isLess(low.expr, high.expr), isPastArrayEnd(object.layout, cellIn(target, low))))));
 }
 
 void Pointers::checkComparable(const Value &a, const Value &b) {
@@ -165,7 +165,7 @@ void Pointers::checkComparable(const Value &a, const Value &b) {
   checkOrdered(b, a);
   auto areOneLiteral = [&](int64_t first, int64_t second) {
     const Variable *x = objects.numbered(first).variable, *y = objects.numbered(second).variable;
-    return x && y && mayBeOneLiteral(*x, *y);
+    return x && y && mayShareStorage(*x, *y);
   };
   auto isInside = [&](int64_t target, const Value &pointer) {
     return isLess(cellIn(target, pointer), slots.read(objects.numbered(target).extent));
@@ -173,7 +173,7 @@ void Pointers::checkComparable(const Value &a, const Value &b) {
   for (int64_t first : a.targets)
     for (int64_t second : b.targets) {
       ExprRef areMeant = andOf(belongsTo(first, a), belongsTo(second, b));
-      if (first == second || areMeant->isSurely(false))
+      if (first == second || areMeant->isConstantBool(false))
         continue;
       writer.beginAccess();
       ExprRef areApart =
@@ -185,7 +185,7 @@ void Pointers::checkComparable(const Value &a, const Value &b) {
 Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &node) {
   if (knownValueOf(index) == 0) {
     // NULL has no members, not even a first one.
-    if (ExprRef isNull = belongsTo(0, pointer); node.isMember && checksBounds() && !isNull->isSurely(false)) {
+    if (ExprRef isNull = belongsTo(0, pointer); node.isMember && checksBounds() && !isNull->isConstantBool(false)) {
       writer.beginAccess();
       writer.check(notOf(isNull));
     }
@@ -199,7 +199,7 @@ Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &n
   ExprRef staysNear = checksBounds() ? isEqual(index, number(0)) : andOf(belongsTo(0, pointer), belongsTo(0, moved));
   for (int64_t target : pointer.targets) {
     ExprRef isMeant = belongsTo(target, pointer), cell = cellIn(target, moved), stays = belongsTo(target, moved);
-    if (checksBounds() && !isMeant->isSurely(false))
+    if (checksBounds() && !isMeant->isConstantBool(false))
       stays = andOf(isAtMost(number(0), cell), isAtMost(cell, slots.read(objects.numbered(target).extent)));
     staysNear = orOf(staysNear, andOf(isMeant, stays));
   }
@@ -228,7 +228,7 @@ void Pointers::free(const Value &pointer) {
   for (int64_t target : pointer.targets) {
     Object &object = objects.numbered(target);
     ExprRef isMeant = isEqual(pointer.expr, number(object.address));
-    if (object.variable || isMeant->isSurely(false))
+    if (object.variable || isMeant->isConstantBool(false))
       continue;
     writer.beginAccess();
     Flow others = writer.branch(andOf(isMeant, isAtMost(number(0), slots.read(object.extent))));

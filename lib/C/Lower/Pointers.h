@@ -29,11 +29,11 @@ public:
   /// Returns true if an access that matches no cell leads to ERROR. After a cast, such an access may be valid C, which
   /// only the machine can run.
   bool checksBounds() const {
-    return program.hasBytesBesideCells() || writer.options.checkBounds || writer.options.checkUndefined;
+    return program.mayAccessRawBytes() || writer.options.checkBounds || writer.options.checkUndefined;
   }
 
-  Held load(const Value &pointer, ScalarType type);
-  void store(const Value &pointer, ScalarType type, const Held &held);
+  CellContent load(const Value &pointer, ScalarType type);
+  void store(const Value &pointer, ScalarType type, const CellContent &held);
   Value offset(const Value &pointer, const ExprRef &index, const Expr &node);
   ExprRef distance(const Value &a, const Value &b);
   /// Checks that the equality of two pointers does not depend on where their objects are placed.
@@ -61,7 +61,7 @@ private:
   };
 
   ExprRef isRowOf(TypeId layout, const ExprRef &cell, TypeId element, const ExprRef &count, bool isStep) const;
-  ExprRef isBehindArray(TypeId layout, const ExprRef &cell) const;
+  ExprRef isPastArrayEnd(TypeId layout, const ExprRef &cell) const;
   void checkOrdered(const Value &low, const Value &high);
   ExprRef isInMember(TypeId layout, const ExprRef &cell, ScalarType type, const ExprRef &count) const;
   std::vector<Place> placesOf(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite);

@@ -66,7 +66,7 @@ ExprRef Translator::countOf(const Expr &node, const ExprRef &bytes) {
 Value Translator::allocate(const Expr &node, const ExprRef &bytes, bool hasZeros) {
   // Only a size that depends on an input may be taken to fail, since that input also has smaller values.
   if (knownValueOf(bytes) || !program.takesInput())
-    writer.check(notOf(isBetween(bytes, program.largestBlock(node.type.pointee) + 1, ImpossibleBlock - 1)));
+    writer.check(notOf(isBetween(bytes, program.largestBlock(node.type.pointee) + 1, ImpossibleBlockSize - 1)));
   Object &object = objects.allocation(context, node.type.pointee);
   Value pointer = pointers.allocate(object, cellsIn(bytes, node.type.pointee));
   if (hasZeros)
@@ -102,12 +102,12 @@ void Translator::copy(const Expr &node, const Value &to, const Value &from, cons
   ExprRef goesUp = mayOverlap ? isLess(to.expr, from.expr) : ir::truth(true);
   forEachCell(node, count, goesUp, [&](const ExprRef &cell, ScalarType type) {
     checkBoth(cell, type, number(1));
-    Held held = pointers.load(movedBy(from, cell), type);
+    CellContent held = pointers.load(movedBy(from, cell), type);
     pointers.store(movedBy(to, cell), type, {held.value, writer.keep(held.isSet)});
   });
 }
 
-void Translator::takeString(const Stmt &statement) {
+void Translator::fillWithString(const Stmt &statement) {
   constexpr ScalarType Character = ScalarType::character();
   Value pointer = value(statement.expr);
   std::optional<int64_t> address = knownValueOf(pointer.expr), extent = knownValueOf(pointers.extent(pointer));
@@ -146,7 +146,7 @@ Value Translator::primitive(const Expr &node, llvm::ArrayRef<Value> operands) {
   case Primitive::Gap: {
     ExprRef cells = differenceOf(given[0].expr, given[1].expr);
     return {choiceOf(isBetween(cells, -4 * MostCells, 4 * MostCells),
-                     bytesIn(cells, program.expr(node.operands[0]).type.pointee), number(FarApart))};
+                     bytesIn(cells, program.expr(node.operands[0]).type.pointee), number(UnrelatedDistance))};
   }
   case Primitive::Fill:
     fill(node, given[0], given[1].expr, countOf(node, given[2].expr));

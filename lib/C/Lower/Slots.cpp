@@ -42,7 +42,7 @@ void Slots::noteUse(Slot &slot, bool isWrite) {
   }
   units[writer.unit] |= isWrite;
   if (slot.isContested && slot.isRead)
-    writer.noteContest();
+    writer.noteContestedAccess();
 }
 
 ExprRef Slots::read(Slot &slot, const ExprRef &index) {
@@ -54,7 +54,7 @@ ExprRef Slots::read(Slot &slot, const ExprRef &index) {
   findings.note(slot.isRead);
   ExprRef value = ir::use(variableOf(slot));
   if (index)
-    value = unfailing(ir::elementOf(value, index));
+    value = withoutFailure(ir::elementOf(value, index));
   return slot.isContested ? writer.keep(value) : value;
 }
 

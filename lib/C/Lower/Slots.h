@@ -12,7 +12,7 @@ namespace tenon::seq::lowering {
 /// Reads and writes slots. Propagates constants, omits needless stores, and records which loops and threads use a slot.
 class Slots {
 public:
-  Slots(Findings &findings, StepWriter &writer) : findings(findings), writer(writer) {}
+  Slots(FixpointFacts &findings, StepWriter &writer) : findings(findings), writer(writer) {}
 
   /// Returns the value of a slot. An array needs an index.
   ExprRef read(Slot &slot, const ExprRef &index = nullptr);
@@ -32,7 +32,7 @@ private:
   void noteUse(Slot &slot, bool isWrite);
   std::string freshName(const Slot &slot);
 
-  Findings &findings;
+  FixpointFacts &findings;
   StepWriter &writer;
   std::map<const Slot *, Uses> uses;
   llvm::StringMap<unsigned> names;

@@ -82,7 +82,7 @@ void Translator::repeat(Loop &loop, llvm::function_ref<void()> round) {
   writer.jumpTo(head);
 }
 
-void Translator::executeRound(const Stmt &loop, Exit &broken) {
+void Translator::executeIteration(const Stmt &loop, Exit &broken) {
   Exit continued{living.size()};
   llvm::SaveAndRestore outerBreak(frame->broken, &broken), outerContinue(frame->continued, &continued);
   if (loop.expr != None && !loop.isDoWhile)
@@ -98,17 +98,17 @@ void Translator::executeLoop(StmtId id) {
   constexpr uint32_t MostCopies = 32;
   Exit broken{living.size()};
   bool isAtomic = writer.flow.atomicDepth != 0;
-  if (isAtomic || findings.writtenOut.contains(id)) {
+  if (isAtomic || findings.unrolled.contains(id)) {
     // The last copy only finds the condition false.
     for (uint32_t round = 1; round <= MostCopies + 1 && writer.isReached(); ++round) {
       llvm::SaveAndRestore within(context, findings.within(context, id, round));
-      executeRound(program.stmt(id), broken);
+      executeIteration(program.stmt(id), broken);
     }
     writer.decline(isAtomic ? "the varying loop in the atomic operation"
                             : "the many objects or threads that outlast their round of the loop");
   } else {
     Loop &loop = findings.loops.try_emplace({context, id}, Loop{id}).first->second;
-    repeat(loop, [&] { executeRound(program.stmt(id), broken); });
+    repeat(loop, [&] { executeIteration(program.stmt(id), broken); });
   }
   writer.flow = std::move(broken.flow);
 }
@@ -133,7 +133,7 @@ void Translator::execute(StmtId id) {
   case StmtKind::Continue:
     return leaveBy(*frame->continued);
   case StmtKind::Return:
-    return giveBack(statement.expr);
+    return executeReturn(statement.expr);
   case StmtKind::Goto:
     if (!frame->labels.contains(statement.label))
       return writer.decline("the `goto` that leads back or into a block");
@@ -147,7 +147,7 @@ void Translator::execute(StmtId id) {
   case StmtKind::Arbitrary:
     return objects.makeArbitrary(objectFor(statement.variable), statement.input);
   case StmtKind::ArbitraryString:
-    return takeString(statement);
+    return fillWithString(statement);
   case StmtKind::Declare:
     return declare(statement);
   case StmtKind::Exit:

@@ -20,16 +20,16 @@ ExprRef Flow::constantIn(const Slot &slot) const {
 }
 
 void Flow::join(Flow other) {
-  if (ways.empty())
+  if (paths.empty())
     std::swap(*this, other);
-  if (other.ways.empty())
+  if (other.paths.empty())
     return;
   for (const auto &[slot, value] : other.constants)
     constants.try_emplace(slot, constantIn(*slot));
   for (auto &[slot, value] : constants)
     if (!areSameConstant(value, other.constantIn(*slot)))
       value = nullptr;
-  llvm::move(other.ways, std::back_inserter(ways));
+  llvm::move(other.paths, std::back_inserter(paths));
   hasInput |= other.hasInput;
   hasAccess |= other.hasAccess;
   hasMixedDepths |= other.hasMixedDepths || atomicDepth != other.atomicDepth;
@@ -44,7 +44,7 @@ void StepWriter::beginUnit(std::string name) {
   unit = static_cast<uint32_t>(result.units.size());
   result.units.push_back({.name = std::move(name), .body = ir::block({})});
   states() = {{.name = "Start"}, {.name = "End", .isEnd = true}};
-  flow = {{Flow::Way()}, std::move(flow.constants)};
+  flow = {{Flow::StepPath()}, std::move(flow.constants)};
 }
 
 void StepWriter::finishUnit() {
@@ -70,7 +70,7 @@ void StepWriter::finishUnit() {
 }
 
 void StepWriter::add(const ir::StmtRef &statement) {
-  for (Flow::Way &way : flow.ways)
+  for (Flow::StepPath &way : flow.paths)
     way.statements.push_back(statement);
 }
 
@@ -94,20 +94,20 @@ ExprRef StepWriter::keep(const ExprRef &value) {
   return kept;
 }
 
-ExprRef StepWriter::receive(Intake intake) {
+ExprRef StepWriter::receive(InputChannel intake) {
   if (flow.hasInput)
     cut();
   flow.hasInput = true;
   ExprRef value = newTemporary();
-  auto channel = static_cast<uint32_t>(result.intakes.size());
-  result.intakes.push_back(std::move(intake));
+  auto channel = static_cast<uint32_t>(result.inputChannels.size());
+  result.inputChannels.push_back(std::move(intake));
   add(ir::make(ir::Stmt{.kind = ir::Stmt::Kind::Receive, .target = value, .channel = channel}));
   return value;
 }
 
 void StepWriter::check(const ExprRef &condition) {
   ExprRef holds = orOf(notOf(guard), condition);
-  if (holds->isSurely(false))
+  if (holds->isConstantBool(false))
     jumpTo(ir::ErrorTarget);
   else if (!holds->constant)
     add(ir::simple(ir::Stmt::Kind::Assert, {}, nullptr, holds));
@@ -127,16 +127,16 @@ ExprRef StepWriter::expect(const ExprRef &condition, bool isRequired) {
 }
 
 void StepWriter::assume(const ExprRef &condition) {
-  if (ExprRef holds = orOf(notOf(guard), condition); !holds->isSurely(true))
+  if (ExprRef holds = orOf(notOf(guard), condition); !holds->isConstantBool(true))
     add(ir::assume(holds));
 }
 
 Flow StepWriter::branch(const ExprRef &condition) {
   constexpr size_t FewWays = 4, FewStatements = 64, MostWays = 256;
   if (condition->constant || !isReached())
-    return condition->isSurely(false) ? takeFlow() : Flow();
-  bool isLarge = flow.ways.size() > FewWays || flow.ways.front().statements.size() > FewStatements;
-  if (flow.atomicDepth == 0 ? isLarge : flow.ways.size() > MostWays)
+    return condition->isConstantBool(false) ? takeFlow() : Flow();
+  bool isLarge = flow.paths.size() > FewWays || flow.paths.front().statements.size() > FewStatements;
+  if (flow.atomicDepth == 0 ? isLarge : flow.paths.size() > MostWays)
     cut();
   Flow other = flow;
   add(ir::assume(notOf(condition)));
@@ -152,7 +152,7 @@ uint32_t StepWriter::cut(llvm::SMRange loop) {
   auto state = static_cast<uint32_t>(states().size());
   states().push_back({.name = {}, .range = loop});
   jumpTo(state);
-  flow.ways = {{state}};
+  flow.paths = {{state}};
   flow.hasInput = flow.hasAccess = false;
   return state;
 }
@@ -160,7 +160,7 @@ uint32_t StepWriter::cut(llvm::SMRange loop) {
 void StepWriter::jumpTo(uint32_t state) {
   if (flow.hasMixedDepths)
     decline("an atomic section that is open in only some of the runs");
-  for (Flow::Way &way : std::exchange(flow.ways, {}))
+  for (Flow::StepPath &way : std::exchange(flow.paths, {}))
     states()[way.from].transitions.push_back({ir::atomic({}, std::move(way.statements)), state});
 }
 
@@ -185,7 +185,7 @@ void StepWriter::endAtomic() {
   --flow.atomicDepth;
 }
 
-void StepWriter::noteContest() {
+void StepWriter::noteContestedAccess() {
   if (!hasThreads())
     return;
   if (std::exchange(isAccessNew, false) && flow.hasAccess && flow.atomicDepth == 0)

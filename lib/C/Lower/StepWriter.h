@@ -16,7 +16,7 @@ namespace tenon::seq::lowering {
 
 /// The unfinished steps that lead to one program point, one for each path. There are none if it is unreachable.
 struct Flow {
-  struct Way {
+  struct StepPath {
     uint32_t from = 0;
     std::vector<ir::StmtRef> statements = {};
   };
@@ -25,7 +25,7 @@ struct Flow {
   ExprRef constantIn(const Slot &slot) const;
   void join(Flow other);
 
-  std::vector<Way> ways;
+  std::vector<StepPath> paths;
   llvm::DenseMap<const Slot *, ExprRef> constants{}; ///< A slot that is not listed still has its initial value.
   bool hasInput = false, hasAccess = false;
   unsigned atomicDepth = 0; ///< The number of open atomic sections.
@@ -36,7 +36,7 @@ class StepWriter {
 public:
   StepWriter(const TranslationOptions &options, Translation &result) : options(options), result(result) {}
 
-  bool isReached() const { return !flow.ways.empty() && !result.obstacle; }
+  bool isReached() const { return !flow.paths.empty() && !result.obstacle; }
   /// Returns true if a thread may have been started by now.
   bool hasThreads() const { return result.units.size() > 1; }
   /// Abandons the translation because of the construct at `place`.
@@ -54,7 +54,7 @@ public:
   Value keep(const Value &value) { return {keep(value.expr), value.targets}; }
   /// Returns an equal expression that is cheap to duplicate.
   ExprRef abbreviate(const ExprRef &value) { return value->operands.empty() ? value : keep(value); }
-  ExprRef receive(Intake intake);
+  ExprRef receive(InputChannel intake);
 
   /// Makes the step go to ERROR unless the condition holds.
   void check(const ExprRef &condition);
@@ -80,7 +80,7 @@ public:
   /// Treats what follows as one access, however many slots it uses.
   void beginAccess() { isAccessNew = true; }
   /// Notes that the current access uses a contested slot.
-  void noteContest();
+  void noteContestedAccess();
 
   const TranslationOptions &options;
   Flow flow;

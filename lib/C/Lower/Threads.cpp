@@ -14,21 +14,21 @@
 
 namespace tenon::seq::lowering {
 
-void Translator::writeOutLoops() {
+void Translator::unrollEnclosingLoops() {
   for (const Loop *loop : slots.loops)
-    findings.note(findings.writtenOut, loop->statement);
+    findings.note(findings.unrolled, loop->statement);
 }
 
 Value Translator::identityOf(int64_t thread) {
-  if (!markOfIdentities)
+  if (!threadIdTarget)
     writer.decline("the use of a thread's identity");
-  return {number(thread), {markOfIdentities}};
+  return {number(thread), {threadIdTarget}};
 }
 
-Slot &Translator::restingPlace() {
+Slot &Translator::sleepSlot() {
   Slot fresh{"waits#" + std::to_string(thread.number)};
   fresh.initial = std::vector<Rational>(1);
-  auto [entry, isNew] = findings.restingPlaces.try_emplace(thread.number, std::move(fresh));
+  auto [entry, isNew] = findings.sleepSlots.try_emplace(thread.number, std::move(fresh));
   findings.hasGrown |= isNew;
   return entry->second;
 }
@@ -46,13 +46,13 @@ void Translator::sleep(const Value &object, const Value &mutex) {
   if (int64_t id = objectOf(*place); id < 1 || id > std::ssize(program.variables))
     return writer.decline("the wait for a condition variable that is not global");
   writer.beginAccess();
-  slots.write(restingPlace(), object.expr);
+  slots.write(sleepSlot(), object.expr);
 }
 
 ExprRef Translator::hasSleepers(const Value &object) {
   writer.beginAccess();
   ExprRef any = ir::truth(false);
-  for (Slot &place : llvm::make_second_range(findings.restingPlaces))
+  for (Slot &place : llvm::make_second_range(findings.sleepSlots))
     any = orOf(any, isEqual(slots.read(place), object.expr));
   return any;
 }
@@ -98,7 +98,7 @@ Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) 
 
 Value Translator::startThread(const Expr &node) {
   constexpr size_t MostUnits = 8;
-  writeOutLoops();
+  unrollEnclosingLoops();
   const Expr &call = program.expr(node.operands[1]);
   std::optional<int64_t> self = knownValueOf(value(node.operands[0]).expr);
   if (!self || !slots.loops.empty() || result.units.size() == MostUnits) {
@@ -153,11 +153,11 @@ static bool mayLoseLock(const Program &program) {
 }
 
 /// Only a second initialization is checked here, so the other faults of a lock's life must be impossible.
-void Translator::followLife(const Expr &node) {
+void Translator::checkLockLifetime(const Expr &node) {
   if (mayLoseLock(program))
     return writer.decline("a lock that is copied or overwritten, or that is not global,");
   std::vector<Value> given = values(node.operands);
-  Held mark = pointers.load(given[0], ScalarType::integer());
+  CellContent mark = pointers.load(given[0], ScalarType::integer());
   if (knownValueOf(given[1].expr) == 0)
     return;
   if (options.checkUndefined)
@@ -175,7 +175,7 @@ Value Translator::threadPrimitive(const Expr &node) {
     break;
   case ThreadPrimitive::Await:
     if (knownValueOf(value(node.operands[1]).expr) == static_cast<int64_t>(Obstacle::Thread))
-      writeOutLoops();
+      unrollEnclosingLoops();
     writer.halt(test(node.operands[0]));
     break;
   case ThreadPrimitive::Self:
@@ -189,7 +189,7 @@ Value Translator::threadPrimitive(const Expr &node) {
     // A plain number is the identity of no thread.
     return {isIdentity(identity) ? identity.expr : number(0)};
   }
-  case ThreadPrimitive::Admit:
+  case ThreadPrimitive::NewNumber:
     return {number(std::ssize(result.units) + 1)};
   case ThreadPrimitive::Start:
     return startThread(node);
@@ -204,12 +204,12 @@ Value Translator::threadPrimitive(const Expr &node) {
     break;
   case ThreadPrimitive::Rest:
     writer.beginAccess();
-    slots.write(restingPlace(), number(0));
+    slots.write(sleepSlot(), number(0));
     break;
   case ThreadPrimitive::Sleepers:
     return {asNumber(hasSleepers(value(node.operands[0])))};
   case ThreadPrimitive::IsHeld: {
-    Held owner = pointers.load(value(node.operands[0]), ScalarType::integer());
+    CellContent owner = pointers.load(value(node.operands[0]), ScalarType::integer());
     return {asNumber(andOf(owner.isSet, isLess(number(0), owner.value.expr)))};
   }
   case ThreadPrimitive::Halt:
@@ -223,8 +223,8 @@ Value Translator::threadPrimitive(const Expr &node) {
   case ThreadPrimitive::AttemptFails:
     return value(node.operands[0]);
   case ThreadPrimitive::Spurious:
-  case ThreadPrimitive::Upto: {
-    ExprRef most = primitive == ThreadPrimitive::Upto ? value(node.operands[0]).expr : number(1);
+  case ThreadPrimitive::AnyUpTo: {
+    ExprRef most = primitive == ThreadPrimitive::AnyUpTo ? value(node.operands[0]).expr : number(1);
     ExprRef chosen = writer.receive({None, node.type});
     writer.assume(andOf(isAtMost(number(0), chosen), isAtMost(chosen, most)));
     return {chosen};
@@ -234,14 +234,14 @@ Value Translator::threadPrimitive(const Expr &node) {
     break;
   case ThreadPrimitive::BeginQuiet:
   case ThreadPrimitive::EndQuiet:
-  case ThreadPrimitive::Referrer:
+  case ThreadPrimitive::FindReferrer:
     writer.decline("the debug mode of libstdc++");
     break;
   case ThreadPrimitive::Misuse:
     writer.check(ir::truth(!options.checkUndefined));
     break;
   case ThreadPrimitive::Life:
-    followLife(node);
+    checkLockLifetime(node);
     break;
   case ThreadPrimitive::Defer:
     return {number(0)};

@@ -13,31 +13,31 @@ Translation translate(const Program &program, const TranslationOptions &options,
   auto declined = [](Untranslatable obstacle) { return Translation{{}, {}, false, std::move(obstacle)}; };
   if (program.floating.isValid())
     return declined({"the floating point numbers", program.floating});
-  lowering::Findings findings;
+  lowering::FixpointFacts findings;
   for (uint64_t nodes = 0; nodes < MostNodesInAll && budget.exceeded() == Budget::Limit::None;) {
-    size_t writtenOut = findings.writtenOut.size();
+    size_t unrolled = findings.unrolled.size();
     lowering::Translator translator(program, options, findings);
     Translation result = translator.run();
     nodes += translator.size();
     if (!std::exchange(findings.hasGrown, false))
       return result.obstacle ? declined(*result.obstacle) : result;
     // The objects of such a loop are others from now on.
-    if (findings.writtenOut.size() != writtenOut)
-      findings.writtenOut = std::exchange(findings, {}).writtenOut;
+    if (findings.unrolled.size() != unrolled)
+      findings.unrolled = std::exchange(findings, {}).unrolled;
   }
   return declined({TooLarge.str(), {}});
 }
 
 namespace lowering {
 
-Translator::Translator(const Program &program, const TranslationOptions &options, Findings &findings)
+Translator::Translator(const Program &program, const TranslationOptions &options, FixpointFacts &findings)
     : program(program), options(options), findings(findings), isAssigned(program.variables.size()) {
   for (const Expr &node : program.exprs)
     if (node.op == Op::Assign)
       isAssigned[node.variable] = true;
   for (auto [id, variable] : llvm::enumerate(program.variables))
-    if (variable.isByThread)
-      markOfIdentities = static_cast<int64_t>(id) + 1;
+    if (variable.isIndexedByThread)
+      threadIdTarget = static_cast<int64_t>(id) + 1;
 }
 
 Translation Translator::run() {
@@ -90,7 +90,7 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, R
   if (callee.isAtomic)
     writer.beginAtomic();
   execute(callee.body);
-  giveBack(None);
+  executeReturn(None);
   writer.flow = std::move(own.returned.flow);
   if (callee.isAtomic)
     writer.endAtomic();
@@ -104,7 +104,7 @@ Value Translator::openResult(ScalarType type) {
   return {any};
 }
 
-void Translator::giveBack(ExprId returned) {
+void Translator::executeReturn(ExprId returned) {
   Value given = returned == None ? Value() : value(returned, frame->result != Result::Dropped);
   if (!frame->caller) {
     // Other threads may still use the variables of `main`.

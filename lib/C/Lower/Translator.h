@@ -14,7 +14,7 @@ namespace tenon::seq::lowering {
 
 class Translator {
 public:
-  Translator(const Program &program, const TranslationOptions &options, Findings &findings);
+  Translator(const Program &program, const TranslationOptions &options, FixpointFacts &findings);
 
   Translation run();
   /// Returns the number of statements and expressions translated so far.
@@ -53,14 +53,14 @@ private:
   Object &objectFor(VarId variable);
   Value openResult(ScalarType type);
   Value invoke(FunctionId function, llvm::ArrayRef<Value> arguments, Result wanted);
-  void giveBack(ExprId returned);
+  void executeReturn(ExprId returned);
 
   // Statements.cpp
   void execute(StmtId id);
   void executeBlock(StmtId id);
   void executeIf(const Stmt &statement);
   void executeLoop(StmtId id);
-  void executeRound(const Stmt &loop, Exit &broken);
+  void executeIteration(const Stmt &loop, Exit &broken);
   /// Builds a loop whose body is the steps that `round` writes.
   void repeat(Loop &loop, llvm::function_ref<void()> round);
   void declare(const Stmt &statement);
@@ -77,7 +77,7 @@ private:
   std::vector<Value> values(llvm::ArrayRef<ExprId> ids);
   Value valueIf(const ExprRef &isEvaluated, ExprId id);
   Value valueByBranch(ExprId tested, llvm::function_ref<Value(bool)> valueFor);
-  Value checked(const Held &held);
+  Value checked(const CellContent &held);
   Value readVariable(const Expr &node);
   Value assign(const Expr &node, bool isUsed);
   Value update(const Expr &node, bool isUsed);
@@ -97,27 +97,27 @@ private:
   Value allocate(const Expr &node, const ExprRef &bytes, bool hasZeros);
   void fill(const Expr &node, const Value &to, const ExprRef &byte, const ExprRef &count);
   void copy(const Expr &node, const Value &to, const Value &from, const ExprRef &count);
-  void takeString(const Stmt &statement);
+  void fillWithString(const Stmt &statement);
 
   // Threads.cpp
   /// Requests that all enclosing loops be unrolled.
-  void writeOutLoops();
+  void unrollEnclosingLoops();
   /// Returns the ID of a thread. It is tainted with a library table as its target, so that any arithmetic on it is
   /// detected.
   Value identityOf(int64_t number);
-  bool isIdentity(const Value &given) const { return given.targets.contains(markOfIdentities); }
+  bool isIdentity(const Value &given) const { return given.targets.contains(threadIdTarget); }
   Value callThrough(const Expr &node, llvm::ArrayRef<Value> operands);
   Value startThread(const Expr &node);
-  Slot &restingPlace();
+  Slot &sleepSlot();
   void sleep(const Value &object, const Value &mutex);
   ExprRef hasSleepers(const Value &object);
   void checkNoWaiters(const Value &to, const ExprRef &count);
-  void followLife(const Expr &node);
+  void checkLockLifetime(const Expr &node);
   Value threadPrimitive(const Expr &node);
 
   const Program &program;
   const TranslationOptions &options;
-  Findings &findings;
+  FixpointFacts &findings;
   Translation result;
   StepWriter writer{options, result};
   Slots slots{findings, writer};
@@ -134,7 +134,7 @@ private:
   std::map<ExprId, Value> evaluated; ///< The operands of the compound assignment being translated.
   Value lastRead; ///< The result of the latest read of a variable or a cell.
   uint64_t nodes = 0;
-  int64_t markOfIdentities = 0;
+  int64_t threadIdTarget = 0;
 };
 
 } // namespace tenon::seq::lowering

@@ -26,7 +26,7 @@ std::string Machine::nameOf(ObjectFacts facts, std::optional<int64_t> offset) co
 void Machine::miss(Value pointer, int64_t size, const char *what) {
   constexpr int64_t NullPage = 4096;
   if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
-    return cut(whyNoNumber(pointer));
+    return cut(gapOfNonNumber(pointer));
   if (!checksBounds || program.allows(Warning::UndefinedBehavior, where()))
     return;
   auto fail = [&](const char *why, const Twine &detail) {
@@ -103,7 +103,7 @@ Value Machine::member(const Instruction &now) {
   if (!pointer.isAddress() || isOutside)
     return pointer;
   int64_t end = pointer.offset() + now.size;
-  if (now.isOpenEnd)
+  if (now.isFlexibleArray)
     if (ObjectFacts facts = factsOf(pointer, /*isAccess=*/false); facts.variable == None)
       end = std::max(end, facts.bytes);
   bool isBounded = checksBounds && now.size && pointer.offset() >= 0 && isUInt<Value::BoundBits>(end);
@@ -121,7 +121,7 @@ static bool mayBeInArrayOf(const Program &program, TypeId element, Value pointer
     const ObjectType &type = program.types[member.type];
     return type.kind == ObjectType::Kind::Array &&
            (type.bytes == bytes || (mayBeOpen && type.bytes == program.types[element].bytes)) &&
-           program.isLaidOutAlike(member.type, element);
+           program.hasCompatibleLayout(member.type, element);
   };
   return any_of(program.types, [&](const ObjectType &type) { return any_of(type.members, isSuchArray); });
 }
@@ -191,7 +191,7 @@ bool Machine::lacksValue(Value value) const {
 /// What a register holds for bytes that all have values.
 Value Machine::typed(Value value, const Instruction &as) {
   ScalarType type = as.type;
-  if (value.kind != Kind::Number && !as.isFaint && !as.isCopied)
+  if (value.kind != Kind::Number && !as.isOutputOnly && !as.isCopied)
     value = retype(value, type);
   if (exceedsDouble(value) && type.width > 64)
     return value;
@@ -217,7 +217,7 @@ Value Machine::load(Value pointer, const Instruction &as) {
   if (value.kind != Kind::Number && !as.isCopied && lacksValue(value))
     return as.mayHavePadding && value.kind == Kind::Pieces
                ? value
-               : readUnset(pointer, as.type, nameOf(factsOf(pointer, /*isAccess=*/false), pointer.offset()));
+               : readUninitialized(pointer, as.type, nameOf(factsOf(pointer, /*isAccess=*/false), pointer.offset()));
   return typed(value, as);
 }
 
@@ -254,19 +254,19 @@ bool Machine::fillOrCopy(const Instruction &now) {
   return !reach(from, count, /*isWrite=*/false) || copy(to, from, count);
 }
 
-void Machine::takeArbitrary(Value pointer, VarId id, InputId source) {
+void Machine::fillWithInputs(Value pointer, VarId id, InputId source) {
   const Variable &variable = program.variables[id];
   for (int64_t cell = 0; cell < variable.cells(); ++cell) {
     ScalarType type = program.cellType(variable, cell);
     Value given = input(source, type, static_cast<uint64_t>(cell));
     int64_t byte = variable.isAggregate ? program.byteOfCell(variable.layout, cell) : cell * type.bytes();
     if (!type.isTruth())
-      write(pointer.movedBy(byte), std::min(type.bytes(), WidestValue),
+      write(pointer.movedBy(byte), std::min(type.bytes(), MaxValueBytes),
             type.isPointer() ? Value() : inMemory(given, type, program.isMath));
   }
 }
 
-void Machine::takeString(const Instruction &now) {
+void Machine::fillWithString(const Instruction &now) {
   Value pointer = pointerAt(0);
   if (!reach(pointer, 1, /*isWrite=*/false))
     return;
@@ -280,16 +280,16 @@ Value Machine::allocateBlock(const Instruction &now) {
   int64_t bytes = number(0);
   if (bytes >= 0 && bytes <= now.size)
     return allocate(now.type.pointee, bytes, number(1),
-                    std::max(now.from.size() > 2 ? number(2) : 0, AlignmentOfBlocks),
+                    std::max(now.from.size() > 2 ? number(2) : 0, MallocAlignment),
                     now.from.size() > 3 ? number(3) : int64_t(Malloc));
-  if (bytes >= 0 && bytes < ImpossibleBlock)
+  if (bytes >= 0 && bytes < ImpossibleBlockSize)
     noteGap(Gap::Kind::Size);
   return {};
 }
 
 Value Machine::declareObject(const Instruction &now) {
   int64_t count = now.from.empty() ? 1 : number(0);
-  int64_t mostBytes = now.from.empty() ? FarApart / 2 : UsualStack;
+  int64_t mostBytes = now.from.empty() ? UnrelatedDistance / 2 : DefaultStackSize;
   if (count < 1 || count > mostBytes / std::max<int64_t>(now.size, 1)) {
     undefined("invalid length of an array",
               "`" + program.variables[now.constant].name + "` would hold " + Twine(count) + " values");

@@ -39,7 +39,7 @@ bool Machine::areSameAddress(Value a, Value b) {
   if (areBlocks && (!x.lives() || !y.lives())) {
     if (a.offset() == b.offset())
       return isReused(a, b);
-    mayBeEqual = (a.offset() - b.offset()) % AlignmentOfBlocks == 0;
+    mayBeEqual = (a.offset() - b.offset()) % MallocAlignment == 0;
   } else if (x.variable != None && y.variable != None) {
     bool touch = (a.offset() >= x.bytes && b.offset() == 0) || (b.offset() >= y.bytes && a.offset() == 0);
     if (x.lives() && y.lives())
@@ -66,7 +66,7 @@ std::optional<bool> Machine::areEqual(Value a, Value b) {
   // On Linux, the identity of a thread is an address too.
   // One in the kernel may be small, and one that is gone may have been either.
   if (isKnown(a) && b.kind == Kind::Number &&
-      b.bits < (a.isIdentityInKernel() || a == Value{0, Kind::Thread} ? 1 : LeastAddress))
+      b.bits < (a.isKernelThreadId() || a == Value{0, Kind::Thread} ? 1 : LeastAddress))
     return false;
   if (!isKnown(a) || !isKnown(b))
     return std::nullopt;

@@ -23,7 +23,7 @@ Machine::Bits Machine::bitsAt(size_t position, unsigned size) {
     if (piece.whole.kind == Kind::Number || piece.whole.kind == Kind::Partial)
       known |= (bits & 0xff) << 8 * i;
     else if (piece.whole.kind != Kind::Unset)
-      cut(whyNoNumber(piece.whole));
+      cut(gapOfNonNumber(piece.whole));
     unset |= (piece.whole.kind == Kind::Unset ? 0xff : piece.whole.kind == Kind::Partial ? bits >> 8 : 0) << 8 * i;
   }
   return {known, unset};

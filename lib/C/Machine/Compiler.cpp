@@ -111,7 +111,7 @@ private:
   Register locate(VarId id) {
     if (isLocal(id))
       return variables.at(id);
-    return produce({.code = program.variables[id].isThreadLocal ? Code::LocateOwn : Code::Locate, .constant = id});
+    return produce({.code = program.variables[id].isThreadLocal ? Code::ThreadLocalAddress : Code::GlobalAddress, .constant = id});
   }
 
   void expectAligned(Register pointer, int64_t alignment) {
@@ -155,7 +155,7 @@ private:
       int64_t byte = program.byteOfCell(whole, nodeAt(node.operands[1]).constant);
       return produce({.code = Code::Member,
                       .isChecked = true,
-                      .isOpenEnd = program.isOpenEnd(node),
+                      .isFlexibleArray = program.isFlexibleArray(node),
                       .from = {pointer},
                       .constant = byte,
                       .size = pointee.kind == ObjectType::Kind::Array ? pointee.bytes : 0});
@@ -172,7 +172,7 @@ private:
   }
 
   Instruction access(Code code, const Expr &node) const {
-    return {.code = code, .size = std::min(node.type.bytes(), WidestValue), .type = node.type};
+    return {.code = code, .size = std::min(node.type.bytes(), MaxValueBytes), .type = node.type};
   }
 
   Register read(const Expr &node) {
@@ -621,7 +621,7 @@ static Bytecode::Storage storageOf(const Program &program, const Variable &varia
   for (auto [cell, bits] : enumerate(variable.initial))
     if (ScalarType type = program.cellType(variable, static_cast<int64_t>(cell)); bits)
       storage.initial.push_back({byteOfCell(program, variable, static_cast<int64_t>(cell)),
-                                 std::min(type.bytes(), WidestValue), initialValueOf(program, type, bits)});
+                                 std::min(type.bytes(), MaxValueBytes), initialValueOf(program, type, bits)});
   return storage;
 }
 

@@ -17,8 +17,8 @@ static uint64_t maskOfBytes(unsigned size) {
 }
 
 FlatMemory::FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces, const Budget &budget,
-                       std::function<void()> onLack)
-    : code(code), pieces(pieces), budget(budget), onLack(std::move(onLack)), objects(program.variables.size() + 1),
+                       std::function<void()> onOutOfMemory)
+    : code(code), pieces(pieces), budget(budget), onOutOfMemory(std::move(onOutOfMemory)), objects(program.variables.size() + 1),
       globals(objects.size()) {
   for (auto [id, variable] : enumerate(program.variables))
     if (variable.function == None)
@@ -38,11 +38,11 @@ void FlatMemory::reset() {
 /// Counts memory that is about to be allocated. Asking the budget costs a system call, so that is done for portions.
 void FlatMemory::grow(size_t bytes) {
   constexpr size_t Portion = size_t(1) << 20;
-  unaskedBytes += bytes;
-  if (unaskedBytes < Portion || budget.allows(std::exchange(unaskedBytes, 0)))
+  bytesSinceCheck += bytes;
+  if (bytesSinceCheck < Portion || budget.allows(std::exchange(bytesSinceCheck, 0)))
     return;
   isOverBudget = true;
-  onLack();
+  onOutOfMemory();
 }
 
 Value FlatMemory::create(ObjectFacts facts, int byte) {
@@ -69,13 +69,13 @@ void FlatMemory::addPage(ObjectId id, size_t number) {
     usedGlobals.push_back(id);
   auto size = static_cast<size_t>(object.pageSize());
   size_t pageCount = std::max(object.pages.size(), number + 1);
-  grow(2 * size + WidestValue + (pageCount - object.pages.size()) * sizeof(void *));
+  grow(2 * size + MaxValueBytes + (pageCount - object.pages.size()) * sizeof(void *));
   object.pages.resize(pageCount);
   pageBytes += size;
-  uint8_t *page = new uint8_t[2 * size + WidestValue];
+  uint8_t *page = new uint8_t[2 * size + MaxValueBytes];
   object.pages[number].reset(page);
   std::fill_n(page, size, object.byte);
-  std::fill_n(page + size, size + WidestValue, object.byte == NoByte ? UnsetTag : NumberTag);
+  std::fill_n(page + size, size + MaxValueBytes, object.byte == NoByte ? UnsetTag : NumberTag);
   if (!object.hasInitialValues)
     return;
   int64_t first = static_cast<int64_t>(number) * PageSize;
@@ -103,14 +103,14 @@ FlatMemory::Stored FlatMemory::storedAt(Value start) {
   if (*span.tags != PointerTag)
     return {*span.tags == UnsetTag ? Value{0, Value::Kind::Unset} : Value{lowBytes(*span.bytes, 1)}, 1};
   uint64_t bits = 0;
-  for (unsigned i = 0; i < WidestValue; ++i)
+  for (unsigned i = 0; i < MaxValueBytes; ++i)
     bits |= uint64_t(*spanAt(start.movedBy(i)).bytes) << 8 * i;
-  return {{static_cast<int64_t>(bits), Value::Kind::Pointer}, WidestValue};
+  return {{static_cast<int64_t>(bits), Value::Kind::Pointer}, MaxValueBytes};
 }
 
 Value FlatMemory::readPieces(Value pointer, unsigned size) {
   uint8_t tag = *spanAt(pointer).tags;
-  unsigned before = tag < PointerTag ? 0 : tag % WidestValue;
+  unsigned before = tag < PointerTag ? 0 : tag % MaxValueBytes;
   Pieces all;
   while (all.size() < before + size) {
     Stored stored = storedAt(pointer.movedBy(std::ssize(all) - before));
@@ -140,7 +140,7 @@ void FlatMemory::put(Value pointer, unsigned size, Value value) {
     tags = NumberTags;
   else if (value.kind == Value::Kind::Unset)
     tags = UnsetTag;
-  else if (value.kind == Value::Kind::Pointer && !value.end && size == WidestValue)
+  else if (value.kind == Value::Kind::Pointer && !value.end && size == MaxValueBytes)
     tags = PointerTags;
   else
     others[pointer.bits] = {value, size};
@@ -162,9 +162,9 @@ void FlatMemory::put(Value pointer, unsigned size, Value value) {
 void FlatMemory::separate(Value pointer, int64_t count) {
   for (Value edge : {pointer, pointer.movedBy(count)}) {
     uint8_t tag = edge.offset() < objects[edge.object()].facts.bytes ? *spanAt(edge).tags : uint8_t(UnsetTag);
-    if (tag < PointerTag || tag % WidestValue == 0)
+    if (tag < PointerTag || tag % MaxValueBytes == 0)
       continue;
-    Value start = edge.movedBy(-int64_t(tag % WidestValue));
+    Value start = edge.movedBy(-int64_t(tag % MaxValueBytes));
     Stored stored = storedAt(start);
     for (unsigned i = 0; i < stored.size; ++i)
       put(start.movedBy(i), 1, pieces.slice(stored.value, stored.size, i, 1));

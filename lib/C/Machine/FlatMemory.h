@@ -20,10 +20,10 @@ class FlatMemory {
 public:
   static constexpr int NoByte = -1;
 
-  /// `onLack` is called if the budget allows no further growth. The current access still completes, unless it is a fill
+  /// `onOutOfMemory` is called if the budget allows no further growth. The current access still completes, unless it is a fill
   /// or a copy.
   FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces, const Budget &budget,
-             std::function<void()> onLack);
+             std::function<void()> onOutOfMemory);
 
   /// Removes all objects except the global variables, and restores their initial values.
   void reset();
@@ -43,7 +43,7 @@ public:
 private:
   static constexpr int64_t PageSize = 1024;
   /// The kind of value that a byte belongs to. The byte's position in that value is added to PointerTag and OtherTag.
-  enum Tag : uint8_t { UnsetTag, NumberTag, PointerTag = WidestValue, OtherTag = 2 * WidestValue };
+  enum Tag : uint8_t { UnsetTag, NumberTag, PointerTag = MaxValueBytes, OtherTag = 2 * MaxValueBytes };
 
   struct Object {
     ObjectFacts facts;
@@ -75,8 +75,8 @@ private:
   const Bytecode &code;
   PieceTable &pieces;
   const Budget &budget;
-  std::function<void()> onLack;
-  size_t unaskedBytes = 0; ///< The growth since the budget was last checked.
+  std::function<void()> onOutOfMemory;
+  size_t bytesSinceCheck = 0; ///< The growth since the budget was last checked.
   bool isOverBudget = false;
   llvm::SmallVector<Object, 0> objects;
   size_t globals = 0, pageBytes = 0;

@@ -43,8 +43,8 @@ std::string describeGap(const Gap &gap, const std::string &at) {
     return gap.lacking + at + " is not modelled";
   case Kind::Stack:
     return "the local variables" + at + " need more room than the stack has";
-  case Kind::LivingLock:
-  case Kind::CopiedLock:
+  case Kind::LiveLockBytes:
+  case Kind::CopiedLockBytes:
     return "the private bytes of a lock are needed" + at;
   case Kind::Foreign:
     return "a variable is used" + at + " that no file of the program defines";

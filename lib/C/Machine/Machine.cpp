@@ -31,17 +31,17 @@ void Machine::cut(Gap::Kind kind) {
   stop(Stop::Gap);
 }
 
-void Machine::forgetValues() {
+void Machine::clearValueTables() {
   pieces.clear();
   bigs.clear();
   bigNumbers.clear();
 }
 
-Gap::Kind Machine::whyNoNumber(Value value) const {
+Gap::Kind Machine::gapOfNonNumber(Value value) const {
   if (value.kind == Kind::Pieces)
     for (const Piece &piece : pieces.of(value))
       if (piece.whole.kind != Kind::Number)
-        return whyNoNumber(piece.whole);
+        return gapOfNonNumber(piece.whole);
   if (value.kind == Kind::Open)
     return static_cast<Gap::Kind>(value.bits);
   return value.kind == Kind::Thread || value.kind == Kind::Handle ? Gap::Kind::Identity : Gap::Kind::Address;
@@ -55,12 +55,12 @@ int64_t Machine::asNumber(size_t position) {
   case Kind::Big:
     return *bigs[value.bits] < 0 ? INT64_MIN : INT64_MAX;
   default:
-    cut(whyNoNumber(value));
+    cut(gapOfNonNumber(value));
     return 0;
   }
 }
 
-int64_t Machine::numberOfThread(size_t position) {
+int64_t Machine::threadNumberAt(size_t position) {
   if (Value identity = operand(position); identity.kind == Kind::Thread)
     return identity.bits ? identity.bits : MostThreads + 1;
   return number(position);
@@ -103,7 +103,7 @@ void Machine::call(const Instruction &now) {
   bool isDirect = now.code == Code::Call;
   Value pointer = isDirect ? Value{now.constant, Kind::Function} : decide(operand(0));
   if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
-    return cut(whyNoNumber(pointer));
+    return cut(gapOfNonNumber(pointer));
   if (pointer.kind != Kind::Function) {
     report(Fault::OutOfBounds, "call through an invalid pointer", "");
     return stop(Stop::Fault);
@@ -127,7 +127,7 @@ void Machine::call(const Instruction &now) {
     // Only Clang has converted the arguments as the caller's declaration says.
     bool hasOtherParameters = program.translated && !program.functions[now.function].isLibrary &&
                               any_of(zip(given, parameters), [&](auto pair) {
-                                return !std::get<0>(pair).arrivesAs(program.variables[std::get<1>(pair)].type);
+                                return !std::get<0>(pair).passesUnchangedAs(program.variables[std::get<1>(pair)].type);
                               });
     if (hasOtherResult || hasFewerParameters || hasOtherParameters)
       undefined("invalid call",
@@ -202,7 +202,7 @@ Value Machine::readVariable(const Instruction &now) {
     return operand(0);
   if (lacksValue(operand(0))) {
     const Variable &variable = program.variables[now.constant];
-    Value given = readUnset({}, now.type, variable.name.empty() ? "what is read" : "`" + variable.name + "`");
+    Value given = readUninitialized({}, now.type, variable.name.empty() ? "what is read" : "`" + variable.name + "`");
     own[now.from[0]] = given;
   }
   // The variable may hold a byte that has been copied as it was.
@@ -280,11 +280,11 @@ inline uint64_t Machine::runWithinCall(uint64_t most) {
       else
         jump();
       break;
-    case Code::Locate:
+    case Code::GlobalAddress:
       give(Value::pointer(static_cast<ObjectId>(now.constant) + 1));
       break;
-    case Code::LocateOwn:
-      give(locateOwn(static_cast<VarId>(now.constant)));
+    case Code::ThreadLocalAddress:
+      give(threadLocalAddress(static_cast<VarId>(now.constant)));
       break;
     case Code::Offset:
       give(offset(now));
@@ -319,11 +319,11 @@ inline uint64_t Machine::runWithinCall(uint64_t most) {
         give(operand(0));
       break;
     case Code::Arbitrary:
-      takeArbitrary(operand(0), static_cast<VarId>(now.size), static_cast<InputId>(now.constant));
+      fillWithInputs(operand(0), static_cast<VarId>(now.size), static_cast<InputId>(now.constant));
       goOn();
       break;
     case Code::AnyString:
-      takeString(now);
+      fillWithString(now);
       goOn();
       break;
     case Code::Declare:

@@ -118,7 +118,7 @@ Value Machine::open(const Instruction &now, Gap::Kind why) {
 
 Value Machine::computeOnOthers(const Instruction &now) {
   size_t last = now.from.size() - 1;
-  if (now.isFaint && (operand(0).kind != Kind::Number || operand(last).kind != Kind::Number))
+  if (now.isOutputOnly && (operand(0).kind != Kind::Number || operand(last).kind != Kind::Number))
     return {0, Kind::Forgotten};
   if (now.isCopied && lacksValue(operand(0)))
     return computeOnBits(now);
@@ -151,7 +151,7 @@ Value Machine::computeOnOthers(const Instruction &now) {
   if (std::optional<Value> result =
           now.operandType.isFloat || now.type.isFloat ? std::nullopt : computeOnAddress(now, a, b))
     return *result;
-  return open(now, whyNoNumber(isInteger(a) || b.kind == Kind::Open ? b : a));
+  return open(now, gapOfNonNumber(isInteger(a) || b.kind == Kind::Open ? b : a));
 }
 
 Value Machine::compute(const Instruction &now) {

@@ -21,17 +21,17 @@ void Machine::reportMisuse() {
   undefined("invalid call", text);
 }
 
-void Machine::followLife() {
+void Machine::checkLockLifetime() {
   Value last = pointerAt(0);
   bool begins = number(1);
   if (!reach(last, sizeof(int32_t), /*isWrite=*/begins))
     return;
   Value mark = read(last, sizeof(int32_t));
-  if (begins && mark == LivingLock)
+  if (begins && mark == LiveLockBytes)
     undefined("invalid call", "the object has been initialized before, and has not been destroyed");
   if (begins)
-    write(last, sizeof(int32_t), LivingLock);
-  else if (mark.kind != Kind::Number && whyNoNumber(mark) == Gap::Kind::CopiedLock)
+    write(last, sizeof(int32_t), LiveLockBytes);
+  else if (mark.kind != Kind::Number && gapOfNonNumber(mark) == Gap::Kind::CopiedLockBytes)
     undefined("invalid call", "the object is only a copy of a lock, condition variable, barrier or semaphore");
 }
 
@@ -52,7 +52,7 @@ std::string Machine::describeWrongRelease(ObjectFacts block) {
 
 void Machine::freeBlock(Value pointer) {
   if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
-    return cut(whyNoNumber(pointer));
+    return cut(gapOfNonNumber(pointer));
   ObjectFacts facts = pointer.isAddress() ? factsOf(pointer, /*isAccess=*/false) : ObjectFacts();
   bool isDelete = running->from.size() > 1;
   const char *what = isDelete ? "invalid `delete`" : "invalid `free`";
@@ -125,7 +125,7 @@ Value Machine::primitive(const Instruction &now) {
     return pointerAt(0).isAddress() ? Value{operand(0).bits, operand(0).kind} : operand(0);
   case Primitive::Gap: {
     Value a = pointerAt(0), b = pointerAt(1);
-    return {a.isAddress() && b.isAddress() && a.object() == b.object() ? a.bits - b.bits : FarApart};
+    return {a.isAddress() && b.isAddress() && a.object() == b.object() ? a.bits - b.bits : UnrelatedDistance};
   }
   case Primitive::Digits:
     printReal(operand(0));

@@ -51,7 +51,7 @@ private:
     return create({bytes, None, element, alignment}, hasZeros ? 0 : blank());
   }
   void destroy(Value pointer) override;
-  Value readUnset(Value, ScalarType, const std::string &name) override {
+  Value readUninitialized(Value, ScalarType, const std::string &name) override {
     end(Outcome::Kind::Undefined, "uninitialized read", name + " has no value");
     return {};
   }
@@ -116,7 +116,7 @@ Outcome Runner::SingleRun::runAll(const InputValues &values, const RunOptions &r
                                   ArrayRef<Number> unknownValues, RunObserver *runObserver) {
   mutate(mutants);
   memory.reset();
-  forgetValues();
+  clearValueTables();
   inputs = &values;
   taken.assign(program.inputs.size(), 0);
   options = runOptions;
@@ -163,7 +163,7 @@ Number Runner::SingleRun::valueOfCell(VarId id, int64_t cell) {
   if (type.isTruth())
     return Number(0);
   Value held = load(Value::pointer(id + 1, byte),
-                    {.code = Code::Load, .isCopied = true, .size = std::min(type.bytes(), WidestValue), .type = type});
+                    {.code = Code::Load, .isCopied = true, .size = std::min(type.bytes(), MaxValueBytes), .type = type});
   return held.isAddress() ? Number(held.offset()) : integerOf(held, type);
 }
 
@@ -201,7 +201,7 @@ void Runner::SingleRun::endByBudget() {
 }
 
 void Runner::SingleRun::spend(int64_t bytes) {
-  steps += static_cast<uint64_t>(bytes) / WidestValue;
+  steps += static_cast<uint64_t>(bytes) / MaxValueBytes;
   if (steps > options.maxSteps || memory.isExhausted())
     end(Outcome::Kind::StepsExhausted);
 }
@@ -248,7 +248,7 @@ Value Runner::SingleRun::declare(const Instruction &now, int64_t bytes) {
   Value pointer = create({bytes, variable, program.variables[variable].layout}, source != None ? 0 : blank());
   localBytes += bytes;
   if (source != None && (!options.input || source < inputs->size()))
-    takeArbitrary(pointer, variable, source);
+    fillWithInputs(pointer, variable, source);
   return pointer;
 }
 
@@ -309,20 +309,20 @@ Value Runner::SingleRun::performThread(const Instruction &now) {
   case ThreadPrimitive::Self:
     return {1, Kind::Thread};
   case ThreadPrimitive::Number:
-    return {numberOfThread(0)};
+    return {threadNumberAt(0)};
   case ThreadPrimitive::IsHeld:
     return {reach(operand(0), sizeof(int32_t), /*isWrite=*/false) &&
             read(operand(0), sizeof(int32_t)).kind == Kind::Thread};
   case ThreadPrimitive::AttemptFails:
     return operand(0);
   case ThreadPrimitive::Spurious:
-  case ThreadPrimitive::Upto:
+  case ThreadPrimitive::AnyUpTo:
     noteGap(Gap::Kind::Inputs);
     return {};
   case ThreadPrimitive::Clock:
     return {static_cast<int64_t>(Gap::Kind::Time), Kind::Open};
   case ThreadPrimitive::Life:
-    followLife();
+    checkLockLifetime();
     return {};
   case ThreadPrimitive::Misuse:
     reportMisuse();
@@ -372,7 +372,7 @@ bool Runner::SingleRun::enter(FunctionId callee, const Frame &frame) {
   auto isOfCallee = [&](const Frame &open) { return code.instructions[open.at].function == callee; };
   if (frames.size() > options.bound && static_cast<size_t>(count_if(frames, isOfCallee)) > options.bound)
     end(Outcome::Kind::BoundReached);
-  if (frames.size() > FewCalls && frames.size() * LeastFrame + static_cast<size_t>(localBytes) > size_t(UsualStack))
+  if (frames.size() > FewCalls && frames.size() * LeastFrame + static_cast<size_t>(localBytes) > size_t(DefaultStackSize))
     end(Outcome::Kind::StackOverflow);
   if (isOver || !observer)
     return !isOver;

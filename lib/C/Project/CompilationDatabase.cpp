@@ -43,7 +43,7 @@ static bool compilesCxx(ArrayRef<std::string> words) {
 /// Whether only a shell or a file that is not read could tell what flags a word stands for, or where the command ends.
 static bool hidesFlags(StringRef word) {
   bool setsEnvironment = !word.starts_with("-") && word.contains("PATH=");
-  return namesFileOfFlags(word) || word.starts_with("#") || is_contained({"&&", "||", ";"}, word) || setsEnvironment ||
+  return isResponseFile(word) || word.starts_with("#") || is_contained({"&&", "||", ";"}, word) || setsEnvironment ||
          (word.find_first_of("$`") != StringRef::npos && !word.starts_with("-Wl,"));
 }
 
@@ -52,7 +52,7 @@ static bool isUsualCompiler(StringRef path) {
   StringRef name = sys::path::filename(path).rtrim("0123456789.-");
   auto [target, driver] = name.contains('-') ? name.rsplit('-') : std::pair(StringRef(), name);
   return is_contained({"cc", "c++", "gcc", "g++", "clang", "clang++"}, driver) &&
-         (target.empty() || isThisMachine(target));
+         (target.empty() || matchesHost(target));
 }
 
 /// The compiler or target of a command, unless it is known to have the types and macros of this machine.
@@ -62,7 +62,7 @@ static std::optional<std::string> foreignToolOf(ArrayRef<std::string> words) {
   for (auto [position, given] : enumerate(words)) {
     StringRef word = given;
     bool isValue = position > 0 && (words[position - 1] == "-target" || words[position - 1] == "-arch");
-    if ((isValue || word.consume_front("--target=")) && !isThisMachine(word))
+    if ((isValue || word.consume_front("--target=")) && !matchesHost(word))
       return word.str();
   }
   return std::nullopt;
@@ -83,7 +83,7 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   folder = joinedPath(home, folder);
 
   std::vector<std::string> words;
-  if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
+  if (Error error = splitCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
   TranslationUnit unit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
   if (auto unread = find_if(words, hidesFlags); unread != words.end())

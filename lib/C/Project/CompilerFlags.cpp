@@ -214,7 +214,7 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
   return kept;
 }
 
-bool namesFileOfFlags(StringRef word) {
+bool isResponseFile(StringRef word) {
   return word.starts_with("@") || (word.starts_with("-Wp,") && word.contains(",@")) ||
          is_contained({"--config", "-specs", "--specs"}, word.split('=').first);
 }

@@ -126,7 +126,7 @@ const MacroName *guessOtherBranch(ArrayRef<FollowedDirectives> files, bool onlyR
   for (const FollowedDirectives &directives : files)
     for (const FollowedDirective &directive : directives)
       for (const MacroName &tested : directive.names)
-        if (tested.origin == Origin::Missing && !tested.isDefinedInTheEnd && tested.name != "__cplusplus" &&
+        if (tested.origin == Origin::Missing && !tested.isDefinedAtEnd && tested.name != "__cplusplus" &&
             (isReserved(tested.name) || !onlyReserved))
           return &tested;
   return nullptr;

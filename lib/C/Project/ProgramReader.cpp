@@ -162,7 +162,7 @@ static std::optional<MacroName> findHiddenDeclaration(const Program &program, co
 }
 
 /// Says where a compiler would read other branches of the program than the built-in reader has.
-std::optional<Doubt> ProgramReader::findOtherCode(ArrayRef<std::string> files, const Budget &budget) {
+std::optional<Doubt> ProgramReader::findReaderMismatch(ArrayRef<std::string> files, const Budget &budget) {
   const MacroName *macro = nullptr;
   bool hasFailed = errorToBool(findDecisiveMacro(files, budget).moveInto(macro));
   bool hasClang = hasFailed && !errorToBool(clangFor(files).takeError());
@@ -213,11 +213,11 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
     other->secondReading = &own;
     other->trustsSecondReading = [this, files = files.vec()](Program::Evidence evidence) {
       auto findDoubt = evidence == Program::Evidence::Proof ? findUncheckedConstruct : findIgnoredConstruct;
-      return !findDoubt(frontend) && !findOtherCode(files, Budget());
+      return !findDoubt(frontend) && !findReaderMismatch(files, Budget());
     };
     return other;
   }
-  std::optional<Doubt> doubt = findOtherCode(files, budget).or_else([&] { return findUncheckedConstruct(frontend); });
+  std::optional<Doubt> doubt = findReaderMismatch(files, budget).or_else([&] { return findUncheckedConstruct(frontend); });
   if (budget.exceeded() != Budget::Limit::None)
     return nullptr;
   if (other && doubt) {
@@ -229,7 +229,7 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
     diagnostics().remark(Warning::CompilerMacro, SMRange(), "Clang reads this program, since " + doubt->reason);
     return nullptr;
   }
-  besideBuiltIn = std::move(byClang);
+  secondaryClang = std::move(byClang);
   choice.clear();
   // Clang takes the value that stands for an arbitrary string as a pointer.
   if (!is_contained(map_range(own.stmts, std::mem_fn(&Stmt::kind)), StmtKind::ArbitraryString))

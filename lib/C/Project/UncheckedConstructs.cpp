@@ -57,9 +57,9 @@ static std::optional<Doubt> findLargeFrame(const Program &program) {
     if (variable.function == None || variable.layout == None)
       continue;
     int64_t size = program.types[variable.layout].bytes;
-    bool mayAddUp = size * DeepRecursion > UsualStack;
+    bool mayAddUp = size * DeepRecursion > DefaultStackSize;
     bytes += mayAddUp && program.calledFrom(variable.function)[variable.function] ? size * DeepRecursion : size;
-    if (bytes > UsualStack)
+    if (bytes > DefaultStackSize)
       if (auto doubt = doubtAt(program, variable.range, "the local variables may need more room than the stack has"))
         return doubt;
   }

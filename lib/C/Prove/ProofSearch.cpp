@@ -87,7 +87,7 @@ std::optional<Answer> ProofSearch::guess(Version &version, Work work) {
   return found.verdict == Verdict::Holds ? std::optional(proofBy(version.translated.system, found)) : std::nullopt;
 }
 
-std::optional<Answer> ProofSearch::playUpTo(unsigned last) {
+std::optional<Answer> ProofSearch::runRoundsUpTo(unsigned last) {
   constexpr Work FirstWork = 600 * WorkPerMillisecond;
   constexpr unsigned MostDoublings = 30;
   for (; round < std::min(last, MostDoublings); ++round) {

@@ -31,7 +31,7 @@ static Answer checkInTurns(const Program &program, const SourceMgr &sources, con
 
   auto replay = [&](const InputValues &inputs) { return violationOn(program, sources, options, inputs, budget); };
   ProofSearch search(program, sources, options, replay, budget);
-  if (std::optional<Answer> answer = search.playUpTo(1))
+  if (std::optional<Answer> answer = search.runRoundsUpTo(1))
     return *answer;
   if (std::optional<InputValues> inputs = sampleFailingInputs(program, options, budget))
     if (std::optional<Answer> answer = replay(*inputs))
@@ -42,7 +42,7 @@ static Answer checkInTurns(const Program &program, const SourceMgr &sources, con
     bounded = checkBounded(program, sources, options, budget);
   if (bounded.verdict != Verdict::Unknown)
     return bounded;
-  if (std::optional<Answer> answer = search.playUpTo(hasTimeLimit ? UINT_MAX : 1))
+  if (std::optional<Answer> answer = search.runRoundsUpTo(hasTimeLimit ? UINT_MAX : 1))
     return *answer;
   bounded.notes.push_back(search.whyUndecided());
   return bounded;

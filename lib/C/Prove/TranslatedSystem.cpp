@@ -53,10 +53,10 @@ std::optional<TranslatedSystem> TranslatedSystem::of(const Translation &translat
   ProgramSystem &system = result.system;
   system.terms = std::make_shared<TermContext>();
   system.labels = model.labels;
-  for (const Intake &intake : translation.intakes) {
+  for (const InputChannel &intake : translation.inputChannels) {
     std::string name = "input" + std::to_string(model.channels.size());
     model.channels.push_back({model.labels->intern(name), name, DataType(), {}});
-    result.intakes[model.channels.back().label] = intake;
+    result.inputChannels[model.channels.back().label] = intake;
   }
   for (const ir::Unit &unit : translation.units) {
     std::optional<tenon::Program> thread = lowerUnit(unit, model, *system.terms);
@@ -75,15 +75,15 @@ std::optional<TranslatedSystem> TranslatedSystem::of(const Translation &translat
   return result;
 }
 
-const Intake *TranslatedSystem::intakeOf(const ConcreteMove &move) const {
-  auto found = intakes.find(transitionAt(system, move.movers.front()).action.label);
-  return found == intakes.end() ? nullptr : &found->second;
+const InputChannel *TranslatedSystem::inputChannelOf(const ConcreteMove &move) const {
+  auto found = inputChannels.find(transitionAt(system, move.movers.front()).action.label);
+  return found == inputChannels.end() ? nullptr : &found->second;
 }
 
 InputValues TranslatedSystem::inputsOf(const Program &program, const ProgramRun &run) const {
   InputValues values(program.inputs.size() + 1);
   for (const ConcreteMove &move : run.moves) {
-    const Intake *intake = intakeOf(move);
+    const InputChannel *intake = inputChannelOf(move);
     if (!intake || move.inputs.empty())
       continue;
     if (!intake->array) {

@@ -60,7 +60,7 @@ CElaborator::Symbol *CElaborator::findInLibrary(llvm::StringRef name) {
   for (const auto &[word, symbol] : scopes.back())
     libraryGlobals[word] = symbol;
   for (const ast::CDeclarator &item : declaration->items)
-    program.variables[libraryGlobals[item.name.name].id].isByThread =
+    program.variables[libraryGlobals[item.name.name].id].isIndexedByThread =
         item.type.size && item.type.size->name == "THREADS";
   return &libraryGlobals[name];
 }
@@ -373,7 +373,7 @@ void CElaborator::defineFunction(uint32_t number) {
   function = callable.id;
   instance = callable.instance;
   llvm::SaveAndRestore inLibrary(isLibrary, callable.isLibrary);
-  llvm::SaveAndRestore isFixed(inClaim, isClaimName(declared.name.name));
+  llvm::SaveAndRestore isFixed(inClaim, isAssertOrAssume(declared.name.name));
   undeclared.clear();
   scopes.assign(1, Scope());
   std::vector<StmtId> prologue = defineParameters(declared);
@@ -416,7 +416,7 @@ void CElaborator::declareAll(const ast::CFile &source) {
   for (const ast::CExternal &item : source.items) {
     if (item.function) {
       declareFunction(*item.function);
-      program.isTask |= marksTask(item.function->name.name);
+      program.isSvCompTask |= marksSvCompTask(item.function->name.name);
     }
     if (item.declaration)
       declareGlobals(*item.declaration);
@@ -1444,13 +1444,13 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
     return None;
   }
   if (!isProvided(expr->name)) {
-    llvm::SaveAndRestore isFixed(inClaim, inClaim || isClaimName(expr->name));
+    llvm::SaveAndRestore isFixed(inClaim, inClaim || isAssertOrAssume(expr->name));
     uint32_t callee = symbol->id;
     return asDeclared(expr, functionCall(expr, callee), callee);
   }
   if (std::optional<ExprId> made = libraryCall(expr))
     return asDeclaredOfLibrary(expr, *made);
-  if (llvm::StringRef what = refusedLibrary(expr->name, /*mayOwnName=*/symbol && !program.hasThreads); !what.empty()) {
+  if (llvm::StringRef what = whyUnsupported(expr->name, /*mayOwnName=*/symbol && !program.hasThreads); !what.empty()) {
     diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
                       what + " outside the subset of C: `" + expr->name + "`");
     return None;
@@ -1639,7 +1639,7 @@ std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t point
     return pointer + (cells < 0 ? -1 : 1) * program.byteOfCell(base.type.pointee, std::abs(cells));
   for (const Expr *cast = &base; cast->op == Op::Convert; cast = &node(cast->operands[0]))
     if (TypeId from = node(cast->operands[0]).type.pointee;
-        from == None || !program.isLaidOutAlike(from, base.type.pointee))
+        from == None || !program.hasCompatibleLayout(from, base.type.pointee))
       return std::nullopt;
   // Cells count neither the padding behind a member nor the bytes of the next one.
   TypeId layout = program.variables[objectOf(pointer) - 1].layout;
@@ -1693,7 +1693,7 @@ std::optional<llvm::DynamicAPInt> CElaborator::foldExactly(ExprId id) const {
 
 std::optional<int64_t> CElaborator::constantValue(const ast::CExpr *expr, llvm::StringRef what, TypeId type) {
   size_t errors = diagnostics.errorCount();
-  Trial trial(program);
+  ScratchScope trial(program);
   ExprId id = type != None ? valueAs(expr, valueType(type)) : integral(numeric(expr), expr);
   std::optional<llvm::DynamicAPInt> result = id == None || node(id).type.isStruct ? std::nullopt : foldExactly(id);
   if (!result && id != None && diagnostics.errorCount() == errors && !what.empty())

@@ -304,17 +304,17 @@ private:
   };
 
   /// Discards the nodes that are created during a scope, so that they do not become mutation sites.
-  class Trial {
+  class ScratchScope {
   public:
-    explicit Trial(Program &program)
+    explicit ScratchScope(Program &program)
         : program(program), exprs(program.exprs.size()), units(program.units.size()), inputs(program.inputs.size()) {}
-    ~Trial() {
+    ~ScratchScope() {
       program.exprs.resize(exprs);
       program.units.resize(units);
       program.inputs.resize(inputs);
     }
-    Trial(const Trial &) = delete;
-    Trial &operator=(const Trial &) = delete;
+    ScratchScope(const ScratchScope &) = delete;
+    ScratchScope &operator=(const ScratchScope &) = delete;
 
   private:
     Program &program;

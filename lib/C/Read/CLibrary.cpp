@@ -530,7 +530,7 @@ struct RefusedNames {
 
 } // namespace
 
-llvm::StringRef refusedLibrary(llvm::StringRef name, bool mayOwnName) {
+llvm::StringRef whyUnsupported(llvm::StringRef name, bool mayOwnName) {
   for (llvm::StringRef family : {"pthread_", "sem_", "sched_", "atomic_", "__atomic_", "__sync_"})
     if (!mayOwnName && name.starts_with(family))
       return "this part of threads is";

@@ -41,7 +41,7 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
 
 /// Returns the start of a message on why a function is unsupported, such as `files are`, or an empty string for an
 /// unknown name. POSIX names count only if `mayOwnName` is false.
-llvm::StringRef refusedLibrary(llvm::StringRef name, bool mayOwnName);
+llvm::StringRef whyUnsupported(llvm::StringRef name, bool mayOwnName);
 
 /// Splits a text into its functions, by name. Each must begin at the start of a line.
 llvm::StringMap<std::string> functionsOf(llvm::StringRef source);

@@ -278,7 +278,7 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
   if (!dropStream(call))
     return None;
   auto isAllowed = [&](Warning kind) { return diagnostics.allows(kind, expr->source.range); };
-  if (call.name == "abort" && (program.isTask || isAllowed(Warning::Abort)))
+  if (call.name == "abort" && (program.isSvCompTask || isAllowed(Warning::Abort)))
     call.name = AllowedAbort;
   Instance made;
   if (call.name == "qsort")

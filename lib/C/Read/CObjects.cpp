@@ -258,7 +258,7 @@ TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *i
 
 /// The expression is not evaluated, and an array does not become a pointer.
 TypeId CElaborator::typeOf(const ast::CExpr *expr) {
-  Trial trial(program);
+  ScratchScope trial(program);
   Symbol *symbol = expr->kind == Kind::Name ? find(expr->name) : nullptr;
   if (isPlace(expr) && (!symbol || symbol->kind == Symbol::Kind::Variable))
     return place(expr).value_or(Place()).type;
@@ -431,7 +431,7 @@ std::optional<CElaborator::Place> CElaborator::element(const ast::CExpr *expr, b
     return result;
   }
   // Only a run can tell how long an open end is.
-  if (isArray && (array.address == None || !program.isOpenEnd(node(array.address)))) {
+  if (isArray && (array.address == None || !program.isFlexibleArray(node(array.address)))) {
     VarId length = program.types[array.type].lengthVariable;
     ExprId limit = length != None ? implicit(read(whole(length), &nowhere))
                                   : number(program.types[array.type].length, ScalarType::wide(), &nowhere, true);

@@ -125,7 +125,7 @@ private:
 
 CPreprocessor::Words CPreprocessor::lex(llvm::StringRef text, bool isInDirective) {
   std::string joined = withLinesJoined(text);
-  std::string shown = withTrueOpenersOnly(joined, isInDirective);
+  std::string shown = maskFalseOpeners(joined, isInDirective);
   ByteStream bytes(shown);
   ByteLexer<grammar::TenonCLexer> lexer(&bytes);
   lexer.removeErrorListeners();
@@ -230,7 +230,7 @@ bool CPreprocessor::run(llvm::StringRef text) {
   readFile(text);
   for (FollowedDirective &directive : followed)
     for (MacroName &tested : directive.names)
-      tested.isDefinedInTheEnd = macros.contains(tested.name);
+      tested.isDefinedAtEnd = macros.contains(tested.name);
   if (surroundings.followed)
     *surroundings.followed = std::move(followed);
   return failures == 0;

@@ -38,7 +38,7 @@ ExprId CElaborator::checkedStatus(ExprId status, SMRange place, VarId count) {
   if (count != None)
     operands.append({read(whole(count), &nowhere),
                      number(std::ssize(programArguments) + 1, ScalarType::integer(), &nowhere, true)});
-  StringRef name = count == None ? StringRef(CheckOfStatus) : "__check_status_for";
+  StringRef name = count == None ? StringRef(CheckStatusFunction) : "__check_status_for";
   FunctionId check = callables[callableOfLibrary(libraryText(name), {})].id;
   SourceSpan source = node(status).source;
   ExprId call = make(Op::Call, ScalarType::integer(), source, source, operands);
@@ -59,7 +59,7 @@ VarId CElaborator::keepArgumentCount(VarId parameter) {
 void CElaborator::checkExitStatus() {
   const Function entry = program.functions[program.entry];
   VarId parameter = entry.name == "main" && entry.parameters.size() >= 2 ? entry.parameters.front() : None;
-  if (program.isTask || program.hasInput(parameter))
+  if (program.isSvCompTask || program.hasInput(parameter))
     return;
   VarId count = program.hasInput() ? keepArgumentCount(parameter) : None;
   size_t defined = callables.size();

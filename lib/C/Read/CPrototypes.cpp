@@ -86,7 +86,7 @@ bool CElaborator::passesArguments(const ast::CExpr *call, const Callable &callee
     ScalarType taken = isPromoted ? promotionOf(valueType(wanted)) : valueType(wanted);
     bool agrees = valueType(given).isStruct || taken.isStruct ? isSameInAllFiles(given, wanted)
                   : hasPrototype                              ? valueType(given).isLike(taken)
-                                                              : promotionOf(valueType(given)).arrivesAs(taken);
+                                                              : promotionOf(valueType(given)).passesUnchangedAs(taken);
     // A compiler fills the whole register with a small constant, as with 0 for a pointer.
     bool isSmall = !hasPrototype && call->operands[position]->kind == ast::CExpr::Kind::Integer && !taken.isFloat &&
                    !taken.isStruct && call->operands[position]->value <= (taken.width == 1 ? 1 : INT32_MAX);
@@ -130,7 +130,7 @@ ExprId CElaborator::asDeclared(const ast::CExpr *call, ExprId made, uint32_t num
   ScalarType real = node(made).type, expected = valueType(declared);
   if (real.isStruct || expected.isStruct ? isSameInAllFiles(declared, callee.result) : discarded.contains(call))
     return made;
-  if (!real.isStruct && !expected.isStruct && real.isPointer() == expected.isPointer() && real.arrivesAs(expected))
+  if (!real.isStruct && !expected.isStruct && real.isPointer() == expected.isPointer() && real.passesUnchangedAs(expected))
     return coerce(made, expected, call, /*isCast=*/true);
   diagnostics
       .error(ErrorCause::WrongCall, call->mark.range,

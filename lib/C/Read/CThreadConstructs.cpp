@@ -41,7 +41,7 @@ std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
     SmallVector<ExprId> operands;
     for (const ast::CExpr *argument : expr->operands)
       operands.push_back(value(argument));
-    bool isWide = is_contained({ThreadPrimitive::Start, ThreadPrimitive::Clock, ThreadPrimitive::Referrer}, which);
+    bool isWide = is_contained({ThreadPrimitive::Start, ThreadPrimitive::Clock, ThreadPrimitive::FindReferrer}, which);
     ExprId id = make(Op::Thread, isWide ? ScalarType::wide() : ScalarType::integer(), {}, {}, operands);
     program.exprs[id].constant = static_cast<int64_t>(which);
     return id;

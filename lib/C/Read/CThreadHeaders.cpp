@@ -136,7 +136,7 @@ const ThreadHeader *findThreadHeader(StringRef name) {
   return found == std::end(ThreadHeaders) ? nullptr : found;
 }
 
-bool speaksOfThreads(const StringSet<> &headers, ArrayRef<CToken *> tokens) {
+bool mentionsThreads(const StringSet<> &headers, ArrayRef<CToken *> tokens) {
   for (StringRef name : {"pthread.h", "semaphore.h", "stdatomic.h"})
     if (headers.contains(name))
       return true;

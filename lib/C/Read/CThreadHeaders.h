@@ -19,7 +19,7 @@ struct ThreadHeader {
 const ThreadHeader *findThreadHeader(llvm::StringRef name);
 
 /// Returns true if a file includes a header for threads or atomics, or uses one of their names without it.
-bool speaksOfThreads(const llvm::StringSet<> &headers, llvm::ArrayRef<CToken *> tokens);
+bool mentionsThreads(const llvm::StringSet<> &headers, llvm::ArrayRef<CToken *> tokens);
 /// Returns the source that declares the types of these headers.
 std::string headerDeclarations(const llvm::StringSet<> &headers);
 

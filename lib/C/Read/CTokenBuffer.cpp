@@ -14,7 +14,7 @@ CTokenBuffer::CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundin
   isIncomplete = !preprocess(text, surroundings, context, diagnostics, storage, headers);
   for (CToken &token : storage)
     tokens.push_back(&token);
-  usesThreads = speaksOfThreads(headers, tokens);
+  usesThreads = mentionsThreads(headers, tokens);
   if (usesThreads) {
     dropExpandedHeaders(tokens, headers);
     headers.insert("stdint.h");

@@ -79,7 +79,7 @@ std::vector<bool> Program::calledFrom(FunctionId caller) const {
 
 int64_t Program::mostCellsOf(const Variable &array) const {
   const ObjectType &element = types[innermost(array.layout)];
-  return UsualStack / std::max<int64_t>(element.bytes, 1) * element.cells;
+  return DefaultStackSize / std::max<int64_t>(element.bytes, 1) * element.cells;
 }
 
 TypeId Program::innermost(TypeId type) const {
@@ -110,7 +110,7 @@ int64_t Program::byteOfCell(TypeId type, int64_t cell) const {
   return cell / inner.cells * inner.bytes + member.byte + byteOfCell(member.type, cell % inner.cells - member.cell);
 }
 
-bool Program::isOpenEnd(const Expr &node) const {
+bool Program::isFlexibleArray(const Expr &node) const {
   if (!node.isMember || types[node.type.pointee].length != 1)
     return false;
   const Expr *step = &node;
@@ -133,14 +133,14 @@ int64_t Program::cellAtByte(TypeId type, int64_t byte) const {
   return first + member.cell + cellAtByte(member.type, std::min(rest - member.byte, types[member.type].bytes - 1));
 }
 
-bool Program::isLaidOutAlike(TypeId a, TypeId b) const {
+bool Program::hasCompatibleLayout(TypeId a, TypeId b) const {
   const ObjectType &x = types[innermost(a)], &y = types[innermost(b)];
   if (&x == &y || x.kind != y.kind)
     return &x == &y;
   if (x.kind != ObjectType::Kind::Struct)
     return x.scalar.isLike(y.scalar);
   auto isAlike = [&](const ObjectType::Member &m, const ObjectType::Member &n) {
-    return m.cell == n.cell && m.byte == n.byte && isLaidOutAlike(m.type, n.type);
+    return m.cell == n.cell && m.byte == n.byte && hasCompatibleLayout(m.type, n.type);
   };
   return x.cells == y.cells && x.bytes == y.bytes && std::ranges::equal(x.members, y.members, isAlike);
 }

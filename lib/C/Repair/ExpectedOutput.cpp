@@ -42,7 +42,7 @@ std::vector<StringRef> splitWords(StringRef text) {
   return words;
 }
 
-bool isSameButRounding(StringRef got, StringRef wanted) {
+bool isEqualUpToRounding(StringRef got, StringRef wanted) {
   std::vector<StringRef> first = splitWords(got), second = splitWords(wanted);
   return std::ranges::equal(first, second, [](StringRef a, StringRef b) {
     size_t decimals = b.split('.').second.size();

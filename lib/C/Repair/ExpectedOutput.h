@@ -25,7 +25,7 @@ std::vector<llvm::StringRef> splitWords(llvm::StringRef text);
 
 /// Returns true if two outputs differ only in the rounding of decimal fractions: by one in the last digit, or in digits
 /// beyond the precision of a `float`.
-bool isSameButRounding(llvm::StringRef got, llvm::StringRef wanted);
+bool isEqualUpToRounding(llvm::StringRef got, llvm::StringRef wanted);
 
 /// Shows the first place at which two outputs differ, and says so if they differ only in white space.
 std::string describeDifference(llvm::StringRef got, const ProgramTest &test, bool isExact);

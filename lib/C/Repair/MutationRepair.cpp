@@ -55,7 +55,7 @@ static bool outgrowsFormula(const Program &program, MutantRules rules, uint64_t 
   for (Term assumption : formula.assumptions())
     solver.add(assumption);
   solver.add(rules.violation(terms, formula));
-  rules.run.checkBounds = program.hasBytesBesideCells();
+  rules.run.checkBounds = program.mayAccessRawBytes();
   return solver.check(budget) == SmtAnswer::Satisfiable &&
          !Runner(lenient, budget).run(inputsOf(lenient, formula, solver), rules.run).isError();
 }

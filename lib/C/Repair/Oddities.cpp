@@ -39,7 +39,7 @@ static bool isOddNode(const Program &program, const Expr &node) {
          (node.op != Op::Add && node.op != Op::Multiply && isSameValue(program, node.operands[0], node.operands[1]));
 }
 
-size_t countOddities(CFrontend &frontend) {
+size_t countSuspiciousCode(CFrontend &frontend) {
   const Program &program = frontend.program();
   auto isIdle = [&](const Stmt &statement) {
     return statement.kind == StmtKind::Evaluate && program.expr(statement.expr).op < Op::And;

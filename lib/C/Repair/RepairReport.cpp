@@ -98,7 +98,7 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
     report.summary = needsSolver();
   else
     report.summary +=
-        othersOf(report, options, result.limit == Budget::Limit::None ? "" : budget.describe(result.limit));
+        describeOtherRepairs(report, options, result.limit == Budget::Limit::None ? "" : budget.describe(result.limit));
   return report;
 }
 

@@ -64,7 +64,7 @@ private:
   }
   static bool isClaim(const Node *node) {
     return node && node->kind == Kind::Call &&
-           (isClaimName(node->name) || node->name.ends_with("assert") || node->name.ends_with("assume"));
+           (isAssertOrAssume(node->name) || node->name.ends_with("assert") || node->name.ends_with("assume"));
   }
   static bool hasClaim(const Node *node) {
     return node && (isClaim(node) || any_of(node->operands, [](const Node *operand) { return hasClaim(operand); }));

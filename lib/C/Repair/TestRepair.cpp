@@ -38,7 +38,7 @@ public:
   TestSearch(CFrontend &frontend, ArrayRef<ProgramTest> allTests, bool isExactOutput,
              const ReadingOptions &readingOptions, const MutationRepairOptions &repairOptions, const Budget &runBudget)
       : original(frontend), files(sourceFilesOf(frontend)), tests(allTests), given(tests.take_until(isVaried).size()),
-        isExact(isExactOutput), oddities(countOddities(frontend)), reading(readingOptions), options(repairOptions),
+        isExact(isExactOutput), oddities(countSuspiciousCode(frontend)), reading(readingOptions), options(repairOptions),
         budget(runBudget) {}
 
   TestRepairResult run();
@@ -86,7 +86,7 @@ private:
                                                                                            : nullptr;
   }
   RunOptions runOptions(StringRef input, uint64_t steps, std::function<bool(char)> output) const {
-    return {NoBound, reading.checkBounds, steps, reading.checkUndefined, LoopRounds(), input, std::move(output)};
+    return {NoBound, reading.checkBounds, steps, reading.checkUndefined, LoopIterations(), input, std::move(output)};
   }
   Trial attempt(Runner &runner, const ProgramTest &test, uint64_t steps, RunObserver *observer = nullptr) const;
   std::string failureOf(const ProgramTest &test, const Trial &trial) const;
@@ -138,7 +138,7 @@ TestSearch::Trial TestSearch::attempt(Runner &runner, const ProgramTest &test, u
       StringRef(test.output).contains('.')) {
     uint64_t left = 2 * steps;
     if (auto output = outputOf(runner, test.input, left);
-        output && isSameButRounding(trimmedOutput(*output), test.output)) {
+        output && isEqualUpToRounding(trimmedOutput(*output), test.output)) {
       trial = {};
       trial.outcome.steps = 2 * steps - left;
     }
@@ -201,7 +201,7 @@ std::optional<std::string> TestSearch::outputOf(Runner &runner, StringRef input,
 
 std::string TestSearch::failureOf(const ProgramTest &test, const Trial &trial) const {
   std::string name = nameOfTest(test) + ": ", output;
-  if (std::string impasse = describeImpasse(original.program(), original.sourceManager(), trial.outcome);
+  if (std::string impasse = describeCutOff(original.program(), original.sourceManager(), trial.outcome);
       !impasse.empty())
     return name + impasse;
   if (trial.outcome.lacksMemory)
@@ -286,7 +286,7 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
       return trial.isUnfinished() ? Answer::Unfinished : Answer::Fails;
   if (repairs.empty() && oddRepairs.empty())
     result.statistics.secondsToFirst = watch.seconds();
-  (countOddities(*frontend) > oddities ? oddRepairs : repairs).push_back(version);
+  (countSuspiciousCode(*frontend) > oddities ? oddRepairs : repairs).push_back(version);
   return Answer::Passes;
 }
 
@@ -335,7 +335,7 @@ void TestSearch::keepPromising(const Version &base, ArrayRef<SlipEdit> edits, co
       break;
     Version version = edited(base, edit);
     std::unique_ptr<CFrontend> frontend = isNew(version, measured) ? read(version) : nullptr;
-    if (!frontend || countOddities(*frontend) > oddities)
+    if (!frontend || countSuspiciousCode(*frontend) > oddities)
       continue;
     Runner runner(frontend->program(), budget);
     Conduct conduct;

@@ -53,7 +53,7 @@ public:
     reading = {input};
     words = splitWords(reading.input);
     erase_if(words, [](StringRef word) { return word.trim().empty(); });
-    RunOptions options{NoBound, false, steps, checkUndefined, LoopRounds(), input, appendingTo(reading.output)};
+    RunOptions options{NoBound, false, steps, checkUndefined, LoopIterations(), input, appendingTo(reading.output)};
     reading.outcome = runner.run({}, options, Substitution(), {}, this);
     return std::move(reading);
   }

@@ -130,7 +130,7 @@ private:
       return outcome.steps > RunOptions().maxSteps
                  ? "no violation in the first ten million operations, which are the limit of a run"
                  : "no violation until the run has used up Tenon's room for objects";
-    std::string impasse = describeImpasse(program, sources, outcome);
+    std::string impasse = describeCutOff(program, sources, outcome);
     return impasse.empty() ? "" : "no violation until " + impasse;
   }
   void unknown(const Twine &reason) {
@@ -383,7 +383,7 @@ std::string nameOfInput(const Program &program, InputId id, uint64_t element, un
   return text;
 }
 
-std::string describeImpasse(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
+std::string describeCutOff(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
   std::string place = outcome.expr == None ? "" : placeOf(sources, program.exprs[outcome.expr].source.range);
   std::string call = place.empty() ? "a call" : "the call at " + place;
   switch (outcome.kind) {

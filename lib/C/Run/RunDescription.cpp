@@ -147,7 +147,7 @@ private:
     Run::Step step = stepAt(sources, range, text.empty() ? textOf(range) : std::move(text), functionName());
     if (steps.empty() || steps.back().shown() != step.shown() || lastName == name || name.empty())
       steps.push_back(std::move(step));
-    if (size_t count = leaveOutMiddle(steps))
+    if (size_t count = omitMiddle(steps))
       steps[KeptSteps] = stepAt(sources, {}, textOfOmission(leftOut += count), steps[KeptSteps].movers.front());
     lastName = name;
     std::optional<Rational> shown = type.isFloat ? decimalOf(type, static_cast<int64_t>(value)) : Rational(value);

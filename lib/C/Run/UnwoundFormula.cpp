@@ -35,7 +35,7 @@ public:
   std::vector<Violation> violations;
   std::vector<Cut> cuts;
   std::vector<Term> assumptions, endings;
-  LoopRounds rounds;
+  LoopIterations rounds;
   Budget::Limit limit = Budget::Limit::None;
 
 private:
@@ -66,11 +66,11 @@ private:
   void executeIf(const Stmt &statement);
   void executeLoop(StmtId id, const Stmt &statement);
   void declare(const Stmt &statement);
-  void takeString(StmtId id, const Stmt &statement);
+  void fillWithString(StmtId id, const Stmt &statement);
   void cut(StmtId loop, llvm::SMRange range);
   void cutIf(StmtId id, Term condition);
   State leave();
-  void takeArbitrary(const Stmt &statement);
+  void fillWithInputs(const Stmt &statement);
   void executeBody(const Function &callee);
   void restore(const State &state);
   void join(std::vector<State> &states, Term reachedBefore, bool isComplete);
@@ -143,7 +143,7 @@ private:
 UnwoundFormula::Builder::Builder(const Program &sequential, TermContext &context, const UnwindOptions &unwindOptions,
                                  const Budget &runBudget)
     : program(sequential), scalars(context, sequential.isMath), terms(context), options(unwindOptions),
-      budget(runBudget), checksBounds(options.checkBounds || options.checkUndefined || program.hasBytesBesideCells()),
+      budget(runBudget), checksBounds(options.checkBounds || options.checkUndefined || program.mayAccessRawBytes()),
       hasFaults(checksBounds), memory(program, scalars, slots, [this] { return outOfBudget(); }),
       reached(terms.boolean(true)), depths(program.functions.size()) {
   for (VarId id = 0; id < program.variables.size(); ++id) {
@@ -328,9 +328,9 @@ void UnwoundFormula::Builder::execute(StmtId id) {
     return;
   }
   case StmtKind::Arbitrary:
-    return takeArbitrary(statement);
+    return fillWithInputs(statement);
   case StmtKind::ArbitraryString:
-    return takeString(id, statement);
+    return fillWithString(id, statement);
   }
 }
 
@@ -429,10 +429,10 @@ void UnwoundFormula::Builder::declare(const Stmt &statement) {
     setVariable(statement.variable, memory.create(statement.variable, variable.layout, count, isArbitrary, reached));
   }
   if (isArbitrary)
-    takeArbitrary(statement);
+    fillWithInputs(statement);
 }
 
-void UnwoundFormula::Builder::takeArbitrary(const Stmt &statement) {
+void UnwoundFormula::Builder::fillWithInputs(const Stmt &statement) {
   const Variable &variable = program.variables[statement.variable];
   InputInstance instance{statement.input, {}, reached};
   for (int64_t i = 0; i < variable.cells(); ++i) {
@@ -449,7 +449,7 @@ void UnwoundFormula::Builder::takeArbitrary(const Stmt &statement) {
   inputs.push_back(std::move(instance));
 }
 
-void UnwoundFormula::Builder::takeString(StmtId id, const Stmt &statement) {
+void UnwoundFormula::Builder::fillWithString(StmtId id, const Stmt &statement) {
   UnwoundMemory::Pointer pointer = memory.split(evaluate(statement.expr));
   Term room = terms.subtract(memory.extent(pointer, slots.time), pointer.cell);
   ScalarType type = ScalarType::character();
@@ -513,7 +513,7 @@ llvm::ArrayRef<Term> UnwoundFormula::assumptions() const {
 llvm::ArrayRef<Term> UnwoundFormula::endings() const {
   return builder->endings;
 }
-const LoopRounds &UnwoundFormula::rounds() const {
+const LoopIterations &UnwoundFormula::rounds() const {
   return builder->rounds;
 }
 uint64_t UnwoundFormula::steps() const {
@@ -648,7 +648,7 @@ private:
   void expectRow(const Expr &node, UnwoundMemory::Pointer pointer, Term cells) {
     bool isChecked = builder.checksBounds && builder.program.exprs[resolve(node.operands[1])].op == Op::Index,
          mayLeave = !node.isMember && !isChecked,
-         isCast = node.isMember ? builder.program.mayMissStructs() : builder.program.hasPointerCasts;
+         isCast = node.isMember ? builder.program.mayHaveInvalidStructs() : builder.program.hasPointerCasts;
     failIf(mayLeave || isCast, [&] {
       TypeId element = typeOf(node, 0).pointee;
       Term isBack = scalars.compare(Op::Less, ScalarType::integer(), cells, memory.number(0));
@@ -684,7 +684,7 @@ private:
     for (const auto &sides : {std::pair(a, b), std::pair(b, a)})
       failIf(true, [&] {
         auto [low, high] = sides;
-        return terms.andOf({memory.isBehindArray(low, cursor), isOneObject,
+        return terms.andOf({memory.isPastArrayEnd(low, cursor), isOneObject,
                             scalars.compare(Op::Less, ScalarType::integer(), low.cell, high.cell)});
       });
     if (node.op == Op::Equal || node.op == Op::NotEqual) {
@@ -1064,7 +1064,7 @@ void UnwoundFormula::Builder::fillOrCopy(ExprId id, llvm::ArrayRef<Term> given, 
   std::optional<ScalarType> type = scalarPointee(program, node);
   Term isValid = terms.andOf({memory.isValid(to, type, count, options.checkUndefined, slots.time),
                               memory.isValid(from, type, count, false, slots.time)});
-  if (program.mayMissStructs() && !type)
+  if (program.mayHaveInvalidStructs() && !type)
     isValid = terms.andOf(
         {isValid, memory.isRowOf(to, element, count, slots.time), memory.isRowOf(from, element, count, slots.time)});
   if (checksBounds)
@@ -1110,7 +1110,7 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
     UnwoundMemory::Pointer a = memory.split(given[0]), b = memory.split(given[1]);
     return terms.ifThenElse(terms.equal(a.object, b.object),
                             bytesIn(terms.subtract(a.cell, b.cell), program.exprs[node.operands[0]].type.pointee),
-                            scalars.constant(node.type, FarApart));
+                            scalars.constant(node.type, UnrelatedDistance));
   }
   case Primitive::Fill:
   case Primitive::Copy:

@@ -182,9 +182,9 @@ Term UnwoundMemory::isValid(Pointer pointer, std::optional<ScalarType> type, Ter
 Term UnwoundMemory::hasRow(TypeId whole, Term cell, TypeId wanted, Term count, bool isStep) const {
   const ObjectType &inner = program.types[program.innermost(whole)];
   if (inner.kind != ObjectType::Kind::Struct)
-    return terms.boolean(program.isLaidOutAlike(whole, wanted));
+    return terms.boolean(program.hasCompatibleLayout(whole, wanted));
   cell = scalars.binary(Op::Remainder, {32, false}, cell, number(inner.cells));
-  if (program.isLaidOutAlike(whole, wanted))
+  if (program.hasCompatibleLayout(whole, wanted))
     return terms.equal(cell, number(0));
   std::vector<Term> ways;
   for (const ObjectType::Member &member : inner.members) {
@@ -203,31 +203,31 @@ bool UnwoundMemory::hasMembers(const Object &object) const {
 Term UnwoundMemory::leavesMember(Pointer pointer, TypeId element, Term count, Time when) {
   std::vector<Term> ways;
   for (auto [object, condition] : targets(pointer, when))
-    if (hasMembers(*object) && !program.isLaidOutAlike(object->type, element))
+    if (hasMembers(*object) && !program.hasCompatibleLayout(object->type, element))
       ways.push_back(
           terms.andOf({condition, terms.notOf(hasRow(object->type, pointer.cell, element, count, /*isStep=*/true))}));
   return terms.orOf(ways);
 }
 
-Term UnwoundMemory::isBehindArray(TypeId whole, Term cell) const {
+Term UnwoundMemory::isPastArrayEnd(TypeId whole, Term cell) const {
   const ObjectType &inner = program.types[program.innermost(whole)];
   std::vector<Term> ways;
   for (const ObjectType::Member &member : inner.members) {
     const ObjectType &type = program.types[member.type];
     Term own =
         terms.subtract(scalars.binary(Op::Remainder, {32, false}, cell, number(inner.cells)), number(member.cell));
-    ways.push_back(terms.andOf({isWithin(own, number(1), number(type.cells)), isBehindArray(member.type, own)}));
+    ways.push_back(terms.andOf({isWithin(own, number(1), number(type.cells)), isPastArrayEnd(member.type, own)}));
     if (type.kind == ObjectType::Kind::Array)
       ways.push_back(terms.equal(own, number(type.cells)));
   }
   return terms.orOf(ways);
 }
 
-Term UnwoundMemory::isBehindArray(Pointer pointer, Time when) {
+Term UnwoundMemory::isPastArrayEnd(Pointer pointer, Time when) {
   std::vector<Term> ways;
   for (auto [object, condition] : targets(pointer, when))
     if (hasMembers(*object))
-      ways.push_back(terms.andOf({condition, isBehindArray(object->type, pointer.cell)}));
+      ways.push_back(terms.andOf({condition, isPastArrayEnd(object->type, pointer.cell)}));
   return terms.orOf(ways);
 }
 
@@ -268,7 +268,7 @@ Term UnwoundMemory::mayCoincide(Pointer a, Pointer b, Time when) {
   for (auto [first, isFirst] : targets(a, when))
     for (auto [second, isSecond] : targets(b, when))
       if (first->variable != None && second->variable != None &&
-          mayBeOneLiteral(program.variables[first->variable], program.variables[second->variable]))
+          mayShareStorage(program.variables[first->variable], program.variables[second->variable]))
         ways.push_back(terms.andOf({isFirst, isSecond}));
   return terms.andOf({areApart, terms.orOf(ways)});
 }
@@ -353,7 +353,7 @@ UnwoundMemory::Cell UnwoundMemory::read(Pointer pointer, ScalarType type, Time w
 UnwoundMemory::Cell UnwoundMemory::lookUp(Term version, Term cell, ScalarType type) {
   unsigned kind = type.isPointer() ? 0 : type.width;
   Cell nothing{scalars.constant(type, 0), terms.boolean(true)};
-  llvm::SmallVector<Question> open{{version, cell, kind}};
+  llvm::SmallVector<ReadKey> open{{version, cell, kind}};
   auto earlier = [&](Term before, Term position) {
     auto known = answers.find({before, position, kind});
     if (known != answers.end())
@@ -362,7 +362,7 @@ UnwoundMemory::Cell UnwoundMemory::lookUp(Term version, Term cell, ScalarType ty
     return nothing;
   };
   while (!open.empty() && !isOver()) {
-    Question question = open.back();
+    ReadKey question = open.back();
     size_t waiting = open.size();
     if (answers.contains(question))
       open.pop_back();

@@ -70,7 +70,7 @@ public:
   Term leavesMember(Pointer pointer, TypeId element, Term count, Time when);
   /// Returns the condition that a pointer is at the past-the-end cell of a member array, which may share the next
   /// cell's address.
-  Term isBehindArray(Pointer pointer, Time when);
+  Term isPastArrayEnd(Pointer pointer, Time when);
   /// Returns the condition that the equality of two pointers is platform-dependent: one is dangling or at the end of
   /// its object, or both point into literals with a common suffix.
   Term mayCoincide(Pointer a, Pointer b, Time when);
@@ -108,7 +108,7 @@ private:
     const Object *object;
     Term condition;
   };
-  using Question = std::tuple<Term, Term, unsigned>;
+  using ReadKey = std::tuple<Term, Term, unsigned>;
 
   llvm::SmallVector<size_t, 4> candidates(Pointer pointer) const;
   llvm::SmallVector<Target, 2> targets(Pointer pointer, Time when);
@@ -119,7 +119,7 @@ private:
   Term fits(const Object &object, Term cell, ScalarType type, Term count) const;
   bool hasMembers(const Object &object) const;
   Term hasRow(TypeId whole, Term cell, TypeId wanted, Term count, bool isStep) const;
-  Term isBehindArray(TypeId whole, Term cell) const;
+  Term isPastArrayEnd(TypeId whole, Term cell) const;
   Cell choose(Term condition, Cell a, Cell b) const;
   Cell lookUp(Term version, Term cell, ScalarType type);
   Cell resolve(Term version, Term cell, ScalarType type, llvm::function_ref<Cell(Term, Term)> earlier);
@@ -136,7 +136,7 @@ private:
   std::vector<Write> writes;
   std::vector<Row> rows;
   llvm::DenseMap<Term, Pointer> parts;
-  llvm::DenseMap<Question, Cell> answers;
+  llvm::DenseMap<ReadKey, Cell> answers;
 };
 
 } // namespace tenon::seq

@@ -28,7 +28,7 @@ static unsigned roleOf(const Function &function) {
       .Cases({"pthread_cond_broadcast", "cnd_broadcast"}, Broadcasts)
       .Cases({"pthread_create", "thrd_create"}, Creates)
       .Cases({"pthread_join", "thrd_join"}, Joins)
-      .Case("pthread_barrier_wait", Meets)
+      .Case("pthread_barrier_wait", WaitsAtBarrier)
       .Cases({"pthread_mutex_init", "pthread_spin_init", "pthread_rwlock_init", "pthread_cond_init",
               "pthread_barrier_init", "sem_init", "mtx_init", "cnd_init"},
              Initializes)

@@ -36,11 +36,11 @@ bool Node::onlySleeps() const {
   return form == Form::Expression && effects & Sleeps && !roles && !mayWork;
 }
 
-bool Node::isDoomed() const {
+bool Node::alwaysLeadsToFailure() const {
   const Node *at = this;
   while (at && !at->fails && at->children.empty() && !at->isJump())
     at = at->next;
-  return at && (at->fails || (at->form == Form::Block && at->children.front()->isDoomed()));
+  return at && (at->fails || (at->form == Form::Block && at->children.front()->alwaysLeadsToFailure()));
 }
 
 const Node *Node::loop() const {

@@ -26,7 +26,7 @@ enum Role : unsigned {
   Broadcasts = 1 << 6,
   Creates = 1 << 7,
   Joins = 1 << 8,
-  Meets = 1 << 9,
+  WaitsAtBarrier = 1 << 9,
   Initializes = 1 << 10,
   EndsThread = 1 << 11,
   IsAtomic = 1 << 12,
@@ -34,7 +34,7 @@ enum Role : unsigned {
   Takes = Locks | CountsDown,
   Gives = Unlocks | CountsUp,
   Wakes = Signals | Broadcasts,
-  NeedsOthers = CountsDown | Waits | Joins | Meets,
+  NeedsOthers = CountsDown | Waits | Joins | WaitsAtBarrier,
 };
 
 /// A call that only synchronizes, directly or through a wrapper or a macro.
@@ -91,7 +91,7 @@ struct Node {
   /// Returns true if the statement is a single call that only sleeps.
   bool onlySleeps() const;
   /// Returns true if only a failure can follow the statement.
-  bool isDoomed() const;
+  bool alwaysLeadsToFailure() const;
   /// Returns the innermost enclosing loop, or null.
   const Node *loop() const;
   /// Returns this statement and all statements within it, in source order.

@@ -15,22 +15,22 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
     Rewriter rewriter(proposer.outline);
     Region section{&taker, &last};
     for (const Node *node : section.all())
-      if (section.isLeftBy(*node) && takerOf(*node, lock->object))
-        giveBefore(*node, lock->give, rewriter);
+      if (section.isLeftBy(*node) && acquirerOf(*node, lock->object))
+        releaseBefore(*node, lock->give, rewriter);
     if (!last.isJump() && !last.is(Gives, lock->object))
       rewriter.after(last, lock->give);
     bool endsEarly = last.next && !last.isJump() && !last.is(Gives, lock->object) && !last.next->isJump();
     std::string where = endsEarly ? " before " + quote(last.next->text) : " on every way out";
     proposer.offer(rewriter, total, "release " + lock->name + where, taker);
   };
-  if (const Node *giver = giverOf(taker))
+  if (const Node *giver = releaserOf(taker))
     return offer(*giver, price::Slip);
   // Another function may be there to give it back.
   if (any_of(proposer.nodes, [&](const Node *node) {
-        return node->is(Gives, lock->object) && node->function != taker.function && !takerOf(*node, lock->object);
+        return node->is(Gives, lock->object) && node->function != taker.function && !acquirerOf(*node, lock->object);
       }))
     return;
-  unsigned total = taker.is(Locks) ? price::Slip : price::OwnMeans;
+  unsigned total = taker.is(Locks) ? price::Slip : price::ExistingPurpose;
   for (const Node *last = &taker; last; last = last->next) {
     bool isEnd = !last->next || last->isJump() || last->next->is(Takes, lock->object);
     // A call that fails may be one that needs the lock to be free, such as that which destroys it.
@@ -60,7 +60,7 @@ static void addTakers(Proposer &proposer, const Node &giver) {
   for (const Node &node : proposer.outline.nodes) {
     isTaken |= node.is(Takes, giving.object);
     isTakenHere |= node.is(Takes, giving.object) && node.function == giver.function;
-    isGivenBack |= node.is(Takes, giving.object) && giverOf(node);
+    isGivenBack |= node.is(Takes, giving.object) && releaserOf(node);
   }
   // Such a post is a message for another thread, which a new wait would swallow.
   if (giver.is(CountsUp) && isTaken && !isGivenBack)
@@ -77,7 +77,7 @@ static void addTakers(Proposer &proposer, const Node &giver) {
       continue;
     Rewriter rewriter(proposer.outline);
     rewriter.before(*node, take);
-    proposer.offer(rewriter, isWrong ? price::Slip : price::OwnMeans,
+    proposer.offer(rewriter, isWrong ? price::Slip : price::ExistingPurpose,
                    "add " + quote(take) + " before " + quote(node->text), *node);
   }
 }
@@ -86,22 +86,22 @@ static void addTakers(Proposer &proposer, const Node &giver) {
 static void removeSurplus(Proposer &proposer, const Node &node) {
   if (!proposer.has(node.is(Locks) ? proposer.waits : proposer.faults, node))
     return;
-  if (node.is(Unlocks) || takerOf(node, node.operation.object)) {
+  if (node.is(Unlocks) || acquirerOf(node, node.operation.object)) {
     Rewriter rewriter(proposer.outline);
     rewriter.remove(node);
-    proposer.offer(rewriter, price::OwnMeans + price::Wider, "remove " + quote(node.text), node);
+    proposer.offer(rewriter, price::ExistingPurpose + price::Wider, "remove " + quote(node.text), node);
   }
   std::optional<Lock> lock = node.is(Locks) ? proposer.locks.lockOf(node) : std::nullopt;
-  if (!lock || !giverOf(node))
+  if (!lock || !releaserOf(node))
     return;
   for (const Site &site : proposer.waits) {
     if (!is_contained(site.nodes, &node) || !site.holds(*lock))
       continue;
     Rewriter inner(proposer.outline);
-    for (const Node *part : Region{&node, giverOf(node)}.all())
+    for (const Node *part : Region{&node, releaserOf(node)}.all())
       if (part->is(Locks | Unlocks, lock->object))
         inner.remove(*part);
-    proposer.offer(inner, price::OwnMeans + 1, "do not take " + lock->name + " a second time", node);
+    proposer.offer(inner, price::ExistingPurpose + 1, "do not take " + lock->name + " a second time", node);
   }
 }
 
@@ -140,11 +140,11 @@ static void addSignals(Proposer &proposer, const Node &wait) {
       Rewriter rewriter(proposer.outline);
       if (node->is(wakesAll ? Broadcasts : Signals) && node->operation.object != wait.operation.object) {
         rewriter.replaceText(node->operation.call, StringRef(call).drop_back().str());
-        proposer.offer(rewriter, price::OwnMeans, "write " + quote(call) + " for " + quote(node->operation.call),
+        proposer.offer(rewriter, price::ExistingPurpose, "write " + quote(call) + " for " + quote(node->operation.call),
                        *node);
       } else if (node->children.empty() && !node->isJump() && haveCommonName(node->assigned, awaited)) {
         rewriter.after(*node, call);
-        proposer.offer(rewriter, price::OwnMeans + 1, "add " + quote(call) + " behind " + quote(node->text), *node);
+        proposer.offer(rewriter, price::ExistingPurpose + 1, "add " + quote(call) + " behind " + quote(node->text), *node);
       }
     }
 }
@@ -158,7 +158,7 @@ static void broadcast(Proposer &proposer, const Node &signal) {
   for (const Node *node : proposer.nodes)
     if (node->is(Signals, signal.operation.object))
       all.replaceText(node->operation.call, call);
-  proposer.offer(all, price::OwnMeans, "always wake all threads with " + quote(call));
+  proposer.offer(all, price::ExistingPurpose, "always wake all threads with " + quote(call));
 }
 
 /// A semaphore is counted up where another function has finished a piece of its work.
@@ -168,11 +168,11 @@ static void addPosts(Proposer &proposer, const Node &wait) {
     return;
   for (const Node *node : proposer.nodes) {
     bool isLast = node->parent->form == Form::Block && (!node->next || node->next->isJump());
-    if (node->function == wait.function || node->isJump() || node->isDoomed() || !(isLast || node->is(Gives)))
+    if (node->function == wait.function || node->isJump() || node->alwaysLeadsToFailure() || !(isLast || node->is(Gives)))
       continue;
     Rewriter rewriter(proposer.outline);
     rewriter.after(*node, semaphore->give);
-    proposer.offer(rewriter, price::OwnMeans + 1, "add " + quote(semaphore->give) + " behind " + quote(node->text),
+    proposer.offer(rewriter, price::ExistingPurpose + 1, "add " + quote(semaphore->give) + " behind " + quote(node->text),
                    *node);
   }
 }
@@ -230,7 +230,7 @@ static void addMeetings(Proposer &proposer, const Node &meeting) {
       continue;
     Rewriter rewriter(proposer.outline);
     rewriter.after(*node, meeting.operation.statement());
-    proposer.offer(rewriter, price::OwnMeans, "add " + quote(meeting.operation.call) + " behind " + quote(node->text),
+    proposer.offer(rewriter, price::ExistingPurpose, "add " + quote(meeting.operation.call) + " behind " + quote(node->text),
                    *node);
   }
 }
@@ -239,7 +239,7 @@ void proposeCounterparts(Proposer &proposer) {
   for (const Node &node : proposer.outline.nodes) {
     if (node.is(Waits) && !node.operation.argument.empty() && proposer.has(proposer.waits, node))
       addSignals(proposer, node);
-    if (node.is(CountsDown) && !giverOf(node) && proposer.has(proposer.waits, node))
+    if (node.is(CountsDown) && !releaserOf(node) && proposer.has(proposer.waits, node))
       addPosts(proposer, node);
   }
   for (const Node *node : proposer.nodes) {
@@ -251,7 +251,7 @@ void proposeCounterparts(Proposer &proposer) {
       removeSurplus(proposer, *node);
     if (node->is(Signals) && !node->operation.argument.empty() && !proposer.waits.empty())
       broadcast(proposer, *node);
-    if (node->is(Meets))
+    if (node->is(WaitsAtBarrier))
       addMeetings(proposer, *node);
     if (proposer.has(proposer.races, *node) || proposer.has(proposer.faults, *node) ||
         (node->isJump() && !proposer.faults.empty()))

@@ -108,7 +108,7 @@ CheckResult FixTrial::check(ProgramReader &version, const Budget &share) const {
   bool isOnlyRace = true;
   for (const Answer &answer : checkGoals(version.program(), sourcesOf(version), options.check, share).answers) {
     isOnlyRace &= answer.kind == CheckKind::Race || answer.verdict != Verdict::Violated;
-    if (bool isUnknown = answer.verdict == Verdict::Unknown; isUnknown || !answer.asWanted())
+    if (bool isUnknown = answer.verdict == Verdict::Unknown; isUnknown || !answer.meetsExpectation())
       (isUnknown ? unknown : violated)
           .push_back(formatv("`{0}` is {1}{2}", checkKindName(answer.kind),
                              answer.vacuous ? StringRef("vacuous") : verdictName(answer.verdict),
@@ -279,7 +279,7 @@ MutationReport FixTrial::run() {
   if (!faulty.builtIn())
     report.notes.insert(report.notes.begin(), faulty.note());
   // A database may add other files for the new text.
-  if (!fixed.builtIn() && !fixed.hasNoReasonForClang() && fixed.note() != faulty.note())
+  if (!fixed.builtIn() && !fixed.isClangByDefault() && fixed.note() != faulty.note())
     report.notes.push_back("the new text is " + fixed.note());
   judge();
   report.statistics.seconds = watch.seconds();

@@ -18,7 +18,7 @@ LockStyles::LockStyles(const CodeOutline &outline, ArrayRef<std::string> testFil
   };
   // A wrapper does nothing else, and a semaphore is only a lock if who counts it down also counts it up.
   for (const Node &node : outline.nodes)
-    if ((node.is(Locks) && node.parent && node.parent->roles != Locks) || (node.is(Takes) && giverOf(node)))
+    if ((node.is(Locks) && node.parent && node.parent->roles != Locks) || (node.is(Takes) && releaserOf(node)))
       add(lockOf(node));
   for (const Variable &variable : outline.program.variables) {
     auto takesIt = [&](const Node &node) { return node.is(Takes) && node.mentioned.contains(variable.name); };
@@ -48,7 +48,7 @@ std::optional<Lock> LockStyles::lockOf(const Node &taker) const {
   Lock lock{taking.argument.empty() ? "the lock of " + quote(taking.call) : quote(taking.argument.ltrim('&')),
             taking.statement(), "", taking.object};
   StringRef family = taking.primitive.rsplit('_').first;
-  const Node *giver = giverOf(taker);
+  const Node *giver = releaserOf(taker);
   for (const Node &node : reverse(outline.nodes))
     if (!giver && node.is(Gives, taking.object))
       giver = &node;
@@ -60,7 +60,7 @@ std::optional<Lock> LockStyles::lockOf(const Node &taker) const {
     return std::nullopt;
   if (family == "pthread_rwlock" && !taking.argument.empty()) {
     lock.take = callOf("pthread_rwlock_wrlock", taking.argument);
-    lock.takeToRead = callOf("pthread_rwlock_rdlock", taking.argument);
+    lock.takeForReading = callOf("pthread_rwlock_rdlock", taking.argument);
   }
   return lock;
 }

@@ -64,7 +64,7 @@ static unsigned priceOfPassing(const Proposer &proposer, const Node &moved, cons
 
 static void moveStatement(Proposer &proposer, const Node &first, const Node &last, bool isForward) {
   constexpr unsigned MostPassed = 6;
-  unsigned total = price::OwnMeans, passed = 0;
+  unsigned total = price::ExistingPurpose, passed = 0;
   auto offer = [&](const Node &other) {
     Rewriter rewriter(proposer.outline);
     for (const Node *moved = &first; moved != last.next; moved = moved->next) {
@@ -94,7 +94,7 @@ static void moveStatement(Proposer &proposer, const Node &first, const Node &las
   }
   const Node *outer = first.parent->parent;
   // The loop of a server would spin without the wait for its next job.
-  bool pacesLoop = outer && outer->isLoop() && !advancesItself(*outer) && first.is(CountsDown) && !giverOf(first);
+  bool pacesLoop = outer && outer->isLoop() && !advancesItself(*outer) && first.is(CountsDown) && !releaserOf(first);
   if (!other && outer && !pacesLoop && first.is(Takes | Gives | Wakes) && first.parent->children.size() > 1 &&
       first.parent->form == Form::Block)
     offer(*outer);
@@ -135,7 +135,7 @@ static void orderLocks(Proposer &proposer, const Node &first) {
       continue;
     Rewriter sorting(proposer.outline);
     orderByAddress(first, *second, sorting);
-    proposer.offer(sorting, price::OwnMeans + (isComputed ? 0 : price::Wider),
+    proposer.offer(sorting, price::ExistingPurpose + (isComputed ? 0 : price::Wider),
                    "do " + both + " in the order of the addresses", first);
   }
 }
@@ -143,7 +143,7 @@ static void orderLocks(Proposer &proposer, const Node &first) {
 /// A thread may have to let go of its lock while it waits.
 static void pauseSection(Proposer &proposer, const Node &waiting) {
   for (const Lock &lock : proposer.locks.known) {
-    if (!takerOf(waiting, lock.object) || waiting.is(Takes, lock.object) || waiting.is(Waits) || waiting.isJump())
+    if (!acquirerOf(waiting, lock.object) || waiting.is(Takes, lock.object) || waiting.is(Waits) || waiting.isJump())
       continue;
     Rewriter rewriter(proposer.outline);
     rewriter.before(waiting, lock.give);

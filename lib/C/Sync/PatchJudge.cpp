@@ -15,8 +15,8 @@ namespace tenon::seq::sync {
 /// Each version that the search compares gets so much work for its graph.
 static constexpr Work WorkOfCandidateGraph = 300 * WorkPerMillisecond;
 
-Complaints complaintsOf(const CodeOutline &outline, const ThreadSurvey &survey) {
-  Complaints complaints;
+SymptomKeys symptomKeysOf(const CodeOutline &outline, const ThreadSurvey &survey) {
+  SymptomKeys complaints;
   for (const Symptom &symptom : survey.symptoms) {
     SMRange place = symptom.calls.empty() ? SMRange() : symptom.calls.front();
     const Node *node = outline.nodeAt(place.Start);
@@ -85,7 +85,7 @@ static size_t countEarlyUses(const CodeOutline &outline) {
 
 PatchJudge::PatchJudge(const CodeOutline &original, const ThreadSurvey &before, const SyncOptions &options,
                        const Budget &budget)
-    : original(original), before(before), options(options), complaints(complaintsOf(original, before)),
+    : original(original), before(before), options(options), complaints(symptomKeysOf(original, before)),
       earlyUses(countEarlyUses(original)), versions({original.program, original.frontend.sourceManager(), before},
                                                     options.check, WorkOfCandidateGraph, budget) {}
 
@@ -107,7 +107,7 @@ void PatchJudge::weigh(const SurveyedProgram &version, const Budget &budget, Jud
     checkForStuckThreads(version, options.check, budget, facts);
   judgement.isVerified = isRepaired && facts.isVerified();
   judgement.isTrivial = facts.has({GhostRead, LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace});
-  judgement.surcharge = facts.has({LostAction, LostWork, NewRun}) ? price::OtherWork
+  judgement.extraPrice = facts.has({LostAction, LostWork, NewRun}) ? price::OtherWork
                         : facts.isVerified()                      ? 0
                                                                   : price::Unverified;
   judgement.costs = facts.sentences();
@@ -135,7 +135,7 @@ Judgement PatchJudge::judge(const Draft &draft, Work workAfterFinding, const Bud
     auto isInStep = [](const ThreadSurvey &survey) {
       return !survey.violates(CheckKind::Race) && !survey.violates(CheckKind::Deadlock);
     };
-    judgement.complaints = complaintsOf(outline, after);
+    judgement.complaints = symptomKeysOf(outline, after);
     judgement.proposals = proposeEdits(outline, after, options);
     bool isPartial = after.isComplete && isInStep(after) && !isInStep(before) &&
                      std::ranges::includes(complaints, judgement.complaints);
@@ -146,7 +146,7 @@ Judgement PatchJudge::judge(const Draft &draft, Work workAfterFinding, const Bud
   if (judgement.standing != Faulty)
     weigh({outline.program, read->sourceManager(), after}, budget, judgement);
   if (judgement.standing == Unproved) {
-    judgement.surcharge += before.canEnd && !after.canEnd ? price::LastResort : 0;
+    judgement.extraPrice += before.canEnd && !after.canEnd ? price::LastResort : 0;
     judgement.costs.emplace_back(
         "not all goals are proved: no violation was found, but not all runs could be followed");
   }

@@ -16,8 +16,8 @@ struct Draft {
 };
 
 /// Symptoms in a form that survives edits of other statements: the goal, the function and the code.
-using Complaints = std::set<std::tuple<CheckKind, std::string, std::string>>;
-Complaints complaintsOf(const CodeOutline &outline, const ThreadSurvey &survey);
+using SymptomKeys = std::set<std::tuple<CheckKind, std::string, std::string>>;
+SymptomKeys symptomKeysOf(const CodeOutline &outline, const ThreadSurvey &survey);
 /// Returns one sentence for each violated goal.
 std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const llvm::SourceMgr &sources);
 
@@ -32,9 +32,9 @@ struct Judgement {
   Standing standing = Standing::Unreadable;
   bool isTrivial = false; ///< True if it reaches its standing only by doing less or by doing harm.
   bool isVerified = false;
-  unsigned surcharge = 0;
+  unsigned extraPrice = 0;
   std::vector<std::string> grounds, costs;
-  Complaints complaints;
+  SymptomKeys complaints;
   std::vector<Proposal> proposals; ///< Further edits for what is still wrong.
 };
 
@@ -54,7 +54,7 @@ private:
   const CodeOutline &original;
   const ThreadSurvey &before;
   const SyncOptions &options;
-  Complaints complaints;
+  SymptomKeys complaints;
   size_t earlyUses;
   VersionJudge versions;
 };

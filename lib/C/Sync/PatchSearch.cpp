@@ -33,7 +33,7 @@ PatchSearch::PatchSearch(const CodeOutline &original, const ThreadSurvey &survey
   for (const SourceFile &file : original.files)
     unchanged.texts.push_back(file.text.str());
   tried.insert(hashOf(unchanged));
-  extend({unchanged, complaintsOf(original, survey)}, proposeEdits(original, survey, options));
+  extend({unchanged, symptomKeysOf(original, survey)}, proposeEdits(original, survey, options));
 }
 
 void PatchSearch::extend(Base base, std::vector<Proposal> proposals) {
@@ -105,7 +105,7 @@ void PatchSearch::tryEdit(const Base &base, const Proposal &proposal) {
     return;
   ++statistics.candidates;
   Judgement judgement = judgeWithin(draft, WorkOfTrial, WorkForSymptoms);
-  if (const Complaints &now = judgement.complaints; !now.empty()) {
+  if (const SymptomKeys &now = judgement.complaints; !now.empty()) {
     // To mend one fault may bring another to light, but an edit that only adds faults leads nowhere.
     bool hasNew = !std::ranges::includes(base.complaints, now), hasAll = std::ranges::includes(now, base.complaints);
     if (!hasNew || !hasAll)

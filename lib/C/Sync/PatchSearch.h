@@ -21,7 +21,7 @@ public:
     Judgement judgement;
 
     auto quality() const { return std::pair(judgement.standing, judgement.isTrivial); }
-    auto rank() const { return std::pair(quality(), draft.price + judgement.surcharge); }
+    auto rank() const { return std::pair(quality(), draft.price + judgement.extraPrice); }
   };
 
   PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncOptions &options,
@@ -37,7 +37,7 @@ public:
 private:
   struct Base {
     Draft draft;
-    Complaints complaints;
+    SymptomKeys complaints;
     unsigned detours = 0; ///< The number of its edits that did not reduce the symptoms.
   };
 

@@ -8,8 +8,8 @@ namespace tenon::seq::sync {
 
 bool Site::holds(const Lock &lock) const {
   return any_of(nodes, [&](const Node *node) {
-    const Node *taker = takerOf(*node, lock.object);
-    return taker && !(symptom->isWrite && taker->operation.statement() == lock.takeToRead);
+    const Node *taker = acquirerOf(*node, lock.object);
+    return taker && !(symptom->isWrite && taker->operation.statement() == lock.takeForReading);
   });
 }
 

@@ -102,30 +102,30 @@ static bool hasSeparateRounds(Region region) {
 }
 
 /// What the description of a section has to add.
-static std::string exceptionsOf(Enclosure made) {
+static std::string exceptionsOf(SectionResult made) {
   return std::string(made.pausesLoop ? ", but not while a loop waits" : "") +
          (made.movesSleep ? ", and sleep before the section instead of within it" : "");
 }
 
 /// Either changes the timing of a thread, which a patch had better leave alone.
-static unsigned priceOf(Enclosure made) {
+static unsigned priceOf(SectionResult made) {
   return made.pausesLoop || made.movesSleep ? price::Wider : 0;
 }
 
 void RaceGuard::offer(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total) {
   SetVector<StringRef> functions, names;
-  Enclosure together;
+  SectionResult together;
   for (const Guarded &guarded : all)
     for (Region region : regionsOf(guarded)) {
       functions.insert(region.first->function->name.name);
       names.insert(guarded.lock.name);
-      Enclosure made;
+      SectionResult made;
       if (grain != Grain::Function && hasSeparateRounds(region)) {
         const Node *last = nullptr;
         for (const Node *item : region.first->children[0]->children)
           if (proposer.has(sites, *item) || item->is(Gives, guarded.lock.object))
             last = item;
-        made = encloseRounds(*region.first, last, guarded.lock, rewriter);
+        made = encloseIterations(*region.first, last, guarded.lock, rewriter);
       } else {
         made = enclose(region, guarded.lock, /*widens=*/grain != Grain::Statement, proposer.outline, rewriter);
       }
@@ -134,7 +134,7 @@ void RaceGuard::offer(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total)
       together.movesSleep |= made.movesSleep;
       together.pausesLoop |= made.pausesLoop;
     }
-  total += price::Wider * (level + (grain == Grain::Function)) + (grain == Grain::Statement ? price::Splintered : 0);
+  total += price::Wider * (level + (grain == Grain::Function)) + (grain == Grain::Statement ? price::SplitGuards : 0);
   proposer.offer(rewriter, total + priceOf(together),
                  "in `" + join(functions, "`, `") + "`, hold " + join(names, " or ") +
                      " around the accesses that race" + exceptionsOf(together));
@@ -145,27 +145,27 @@ void RaceGuard::withKnownLock(const Lock &lock) {
   bool isOwn = lock.object.empty(), isNested = false;
   for (const Site &site : sites) {
     const Node *node = nodeOf(site);
-    if (!site.holds(lock) || takerOf(*node, lock.object))
+    if (!site.holds(lock) || acquirerOf(*node, lock.object))
       guarded.nodes.insert(node);
-    isOwn |= site.holds(lock) || takerOf(*node, lock.object);
+    isOwn |= site.holds(lock) || acquirerOf(*node, lock.object);
     isNested |= !site.holds(lock) && proposer.holdsAnyLock(site);
   }
   for (VarId id : globals)
     for (const Node &node : proposer.outline.nodes)
-      isOwn |= node.mentioned.contains(proposer.outline.program.variables[id].name) && takerOf(node, lock.object);
+      isOwn |= node.mentioned.contains(proposer.outline.program.variables[id].name) && acquirerOf(node, lock.object);
   Rewriter rewriter(proposer.outline);
-  offer(guarded, rewriter, (isOwn ? price::OwnMeans : price::ForeignMeans) + (isNested ? price::Splintered : 0));
+  offer(guarded, rewriter, (isOwn ? price::ExistingPurpose : price::NewPurpose) + (isNested ? price::SplitGuards : 0));
 }
 
 void RaceGuard::withMemberLocks() {
   std::map<std::string, Guarded> byName;
   for (const Site &site : sites) {
     std::optional<Lock> lock = proposer.locks.memberLock(*nodeOf(site), nodeOf(site)->text);
-    if (lock && (takerOf(*nodeOf(site), lock->object) || !proposer.holdsAnyLock(site)))
+    if (lock && (acquirerOf(*nodeOf(site), lock->object) || !proposer.holdsAnyLock(site)))
       byName.try_emplace(lock->name, Guarded{*lock}).first->second.nodes.insert(nodeOf(site));
   }
   Rewriter rewriter(proposer.outline);
-  offer(to_vector<2>(make_second_range(byName)), rewriter, price::OwnMeans);
+  offer(to_vector<2>(make_second_range(byName)), rewriter, price::ExistingPurpose);
 }
 
 void RaceGuard::withNewLock() {
@@ -175,7 +175,7 @@ void RaceGuard::withNewLock() {
   Rewriter rewriter(proposer.outline);
   guarded.lock = proposer.locks.newLock(regionsOf(guarded), globals, rewriter);
   bool isNested = any_of(sites, [&](const Site &site) { return proposer.holdsAnyLock(site); });
-  offer(guarded, rewriter, price::NewLock + (isNested ? price::Splintered : 0));
+  offer(guarded, rewriter, price::NewLock + (isNested ? price::SplitGuards : 0));
 }
 
 static void guardRaces(Proposer &proposer, ArrayRef<Site> sites) {
@@ -196,7 +196,7 @@ static void guardRaces(Proposer &proposer, ArrayRef<Site> sites) {
 /// A section with a race may have the wrong lock.
 static void exchangeLock(Proposer &proposer, const Node &taker) {
   std::optional<Lock> wrong = proposer.locks.lockOf(taker);
-  const Node *giver = giverOf(taker);
+  const Node *giver = releaserOf(taker);
   if (!wrong || !giver)
     return;
   std::vector<const Node *> section = Region{&taker, giver}.all();
@@ -210,7 +210,7 @@ static void exchangeLock(Proposer &proposer, const Node &taker) {
       if (node->is(Takes | Gives, wrong->object))
         rewriter.replaceText(node->operation.call,
                              StringRef(node->is(Takes) ? lock.take : lock.give).drop_back().str());
-    proposer.offer(rewriter, price::OwnMeans + 1, "take " + lock.name + " instead of " + wrong->name, taker);
+    proposer.offer(rewriter, price::ExistingPurpose + 1, "take " + lock.name + " instead of " + wrong->name, taker);
   }
 }
 
@@ -219,13 +219,13 @@ static bool isOneSection(Region region, const Lock &lock) {
   auto takes = [&](const Node *node) { return node->is(Takes, lock.object); };
   if (!takes(region.first) || count_if(region.all(), takes) > 1)
     return false;
-  const Node *giver = giverOf(*region.first);
+  const Node *giver = releaserOf(*region.first);
   return !giver || giver == region.last;
 }
 
 /// Each step of the region is safe by itself, but another thread may come between them.
 static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
-  if (region.roles() & (Creates | Joins | Meets))
+  if (region.roles() & (Creates | Joins | WaitsAtBarrier))
     return;
   bool joinsRounds = any_of(region.all(), [](const Node *node) { return node->isLoop() && node->roles & ~Waits; });
   if (joinsRounds)
@@ -240,7 +240,7 @@ static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
     if (isOneSection(whole, lock))
       return;
     const Node *start = whole.first->is(Takes, lock.object) && whole.first->next ? whole.first->next : whole.first;
-    if (Enclosure made = enclose(whole, lock, /*widens=*/true, proposer.outline, rewriter); made.isWritten)
+    if (SectionResult made = enclose(whole, lock, /*widens=*/true, proposer.outline, rewriter); made.isWritten)
       proposer.offer(rewriter, base + extra + priceOf(made),
                      "hold " + lock.name + " without a break from " + quote(start->text) + ending + exceptionsOf(made),
                      *whole.first);
@@ -249,7 +249,7 @@ static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
     Rewriter rewriter(proposer.outline);
     bool isOwn =
         any_of(region.all(), [&](const Node *node) { return node->is(Takes, lock.object) || node->is(Waits); });
-    offer(withWholeSections(region, lock), lock, rewriter, isOwn ? price::OwnMeans : price::ForeignMeans);
+    offer(withWholeSections(region, lock), lock, rewriter, isOwn ? price::ExistingPurpose : price::NewPurpose);
   }
   Rewriter rewriter(proposer.outline);
   offer(region, proposer.locks.newLock(region, {}, rewriter), rewriter, price::NewLock);
@@ -261,7 +261,7 @@ static void joinStepsFrom(Proposer &proposer, const Node &first) {
   for (const Node *last = &first; last && steps < MostSteps && !last->is(Unlocks); last = last->next) {
     if (!last->roles)
       continue;
-    if (const Node *giver = last->is(Takes) ? giverOf(*last) : nullptr)
+    if (const Node *giver = last->is(Takes) ? releaserOf(*last) : nullptr)
       last = giver;
     // Two steps are the usual case. A single statement has to have them within.
     ++steps;

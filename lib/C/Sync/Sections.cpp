@@ -49,7 +49,7 @@ Region hull(const Node &a, const Node &b) {
   llvm_unreachable("the body of the function has both");
 }
 
-const Node *takerOf(const Node &node, StringRef object) {
+const Node *acquirerOf(const Node &node, StringRef object) {
   for (const Node *level = &node; level; level = level->parent)
     for (const Node *at = level->previous; at; at = at->previous)
       if (at->is(Takes | Gives, object))
@@ -57,7 +57,7 @@ const Node *takerOf(const Node &node, StringRef object) {
   return nullptr;
 }
 
-const Node *giverOf(const Node &taker) {
+const Node *releaserOf(const Node &taker) {
   for (const Node *at = taker.next; at; at = at->next)
     if (at->is(Takes | Gives, taker.operation.object))
       return at->is(Gives) ? at : nullptr;
@@ -78,7 +78,7 @@ static bool isLastNap(const Node *node) {
   return node && node->onlySleeps() && node->next && node->next->isJump() && !(node->next->effects & UsesMemory);
 }
 
-void giveBefore(const Node &jump, const std::string &give, Rewriter &rewriter) {
+void releaseBefore(const Node &jump, const std::string &give, Rewriter &rewriter) {
   if (isLastNap(jump.previous))
     return rewriter.before(*jump.previous, give);
   if (jump.form != Form::Return || !(jump.effects & UsesMemory))
@@ -91,10 +91,10 @@ void giveBefore(const Node &jump, const std::string &give, Rewriter &rewriter) {
 }
 
 Region withWholeSections(Region region, const Lock &lock) {
-  if (const Node *taker = takerOf(*region.first, lock.object))
+  if (const Node *taker = acquirerOf(*region.first, lock.object))
     region = hull(*taker, *region.last);
-  const Node *open = region.last->next ? takerOf(*region.last->next, lock.object) : nullptr;
-  if (const Node *giver = open ? giverOf(*open) : nullptr)
+  const Node *open = region.last->next ? acquirerOf(*region.last->next, lock.object) : nullptr;
+  if (const Node *giver = open ? releaserOf(*open) : nullptr)
     region = hull(*region.first, *giver);
   return region;
 }
@@ -106,7 +106,7 @@ static std::string readingOf(const Expr &call, const Node &caller, const Lock &l
       outline.fileOf(body->text) != outline.fileOf(caller.text))
     return "";
   auto items = to_vector(make_filter_range(body->children, [](const Node *item) { return !item->statements.empty(); }));
-  if (items.size() != 4 || !items[0]->is(Takes, lock.object) || giverOf(*items[0]) != items[2] ||
+  if (items.size() != 4 || !items[0]->is(Takes, lock.object) || releaserOf(*items[0]) != items[2] ||
       items[1]->statements.size() != 1 || !items[1]->calls.empty() || items[3]->form != Form::Return)
     return "";
   const Program &program = outline.program;
@@ -156,11 +156,11 @@ static void pauseSpinning(const Node &loop, const Lock &lock, const std::string 
 }
 
 /// A loop lets go of the lock while it waits. Any other sleep moves before the region, since it orders nothing.
-static Enclosure keepWaitsOutside(Region region, const Lock &lock, const std::string &take, Rewriter &rewriter) {
-  Enclosure made{.isWritten = true};
+static SectionResult keepWaitsOutside(Region region, const Lock &lock, const std::string &take, Rewriter &rewriter) {
+  SectionResult made{.isWritten = true};
   std::vector<const Node *> all = region.all();
   for (const Node *node : all) {
-    if (takerOf(*node, lock.object))
+    if (acquirerOf(*node, lock.object))
       continue;
     if (isPolling(*node) && !(node->effects & Sleeps) && !node->children.empty()) {
       pauseSpinning(*node, lock, take, rewriter);
@@ -190,23 +190,23 @@ static const Node *ifMovable(const Node *neighbor, unsigned role, const Lock &lo
   return neighbor && neighbor->is(role, lock.object) && neighbor->form != Form::Declare ? neighbor : nullptr;
 }
 
-Enclosure enclose(Region region, const Lock &lock, bool widens, const CodeOutline &outline, Rewriter &rewriter) {
+SectionResult enclose(Region region, const Lock &lock, bool widens, const CodeOutline &outline, Rewriter &rewriter) {
   if (hasSideEntrance(region))
     return {};
   bool opens = !region.first->is(Takes, lock.object);
   bool closes = !region.last->isJump() && !region.last->is(Gives, lock.object);
   const Node *earlierEnd = widens && opens ? ifMovable(region.first->previous, Gives, lock) : nullptr;
   const Node *laterStart = widens && closes ? ifMovable(region.last->next, Takes, lock) : nullptr;
-  bool onlyReads = !lock.takeToRead.empty() && !(region.effects() & WritesMemory) &&
-                   (!laterStart || laterStart->operation.statement() == lock.takeToRead);
-  std::string take = onlyReads ? lock.takeToRead : lock.take;
-  Enclosure made = keepWaitsOutside(region, lock, take, rewriter);
+  bool onlyReads = !lock.takeForReading.empty() && !(region.effects() & WritesMemory) &&
+                   (!laterStart || laterStart->operation.statement() == lock.takeForReading);
+  std::string take = onlyReads ? lock.takeForReading : lock.take;
+  SectionResult made = keepWaitsOutside(region, lock, take, rewriter);
   const Node *taker = opens ? nullptr : region.first;
   if (earlierEnd && !made.movesSleep)
-    taker = takerOf(*earlierEnd, lock.object);
+    taker = acquirerOf(*earlierEnd, lock.object);
   if (!taker)
-    rewriter.before(*region.first, laterStart && lock.takeToRead.empty() ? rewriter.codeOf(*laterStart) : take);
-  else if (taker->operation.statement() == lock.takeToRead)
+    rewriter.before(*region.first, laterStart && lock.takeForReading.empty() ? rewriter.codeOf(*laterStart) : take);
+  else if (taker->operation.statement() == lock.takeForReading)
     rewriter.replaceText(taker->operation.call, StringRef(take).drop_back().str());
   bool continuesEarlier = taker && opens;
   if (continuesEarlier)
@@ -220,7 +220,7 @@ Enclosure enclose(Region region, const Lock &lock, bool widens, const CodeOutlin
       if (node != region.first && !givesOnExit(node))
         rewriter.remove(*node);
     } else if (region.isLeftBy(*node) && !givesOnExit(node->previous)) {
-      giveBefore(*node, lock.give, rewriter);
+      releaseBefore(*node, lock.give, rewriter);
     }
     for (ExprId id : node->calls)
       if (std::string reading = readingOf(outline.program.expr(id), *node, lock, outline); !reading.empty())
@@ -233,12 +233,12 @@ Enclosure enclose(Region region, const Lock &lock, bool widens, const CodeOutlin
   return made;
 }
 
-Enclosure encloseRounds(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter) {
+SectionResult encloseIterations(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter) {
   const Node &first = *loop.children.front()->children.front();
   const ast::CExpr &test = *loop.syntax->expr;
   bool isNegation = test.kind == ExprForm::Unary && loop.condition().starts_with("!");
   std::string opposite = isNegation ? loop.condition().drop_front().str() : "!(" + loop.condition().str() + ")";
-  Enclosure made = last ? keepWaitsOutside({&first, last}, lock, lock.take, rewriter) : Enclosure{.isWritten = true};
+  SectionResult made = last ? keepWaitsOutside({&first, last}, lock, lock.take, rewriter) : SectionResult{.isWritten = true};
   rewriter.replaceText(loop.condition(), "1");
   rewriter.before(first, lock.take);
   rewriter.before(first, "if (" + opposite + ") {\n" + rewriter.indented(lock.give + "\nbreak;", loop) + "\n}");
@@ -251,7 +251,7 @@ Enclosure encloseRounds(const Node &loop, const Node *last, const Lock &lock, Re
     if (node->is(Takes | Gives, lock.object))
       rewriter.remove(*node);
     else if (round.isLeftBy(*node))
-      giveBefore(*node, lock.give, rewriter);
+      releaseBefore(*node, lock.give, rewriter);
   if (!last->isJump())
     rewriter.after(*last, lock.give);
   return made;

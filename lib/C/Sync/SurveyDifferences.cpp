@@ -57,7 +57,7 @@ static void addAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &
     };
     // An idle server waits at the end too. If no run has ended before, only a join shows that a thread was meant to
     // end.
-    bool wasJoined = before.joinedInVain.contains(left.routine);
+    bool wasJoined = before.hungWhileJoined.contains(left.routine);
     if (any_of(before.abandoned, isAlike) || !(hadDeadlock || knowsEnds || wasJoined))
       continue;
     bool isCertain = left.obstacle == Obstacle::Lock || wasJoined || (hadDeadlock && knowsEnds);
@@ -71,7 +71,7 @@ static void addAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &
 
 /// The most locks that the old version held at the same place within the same calls, or else within any. A place that
 /// is new may stand for one that is gone. There is no result if the fault has kept all runs away.
-static std::optional<unsigned> locksBefore(const Exposure &exposure, const ThreadSurvey &before,
+static std::optional<unsigned> locksBefore(const LockRisk &exposure, const ThreadSurvey &before,
                                            const ThreadSurvey &after) {
   std::string code = innermostCodeOf(exposure.calls);
   auto hasCode = [&](const ProgramStatement &statement) { return statement.code.contains(code); };
@@ -82,10 +82,10 @@ static std::optional<unsigned> locksBefore(const Exposure &exposure, const Threa
   std::optional<unsigned> atChain, atPlace;
   if (isNew || (before.isComplete && any_of(before.statements, runs)))
     atPlace = 0;
-  for (const Exposure &old : before.exposures) {
+  for (const LockRisk &old : before.lockRisks) {
     std::string oldCode = innermostCodeOf(old.calls);
-    auto stays = [&](const Exposure &other) { return innermostCodeOf(other.calls) == oldCode; };
-    if (oldCode == code || (isNew && old.kind == exposure.kind && none_of(after.exposures, stays)))
+    auto stays = [&](const LockRisk &other) { return innermostCodeOf(other.calls) == oldCode; };
+    if (oldCode == code || (isNew && old.kind == exposure.kind && none_of(after.lockRisks, stays)))
       atPlace = std::max(atPlace.value_or(0), old.locks);
     if (std::ranges::equal(old.calls, exposure.calls, {}, codeAt, codeAt))
       atChain = std::max(atChain.value_or(0), old.locks);
@@ -94,11 +94,11 @@ static std::optional<unsigned> locksBefore(const Exposure &exposure, const Threa
 }
 
 static void addExposures(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
-  for (const Exposure &exposure : after.exposures) {
+  for (const LockRisk &exposure : after.lockRisks) {
     if (exposure.calls.empty() || exposure.locks == 0)
       continue;
     std::string place =
-        (exposure.kind == Exposure::Kind::Callback ? "the callback " : "the wait at ") + quotedAt(exposure.calls[0]);
+        (exposure.kind == LockRisk::Kind::Callback ? "the callback " : "the wait at ") + quotedAt(exposure.calls[0]);
     std::optional<unsigned> known = locksBefore(exposure, before, after);
     if (!known)
       addOnce(Difference::Kind::Undecided, place + " is under a lock, and it is not known whether it was before",
@@ -108,7 +108,7 @@ static void addExposures(const ThreadSurvey &before, const ThreadSurvey &after, 
   }
 }
 
-void addHarms(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
+void addRegressions(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
   addEndlessRuns(before, after, comparison);
   addAbandonedThreads(before, after, comparison);
   addExposures(before, after, comparison);

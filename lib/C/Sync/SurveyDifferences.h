@@ -22,7 +22,7 @@ struct SurveyedProgram {
 /// Adds these regressions: threads that newly get stuck or are abandoned, a program that can no longer end, and
 /// callbacks and waits that newly happen under a lock. The program's test seldom shows the cost of the last kind, since
 /// its callbacks are short and take no locks.
-void addHarms(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison);
+void addRegressions(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison);
 /// Adds the statements that used to run, and are still there but certainly never run.
 void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &version, Comparison &comparison);
 /// Adds the global variables that had a race, and that can still end with different values.

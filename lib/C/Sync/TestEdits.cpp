@@ -30,7 +30,7 @@ static void repeatTests(Proposer &proposer) {
     if (node->roles & Waits)
       all.replaceText(node->text.take_front(2), "while");
   }
-  proposer.offer(all, price::OwnMeans, "test again after each wait, with `while` for `if`");
+  proposer.offer(all, price::ExistingPurpose, "test again after each wait, with `while` for `if`");
 }
 
 /// A wait without any test misses a signal that comes first. For an event that happens once, a flag can remember it.
@@ -64,7 +64,7 @@ static void retryExchange(Proposer &proposer, const Node &node) {
     return;
   Rewriter rewriter(proposer.outline);
   rewriter.replace(node, "while (!" + node.condition().str() + ")\n" + rewriter.indented("continue;", node));
-  proposer.offer(rewriter, price::OwnMeans, "repeat " + quote(node.text) + " until it succeeds", node);
+  proposer.offer(rewriter, price::ExistingPurpose, "repeat " + quote(node.text) + " until it succeeds", node);
 }
 
 /// An expression without `!`, `== 0` and `!= 0` around it, and whether these have negated it.
@@ -90,7 +90,7 @@ static void dropFastPath(Proposer &proposer, const Node &test) {
   const Node &first = branch.form == Form::Block && !branch.children.empty() ? *branch.children.front() : branch;
   bool returnsEarly = first.form == Form::Return;
   const Node *taker = returnsEarly ? test.next : &first;
-  if (!taker || !taker->is(Takes) || !giverOf(*taker) || !isPlainIf(*taker->next) || !test.calls.empty() ||
+  if (!taker || !taker->is(Takes) || !releaserOf(*taker) || !isPlainIf(*taker->next) || !test.calls.empty() ||
       (returnsEarly && (test.parent->parent || test.effects & (Assigns | CallsOwn))))
     return;
   auto [outer, isOuterNegated] = coreOf(program, program.stmt(test.statements.front()).expr);

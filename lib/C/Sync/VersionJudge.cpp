@@ -22,7 +22,7 @@ std::optional<ProgramGraph> VersionJudge::explore(const SurveyedProgram &version
 }
 
 bool VersionJudge::isFaultyExplored() {
-  std::optional<ProgramGraph> graph = events.isOfFaulty ? explore(faulty, budgetOfFaulty) : std::nullopt;
+  std::optional<ProgramGraph> graph = events.isFaultyVersion ? explore(faulty, budgetOfFaulty) : std::nullopt;
   if (!graph)
     return judge.has_value();
   std::ranges::set_difference(graph->asserted, graph->used, std::inserter(ghosts, ghosts.end()));
@@ -42,7 +42,7 @@ void VersionJudge::addGhostReads(const ProgramGraph &version, Comparison &compar
 
 /// A new condition that never changes its value may make the fix right for the test's few threads alone.
 void VersionJudge::addUntestedConditions(const ProgramGraph &version, Comparison &comparison) const {
-  for (uint32_t position : version.oneSided)
+  for (uint32_t position : version.constantConditions)
     if (const EventGraph::Statement &test = version.runs.statements[position];
         !is_contained(map_range(faulty.survey.statements, std::mem_fn(&ProgramStatement::code)), test.code))
       comparison.add(Difference::Kind::Undecided,
@@ -51,7 +51,7 @@ void VersionJudge::addUntestedConditions(const ProgramGraph &version, Comparison
 
 Comparison VersionJudge::compareSurveys(const SurveyedProgram &version) const {
   Comparison comparison;
-  addHarms(faulty.survey, version.survey, comparison);
+  addRegressions(faulty.survey, version.survey, comparison);
   addLostStatements(faulty.survey, version, comparison);
   addVaryingResults(faulty, version, comparison);
   return comparison;
@@ -72,7 +72,7 @@ Comparison VersionJudge::compare(const SurveyedProgram &version, const Budget &b
   addGhostReads(*graph, comparison);
   if (comparison.isVerified())
     addUntestedConditions(*graph, comparison);
-  addHarms(faulty.survey, version.survey, comparison);
+  addRegressions(faulty.survey, version.survey, comparison);
   // Without a passing run, the judge knows of no statement that has to stay.
   if (!judge->hasPassingRuns())
     addLostStatements(faulty.survey, version, comparison);

@@ -6,27 +6,27 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-void Futures::clear() {
-  views = {View()};
+void StubbornSets::clear() {
+  futureTables = {FutureTable()};
   pointIds.clear();
 }
 
-size_t Futures::bitOf(PlaceId id, ThreadId user) const {
+size_t StubbornSets::bitOf(PlaceId id, ThreadId user) const {
   if (!machine.isSymmetric)
     return BitsOfRole * size_t(id);
   const Place &place = machine.places[id];
   return BitsOfRole * size_t(place.role + (place.owner && place.owner == user));
 }
 
-uint32_t Futures::pointFor(Point point) {
+uint32_t StubbornSets::pointFor(Point point) {
   auto [entry, isNew] = pointIds.try_emplace(point, pointIds.size());
   if (isNew)
-    for (View &view : views)
+    for (FutureTable &view : futureTables)
       view.points.emplace_back();
   return entry->second;
 }
 
-void Futures::View::spreadNew(uint32_t point, size_t bit) {
+void StubbornSets::FutureTable::propagateNew(uint32_t point, size_t bit) {
   for (SmallVector<uint32_t> pending{point}; !pending.empty();) {
     Future &next = points[pending.pop_back_val()];
     if (next.has(bit))
@@ -39,18 +39,18 @@ void Futures::View::spreadNew(uint32_t point, size_t bit) {
 }
 
 /// Each view costs as much as the first. A lock that moves with its thread has none.
-bool Futures::addView(PlaceId lock) {
+bool StubbornSets::addFutureTable(PlaceId lock) {
   constexpr size_t MostViews = 8;
-  if (lock == None || views.size() == MostViews || machine.places[lock].owner > 1 ||
-      any_of(views, [&](const View &view) { return view.lock == lock; }))
+  if (lock == None || futureTables.size() == MostViews || machine.places[lock].owner > 1 ||
+      any_of(futureTables, [&](const FutureTable &view) { return view.lock == lock; }))
     return false;
-  views.push_back({lock, std::vector<Future>(pointIds.size())});
+  futureTables.push_back({lock, std::vector<Future>(pointIds.size())});
   return true;
 }
 
 /// Whether a join only takes over what is kept about a thread. The end of that thread makes the join possible, but the
 /// two never compete.
-bool Futures::isPartOfJoin(const Step &step, const Use &used) const {
+bool StubbornSets::isPartOfJoin(const Step &step, const Use &used) const {
   if (!step.joinsAny)
     return false;
   const Place &place = machine.places[used.place];
@@ -58,7 +58,7 @@ bool Futures::isPartOfJoin(const Step &step, const Use &used) const {
   return place.owner && !isLocalVariable && !(used.modes & QuietRead);
 }
 
-bool Futures::learn(View &view, const Step &step, bool isAlone) {
+bool StubbornSets::learn(FutureTable &view, const Step &step, bool isAlone) {
   bool isNew = false, isHeldUp = view.lock != None && step.awaitedLock == view.lock;
   uint32_t point = pointFor(step.point);
   for (const Use &used : ArrayRef(step.uses).take_front(isAlone ? 0 : isHeldUp ? step.usesBeforeLock : SIZE_MAX)) {
@@ -84,14 +84,14 @@ bool Futures::learn(View &view, const Step &step, bool isAlone) {
   return isNew;
 }
 
-bool Futures::learn(const Step &step, bool isAlone) {
-  bool isNew = addView(step.awaitedLock);
-  for (View &view : views)
+bool StubbornSets::learn(const Step &step, bool isAlone) {
+  bool isNew = addFutureTable(step.awaitedLock);
+  for (FutureTable &view : futureTables)
     isNew |= learn(view, step, isAlone);
   return isNew;
 }
 
-bool Futures::learn(const Outlook &outlook) {
+bool StubbornSets::learn(const NextSteps &outlook) {
   bool isNew = false;
   present.clear();
   presentState = outlook.state();
@@ -107,25 +107,25 @@ bool Futures::learn(const Outlook &outlook) {
 }
 
 /// The view of a lock that the thread holds before this step.
-const Futures::View &Futures::viewFor(const Step &step) const {
-  for (const View &view : drop_begin(views))
+const StubbornSets::FutureTable &StubbornSets::futureTableFor(const Step &step) const {
+  for (const FutureTable &view : drop_begin(futureTables))
     if (machine.store.decode(machine.store.at(step.base, view.lock)) == Value{step.thread, Value::Kind::Thread})
       return view;
-  return views.front();
+  return futureTables.front();
 }
 
 /// Whether `main` writes a place whose argument no thread has yet, and which only `main` can give to one.
-bool Futures::preparesArgument(const Step &step, PlaceId place) const {
-  if (step.thread != 1 || machine.hasBeenGiven(machine.places[place].argument, presentState))
+bool StubbornSets::preparesArgument(const Step &step, PlaceId place) const {
+  if (step.thread != 1 || machine.wasPassedToThread(machine.places[place].argument, presentState))
     return false;
   size_t startsThread = bitOf(machine.places.shared(Shared::Threads), step.thread) + Write;
   uint32_t own = pointIds.lookup(step.point);
   return none_of(present,
-                 [&](uint32_t point) { return point != own && views.front().points[point].has(startsThread); });
+                 [&](uint32_t point) { return point != own && futureTables.front().points[point].has(startsThread); });
 }
 
 /// Whether the thread at a position may ever change what these steps do, or see that they have happened.
-bool Futures::mayDisturb(const View &view, size_t position, ThreadId thread, ArrayRef<Step> steps,
+bool StubbornSets::mayConflict(const FutureTable &view, size_t position, ThreadId thread, ArrayRef<Step> steps,
                          bool waitsCommute) const {
   const Future &point = view.points[present[position]];
   if (view.lock != None && point.has(bitOf(view.lock, thread) + Write))
@@ -134,7 +134,7 @@ bool Futures::mayDisturb(const View &view, size_t position, ThreadId thread, Arr
     for (const Use &used : step.uses) {
       bool isSignal = step.counter != None && step.counting == Step::Counting::SignalsEarly;
       // The count of sleepers stands for what a signal changes in those whom it wakes.
-      if (isSignal && machine.places[used.place].isAboutSleep())
+      if (isSignal && machine.places[used.place].isSleepState())
         continue;
       bool mayComeFirst =
           used.place == step.counter && (isSignal || step.counting == Step::Counting::Posts || waitsCommute);
@@ -148,17 +148,17 @@ bool Futures::mayDisturb(const View &view, size_t position, ThreadId thread, Arr
   return false;
 }
 
-bool Futures::isOnlyCounting(const Outlook &outlook, size_t position) const {
+bool StubbornSets::conflictsOnlyOnSemaphore(const NextSteps &outlook, size_t position) const {
   for (size_t other = 0; other < outlook.threadCount(); ++other)
-    if (other != position && mayDisturb(views.front(), other, outlook.stepsOf(other).front().thread,
+    if (other != position && mayConflict(futureTables.front(), other, outlook.stepsOf(other).front().thread,
                                         outlook.stepsOf(position), /*waitsCommute=*/true))
       return false;
   return true;
 }
 
-bool Futures::mayRaceForLock(const Step &step) const {
+bool StubbornSets::mayRaceForLock(const Step &step) const {
   return any_of(present, [&](uint32_t point) {
-    const Future &future = views.front().points[point];
+    const Future &future = futureTables.front().points[point];
     return any_of(step.uses, [&](const Use &used) {
       return future.has(bitOf(used.place, /*user=*/0) + PlainUseOfHidden) ||
              future.has(bitOf(used.place, machine.places[used.place].owner) + PlainUseOfHidden);
@@ -166,20 +166,20 @@ bool Futures::mayRaceForLock(const Step &step) const {
   });
 }
 
-bool Futures::needsNoOther(const Outlook &outlook, ArrayRef<uint32_t> twins, size_t position,
+bool StubbornSets::isStubbornAlone(const NextSteps &outlook, ArrayRef<uint32_t> twins, size_t position,
                            ArrayRef<Step> steps) const {
-  const View &view = viewFor(steps.front());
+  const FutureTable &view = futureTableFor(steps.front());
   for (size_t other = 0; other < outlook.threadCount(); ++other) {
     ThreadId thread = outlook.stepsOf(other).front().thread;
     do {
-      if (thread != outlook.stepsOf(position).front().thread && mayDisturb(view, other, thread, steps))
+      if (thread != outlook.stepsOf(position).front().thread && mayConflict(view, other, thread, steps))
         return false;
     } while (++thread < twins.size() && twins[thread] > 1);
   }
   return true;
 }
 
-Futures::Stubborn Futures::choose(const Outlook &outlook, bool byNumber) {
+StubbornSets::Stubborn StubbornSets::choose(const NextSteps &outlook, bool byNumber) {
   size_t count = outlook.threadCount();
   auto moves = [](const Step &step) { return step.end == Step::End::Moves; };
   BitVector movers(count), tried(count);
@@ -193,14 +193,14 @@ Futures::Stubborn Futures::choose(const Outlook &outlook, bool byNumber) {
     size_t key = (first + i) % count;
     if (!all_of(outlook.stepsOf(key), moves))
       continue;
-    const View &view = viewFor(outlook.stepsOf(key).front());
+    const FutureTable &view = futureTableFor(outlook.stepsOf(key).front());
     BitVector members(count);
     members.set(key);
     size_t moving = 1;
     for (SmallVector<size_t> pending{key}; !pending.empty() && moving < fewest;) {
       ArrayRef<Step> steps = outlook.stepsOf(pending.pop_back_val());
       for (size_t other = 0; other < count && moving < fewest; ++other) {
-        if (members[other] || !mayDisturb(view, other, outlook.stepsOf(other).front().thread, steps))
+        if (members[other] || !mayConflict(view, other, outlook.stepsOf(other).front().thread, steps))
           continue;
         members.set(other);
         pending.push_back(other);

@@ -30,24 +30,24 @@
 
 namespace tenon::seq::threads {
 
-class Futures {
+class StubbornSets {
 public:
-  explicit Futures(StepMachine &machine) : machine(machine) {}
+  explicit StubbornSets(StepMachine &machine) : machine(machine) {}
 
   void clear();
   /// Records the accesses of the steps, and returns true if any of them is new.
-  bool learn(const Outlook &outlook);
+  bool learn(const NextSteps &outlook);
   bool learn(const Step &step, bool isAlone = false);
   /// Returns true if no other thread can conflict with the steps of the thread at `position`, except by waiting for or
   /// posting the same semaphore. `outlook` must be the last one passed to learn().
-  bool isOnlyCounting(const Outlook &outlook, size_t position) const;
+  bool conflictsOnlyOnSemaphore(const NextSteps &outlook, size_t position) const;
   /// Returns true if a thread of the last learned state may ever copy, initialize or overwrite the lock that this step
   /// takes.
   bool mayRaceForLock(const Step &step) const;
   /// Returns true if `steps` are a stubborn set by themselves. They are all steps of the thread at `position` after it
   /// has run alone from the state of `outlook`, which must be the last one passed to learn(). `twins` identifies the
   /// symmetric threads that `outlook` omits.
-  bool needsNoOther(const Outlook &outlook, llvm::ArrayRef<uint32_t> twins, size_t position,
+  bool isStubbornAlone(const NextSteps &outlook, llvm::ArrayRef<uint32_t> twins, size_t position,
                     llvm::ArrayRef<Step> steps) const;
 
   struct Stubborn {
@@ -57,7 +57,7 @@ public:
   /// Returns a stubborn set with the fewest enabled threads. `outlook` must be the last one passed to learn(). Ties go
   /// to the set of its first thread, which makes runs easy to read. With `byNumber`, they go to the lowest thread
   /// number, so that runs which have diverged meet again.
-  Stubborn choose(const Outlook &outlook, bool byNumber);
+  Stubborn choose(const NextSteps &outlook, bool byNumber);
 
 private:
   /// The kinds of access. Each role of a place has one bit for each.
@@ -68,7 +68,7 @@ private:
     bool has(size_t bit) const { return bit < future.size() && future[bit]; }
   };
   /// The future accesses of each program point, assuming that the thread never acquires `lock` (unless that is None).
-  struct View {
+  struct FutureTable {
     PlaceId lock = None;
     std::vector<Future> points = {};
     llvm::DenseSet<std::pair<Point, Point>> edges = {};
@@ -76,23 +76,23 @@ private:
     bool spread(uint32_t point, size_t bit) {
       bool isNew = !points[point].has(bit);
       if (isNew)
-        spreadNew(point, bit);
+        propagateNew(point, bit);
       return isNew;
     }
-    void spreadNew(uint32_t point, size_t bit);
+    void propagateNew(uint32_t point, size_t bit);
   };
   uint32_t pointFor(Point point);
   size_t bitOf(PlaceId place, ThreadId user) const;
-  bool addView(PlaceId lock);
+  bool addFutureTable(PlaceId lock);
   bool isPartOfJoin(const Step &step, const Use &used) const;
-  bool learn(View &view, const Step &step, bool isAlone);
-  const View &viewFor(const Step &step) const;
+  bool learn(FutureTable &view, const Step &step, bool isAlone);
+  const FutureTable &futureTableFor(const Step &step) const;
   bool preparesArgument(const Step &step, PlaceId place) const;
-  bool mayDisturb(const View &view, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
+  bool mayConflict(const FutureTable &view, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
                   bool waitsCommute = false) const;
 
   StepMachine &machine;
-  std::vector<View> views = {View()};
+  std::vector<FutureTable> futureTables = {FutureTable()};
   llvm::DenseMap<Point, uint32_t> pointIds;
   std::vector<uint32_t> present; ///< The threads' program points in the last learned state.
   Word presentState = 0;

@@ -70,7 +70,7 @@ void IgnoredNumbers::propagate(ArrayRef<Origin> changed) {
         operands[i].include(entryOf(source).values);
     if (kept[at] || operands[0].isEmpty() || operands[1].isEmpty())
       continue;
-    Results results = computeOnIntervals(code.instructions[at], operands[0], operands[1], isMath);
+    IntervalResult results = computeOnIntervals(code.instructions[at], operands[0], operands[1], isMath);
     if (results.mayFail && checksUndefined)
       doubt(at);
     if (!entry.values.contains(results.values) && ++growths[at] > MostGrowths)

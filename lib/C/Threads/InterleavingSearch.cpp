@@ -16,7 +16,7 @@ static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
 InterleavingSearch::InterleavingSearch(StepMachine &machine, const SourceMgr &sources, const Budget &budget)
     : learnsByWalks(machine.isSymmetric), races(machine, sources), machine(machine), sources(sources), meter(budget),
-      outlook(machine), futures(machine), sorter(machine), sleepiest(machine) {
+      outlook(machine), stubbornSets(machine), sorter(machine), sleepiest(machine) {
   restart();
 }
 
@@ -66,8 +66,8 @@ void InterleavingSearch::countLook() {
 }
 
 /// The first race gets its run, and of the others an exact search lists the accesses.
-void InterleavingSearch::noteRaces(ArrayRef<Outlook::Race> found, function_ref<std::vector<Turn>()> path) {
-  for (const Outlook::Race &one : found) {
+void InterleavingSearch::noteRaces(ArrayRef<NextSteps::Race> found, function_ref<std::vector<Turn>()> path) {
+  for (const NextSteps::Race &one : found) {
     if (machine.precision != Precision::Exact)
       race.emplace();
     else if (!races.add(one))
@@ -105,14 +105,14 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
   mayEnd |= outlook.steps().empty();
   if ((isOutdated = outlook.markRaces()))
     return false;
-  SmallVector<Outlook::Race> found = outlook.races();
-  erase_if(found, [&](const Outlook::Race &one) { return races.isIntended(one); });
+  SmallVector<NextSteps::Race> found = outlook.races();
+  erase_if(found, [&](const NextSteps::Race &one) { return races.isIntended(one); });
   noteRaces(found, path);
   if (!deadlock && outlook.isDeadlock())
     deadlock = isExact ? describeDeadlock(machine, sources, path(), outlook) : Finding();
   // What shared rounds have led to need not be real, so a proof has to do without them.
   if (((fault && wantsFault) || (race && wantsRace) || (deadlock && wantsDeadlock) || machine.gap) &&
-      machine.stopSharingRounds()) {
+      machine.stopSharingIterations()) {
     machine.gap.reset();
     isOutdated = true;
     return false;
@@ -124,7 +124,7 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
   }
   if (watcher)
     watcher->examined(state, outlook, found);
-  hasLearned |= futures.learn(outlook);
+  hasLearned |= stubbornSets.learn(outlook);
   return true;
 }
 
@@ -177,10 +177,10 @@ void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait,
         twinsAhead[changed] = 0;
   ArrayRef<Step> next = plainSteps(state, step.thread, stepsAhead[length]);
   for (const Step &one : next)
-    hasLearned |= futures.learn(one);
+    hasLearned |= stubbornSets.learn(one);
   bool waitsForBoth = mayWait && next.size() == 1 && onlyTakesLock(next.front(), machine.places) &&
-                      !futures.mayRaceForLock(next.front());
-  if (next.empty() || !(waitsForBoth || futures.needsNoOther(outlook, twins, position, next)))
+                      !stubbornSets.mayRaceForLock(next.front());
+  if (next.empty() || !(waitsForBoth || stubbornSets.isStubbornAlone(outlook, twins, position, next)))
     return visit(canonical(state), trail);
   for (const Step &one : next)
     follow(one, position, /*mayWait=*/false, length + 1, trail, visit);
@@ -227,7 +227,7 @@ std::vector<Turn> InterleavingSearch::pathTo(uint32_t node) const {
 }
 
 /// Whether the search has found the same state with more sleepers meanwhile, and so leaves this one to that.
-bool InterleavingSearch::leavesToSleepier(uint32_t node) {
+bool InterleavingSearch::isSubsumedBySleepers(uint32_t node) {
   if (uint32_t other = sleepiest.replacementOf(node); other != None) {
     nodes[node].escape = escapeOf(other);
     graph.addReplacement(node, other);
@@ -236,7 +236,7 @@ bool InterleavingSearch::leavesToSleepier(uint32_t node) {
 }
 
 /// Adds the successors by these threads. Returns how many threads have moved, together with those before.
-size_t InterleavingSearch::takeSteps(uint32_t node, const Futures::Stubborn &stubborn, size_t passedOver) {
+size_t InterleavingSearch::takeSteps(uint32_t node, const StubbornSets::Stubborn &stubborn, size_t passedOver) {
   for (unsigned position : stubborn.threads.set_bits()) {
     // A twin leads to the same states as the thread before it.
     if (ThreadId thread = outlook.stepsOf(position).front().thread;
@@ -247,7 +247,7 @@ size_t InterleavingSearch::takeSteps(uint32_t node, const Futures::Stubborn &stu
       if (step.end != Step::End::Moves)
         continue;
       bool mayWait = !stubborn.key && step.counter != None && step.counting == Step::Counting::Waits &&
-                     futures.isOnlyCounting(outlook, position);
+                     stubbornSets.conflictsOnlyOnSemaphore(outlook, position);
       machine.twins = twinsAhead = twins;
       follow(step, position, mayWait, 0, {}, [&](Word state, Trail trail) {
         size_t delays = passedOver + (taken++ > 0) + step.isSpurious;
@@ -264,14 +264,14 @@ size_t InterleavingSearch::takeSteps(uint32_t node, const Futures::Stubborn &stu
 }
 
 void InterleavingSearch::expand(uint32_t node) {
-  if (leavesToSleepier(node) ||
+  if (isSubsumedBySleepers(node) ||
       !examine(nodes[node].state, machine.isSymmetric ? 1 : nodes[node].turn.thread, [&] { return pathTo(node); }))
     return;
   if (machine.noteKinds(nodes[node].state, kinds) && !hasLearned)
     return restart();
   graph.beginNode(node, outlook, /*hasExactChoices=*/!machine.isSymmetric);
-  Futures::Stubborn stubborn =
-      futures.choose(outlook, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
+  StubbornSets::Stubborn stubborn =
+      stubbornSets.choose(outlook, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
   size_t passedOver = takeSteps(node, stubborn, 0);
   // If the stubborn steps only lead back here, the other threads would be ignored for ever.
   if (stubborn.key && nodes[node].escape == node) {
@@ -318,7 +318,7 @@ void InterleavingSearch::walk(bool seeksEnd) {
   }
   // A walk that has not come to an end may be in a trap.
   if (path.size() >= length && wantsStuck && !stuck && !deadlock && !isOutdated && hasExactGraph())
-    findStuckBehind(state, std::move(path), /*most=*/length);
+    findStuckAfter(state, std::move(path), /*most=*/length);
   walked += meter.spent() - began;
 }
 
@@ -343,7 +343,7 @@ void InterleavingSearch::advance(Work work) {
       // What has been learned of the old steps would only stand in the way, and so would a violation that was not real.
       if (machine.hasRefined && machine.precision != Precision::Exact)
         fault = race = deadlock = stuck = std::nullopt;
-      futures.clear();
+      stubbornSets.clear();
       machine.forgetKinds();
       restartAt = FirstRestart;
       restart();
@@ -361,9 +361,9 @@ void InterleavingSearch::advance(Work work) {
       restart();
     } else if (isDone) {
       isComplete = true;
-      if (knowsStuck() && !deadlock)
+      if (decidesStuck() && !deadlock)
         findStuck();
-      if (knowsStuck() && watcher)
+      if (decidesStuck() && watcher)
         findAbandoned();
       break;
     } else if (wantsStuck && !stuck && !deadlock && hasExactGraph() && meter.spent() > looksForTrapsAt) {

@@ -27,11 +27,11 @@ class SearchWatcher {
 public:
   virtual ~SearchWatcher() = default;
   /// Called for each examined state, with the races that the user has not marked as intended.
-  virtual void examined(Word state, Outlook &outlook, llvm::ArrayRef<Outlook::Race> races) = 0;
+  virtual void examined(Word state, NextSteps &outlook, llvm::ArrayRef<NextSteps::Race> races) = 0;
   /// Called when threads can never make progress. Those that wait have a step in `outlook`.
-  virtual void trapped(Word state, const Outlook &outlook, const Trap &trap) = 0;
+  virtual void trapped(Word state, const NextSteps &outlook, const Trap &trap) = 0;
   /// Called when the program can end in this state, but would enter this trap if it did not.
-  virtual void abandoned(Word state, const Outlook &outlook, const Trap &trap) = 0;
+  virtual void abandoned(Word state, const NextSteps &outlook, const Trap &trap) = 0;
 };
 
 class InterleavingSearch {
@@ -46,7 +46,7 @@ public:
   /// Restarts a complete search, after its machine was told to keep more numbers concrete.
   void reopen();
   /// Returns true if the search is complete, and would have found any stuck thread.
-  bool knowsStuck() const { return isComplete && hasExactGraph() && !machine.gap; }
+  bool decidesStuck() const { return isComplete && hasExactGraph() && !machine.gap; }
   /// Returns true if the search is complete, and shows that the program has no trap although its graph is not exact.
   bool excludesTraps() const;
   /// Returns the number of states examined since the machine was last refined.
@@ -92,11 +92,11 @@ private:
   void countLook();
   bool examine(Word state, ThreadId first, llvm::function_ref<std::vector<Turn>()> path);
   std::vector<Turn> pathTo(uint32_t node) const;
-  void noteRaces(llvm::ArrayRef<Outlook::Race> found, llvm::function_ref<std::vector<Turn>()> path);
+  void noteRaces(llvm::ArrayRef<NextSteps::Race> found, llvm::function_ref<std::vector<Turn>()> path);
   Word canonical(Word state);
   bool hasExactGraph() const { return !machine.isSymmetric && !machine.hasGuessed; }
   std::optional<Finding> describeStuck(const Trap &trap, llvm::function_ref<std::vector<Turn>()> path);
-  void findStuckBehind(Word start, std::vector<Turn> path, size_t most);
+  void findStuckAfter(Word start, std::vector<Turn> path, size_t most);
   void findStuckEarly();
   void findStuck();
   void findAbandoned();
@@ -105,8 +105,8 @@ private:
               llvm::function_ref<void(Word, Trail)> visit);
   uint32_t add(uint32_t parent, const Step &step, Step::Repeats repeats, Word state, size_t delays);
   uint32_t escapeOf(uint32_t node);
-  bool leavesToSleepier(uint32_t node);
-  size_t takeSteps(uint32_t node, const Futures::Stubborn &stubborn, size_t passedOver);
+  bool isSubsumedBySleepers(uint32_t node);
+  size_t takeSteps(uint32_t node, const StubbornSets::Stubborn &stubborn, size_t passedOver);
   void expand(uint32_t node);
   void walk(bool seeksEnd);
   void learnByWalks();
@@ -114,10 +114,10 @@ private:
   StepMachine &machine;
   const llvm::SourceMgr &sources;
   WorkMeter meter;
-  Outlook outlook;
-  Futures futures;
+  NextSteps outlook;
+  StubbornSets stubbornSets;
   ThreadSorter sorter;
-  SleepiestStates sleepiest;
+  SleeperSubsumption sleepiest;
   /// The threads' hashes (ThreadSorter::kindsIn). These and `twins` describe the state in `outlook`.
   std::vector<uint64_t> kinds;
   std::vector<uint32_t> twins;

@@ -94,11 +94,11 @@ static std::optional<Interval> ring(Op op, const Interval &a, const Interval &b)
 }
 
 /// Rounding changes no result by a thousandth.
-static Results computeOnReals(const bytecode::Instruction &now, const Interval &a, const Interval &b) {
+static IntervalResult computeOnReals(const bytecode::Instruction &now, const Interval &a, const Interval &b) {
   Interval all = Interval::ofType(now.type, /*isMath=*/false);
   bool truncates = now.op == Op::Convert && !now.type.isFloat && now.type.width > 1;
   if (truncates)
-    return all.contains(a) ? Results{a} : Results{all, true};
+    return all.contains(a) ? IntervalResult{a} : IntervalResult{all, true};
   std::optional<Interval> result = ring(now.op, a, b);
   if (now.op == Op::Divide && !b.hasZero())
     result = atCorners(a, b, truncatingQuotient);
@@ -110,7 +110,7 @@ static Results computeOnReals(const bytecode::Instruction &now, const Interval &
 }
 
 /// The exact results of the operators that are no part of a ring. Those that it leaves open fit their type.
-static Results divideOrMask(const bytecode::Instruction &now, const Interval &a, const Interval &b,
+static IntervalResult divideOrMask(const bytecode::Instruction &now, const Interval &a, const Interval &b,
                             const Interval &all) {
   switch (now.op) {
   case Op::Divide:
@@ -141,7 +141,7 @@ static Results divideOrMask(const bytecode::Instruction &now, const Interval &a,
   }
 }
 
-Results computeOnIntervals(const bytecode::Instruction &now, Interval a, Interval b, bool isMath) {
+IntervalResult computeOnIntervals(const bytecode::Instruction &now, Interval a, Interval b, bool isMath) {
   // A pointer that is made from a number has not changed its sign.
   Interval possible = Interval::ofType(now.operandType, isMath), all = Interval::ofType(now.type, isMath);
   for (Interval *operand : {&a, &b})

@@ -25,13 +25,13 @@ struct Interval {
   bool include(const Interval &other);
 };
 
-struct Results {
+struct IntervalResult {
   Interval values;
   bool mayFail = false; ///< True if the operator is undefined for some operands.
 };
 
 /// Returns the possible results of a Compute instruction. For a unary operator, pass the operand twice.
-Results computeOnIntervals(const bytecode::Instruction &now, Interval a, Interval b, bool isMath);
+IntervalResult computeOnIntervals(const bytecode::Instruction &now, Interval a, Interval b, bool isMath);
 
 } // namespace tenon::seq::threads
 

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-void Outlook::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
+void NextSteps::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
   cache.moveTo(state);
   ThreadId last = machine.places.lastThread();
   byThread.clear();
@@ -28,7 +28,7 @@ void Outlook::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
 }
 
 /// The end of a variable's life is no access, and neither is an atomic section that cannot run.
-SmallVector<Outlook::Race> Outlook::races() const {
+SmallVector<NextSteps::Race> NextSteps::races() const {
   SmallVector<std::pair<const Step *, RacyAccess>> racy;
   SmallVector<Race> found;
   for (const Step *step : hasRaces ? ArrayRef(all) : ArrayRef<const Step *>())
@@ -51,7 +51,7 @@ static bool seesEnd(const Place &place, unsigned a, unsigned b) {
          ((a & QuietRead && b & PlainWrite) || (a & PlainWrite && b & QuietRead));
 }
 
-bool Outlook::markRaces() {
+bool NextSteps::markRaces() {
   modesSoFar.resize(machine.places.size());
   bool isNew = hasRaces = false;
   for (size_t position = 0; position < threadCount(); ++position) {
@@ -72,7 +72,7 @@ bool Outlook::markRaces() {
   return isNew;
 }
 
-std::vector<ThreadId> Outlook::waitCycle() const {
+std::vector<ThreadId> NextSteps::waitCycle() const {
   // A writer has a step for each reader that it waits for. Threads that wait for none of the rest drop out in turn.
   // One that sleeps at a condition variable also needs its mutex, as its spurious step tells.
   SmallVector<ThreadId, 16> holderOf(machine.places.lastThread() + 1);
@@ -96,7 +96,7 @@ std::vector<ThreadId> Outlook::waitCycle() const {
   return cycle;
 }
 
-bool Outlook::isDeadlock() {
+bool NextSteps::isDeadlock() {
   auto blocks = [](const Step &step) { return step.end == Step::End::Blocks; };
   if (none_of(steps(), blocks))
     return false;

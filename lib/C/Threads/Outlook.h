@@ -7,7 +7,7 @@
 
 namespace tenon::seq::threads {
 
-class Outlook {
+class NextSteps {
 public:
   struct Race {
     const Step *first, *second;
@@ -15,7 +15,7 @@ public:
     PlaceId place() const { return firstAccess.place; }
   };
 
-  explicit Outlook(StepMachine &machine) : machine(machine), cache(machine) {}
+  explicit NextSteps(StepMachine &machine) : machine(machine), cache(machine) {}
 
   /// Computes the steps of all threads, starting with the thread `first`. Of identical threads (`twins`), only the
   /// first two are run, since all others behave like the second.

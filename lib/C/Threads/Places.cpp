@@ -40,7 +40,7 @@ static ThreadId ownerAmong(ThreadId thread) {
   return thread > 1 && thread <= MostThreads ? thread : 0;
 }
 
-PlaceId Places::addOwn(ThreadId thread, Own which) {
+PlaceId Places::addOwn(ThreadId thread, ThreadPlace which) {
   threads.resize(std::max<size_t>(threads.size(), thread + 1));
   auto position = static_cast<int64_t>(which);
   PlaceId id = add({.offset = position, .owner = ownerAmong(thread)}, 0, position);
@@ -119,7 +119,7 @@ PlaceId Places::addBytes(Value pointer, unsigned size) {
     place.owner = ownerAmong(object.thread);
     if (object.kind != Object::Kind::Stack)
       place.initial = initialValue(object.variable, place.offset, size);
-    if (variable.isByThread) {
+    if (variable.isIndexedByThread) {
       place.owner = ownerAmong(static_cast<ThreadId>(place.offset / variable.type.bytes()));
       offsetInRole = 0;
     }
@@ -130,7 +130,7 @@ PlaceId Places::addBytes(Value pointer, unsigned size) {
 }
 
 PlaceId Places::existing(Value pointer) const {
-  for (int64_t back = 0; back < WidestValue && back <= pointer.offset(); ++back)
+  for (int64_t back = 0; back < MaxValueBytes && back <= pointer.offset(); ++back)
     if (auto found = placeIds.find(pointer.bits - back); found != placeIds.end())
       return all[found->second].size > back ? found->second : None;
   return None;
@@ -153,7 +153,7 @@ std::optional<std::pair<int64_t, int64_t>> Places::extentAround(Value pointer) c
   if (object.layout == None)
     return std::nullopt;
   int64_t cell = program.cellAtByte(object.layout, pointer.offset()), begin = program.byteOfCell(object.layout, cell),
-          size = std::min(program.cellType(object.layout, cell).bytes(), WidestValue);
+          size = std::min(program.cellType(object.layout, cell).bytes(), MaxValueBytes);
   if (object.kind == Object::Kind::Heap && program.types[object.layout].bytes == 1)
     return std::nullopt;
   // A temporary that Clang has made has no type either, and is only described as bytes.
@@ -164,9 +164,9 @@ std::optional<std::pair<int64_t, int64_t>> Places::extentAround(Value pointer) c
     return std::pair(begin, begin + size);
   // The padding behind a member ends where the next one begins.
   int64_t end = pointer.offset() + 1;
-  while (end % WidestValue != 0 && program.cellAtByte(object.layout, end) == cell)
+  while (end % MaxValueBytes != 0 && program.cellAtByte(object.layout, end) == cell)
     ++end;
-  return std::pair(std::max(begin + size, pointer.offset() / WidestValue * WidestValue), end);
+  return std::pair(std::max(begin + size, pointer.offset() / MaxValueBytes * MaxValueBytes), end);
 }
 
 void Places::divide(ObjectId id, int64_t offset) {
@@ -191,7 +191,7 @@ ObjectId Places::counterpartOfObject(ObjectId id, ThreadId thread) {
 PlaceId Places::counterpart(PlaceId id, ThreadId thread) {
   Place place = all[id];
   if (!place.object)
-    return own(thread, static_cast<Own>(place.offset));
+    return own(thread, static_cast<ThreadPlace>(place.offset));
   bool isTable = objects[place.object].kind == Object::Kind::Global;
   ObjectId object = isTable ? place.object : counterpartOfObject(place.object, thread);
   if (place.offset == Place::Life)

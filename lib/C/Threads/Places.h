@@ -47,7 +47,7 @@ struct Shape {
 };
 
 /// The places that the machine keeps for each thread.
-enum class Own : uint8_t {
+enum class ThreadPlace : uint8_t {
   Frames, ///< The thread's calls and registers. Unset from its end until it is joined.
   Rest, ///< A pointer to the object that the thread sleeps on, or else a seq::Rest.
   RestMutex, ///< The mutex that the thread sleeps with.
@@ -59,7 +59,7 @@ enum class Own : uint8_t {
   IsDetached,
   Unjoined, ///< A bit for each start routine of whose threads it has joined some, but not all.
 };
-constexpr size_t OwnPlaces = static_cast<size_t>(Own::Unjoined) + 1;
+constexpr size_t OwnPlaces = static_cast<size_t>(ThreadPlace::Unjoined) + 1;
 
 /// The places that the machine keeps once for all threads. The first two only make steps depend on each other.
 enum class Shared : uint8_t { Threads, Heap, AddressOrder, Clock, FirstArguments, Rounds };
@@ -88,8 +88,8 @@ struct Place {
   HiddenArgument argument = {}; ///< The first thread argument through which it was read.
 
   /// Returns true if the place records where a thread sleeps, or with which mutex.
-  bool isAboutSleep() const {
-    return !object && (offset == static_cast<int64_t>(Own::Rest) || offset == static_cast<int64_t>(Own::RestMutex));
+  bool isSleepState() const {
+    return !object && (offset == static_cast<int64_t>(ThreadPlace::Rest) || offset == static_cast<int64_t>(ThreadPlace::RestMutex));
   }
 };
 
@@ -123,11 +123,11 @@ public:
   void divide(ObjectId id, int64_t offset);
 
   PlaceId firstFree(ObjectId firstBlock);
-  PlaceId own(ThreadId thread, Own which) {
+  PlaceId own(ThreadId thread, ThreadPlace which) {
     return thread < threads.size() && threads[thread].kept[size_t(which)] != None ? threads[thread].kept[size_t(which)]
                                                                                   : addOwn(thread, which);
   }
-  PlaceId frames(ThreadId thread) { return own(thread, Own::Frames); }
+  PlaceId frames(ThreadId thread) { return own(thread, ThreadPlace::Frames); }
   /// Returns a bookkeeping place. FirstArguments has one for each routine, and Rounds for each loop.
   PlaceId shared(Shared which, uint32_t number = 0);
 
@@ -152,7 +152,7 @@ private:
   struct Family {
     TypeId layout = None;
     int64_t alignment = 1;
-    int64_t grain = WidestValue; ///< No place spans a multiple of this offset.
+    int64_t grain = MaxValueBytes; ///< No place spans a multiple of this offset.
   };
 
   /// The size of a cache of recent places, in index bits. Nearly all accesses of a search go to the same few bytes.
@@ -165,7 +165,7 @@ private:
   ObjectId find(Object wanted);
   PlaceId findOrAdd(Value pointer, int64_t most);
   PlaceId add(Place place, uint32_t depth, int64_t offsetInRole);
-  PlaceId addOwn(ThreadId thread, Own which);
+  PlaceId addOwn(ThreadId thread, ThreadPlace which);
   PlaceId addBytes(Value pointer, unsigned size);
   PlaceId existing(Value pointer) const;
   Value initialValue(VarId variable, int64_t offset, unsigned size);

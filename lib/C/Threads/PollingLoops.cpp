@@ -10,7 +10,7 @@ namespace tenon::seq::threads {
 
 /// The jump of an outer loop stands behind those of the loops within it.
 static bool repeatsOuterLoop(const Step &step, const Step &other) {
-  auto rank = [](const Step &one) { return std::tuple(one.round != None, -int64_t(one.depthOfRound), one.round); };
+  auto rank = [](const Step &one) { return std::tuple(one.round != None, -int64_t(one.depthOfLoop), one.round); };
   return rank(step) > rank(other);
 }
 
@@ -23,7 +23,7 @@ std::vector<PollFinder::Node> PollFinder::runAlone(Word start, ThreadId thread, 
       return known->second;
     if (!machine.isAlive(state, thread) || !seen.insert({state, thread}).second)
       return std::nullopt;
-    Value locks = machine.store.decode(machine.store.at(state, machine.places.own(thread, Own::Locks)));
+    Value locks = machine.store.decode(machine.store.at(state, machine.places.own(thread, ThreadPlace::Locks)));
     nodes.push_back({{state, {}, static_cast<unsigned>(locks.bits)}});
     return positions[state] = static_cast<uint32_t>(nodes.size() - 1);
   };

@@ -42,7 +42,7 @@ private:
 
   StepMachine &machine;
   StepRecorder recorder;
-  Outlook outlook;
+  NextSteps outlook;
   std::deque<Node> nodes;
   DenseMap<Key, StateId> numbers;
   std::vector<StateId> open;
@@ -137,7 +137,7 @@ namespace tenon::seq {
 std::optional<ProgramGraph> exploreProgram(const Program &program, const SourceMgr &sources,
                                            const ThreadOptions &options, ProgramEvents &events, const Budget &budget) {
   using Result = threads::GraphExplorer::Result;
-  if (events.isOfFaulty)
+  if (events.isFaultyVersion)
     events.declared = threads::declaredNamesOf(program);
   threads::StepMachine machine(program, options);
   machine.allowsSpurious = options.hasSpurious;
@@ -149,7 +149,7 @@ std::optional<ProgramGraph> exploreProgram(const Program &program, const SourceM
     if ((result = explorer.run(meter)) == Result::Complete)
       graph = explorer.finish(sources);
   }
-  events.isOfFaulty = false;
+  events.isFaultyVersion = false;
   return graph;
 }
 

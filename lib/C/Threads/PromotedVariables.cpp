@@ -55,7 +55,7 @@ Promoter::Promoter(const Bytecode &code, const Program &program) : code(code), p
       if (Uses *uses = locals.lookup_or({now.function, used}, globals.lookup({now.function, used})))
         addUse(static_cast<Address>(at), position, *uses);
     // In Clang's reading, a constant may be the address of a global too.
-    if (now.code == Code::Locate && !program.startsThreads && !program.translated)
+    if (now.code == Code::GlobalAddress && !program.startsThreads && !program.translated)
       globals[{now.function, now.to}] = &variableOf(now);
     else
       globals.erase({now.function, now.to});
@@ -76,7 +76,7 @@ bool Promoter::scans(const Instruction &now) const {
 Uses &Promoter::variableOf(const Instruction &now) {
   auto id = static_cast<VarId>(now.constant);
   // No function has so many registers that it has one of the numbers for globals.
-  Uses first = now.code == Code::Locate ? Uses{None - 1 - id, code.storage[id].bytes, true} : Uses{now.to, now.size};
+  Uses first = now.code == Code::GlobalAddress ? Uses{None - 1 - id, code.storage[id].bytes, true} : Uses{now.to, now.size};
   return variables.try_emplace(id, first).first->second;
 }
 

@@ -37,7 +37,7 @@ std::vector<SMLoc> RaceList::declarationsOf(PlaceId id, unsigned byteOfPlace, bo
   return declarations;
 }
 
-bool RaceList::isIntended(const Outlook::Race &race) {
+bool RaceList::isIntended(const NextSteps::Race &race) {
   auto [entry, isNew] = intended.try_emplace({race.place(), race.firstAccess.site, race.secondAccess.site});
   if (!isNew)
     return entry->second;
@@ -59,7 +59,7 @@ bool RaceList::isIntended(const Outlook::Race &race) {
   return entry->second;
 }
 
-bool RaceList::add(const Outlook::Race &race) {
+bool RaceList::add(const NextSteps::Race &race) {
   bool isNew = false;
   for (Address site : {race.firstAccess.site, race.secondAccess.site}) {
     if (!seen.insert({race.place(), site}).second)

@@ -17,9 +17,9 @@ public:
 
   /// Returns true if a comment `tenon: allow data-race` covers one of the accesses, or the declaration of what they
   /// access.
-  bool isIntended(const Outlook::Race &race);
+  bool isIntended(const NextSteps::Race &race);
   /// Records a race. Returns true if it involves a line that no earlier race on the same variable or member did.
-  bool add(const Outlook::Race &race);
+  bool add(const NextSteps::Race &race);
   std::set<std::string> intendedObjects; ///< The user-visible names of the objects with intended races.
 
 private:

@@ -161,8 +161,8 @@ std::vector<LiveRegisters> analyzeRegisters(Bytecode &code, const Program &progr
   RegisterFlow::Sets all = flow.follow(/*takesAll=*/true), needed = flow.follow(/*takesAll=*/false);
   std::vector<LiveRegisters> live(code.instructions.size());
   for (Address at = 0; at < live.size(); ++at) {
-    code.instructions[at].isFaint = !flow.isNeeded(at);
-    std::ranges::set_difference(all[at], needed[at], std::back_inserter(live[at].faint));
+    code.instructions[at].isOutputOnly = !flow.isNeeded(at);
+    std::ranges::set_difference(all[at], needed[at], std::back_inserter(live[at].outputOnly));
     live[at].needed = std::move(needed[at]);
   }
   return live;

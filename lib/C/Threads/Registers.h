@@ -11,10 +11,10 @@ namespace tenon::seq::threads {
 struct LiveRegisters {
   llvm::SmallVector<bytecode::Register, 4> needed;
   /// Registers that affect only the output, and can cause no failure. States need not store them.
-  llvm::SmallVector<bytecode::Register, 2> faint;
+  llvm::SmallVector<bytecode::Register, 2> outputOnly;
 };
 
-/// Returns the live registers at each address, and sets Instruction::isFaint.
+/// Returns the live registers at each address, and sets Instruction::isOutputOnly.
 std::vector<LiveRegisters> analyzeRegisters(bytecode::Bytecode &code, const Program &program);
 
 } // namespace tenon::seq::threads

@@ -58,7 +58,7 @@ void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
   prove(CheckKind::Race, !search.race, exact.wantsRace);
   prove(CheckKind::Deadlock, !search.deadlock && !machine.mayHideDeadlock, exact.wantsDeadlock);
   exact.races.intendedObjects.merge(search.races.intendedObjects);
-  if (!search.knowsStuck()) {
+  if (!search.decidesStuck()) {
     prove(CheckKind::Stuck, exact.wantsStuck && !exact.stuck && search.excludesTraps(), exact.wantsStuck);
   } else if (!search.deadlock) {
     // Without a guess, the runs of this search are those of the program.

@@ -6,22 +6,22 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-void SleepiestStates::clear() {
+void SleeperSubsumption::clear() {
   members.clear();
   replacements.clear();
 }
 
-uint32_t SleepiestStates::add(uint32_t node, Word state, uint64_t key) {
+uint32_t SleeperSubsumption::add(uint32_t node, Word state, uint64_t key) {
   // Threads that are not equal can sleep in so many combinations that to compare them all would take too long.
   constexpr size_t MostMembers = 16;
   // The map keeps the two largest keys for itself.
   SmallVector<Member, 2> &alike = members[key >> 1];
   for (Member member : alike)
-    if (machine.addsSleepers(member.state, state))
+    if (machine.hasMoreSleepers(member.state, state))
       return member.node;
   replacements.resize(node + 1, None);
   erase_if(alike, [&](Member member) {
-    bool isReplaced = machine.addsSleepers(state, member.state);
+    bool isReplaced = machine.hasMoreSleepers(state, member.state);
     if (isReplaced)
       replacements[member.node] = node;
     return isReplaced;

@@ -12,9 +12,9 @@
 
 namespace tenon::seq::threads {
 
-class SleepiestStates {
+class SleeperSubsumption {
 public:
-  explicit SleepiestStates(StepMachine &machine) : machine(machine) {}
+  explicit SleeperSubsumption(StepMachine &machine) : machine(machine) {}
 
   void clear();
   /// Adds a state, and returns a node that subsumes it: `node` itself, unless an earlier one has more sleepers. States

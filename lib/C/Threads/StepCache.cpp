@@ -21,7 +21,7 @@ bool StepCache::fits(Entry &entry) const {
   if (entry.discoveries != machine.discoveries() && (machine.isSymmetric || entry.lastMove + 1 != moves))
     return false;
   for (const Step &step : entry.steps())
-    for (auto [place, given] : step.givens)
+    for (auto [place, given] : step.readValues)
       if (valueAt(place) != given)
         return false;
   return true;
@@ -35,15 +35,15 @@ void StepCache::run(ThreadId thread, Entry &entry) {
   entry.count = 0;
   entry.discoveries = machine.discoveries();
   entry.frames = valueAt(machine.places.frames(thread));
-  size_t givens = 0;
+  size_t readValues = 0;
   do {
     Step &step = entry.count < entry.pool.size() ? entry.pool[entry.count] : entry.pool.emplace_back();
     entry.count++ ? machine.runNext(step) : machine.runFirst(current, thread, step);
-    givens += step.givens.size();
-    if (step.seesAll)
+    readValues += step.readValues.size();
+    if (step.readsWholeState)
       entry.frames = 0;
   } while (machine.hasNext());
-  large = givens > FewGivens ? &entry : nullptr;
+  large = readValues > FewGivens ? &entry : nullptr;
 }
 
 ArrayRef<Step> StepCache::stepsOf(ThreadId thread) {

@@ -98,8 +98,8 @@ void StepMachine::resume(Word row) {
     frames.push_back({address, newFrame(code.instructions[address].function).base});
   }
   for (const Frame &frame : frames)
-    for (Register faint : live[frame.at + isCaller(frames, frame)].faint)
-      registers[frame.base + faint] = {0, Kind::Forgotten};
+    for (Register outputOnly : live[frame.at + isCaller(frames, frame)].outputOnly)
+      registers[frame.base + outputOnly] = {0, Kind::Forgotten};
   forEachLive(frames, [&](Value &value) { value = store.decode(*++next); });
 }
 
@@ -161,8 +161,8 @@ void StepMachine::replay(Word state, ThreadId thread, uint32_t variant, StepObse
 void StepMachine::observeAll(StepObserver &watching) {
   observer = &watching;
   for (auto [instruction, alive] : zip(code.instructions, live)) {
-    instruction.isFaint = false;
-    append_range(alive.needed, std::exchange(alive.faint, {}));
+    instruction.isOutputOnly = false;
+    append_range(alive.needed, std::exchange(alive.outputOnly, {}));
   }
 }
 
@@ -171,12 +171,12 @@ void StepMachine::runNext(Step &result) {
   result.end = Step::End::Moves;
   result.thread = self;
   result.variant = variants++;
-  result.isSpurious = result.seesAll = result.isRepeated = result.joinsAny = result.hasEffect = false;
+  result.isSpurious = result.readsWholeState = result.isRepeated = result.joinsAny = result.hasEffect = false;
   result.holder = newest = atomicDepth = quietDepth = rounds = result.repeats = 0;
   result.round = result.awaitedLock = result.counter = None;
   result.base = before;
   result.uses.clear();
-  result.givens.clear();
+  result.readValues.clear();
   result.racyAccesses.clear();
   result.fault.reset();
   result.nextPoints.clear();
@@ -185,11 +185,11 @@ void StepMachine::runNext(Step &result) {
   resume(fetch(places.frames(self)));
   isAtHead = frames.size() == 1 && here() == code.routines[instruction().function].entry;
   isWatched = observer || hasHiddenPointers || (isSymmetric && isAtHead);
-  bool hasUnjoined = isSymmetric && peek(places.own(self, Own::Unjoined)).bits;
+  bool hasUnjoined = isSymmetric && peek(places.own(self, ThreadPlace::Unjoined)).bits;
   bool acquires = instruction().function == acquisition;
   bool hadGuessed = std::exchange(hasGuessed, false);
   instructionsRun += run(UINT64_MAX);
-  result.isGuessed = std::exchange(hasGuessed, hasGuessed || hadGuessed);
+  result.mayBeUnreal = std::exchange(hasGuessed, hasGuessed || hadGuessed);
   if (acquires)
     frames.pop_back();
   if (deferredLock)
@@ -212,7 +212,7 @@ bool StepMachine::mustPauseBefore(const Instruction &next) const {
                     Code::Allocate, Code::Thread, Code::Primitive, Code::Round},
                    next.code))
     return true;
-  for (size_t i = 0; i < next.from.size() && !next.isFaint; ++i)
+  for (size_t i = 0; i < next.from.size() && !next.isOutputOnly; ++i)
     if (operand(i).kind == Kind::Arbitrary || (operand(i).kind == Kind::Ignored && next.code == Code::Branch))
       return true;
   return false;
@@ -284,7 +284,7 @@ void StepMachine::report(Fault, const char *what, const Twine &detail) {
     observer->failed();
 }
 
-void StepMachine::countRound() {
+void StepMachine::countIteration() {
   if (++rounds >= RoundsOfSection)
     cut(Gap::Kind::Section);
   else if (rounds >= RoundsOfStep)
@@ -296,7 +296,7 @@ bool StepMachine::isInUnboundedLoop() const {
 }
 
 void StepMachine::repeat() {
-  countRound();
+  countIteration();
   if (precision != Precision::Exact && unbounded.jumps[here()])
     step->repeats |= Step::WithoutBound;
   else if (precision != Precision::Exact && !(step->repeats & Step::Finitely) && !isInUnboundedLoop())
@@ -306,10 +306,10 @@ void StepMachine::repeat() {
   isAtHead = !atomicDepth;
   isWatched |= isSymmetric;
   // The jump of an outer loop stands behind those of the loops within it.
-  if (step->round == None || frames.size() < step->depthOfRound ||
-      (frames.size() == step->depthOfRound && here() > step->round)) {
+  if (step->round == None || frames.size() < step->depthOfLoop ||
+      (frames.size() == step->depthOfLoop && here() > step->round)) {
     step->round = here();
-    step->depthOfRound = static_cast<uint32_t>(frames.size());
+    step->depthOfLoop = static_cast<uint32_t>(frames.size());
   }
 }
 
@@ -343,11 +343,11 @@ bool StepMachine::enter(FunctionId callee, const Frame &) {
     cut(Gap::Kind::Calls);
     return false;
   }
-  if (onExposure && callsThroughPointer(callee))
-    onExposure(/*isPause=*/false, static_cast<unsigned>(peek(places.own(self, Own::Locks)).bits));
+  if (onLockRisk && callsThroughPointer(callee))
+    onLockRisk(/*isPause=*/false, static_cast<unsigned>(peek(places.own(self, ThreadPlace::Locks)).bits));
   // The headers of C++ make dozens of calls for one operator, which should not cut the same work into more steps.
   if (!quietDepth && (!program.functions[running->function].isSystem || program.functions[callee].isOwn()))
-    countRound();
+    countIteration();
   return true;
 }
 

@@ -84,14 +84,14 @@ public:
   /// Turns that subsumption off. Returns true if it was on.
   bool stopPreferringSleepers() { return std::exchange(mayPreferSleepers, false); }
   /// Returns true if `more` equals `fewer`, except that some threads sleep which in `fewer` are about to take a mutex.
-  bool addsSleepers(Word more, Word fewer);
+  bool hasMoreSleepers(Word more, Word fewer);
   /// Records the kinds of the threads (ThreadSorter.h). A search must call it for each state that it expands. Returns
   /// true if the sleepers of some condition variable turn out to differ, which invalidates the steps so far.
   bool noteKinds(Word state, llvm::ArrayRef<uint64_t> kinds);
   void forgetKinds() { kindOfSleepers.clear(); }
 
   /// Returns true if some thread was started with this pointer on the path to a state (StepSymmetry.cpp).
-  bool hasBeenGiven(HiddenArgument argument, Word state);
+  bool wasPassedToThread(HiddenArgument argument, Word state);
 
   InputRange rangeOf(Value input) const { return ranges[input.bits]; }
   PieceTable &pieceTable() { return pieces; }
@@ -100,12 +100,12 @@ public:
   /// Keeps numbers concrete from now on if they could hide a fault.
   void keepDoubts();
   /// Makes each thread count its own loop iterations from now on (StepRounds.cpp). Returns true if that is a change.
-  bool stopSharingRounds();
+  bool stopSharingIterations();
   /// Discards what was recorded about the last search, which is no longer valid.
   void restart();
   /// Returns the number of known places and objects that threads have slept on. A step that scans them all may differ
   /// when this grows.
-  size_t discoveries() const { return places.size() + restingObjects.size(); }
+  size_t discoveries() const { return places.size() + sleptOnObjects.size(); }
   /// Returns the largest number of threads with one start routine that have existed at once, judging by their numbers.
   size_t mostEqualThreads() const;
 
@@ -128,7 +128,7 @@ public:
   /// For each thread, the number of identical threads directly before it. A signal wakes only the first of these.
   llvm::ArrayRef<uint32_t> twins;
   /// Optional. Called for each indirect call and each pause, with the number of locks that the thread holds.
-  std::function<void(bool isPause, unsigned locks)> onExposure;
+  std::function<void(bool isPause, unsigned locks)> onLockRisk;
 
 private:
   struct Choice {
@@ -149,7 +149,7 @@ private:
   void forEachLive(llvm::ArrayRef<Frame> stack, llvm::function_ref<void(Value &)> visit);
   bool mustPauseBefore(const Instruction &next) const;
   bool callsThroughPointer(FunctionId callee) const;
-  void countRound();
+  void countIteration();
   bool isInUnboundedLoop() const;
   int64_t bytesOnStack() const;
   void end(Step::End how);
@@ -166,8 +166,8 @@ private:
   void stop(Stop why) override;
 
   // Memory (StepMemory.cpp).
-  /// Reads a place of the source state, and records that. A step that reads the state otherwise must set `seesAll`.
-  Word fetch(PlaceId place) { return step->givens.emplace_back(place, store.at(step->base, place)).second; }
+  /// Reads a place of the source state, and records that. A step that reads the state otherwise must set `readsWholeState`.
+  Word fetch(PlaceId place) { return step->readValues.emplace_back(place, store.at(step->base, place)).second; }
   Use *findUse(PlaceId place) {
     size_t position = place < useOfPlace.size() ? useOfPlace[place] : None;
     return position < step->uses.size() && step->uses[position].place == place ? &step->uses[position] : nullptr;
@@ -188,7 +188,7 @@ private:
   std::pair<int64_t, int64_t> nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward);
   void replaceEverywhere(StateStore::Traits traits, llvm::function_ref<Value(Value)> replacement);
   void forEachValue(StateStore::Traits traits, llvm::function_ref<void(Value)> visit);
-  void mindLocks(PlaceId place, Value old, const char *what);
+  void checkLockOverwrite(PlaceId place, Value old, const char *what);
   Value readForCopy(Value from, unsigned size);
   Value findReferrer(Value pointer);
   ObjectFacts factsOf(Value pointer, bool isAccess) override;
@@ -197,11 +197,11 @@ private:
   void write(Value pointer, unsigned size, Value value) override;
   bool fill(Value to, int64_t byte, int64_t count) override;
   bool copy(Value to, Value from, int64_t count) override;
-  Value locateOwn(VarId variable) override { return Value::pointer(places.variable(variable, self, 0)); }
+  Value threadLocalAddress(VarId variable) override { return Value::pointer(places.variable(variable, self, 0)); }
   Value declare(const Instruction &now, int64_t bytes) override;
   void destroy(Value pointer) override;
   void destroyAbove(size_t calls) override;
-  Value readUnset(Value pointer, ScalarType type, const std::string &name) override;
+  Value readUninitialized(Value pointer, ScalarType type, const std::string &name) override;
 
   // The heap and the order of addresses (StepHeap.cpp).
   ObjectId nextBlock(uint32_t family);
@@ -252,7 +252,7 @@ private:
   void forget(ThreadId thread, bool isJoined);
   llvm::SmallVector<ThreadId> sleepersAt(Value object);
   bool sleep();
-  void mindWaiters(Value start, int64_t bytes);
+  void checkWaiters(Value start, int64_t bytes);
   bool isSleptAtOrWith(Value object);
   ThreadId chooseAmong(llvm::ArrayRef<ThreadId> sleepers);
   void wake();
@@ -290,22 +290,22 @@ private:
   void pushAcquisition();
 
   // States with more sleepers (StepSleepers.cpp).
-  bool standsBeforeLock(Word frames) const;
+  bool isAboutToLock(Word frames) const;
   void noteSleep(Value object, Value mutex);
   void noteLookAtSleepers(Value object);
   void noteUnusualWaiting();
-  void noteWaking(Value object, Waking waking);
+  void noteWaking(Value object, WakeKind waking);
   void noteChangeOfOthers();
 
   // Loop iterations that symmetric threads share (StepRounds.cpp).
   void findSharedLoops();
   void enterSharedLoop(SharedLoop &loop, const Instruction &test);
-  std::optional<Value> countSharedRound(SharedLoop &loop);
+  std::optional<Value> countSharedIteration(SharedLoop &loop);
 
   std::vector<LiveRegisters> live; ///< Indexed by address.
   UnboundedLoops unbounded; ///< Not needed by an exact machine.
   std::vector<int64_t> frameBytes; ///< A lower bound on the stack frame size of each function.
-  int64_t stackOfThreads = UsualStack; ///< The smallest stack size that a thread has been started with.
+  int64_t stackOfThreads = DefaultStackSize; ///< The smallest stack size that a thread has been started with.
   IgnoredNumbers ignored;
   StepObserver *observer = nullptr;
   Word before = 0;
@@ -350,7 +350,7 @@ private:
     bool isFound[2] = {}; ///< Whether a thread was looked up by its own ID, and by a handle.
   };
   std::map<FunctionId, Routine> routines;
-  std::set<std::pair<ObjectId, int64_t>> restingObjects; ///< The objects and offsets that some thread has slept on.
+  std::set<std::pair<ObjectId, int64_t>> sleptOnObjects; ///< The objects and offsets that some thread has slept on.
 };
 
 } // namespace tenon::seq::threads

@@ -103,8 +103,8 @@ Value StepMachine::read(Value pointer, unsigned size) {
 }
 
 /// A value of memory is about to be lost, because the program overwrites it or its object dies.
-void StepMachine::mindLocks(PlaceId place, Value old, const char *what) {
-  if (old.kind != Kind::Thread || old.isIdentityInKernel() || places[place].size != sizeof(int32_t))
+void StepMachine::checkLockOverwrite(PlaceId place, Value old, const char *what) {
+  if (old.kind != Kind::Thread || old.isKernelThreadId() || places[place].size != sizeof(int32_t))
     return;
   const Object &object = places.object(places[place].object);
   undefined(what, "a thread still holds a lock in " + nameOf({.variable = object.variable}));
@@ -115,8 +115,8 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
   // The stores of the library itself keep the count of sleepers, and the owners of locks.
   bool isByProgram =
       running->code == Code::Fill || running->code == Code::Copy || !program.functions[running->function].isLibrary;
-  if (isByProgram && !restingObjects.empty())
-    mindWaiters(pointer, size);
+  if (isByProgram && !sleptOnObjects.empty())
+    checkWaiters(pointer, size);
   newest = 0;
   hasIgnored |= value.kind == Kind::Ignored;
   if (isSymmetric)
@@ -136,8 +136,8 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
     place.isVisited |= places.object(place.object).thread != self;
     step->hasEffect |= old != part && !place.isHidden && place.isVisited && !quietDepth;
     if (isByProgram)
-      mindLocks(id, old, "write to a lock");
-    if (isByProgram && old == LivingLock && value.kind != Kind::Unset)
+      checkLockOverwrite(id, old, "write to a lock");
+    if (isByProgram && old == LiveLockBytes && value.kind != Kind::Unset)
       undefined("write to a lock",
                 "a lock, condition variable, barrier or semaphore is there, which has not been destroyed");
     done += place.size;
@@ -153,8 +153,8 @@ std::pair<int64_t, int64_t> StepMachine::nextChunk(Value to, Value from, int64_t
   if (!extent && (extent = places.extentAround(from.movedBy(position))))
     base = from.offset();
   if (!extent) {
-    int64_t word = (base + position) / WidestValue * WidestValue;
-    extent = {word, word + WidestValue};
+    int64_t word = (base + position) / MaxValueBytes * MaxValueBytes;
+    extent = {word, word + MaxValueBytes};
   }
   return {isBackward ? std::max(first, extent->first - base) : first,
           isBackward ? end : std::min(end, extent->second - base)};
@@ -168,7 +168,7 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
   }
   // The test that the object lives may have ended the step already, but each step has to get further.
   int64_t &done = own[running->from[3]].bits;
-  for (int64_t first = done; done < count; countRound()) {
+  for (int64_t first = done; done < count; countIteration()) {
     if (isOver && (done > first || hasRefined))
       return false;
     auto size = static_cast<unsigned>(nextChunk(to, to, done, count, /*isBackward=*/false).second - done);
@@ -185,7 +185,7 @@ static bool isEndOfLock(const Program &program, TypeId layout, int64_t byte) {
     return false;
   byte %= type.bytes;
   if (type.isOpaque)
-    return byte == type.bytes - 1 && type.bytes > WidestValue && type.tag != "pthread_attr_t";
+    return byte == type.bytes - 1 && type.bytes > MaxValueBytes && type.tag != "pthread_attr_t";
   const auto &member = *std::prev(partition_point(type.members, [&](const auto &one) { return one.byte <= byte; }));
   return !member.sharesBytes && byte - member.byte < program.types[member.type].bytes &&
          isEndOfLock(program, member.type, byte - member.byte);
@@ -201,8 +201,8 @@ Value StepMachine::readForCopy(Value from, unsigned size) {
   bool isDeclaredSo = object.variable == None ? from.offset() < program.types[object.layout].bytes
                                               : !program.variables[object.variable].isHidden &&
                                                     !program.variables[object.variable].isLiteral;
-  return value == LivingLock || (isDeclaredSo && isEndOfLock(program, object.layout, from.offset() + size - 1))
-             ? CopiedLock
+  return value == LiveLockBytes || (isDeclaredSo && isEndOfLock(program, object.layout, from.offset() + size - 1))
+             ? CopiedLockBytes
              : value;
 }
 
@@ -226,13 +226,13 @@ bool StepMachine::copy(Value to, Value from, int64_t count) {
     }
     write(to.movedBy(position), static_cast<unsigned>(size), std::exchange(held, {}));
     done += std::exchange(size, 0);
-    countRound();
+    countIteration();
   }
   return true;
 }
 
 Value StepMachine::declare(const Instruction &now, int64_t bytes) {
-  if (bytesOnStack() + (now.from.empty() ? 0 : bytes) > (self == 1 ? UsualStack : stackOfThreads))
+  if (bytesOnStack() + (now.from.empty() ? 0 : bytes) > (self == 1 ? DefaultStackSize : stackOfThreads))
     cut(Gap::Kind::Stack);
   newest = places.variable(static_cast<VarId>(now.constant), self, frames.size());
   use(places.object(newest).life, QuietWrite) = Shape{bytes}.value();
@@ -241,7 +241,7 @@ Value StepMachine::declare(const Instruction &now, int64_t bytes) {
 
 void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Value(Value)> replacement) {
   auto replace = [&](Value value) { return value.kind <= Kind::Number ? value : pieces.rewrite(value, replacement); };
-  step->seesAll = true;
+  step->readsWholeState = true;
   // The stored frames of this thread are out of date, and its step will replace them.
   Word old = std::exchange(step->base, store.rewriteExcept(step->base, places.frames(self), traits, replace));
   if (mayPreferSleepers)
@@ -253,8 +253,8 @@ void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Valu
     used.value = used.value.kind == Kind::Row ? store.decode(store.rewrite(store.encode(used.value), traits, replace))
                                               : replace(used.value);
   for (const Frame &frame : frames)
-    for (Register faint : live[frame.at + isCaller(frames, frame)].faint)
-      registers[frame.base + faint] = replace(registers[frame.base + faint]);
+    for (Register outputOnly : live[frame.at + isCaller(frames, frame)].outputOnly)
+      registers[frame.base + outputOnly] = replace(registers[frame.base + outputOnly]);
   forEachLive(frames, [&](Value &value) { value = replace(value); });
   instructionsRun += step->uses.size();
 }
@@ -269,7 +269,7 @@ void StepMachine::forEachValue(StateStore::Traits traits, function_ref<void(Valu
         visit(piece.whole);
     return value;
   };
-  step->seesAll = true;
+  step->readsWholeState = true;
   Value stored = std::exchange(use(places.frames(self), Commutes), {0, Kind::Initial});
   store.rewrite(successor(*step), traits, look);
   use(places.frames(self), Commutes) = stored;
@@ -284,7 +284,7 @@ Value StepMachine::findReferrer(Value pointer) {
     return value.kind == Kind::Pointer && value.bits == pointer.bits;
   };
   auto addressOf = [&](PlaceId place) { return Value::pointer(places[place].object, places[place].offset); };
-  step->seesAll = true;
+  step->readsWholeState = true;
   instructionsRun += step->uses.size();
   for (const Use &used : step->uses)
     if (beginsPointer(used.value) && places[used.place].object)
@@ -306,13 +306,13 @@ void StepMachine::destroy(Value pointer) {
   const Object &object = places.object(id);
   if (object.kind != Object::Kind::ThreadLocal && peek(object.life).kind == Kind::Initial)
     return;
-  mindWaiters(Value::pointer(id), Value::MostOffset);
+  checkWaiters(Value::pointer(id), Value::MostOffset);
   access(object.life, /*isWrite=*/true) = {0, Kind::Initial};
   for (PlaceId place : object.places)
     if (Value old = peek(place); old.kind != Kind::Initial) {
       // A thread may end while it holds a lock of its own frame. Any other user of it has a dangling pointer.
       if (object.kind == Object::Kind::Heap)
-        mindLocks(place, old, "end of a lock that is in use");
+        checkLockOverwrite(place, old, "end of a lock that is in use");
       use(place, QuietWrite) = {0, Kind::Initial};
     }
   instructionsRun += object.places.size();
@@ -334,11 +334,11 @@ void StepMachine::destroyAbove(size_t calls) {
 }
 
 /// The library takes memory without a value as zeros, so that a lock which nobody has set up is free.
-Value StepMachine::readUnset(Value pointer, ScalarType type, const std::string &name) {
+Value StepMachine::readUninitialized(Value pointer, ScalarType type, const std::string &name) {
   undefined("uninitialized read", name + " has no value");
   bool isZero = type.isPointer() || program.functions[running->function].isLibrary;
   Value given = isZero ? Value() : input(None, type, 0);
-  unsigned size = std::min(type.bytes(), WidestValue);
+  unsigned size = std::min(type.bytes(), MaxValueBytes);
   for (unsigned done = 0; pointer.isAddress() && done < size;) {
     PlaceId id = places.covering(pointer.movedBy(done), size - done);
     if (places[id].offset != pointer.offset() + done || places[id].size > size - done) {

@@ -73,7 +73,7 @@ Value StepMachine::ignoreResult(const Instruction &now) {
 /// Gives a new input that has all results of an operator on inputs with many values, and has nothing to do with these.
 Value StepMachine::widenInputs(const Instruction &now) {
   constexpr size_t MostIntervals = 8;
-  Results results = computeOnIntervals(now, intervalOf(operand(0), now.operandType),
+  IntervalResult results = computeOnIntervals(now, intervalOf(operand(0), now.operandType),
                                        intervalOf(operand(now.from.size() - 1), now.operandType), program.isMath);
   hasGuessed = hasIgnored = true;
   hasUncheckedInput |= results.mayFail && checksUndefined;
@@ -98,7 +98,7 @@ std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
       if (here() == loop.counter.test)
         enterSharedLoop(loop, now);
       else if (loop.rounds)
-        return countSharedRound(loop);
+        return countSharedIteration(loop);
     }
   Value a = operand(0), b = operand(now.from.size() - 1);
   auto isNumber = [](Value value) { return is_contained({Kind::Number, Kind::Arbitrary, Kind::Ignored}, value.kind); };

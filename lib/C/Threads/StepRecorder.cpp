@@ -119,7 +119,7 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
     // The condition of an endless loop is no choice.
     if (!values.all() && !statements.all[position].asserts &&
         !is_contained({"1", "true"}, statements.all[position].code))
-      graph.oneSided.insert(position);
+      graph.constantConditions.insert(position);
   }
   graph.asserted = std::move(asserted);
   for (const auto &read : reads)
@@ -186,7 +186,7 @@ bool StepRecorder::isShared(const PlaceName &name, PlaceId place) {
   if (name.storage == Object::Kind::Global)
     return true;
   ThreadId self = machine.runningThread();
-  if (common.isOfFaulty && firstUsers.try_emplace(place, self).first->second != self)
+  if (common.isFaultyVersion && firstUsers.try_emplace(place, self).first->second != self)
     isOutdated |= common.shared.insert(name.topic).second;
   return common.shared.contains(name.topic);
 }
@@ -274,7 +274,7 @@ void StepRecorder::noteOutput(const Instruction &call) {
   for (auto [i, parameter] : enumerate(callee.parameters)) {
     Value value = machine.operand(i);
     isInexact |= value.kind == Value::Kind::Pointer && !isConstantOutput(value);
-    (value.isAddress() ? addresses : numbers) += " " + exactText(value, program.variables[parameter].type, WidestValue);
+    (value.isAddress() ? addresses : numbers) += " " + exactText(value, program.variables[parameter].type, MaxValueBytes);
   }
   // The model of a stream of C++ is not given the numbers, so the code has to stand for them. That is enough for
   // shared variables, whose stores are compared.
@@ -315,9 +315,9 @@ void StepRecorder::runsPrimitive(ThreadPrimitive primitive) {
   } else if (primitive == ThreadPrimitive::Sleep) {
     noteSynchronization("wait", machine.operand(0), Takes);
   } else if (primitive == ThreadPrimitive::Wake) {
-    auto waking = static_cast<Waking>(machine.operand(1).bits);
-    if (waking == Waking::One || waking == Waking::All)
-      noteSynchronization(waking == Waking::One ? "signal" : "broadcast", machine.operand(0), Signals, true);
+    auto waking = static_cast<WakeKind>(machine.operand(1).bits);
+    if (waking == WakeKind::One || waking == WakeKind::All)
+      noteSynchronization(waking == WakeKind::One ? "signal" : "broadcast", machine.operand(0), Signals, true);
   } else if (primitive == ThreadPrimitive::Holds) {
     static constexpr const char *Operations[] = {"unlock", "lock", "post", "wait"};
     auto holding = static_cast<Holding>(machine.operand(1).bits);
@@ -351,7 +351,7 @@ void StepRecorder::runs(const Instruction &instruction) {
   if (instruction.code == Code::Write && assertedRegisters.contains(static_cast<VarId>(instruction.constant))) {
     const Variable &variable = program.variables[instruction.constant];
     noteStore({variable.name, variable.name, function.name + ": " + variable.name},
-              exactText(machine.operand(0), variable.type, WidestValue), /*isLocal=*/true);
+              exactText(machine.operand(0), variable.type, MaxValueBytes), /*isLocal=*/true);
   }
 }
 

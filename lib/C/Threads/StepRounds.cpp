@@ -41,7 +41,7 @@ void StepMachine::findSharedLoops() {
   }
 }
 
-bool StepMachine::stopSharingRounds() {
+bool StepMachine::stopSharingIterations() {
   bool hasShared = false;
   for (const SharedLoop &loop : sharedLoops)
     if (loop.rounds && !ignored.isKept(loop.counter.step)) {
@@ -85,7 +85,7 @@ void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
   counter = ignoring(loop.counter.step);
 }
 
-std::optional<Value> StepMachine::countSharedRound(SharedLoop &loop) {
+std::optional<Value> StepMachine::countSharedIteration(SharedLoop &loop) {
   if (operand(0) != Value{loop.counter.step, Kind::Ignored})
     return std::nullopt;
   // If other variables tell the rounds apart, sharing only adds states.

@@ -15,7 +15,7 @@
 // usual pattern: a condition variable has one mutex, neither of them belongs to a thread, and nobody destroys or
 // overwrites them meanwhile. The search restarts without the reduction at the first sign of anything else, and at the
 // first fault. Overwriting or freeing a condition variable while other threads exist is such a fault here
-// (mindWaiters).
+// (checkWaiters).
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,14 +25,14 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-bool StepMachine::standsBeforeLock(Word frames) const {
+bool StepMachine::isAboutToLock(Word frames) const {
   if (store.decode(frames).kind != Kind::Row)
     return false;
   Word addresses = store.itemsOf(frames).front();
   return code.instructions[store.decode(store.itemsOf(addresses).back()).bits].function == acquisition;
 }
 
-bool StepMachine::addsSleepers(Word more, Word fewer) {
+bool StepMachine::hasMoreSleepers(Word more, Word fewer) {
   bool fits = true;
   SmallDenseMap<PlaceId, int64_t, 4> unexplained; // By the count of a condition variable.
   store.compare(more, fewer, [&](PlaceId id, Word added, Word old) {
@@ -44,9 +44,9 @@ bool StepMachine::addsSleepers(Word more, Word fewer) {
       unexplained[id] += fits ? value.bits - count.bits : 0;
       return;
     }
-    fits = fits && place.isAboutSleep() && !old && value.kind == Kind::Pointer;
-    if (fits && place.offset == static_cast<int64_t>(Own::Rest)) {
-      fits = standsBeforeLock(store.at(more, places.frames(std::max<ThreadId>(place.owner, 1))));
+    fits = fits && place.isSleepState() && !old && value.kind == Kind::Pointer;
+    if (fits && place.offset == static_cast<int64_t>(ThreadPlace::Rest)) {
+      fits = isAboutToLock(store.at(more, places.frames(std::max<ThreadId>(place.owner, 1))));
       --unexplained[places.covering(value, sizeof(int32_t))];
     }
   });
@@ -72,7 +72,7 @@ void StepMachine::noteLookAtSleepers(Value object) {
       }))
     return;
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
-    if (thread != self && standsBeforeLock(fetch(places.frames(thread))))
+    if (thread != self && isAboutToLock(fetch(places.frames(thread))))
       return noteUnusualWaiting();
 }
 
@@ -83,12 +83,12 @@ void StepMachine::noteUnusualWaiting() {
 
 /// A sleep at a barrier or futex is no counting step, and neither is the end of a wait that has not been deferred, such
 /// as one with a deadline. So no signal comes early where a thread may take such a step.
-void StepMachine::noteWaking(Value object, Waking waking) {
-  if (!mayPreferSleepers || (waking == Waking::Self && running->function != acquisition))
+void StepMachine::noteWaking(Value object, WakeKind waking) {
+  if (!mayPreferSleepers || (waking == WakeKind::Self && running->function != acquisition))
     return;
   auto kind = kindOfSleepers.find(object.bits);
   bool areEqual = !changesOthers && (kind == kindOfSleepers.end() || kind->second);
-  bool isEarly = waking == Waking::All || (waking == Waking::One && areEqual);
+  bool isEarly = waking == WakeKind::All || (waking == WakeKind::One && areEqual);
   noteCounting(object, isEarly ? Step::Counting::SignalsEarly : Step::Counting::SleepsOrWakes);
 }
 
@@ -98,8 +98,8 @@ bool StepMachine::noteKinds(Word state, ArrayRef<uint64_t> kinds) {
     uint64_t kind = kinds[thread];
     if (kind && kind == kinds[thread - 1])
       continue;
-    Value object = store.decode(store.at(state, places.own(thread, Own::Rest)));
-    if (!object.isAddress() || !store.at(state, places.own(thread, Own::RestMutex)))
+    Value object = store.decode(store.at(state, places.own(thread, ThreadPlace::Rest)));
+    if (!object.isAddress() || !store.at(state, places.own(thread, ThreadPlace::RestMutex)))
       continue;
     auto [entry, isFirst] = kindOfSleepers.try_emplace(object.bits, kind);
     if ((isFirst || entry->second) && (!kind || kind != entry->second)) {

@@ -33,17 +33,17 @@ static Value ofRoutine(FunctionId routine, int64_t offset, Value::Kind kind) {
 SmallVector<ThreadId> StepMachine::membersOf(FunctionId routine) {
   SmallVector<ThreadId> members;
   for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
-    if (use(places.own(thread, Own::Routine), Peeks).bits == routine + 1 &&
-        !use(places.own(thread, Own::IsDetached), Peeks).bits)
+    if (use(places.own(thread, ThreadPlace::Routine), Peeks).bits == routine + 1 &&
+        !use(places.own(thread, ThreadPlace::IsDetached), Peeks).bits)
       members.push_back(thread);
   return members;
 }
 
 /// Returns the handle of the new thread. Only their serial numbers tell handles apart.
 Value StepMachine::startMember(ThreadId thread, FunctionId routine) {
-  use(places.own(thread, Own::Routine), Commutes) = {routine + 1};
+  use(places.own(thread, ThreadPlace::Routine), Commutes) = {routine + 1};
   if (isNextDetached) {
-    use(places.own(thread, Own::IsDetached), Commutes) = {1};
+    use(places.own(thread, ThreadPlace::IsDetached), Commutes) = {1};
     return {0, Kind::Thread};
   }
   std::set<Value> taken;
@@ -121,8 +121,8 @@ bool StepMachine::mayChangeLater(Value value) const {
 void StepMachine::endMember() {
   if (self == 1)
     return;
-  use(places.own(self, Own::HasEnded), QuietWrite) = {1};
-  Routine &routine = routines[static_cast<FunctionId>(peek(places.own(self, Own::Routine)).bits - 1)];
+  use(places.own(self, ThreadPlace::HasEnded), QuietWrite) = {1};
+  Routine &routine = routines[static_cast<FunctionId>(peek(places.own(self, ThreadPlace::Routine)).bits - 1)];
   if (routine.hasDistinctEnds)
     return;
   if (!routine.result)
@@ -137,7 +137,7 @@ void StepMachine::endMember() {
 
 /// A thread that is joined or detached by its own identity may be the one that any handle stands for.
 void StepMachine::noteFinding(ThreadId thread, bool byHandle) {
-  Routine &routine = routines[static_cast<FunctionId>(peek(places.own(thread, Own::Routine)).bits - 1)];
+  Routine &routine = routines[static_cast<FunctionId>(peek(places.own(thread, ThreadPlace::Routine)).bits - 1)];
   routine.isFound[byHandle] = true;
   if (routine.isFound[!byHandle])
     cut(Gap::Kind::Identity);
@@ -155,15 +155,15 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
   bool isVarying = routines[routine].hasDistinctEnds;
   SmallVector<ThreadId> ended;
   for (ThreadId member : members)
-    if (use(places.own(member, Own::HasEnded), isVarying ? QuietRead : Peeks).bits)
+    if (use(places.own(member, ThreadPlace::HasEnded), isVarying ? QuietRead : Peeks).bits)
       ended.push_back(member);
   step->joinsAny = joins;
   // A join that waits may stand for an earlier one, which has taken another thread than it should.
-  int64_t earlier = joins && ended.empty() ? use(places.own(self, Own::Unjoined), Peeks).bits : 0;
+  int64_t earlier = joins && ended.empty() ? use(places.own(self, ThreadPlace::Unjoined), Peeks).bits : 0;
   for (auto [bit, other] : enumerate(ArrayRef(program.pointedFunctions).take_front(62)))
     if (earlier >> bit & 1 && other != routine)
       copy_if(membersOf(other), std::back_inserter(members),
-              [&](ThreadId member) { return !use(places.own(member, Own::HasEnded), Peeks).bits; });
+              [&](ThreadId member) { return !use(places.own(member, ThreadPlace::HasEnded), Peeks).bits; });
   ArrayRef<ThreadId> candidates =
       joins && !ended.empty() ? ArrayRef(ended).take_front(isVarying ? ended.size() : 1) : members;
   ThreadId chosen = candidates[choose(candidates.size())];
@@ -174,11 +174,11 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
     return value == handle ? Value{0, Kind::Thread} : value;
   });
   if (!joins) {
-    use(places.own(chosen, Own::IsDetached), Commutes) = {1};
+    use(places.own(chosen, ThreadPlace::IsDetached), Commutes) = {1};
     noteChangeOfOthers();
     return chosen;
   }
-  Value &unjoined = use(places.own(self, Own::Unjoined), Commutes);
+  Value &unjoined = use(places.own(self, ThreadPlace::Unjoined), Commutes);
   int64_t bit = int64_t(1) << position,
           bits = members.size() > ended.size() ? unjoined.bits | bit : unjoined.bits & ~bit;
   unjoined = {bits, bits ? Kind::Number : Kind::Initial};
@@ -194,7 +194,7 @@ bool StepMachine::isReachedByArgument(PlaceId id) {
   return place.argument == *followedArgument;
 }
 
-bool StepMachine::hasBeenGiven(HiddenArgument argument, Word state) {
+bool StepMachine::wasPassedToThread(HiddenArgument argument, Word state) {
   Value row = store.decode(store.at(state, places.shared(Shared::FirstArguments, argument.routine)));
   return is_contained(store.itemsOf(static_cast<Word>(row.bits)), argument.pointer);
 }
@@ -216,8 +216,8 @@ Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
     values.push_back(load(pointer, now));
   }
   bool areAllRead = values.size() == store.itemsOf(static_cast<Word>(row.bits)).size();
-  if (areAllRead && (now.isFaint || all_equal(values)))
-    return now.isFaint ? Value{0, Kind::Forgotten} : values.front();
+  if (areAllRead && (now.isOutputOnly || all_equal(values)))
+    return now.isOutputOnly ? Value{0, Kind::Forgotten} : values.front();
   auto isIgnored = [](Value value) { return value.kind == Kind::Ignored; };
   if (const Value *unknown = find_if(values, isIgnored); areAllRead && unknown != values.end()) {
     keep(static_cast<Origin>(unknown->bits));
@@ -257,7 +257,7 @@ bool StepMachine::runOnArgument(const Instruction &now) {
   while (position < now.from.size() && operand(position).kind != Kind::Argument)
     ++position;
   bool ends = now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt;
-  if (position == now.from.size() || ends || (now.isFaint && now.code != Code::Load) ||
+  if (position == now.from.size() || ends || (now.isOutputOnly && now.code != Code::Load) ||
       is_contained({Code::Move, Code::Read, Code::Write, Code::Cast, Code::Call, Code::Return}, now.code) ||
       (position > 0 && (now.code == Code::Store || now.code == Code::CallThrough)))
     return false;

@@ -60,8 +60,8 @@ void StepMachine::halt() {
     endMember();
   for (ObjectId local : places.localsOf(self))
     destroy(Value::pointer(local));
-  if (peek(places.own(self, Own::Locks)).bits)
-    use(places.own(self, Own::Locks), Commutes) = keptNumber(0);
+  if (peek(places.own(self, ThreadPlace::Locks)).bits)
+    use(places.own(self, ThreadPlace::Locks), Commutes) = keptNumber(0);
   use(places.frames(self), Commutes) = {0, isForgotten ? Kind::Initial : Kind::Unset};
   frames.clear();
   isOver = true;
@@ -72,8 +72,8 @@ int64_t StepMachine::findThread() {
   Value identity = decide(operand(0));
   if (identity.kind == Kind::Handle)
     return findMember(identity, number(1));
-  int64_t thread = numberOfThread(0);
-  if (identity.kind != Kind::Thread || identity.isIdentityInKernel())
+  int64_t thread = threadNumberAt(0);
+  if (identity.kind != Kind::Thread || identity.isKernelThreadId())
     return 0;
   if (isSymmetric && thread > 1 && exists(thread))
     noteFinding(static_cast<ThreadId>(thread), /*byHandle=*/false);
@@ -89,7 +89,7 @@ void StepMachine::forget(ThreadId thread, bool isJoined) {
   if (!isSymmetric || thread == 1)
     return;
   // Another thread is about to take its number.
-  for (Own which : {Own::Routine, Own::HasEnded, Own::IsDetached, Own::Unjoined})
+  for (ThreadPlace which : {ThreadPlace::Routine, ThreadPlace::HasEnded, ThreadPlace::IsDetached, ThreadPlace::Unjoined})
     use(places.own(thread, which), Commutes) = keptNumber(0);
   replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
     return value.kind == Kind::Thread && value.bits == thread ? GoneThread : value;
@@ -100,7 +100,7 @@ void StepMachine::forget(ThreadId thread, bool isJoined) {
 SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
   SmallVector<ThreadId> sleepers;
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
-    if (Value rest = use(places.own(thread, Own::Rest), Peeks); rest.kind == Kind::Pointer && rest.bits == object.bits)
+    if (Value rest = use(places.own(thread, ThreadPlace::Rest), Peeks); rest.kind == Kind::Pointer && rest.bits == object.bits)
       sleepers.push_back(thread);
   return sleepers;
 }
@@ -110,9 +110,9 @@ SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
 bool StepMachine::isSleptAtOrWith(Value object) {
   noteLookAtSleepers(object);
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
-    for (Own which : {Own::Rest, Own::RestMutex})
+    for (ThreadPlace which : {ThreadPlace::Rest, ThreadPlace::RestMutex})
       if (Value held = use(places.own(thread, which), Peeks); held.kind == Kind::Pointer && held.bits == object.bits) {
-        use(places.own(thread, Own::Rest), QuietRead);
+        use(places.own(thread, ThreadPlace::Rest), QuietRead);
         return true;
       }
   return false;
@@ -122,15 +122,15 @@ bool StepMachine::sleep() {
   Value object = operand(0), mutex = operand(1);
   if (!reach(object, sizeof(int32_t), /*isWrite=*/true))
     return false;
-  restingObjects.emplace(object.object(), object.offset());
+  sleptOnObjects.emplace(object.object(), object.offset());
   if (followsWaiters)
-    use(places.own(self, Own::Inside), QuietWrite) = Value::pointer(object.object(), object.offset());
+    use(places.own(self, ThreadPlace::Inside), QuietWrite) = Value::pointer(object.object(), object.offset());
   SmallVector<ThreadId> others = sleepersAt(object);
-  bool hasOtherMutex = !others.empty() && use(places.own(others.front(), Own::RestMutex), Peeks).bits != mutex.bits;
+  bool hasOtherMutex = !others.empty() && use(places.own(others.front(), ThreadPlace::RestMutex), Peeks).bits != mutex.bits;
   write(object, sizeof(int32_t), {std::ssize(others) + 1});
-  use(places.own(self, Own::Rest), QuietWrite) = object;
+  use(places.own(self, ThreadPlace::Rest), QuietWrite) = object;
   if (mutex.isAddress()) {
-    use(places.own(self, Own::RestMutex), Commutes) = mutex;
+    use(places.own(self, ThreadPlace::RestMutex), Commutes) = mutex;
     noteSleep(object, mutex);
   }
   return hasOtherMutex;
@@ -139,10 +139,10 @@ bool StepMachine::sleep() {
 /// These bytes die or are overwritten. In glibc, a thread that is woken still uses what it has slept at, and to destroy
 /// that waits until it has left. The states say who is inside only once such an object has gone without being
 /// destroyed, and never with symmetry. There any other thread counts, which only keeps that search from proving safety.
-void StepMachine::mindWaiters(Value start, int64_t bytes) {
+void StepMachine::checkWaiters(Value start, int64_t bytes) {
   ObjectId id = start.object();
-  for (auto at = restingObjects.lower_bound({id, start.offset()});
-       at != restingObjects.end() && *at < std::pair(id, start.offset() + bytes); ++at) {
+  for (auto at = sleptOnObjects.lower_bound({id, start.offset()});
+       at != sleptOnObjects.end() && *at < std::pair(id, start.offset() + bytes); ++at) {
     Value object = Value::pointer(id, at->second);
     auto wordAt = [&](Value pointer) {
       PlaceId place = places.covering(pointer, sizeof(int32_t));
@@ -155,7 +155,7 @@ void StepMachine::mindWaiters(Value start, int64_t bytes) {
     use(places.shared(Shared::Threads), QuietWrite);
     for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
       if (thread != self &&
-          (isSymmetric ? detaches || exists(thread) : use(places.own(thread, Own::Inside), QuietRead) == object))
+          (isSymmetric ? detaches || exists(thread) : use(places.own(thread, ThreadPlace::Inside), QuietRead) == object))
         undefined("end of an object that is in use",
                   "a thread has not left its wait for a condition variable or barrier, which has not been destroyed");
   }
@@ -166,55 +166,55 @@ ThreadId StepMachine::chooseAmong(ArrayRef<ThreadId> sleepers) {
   for (auto [i, thread] : enumerate(sleepers))
     if (i == 0 || sleepers[i - 1] != thread - 1 || thread >= twins.size() || !twins[thread])
       different.push_back(thread);
-  step->seesAll |= different.size() < sleepers.size();
+  step->readsWholeState |= different.size() < sleepers.size();
   return different[choose(different.size())];
 }
 
 void StepMachine::wake() {
-  auto waking = static_cast<Waking>(number(1));
-  if (waking == Waking::Destroys) {
+  auto waking = static_cast<WakeKind>(number(1));
+  if (waking == WakeKind::Destroys) {
     for (ThreadId thread = 1; followsWaiters && thread <= places.lastThread(); ++thread)
-      if (Value &inside = use(places.own(thread, Own::Inside), QuietWrite); inside.bits == operand(0).bits)
+      if (Value &inside = use(places.own(thread, ThreadPlace::Inside), QuietWrite); inside.bits == operand(0).bits)
         inside = keptNumber(0);
     return;
   }
-  Value object = waking == Waking::Self ? peek(places.own(self, Own::Rest)) : operand(0);
+  Value object = waking == WakeKind::Self ? peek(places.own(self, ThreadPlace::Rest)) : operand(0);
   if (!reach(object, sizeof(int32_t), /*isWrite=*/true))
     return;
   bool hasSleepers = read(object, sizeof(int32_t)) != Value();
   noteWaking(object, waking);
   // A racing initialization may have cleared the count, but a thread that ends its own wait is awake all the same.
-  if (!hasSleepers && waking != Waking::Self)
+  if (!hasSleepers && waking != WakeKind::Self)
     return;
   SmallVector<ThreadId> woken = sleepersAt(object);
   int64_t count = std::ssize(woken);
-  if (waking == Waking::Self)
+  if (waking == WakeKind::Self)
     woken = {self};
-  else if (waking != Waking::All && count)
+  else if (waking != WakeKind::All && count)
     woken = {chooseAmong(woken)};
   write(object, sizeof(int32_t), {count - std::ssize(woken)});
   for (ThreadId thread : woken) {
-    use(places.own(thread, Own::Rest), QuietWrite) =
-        keptNumber(static_cast<int64_t>(waking == Waking::Chosen ? Rest::Chosen : Rest::Awake));
-    use(places.own(thread, Own::RestMutex), Commutes) = keptNumber(0);
+    use(places.own(thread, ThreadPlace::Rest), QuietWrite) =
+        keptNumber(static_cast<int64_t>(waking == WakeKind::Chosen ? Rest::Chosen : Rest::Awake));
+    use(places.own(thread, ThreadPlace::RestMutex), Commutes) = keptNumber(0);
   }
-  step->hasEffect |= waking != Waking::Self;
+  step->hasEffect |= waking != WakeKind::Self;
 }
 
 int64_t StepMachine::rest() {
   if (followsWaiters)
-    use(places.own(self, Own::Inside), QuietWrite) = keptNumber(0);
-  Value rest = use(places.own(self, Own::Rest), QuietRead);
+    use(places.own(self, ThreadPlace::Inside), QuietWrite) = keptNumber(0);
+  Value rest = use(places.own(self, ThreadPlace::Rest), QuietRead);
   if (rest.isAddress())
     return static_cast<int64_t>(Rest::Asleep);
   if (rest.bits)
-    use(places.own(self, Own::Rest), QuietWrite) = keptNumber(0);
+    use(places.own(self, ThreadPlace::Rest), QuietWrite) = keptNumber(0);
   return rest.bits;
 }
 
 void StepMachine::pause() {
-  if (onExposure)
-    onExposure(/*isPause=*/true, static_cast<unsigned>(peek(places.own(self, Own::Locks)).bits));
+  if (onLockRisk)
+    onLockRisk(/*isPause=*/true, static_cast<unsigned>(peek(places.own(self, ThreadPlace::Locks)).bits));
   if (needsClock && number(0)) {
     Value &clock = use(places.shared(Shared::Clock), QuietWrite);
     clock = {clock.bits | 1};
@@ -257,9 +257,9 @@ void StepMachine::hold() {
   if (holding == Holding::Posted)
     noteCounting(operand(0), Step::Counting::Posts);
   step->hasEffect |= holding == Holding::Posted;
-  if (!onExposure || holding > Holding::Taken)
+  if (!onLockRisk || holding > Holding::Taken)
     return;
-  Value &locks = use(places.own(self, Own::Locks), Commutes);
+  Value &locks = use(places.own(self, ThreadPlace::Locks), Commutes);
   locks = keptNumber(std::max<int64_t>(0, locks.bits + (holding == Holding::Taken ? 1 : -1)));
 }
 
@@ -271,7 +271,7 @@ void StepMachine::noteWeakOrder() {
   for (Frame frame : reverse(frames)) {
     const Instruction &call = code.instructions[frame.at];
     const Function &function = program.functions[call.function];
-    if (callee && callee->passesOrderOn && (call.code == Code::CallThrough || call.order != MemoryOrder::Sequential))
+    if (callee && callee->forwardsMemoryOrder && (call.code == Code::CallThrough || call.order != MemoryOrder::Sequential))
       break;
     if (callee && !function.isSynchronized)
       return;
@@ -303,8 +303,8 @@ Value StepMachine::performThread(const Instruction &now) {
   case ThreadPrimitive::Self:
     return {self, Kind::Thread, !now.from.empty()};
   case ThreadPrimitive::Number:
-    return {numberOfThread(0)};
-  case ThreadPrimitive::Admit:
+    return {threadNumberAt(0)};
+  case ThreadPrimitive::NewNumber:
     return {admit()};
   case ThreadPrimitive::Start:
     return start(now);
@@ -337,7 +337,7 @@ Value StepMachine::performThread(const Instruction &now) {
       return {options.attemptsMayFail && choose(2)};
     hasFailedAttempt = true;
     return {1};
-  case ThreadPrimitive::Upto:
+  case ThreadPrimitive::AnyUpTo:
     if (now.from.size() > 1)
       return anyOf(now.type, number(1), number(0));
     return number(0) < FewChoices ? Value{choose(number(0) + 1)} : anyOf(now.type, 0, number(0));
@@ -353,7 +353,7 @@ Value StepMachine::performThread(const Instruction &now) {
     reportMisuse();
     break;
   case ThreadPrimitive::Life:
-    followLife();
+    checkLockLifetime();
     break;
   case ThreadPrimitive::Defer:
     return {defer(now)};
@@ -365,7 +365,7 @@ Value StepMachine::performThread(const Instruction &now) {
     --atomicDepth;
     --quietDepth;
     break;
-  case ThreadPrimitive::Referrer:
+  case ThreadPrimitive::FindReferrer:
     return findReferrer(operand(0));
   }
   return {};

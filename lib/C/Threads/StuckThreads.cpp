@@ -18,7 +18,7 @@ std::optional<Finding> InterleavingSearch::describeStuck(const Trap &trap, funct
 
 /// Follows all steps from the state at the end of a path, without any reduction, and looks for a trap among the first
 /// `most` states. It gives up if one of them can end the program.
-void InterleavingSearch::findStuckBehind(Word start, std::vector<Turn> path, size_t most) {
+void InterleavingSearch::findStuckAfter(Word start, std::vector<Turn> path, size_t most) {
   struct Visit {
     Word state;
     uint32_t parent;
@@ -60,7 +60,7 @@ void InterleavingSearch::findStuckEarly() {
   for (const Trap &candidate : graph.findTraps(machine.code, machine.program)) {
     outlook.look(nodes[candidate.node].state, 1);
     if (describeStuck(candidate, [&] { return pathTo(candidate.node); }))
-      return findStuckBehind(nodes[candidate.node].state, pathTo(candidate.node), nodes.size());
+      return findStuckAfter(nodes[candidate.node].state, pathTo(candidate.node), nodes.size());
   }
 }
 
@@ -71,7 +71,7 @@ void InterleavingSearch::findStuck() {
   for (const Trap &trap : traps) {
     if (trap.busyLoop && !busyLoop &&
         !machine.program.allows(Warning::StuckThread,
-                                *trap.busyLoop == None ? SMRange() : sourceOfRound(machine, *trap.busyLoop)))
+                                *trap.busyLoop == None ? SMRange() : sourceOfLoop(machine, *trap.busyLoop)))
       busyLoop = trap.busyLoop;
     outlook.look(nodes[trap.node].state, 1);
     // The search may have put a thread off to the runs that are refuted, and then does not know what that one frees.

@@ -42,7 +42,7 @@ static std::string obstacleOf(const threads::InterleavingSearch &search, const t
 static std::string explainBusyLoop(bytecode::Address round, const threads::StepMachine &machine,
                                    const SourceMgr &sources) {
   std::string loop =
-      round == None ? "its loop" : "the loop at " + placeOf(sources, threads::sourceOfRound(machine, round));
+      round == None ? "its loop" : "the loop at " + placeOf(sources, threads::sourceOfLoop(machine, round));
   return "a thread never leaves " + loop + ", and it is not known whether it works or only waits there";
 }
 
@@ -63,7 +63,7 @@ SMRange findUnboundedLoop(const Program &program, const ThreadOptions &options) 
   for (bytecode::Address jump : loops.jumps.set_bits())
     if (program.functions[machine.code.instructions[jump].function].isOwn() &&
         (program.hasThreads || exits.exitOf(jump) != threads::LoopExits::Exit::None))
-      if (SMRange loop = threads::sourceOfRound(machine, jump); !program.allows(Warning::StuckThread, loop))
+      if (SMRange loop = threads::sourceOfLoop(machine, jump); !program.allows(Warning::StuckThread, loop))
         return loop;
   return {};
 }

@@ -19,7 +19,7 @@ Finding describeFault(StepMachine &machine, const SourceMgr &sources, ArrayRef<T
   return finding;
 }
 
-Finding describeRace(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook::Race &race) {
+Finding describeRace(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const NextSteps::Race &race) {
   TraceRecorder recorder(machine, sources, path);
   std::vector accesses{recorder.runToAccess(*race.first, race.firstAccess),
                        recorder.runToAccess(*race.second, race.secondAccess)};
@@ -45,7 +45,7 @@ static std::string describeObstacle(Obstacle obstacle, const std::string &name) 
 }
 
 /// Ends the run, and says what the threads wait for that are not among the movers.
-static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, const Outlook &outlook,
+static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, const NextSteps &outlook,
                              const std::set<ThreadId> &movers) {
   std::map<ThreadId, const Step *> blocked;
   for (const Step &step : outlook.steps())
@@ -82,19 +82,19 @@ static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, 
   return finding;
 }
 
-Finding describeDeadlock(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook &outlook) {
+Finding describeDeadlock(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const NextSteps &outlook) {
   TraceRecorder recorder(machine, sources, path);
   Finding finding = describeWaits(recorder, sources, outlook, {});
   finding.run.ending = Run::Ending::Deadlock;
   return finding;
 }
 
-SMRange sourceOfRound(const StepMachine &machine, Address round) {
+SMRange sourceOfLoop(const StepMachine &machine, Address round) {
   const Stmt &loop = machine.program.stmt(machine.code.instructions[round].within);
   return loop.expr == None ? loop.range : machine.program.expr(loop.expr).source.range;
 }
 
-Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook &outlook,
+Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const NextSteps &outlook,
                      const Trap &trap) {
   TraceRecorder recorder(machine, sources, path);
   // A thread that joins another is named only if that one is not stuck itself.
@@ -105,7 +105,7 @@ Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<Tu
       others.insert(step.thread);
   Finding finding = describeWaits(recorder, sources, outlook, others);
   for (auto [thread, round] : trap.spinners) {
-    SMRange range = sourceOfRound(machine, round);
+    SMRange range = sourceOfLoop(machine, round);
     finding.run.leaves.push_back({.name = recorder.threadName(thread),
                                   .standing = Run::Leaf::Standing::Spins,
                                   .statement = StringRef(textOf(range)).split('{').first.trim().str(),

@@ -24,13 +24,13 @@ struct Finding {
 Finding describeFault(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
                       const Step &faulty);
 Finding describeRace(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
-                     const Outlook::Race &race);
+                     const NextSteps::Race &race);
 Finding describeDeadlock(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
-                         const Outlook &outlook);
+                         const NextSteps &outlook);
 Finding describeTrap(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
-                     const Outlook &outlook, const Trap &trap);
+                     const NextSteps &outlook, const Trap &trap);
 /// Returns the condition of the loop that a back jump repeats, or else the whole statement.
-llvm::SMRange sourceOfRound(const StepMachine &machine, Address round);
+llvm::SMRange sourceOfLoop(const StepMachine &machine, Address round);
 
 } // namespace tenon::seq::threads
 

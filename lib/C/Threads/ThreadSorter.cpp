@@ -19,10 +19,10 @@ void ThreadSorter::forget() {
 }
 
 /// A hash that is the same whichever threads a value speaks of.
-uint64_t ThreadSorter::blindHash(Word word) {
+uint64_t ThreadSorter::hashWithoutThreadIds(Word word) {
   if (!(machine.store.traitsOf(word) & StateStore::ThreadTrait))
     return word;
-  if (auto known = blindHashes.find(word); known != blindHashes.end())
+  if (auto known = hashesWithoutThreadIds.find(word); known != hashesWithoutThreadIds.end())
     return known->second;
   Value value = machine.store.decode(word);
   uint64_t hash = mixed(value.tag(), value.kind == Value::Kind::Handle ? word : 0);
@@ -30,8 +30,8 @@ uint64_t ThreadSorter::blindHash(Word word) {
     hash = mixed(mixed(hash, machine.places.object(value.object()).family), static_cast<uint64_t>(value.offset()));
   if (value.kind == Value::Kind::Row)
     for (Word item : machine.store.itemsOf(word))
-      hash = mixed(hash, blindHash(item));
-  return blindHashes[word] = hash;
+      hash = mixed(hash, hashWithoutThreadIds(item));
+  return hashesWithoutThreadIds[word] = hash;
 }
 
 /// Takes time only for the places in which the state differs from the last one.
@@ -39,15 +39,15 @@ void ThreadSorter::sign(Word state) {
   signatures.resize(machine.places.lastThread() + 1);
   machine.store.compare(lastState, state, [&](PlaceId id, Word old, Word now) {
     const Place &place = machine.places[id];
-    if (!place.isAboutSleep() && !place.countsSleepers)
+    if (!place.isSleepState() && !place.countsSleepers)
       awakeHash += mixed(id + 1, now) - mixed(id + 1, old);
     if (!place.owner)
       return;
     Signature &signature = signatures[place.owner];
     for (auto [word, sign] : {std::pair(old, -1), std::pair(now, 1)})
       if (word) {
-        (place.isAboutSleep() ? signature.sleep : signature.hash) +=
-            static_cast<uint64_t>(sign) * mixed(place.role + 1, blindHash(word));
+        (place.isSleepState() ? signature.sleep : signature.hash) +=
+            static_cast<uint64_t>(sign) * mixed(place.role + 1, hashWithoutThreadIds(word));
         signature.references += machine.store.traitsOf(word) & StateStore::ThreadTrait ? sign : 0;
       }
   });
@@ -98,7 +98,7 @@ Word ThreadSorter::sorted(Word state) {
   // A number that is free has no routine, and comes last.
   SmallVector<std::tuple<Word, uint64_t, uint64_t>, 32> keys(count);
   for (ThreadId thread = 2; thread < count; ++thread)
-    keys[thread] = {machine.store.at(state, machine.places.own(thread, Own::Routine)) - 1, signatures[thread].hash,
+    keys[thread] = {machine.store.at(state, machine.places.own(thread, ThreadPlace::Routine)) - 1, signatures[thread].hash,
                     signatures[thread].sleep};
   auto wanted = keys;
   if (count <= 2 || (sort(drop_begin(wanted, 2)), wanted == keys))

@@ -35,7 +35,7 @@ private:
     uint32_t references = 0; ///< The number of its places that refer to threads, which the hash does not distinguish.
   };
 
-  uint64_t blindHash(Word word);
+  uint64_t hashWithoutThreadIds(Word word);
   void sign(Word state);
   Word exchange(Word state, llvm::ArrayRef<ThreadId> targets);
 
@@ -43,7 +43,7 @@ private:
   Word lastState = 0;
   uint64_t awakeHash = 0; ///< The hashIfAwake() of `lastState`.
   std::vector<Signature> signatures; ///< The signature of each thread in `lastState`.
-  llvm::DenseMap<Word, uint64_t> blindHashes;
+  llvm::DenseMap<Word, uint64_t> hashesWithoutThreadIds;
 };
 
 /// Returns, for each thread of a sorted state with these kinds, the number of identical threads directly before it.

@@ -84,22 +84,22 @@ private:
 class Surveyor final : public SearchWatcher {
 public:
   Surveyor(StepMachine &machine, ThreadSurvey &survey) : machine(machine), survey(survey), polls(machine) {
-    machine.onExposure = [this](bool isPause, unsigned locks) {
-      noteExposure(isPause ? Exposure::Kind::Wait : Exposure::Kind::Callback, ownCalls(this->machine), locks);
+    machine.onLockRisk = [this](bool isPause, unsigned locks) {
+      noteLockRisk(isPause ? LockRisk::Kind::Wait : LockRisk::Kind::Callback, ownCalls(this->machine), locks);
     };
   }
 
-  void examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) override;
-  void trapped(Word state, const Outlook &outlook, const Trap &trap) override;
-  void abandoned(Word state, const Outlook &outlook, const Trap &trap) override;
+  void examined(Word state, NextSteps &outlook, ArrayRef<NextSteps::Race> races) override;
+  void trapped(Word state, const NextSteps &outlook, const Trap &trap) override;
+  void abandoned(Word state, const NextSteps &outlook, const Trap &trap) override;
   /// The search has to be complete. Returns false if the budget runs out.
   bool findPolls(const Budget &budget);
 
 private:
   void note(Word state, const Step &step, CheckKind goal, Use used = {None});
   void noteEnd(Word state);
-  void noteJoined(Word state, const Outlook &outlook);
-  Exposure &noteExposure(Exposure::Kind kind, std::vector<Address> calls, unsigned locks);
+  void noteJoined(Word state, const NextSteps &outlook);
+  LockRisk &noteLockRisk(LockRisk::Kind kind, std::vector<Address> calls, unsigned locks);
 
   StepMachine &machine;
   ThreadSurvey &survey;
@@ -153,29 +153,29 @@ static std::string routineOf(const StepMachine &machine, ArrayRef<Address> calls
 }
 
 /// The threads that block in this state do so for ever.
-void Surveyor::noteJoined(Word state, const Outlook &outlook) {
+void Surveyor::noteJoined(Word state, const NextSteps &outlook) {
   for (const Step &join : outlook.steps())
     for (const Step &step : outlook.steps())
       if (join.end == Step::End::Blocks && join.obstacle == Obstacle::Thread && join.holder == step.thread &&
           step.end == Step::End::Blocks && knownJoined.insert(step.point).second)
-        survey.joinedInVain.insert(
+        survey.hungWhileJoined.insert(
             routineOf(machine, SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls));
 }
 
-void Surveyor::abandoned(Word state, const Outlook &outlook, const Trap &trap) {
+void Surveyor::abandoned(Word state, const NextSteps &outlook, const Trap &trap) {
   for (const Step &step : outlook.steps()) {
-    if (!trap.waitsForEver(step) || step.isSpurious || !knownAbandoned.emplace(step.point, step.obstacle).second)
+    if (!trap.waitsForever(step) || step.isSpurious || !knownAbandoned.emplace(step.point, step.obstacle).second)
       continue;
     std::vector<Address> calls = SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls;
     survey.abandoned.push_back({routineOf(machine, calls), rangesOf(machine, calls), step.obstacle});
   }
 }
 
-Exposure &Surveyor::noteExposure(Exposure::Kind kind, std::vector<Address> calls, unsigned locks) {
-  auto [entry, isNew] = knownExposures.try_emplace(std::move(calls), survey.exposures.size());
+LockRisk &Surveyor::noteLockRisk(LockRisk::Kind kind, std::vector<Address> calls, unsigned locks) {
+  auto [entry, isNew] = knownExposures.try_emplace(std::move(calls), survey.lockRisks.size());
   if (isNew)
-    survey.exposures.push_back({kind, rangesOf(machine, entry->first)});
-  Exposure &exposure = survey.exposures[entry->second];
+    survey.lockRisks.push_back({kind, rangesOf(machine, entry->first)});
+  LockRisk &exposure = survey.lockRisks[entry->second];
   exposure.locks = std::max(exposure.locks, locks);
   return exposure;
 }
@@ -185,12 +185,12 @@ bool Surveyor::findPolls(const Budget &budget) {
   if (!found)
     return false;
   for (const Poll &poll : *found)
-    noteExposure(Exposure::Kind::Wait, RoundLocator(machine, poll).calls, poll.locks).calls.front() =
-        sourceOfRound(machine, poll.step.round);
+    noteLockRisk(LockRisk::Kind::Wait, RoundLocator(machine, poll).calls, poll.locks).calls.front() =
+        sourceOfLoop(machine, poll.step.round);
   return true;
 }
 
-void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) {
+void Surveyor::examined(Word state, NextSteps &outlook, ArrayRef<NextSteps::Race> races) {
   bool isDeadlock = outlook.isDeadlock();
   if (outlook.steps().empty())
     noteEnd(state);
@@ -206,20 +206,20 @@ void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> ra
   }
   if (isDeadlock)
     noteJoined(state, outlook);
-  for (const Outlook::Race &race : races)
+  for (const NextSteps::Race &race : races)
     for (const Step *step : {race.first, race.second})
       note(state, *step, CheckKind::Race,
            *find_if(step->uses, [&](const Use &used) { return used.place == race.place(); }));
 }
 
-void Surveyor::trapped(Word state, const Outlook &outlook, const Trap &trap) {
+void Surveyor::trapped(Word state, const NextSteps &outlook, const Trap &trap) {
   noteJoined(state, outlook);
   for (const Step &step : outlook.steps())
-    if (trap.waitsForEver(step) && !step.isSpurious)
+    if (trap.waitsForever(step) && !step.isSpurious)
       note(state, step, CheckKind::Stuck);
   for (Address round : make_second_range(trap.spinners))
     if (knownSymptoms.emplace(CheckKind::Stuck, std::vector{round}, None).second)
-      survey.stuck.push_back({CheckKind::Stuck, {sourceOfRound(machine, round)}});
+      survey.stuck.push_back({CheckKind::Stuck, {sourceOfLoop(machine, round)}});
 }
 
 } // namespace tenon::seq::threads

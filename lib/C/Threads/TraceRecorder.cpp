@@ -42,7 +42,7 @@ void TraceRecorder::replay(Turn turn) {
 
 /// Gives the lines of the last step its uses. Those of a step without lines go to the next line, whoever has it.
 void TraceRecorder::noteUses() {
-  std::vector<Run::Use> &uses = unplacedUses;
+  std::vector<Run::Use> &uses = pendingUses;
   for (const Use &use : last.uses)
     uses.push_back({.object = use.place, .isChange = (use.modes & (Writes | Commutes)) != 0});
   uses.push_back(useOfThread(last.thread));
@@ -168,7 +168,7 @@ void TraceRecorder::dropRepetition() {
 
 /// Keeps the beginning and the end of a very long run.
 void TraceRecorder::shorten() {
-  size_t count = leaveOutMiddle(lines);
+  size_t count = omitMiddle(lines);
   if (count == 0)
     return;
   linesLeftOut += count;
@@ -221,7 +221,7 @@ void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
     threadNames[machine.operand(0).bits] = name;
     erase_if(line->items, std::mem_fn(&Item::isOfLibrary));
     line->startsThread = true;
-    unplacedUses.push_back(useOfThread(static_cast<ThreadId>(machine.operand(0).bits)));
+    pendingUses.push_back(useOfThread(static_cast<ThreadId>(machine.operand(0).bits)));
     line->asides.push_back("starts " + name);
   }
   if (primitive != ThreadPrimitive::Holds || !line)
@@ -308,7 +308,7 @@ void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWri
   // The accesses that Clang makes have no sign, and those to atomic pointers or truth values may be to integers.
   bool fits = !own.isTruth() && own.bytes() == instruction.type.bytes() && own.isFloat == instruction.type.isFloat;
   ScalarType type = isAccess && !(program.translated && fits) ? instruction.type : own;
-  bool isCell = own.isLike(type) && std::min(own.bytes(), WidestValue) == size;
+  bool isCell = own.isLike(type) && std::min(own.bytes(), MaxValueBytes) == size;
   if (value.kind == Value::Kind::Number || (value.kind == Value::Kind::Extended && !exceedsDouble(value)))
     value = {type == ScalarType::floating(32) ? bitsOf(std::bit_cast<float>(static_cast<int32_t>(value.bits)))
              : program.isMath                 ? value.bits

@@ -89,7 +89,7 @@ private:
   bool isLineOpen = false; ///< True if further events at the same source range belong to the last line.
   size_t linesLeftOut = 0;
   size_t firstLineOfStep = SIZE_MAX; ///< SIZE_MAX while the current machine step has no line.
-  std::vector<Run::Use> unplacedUses; ///< The accesses of steps without a line, since the last line.
+  std::vector<Run::Use> pendingUses; ///< The accesses of steps without a line, since the last line.
   std::vector<Run::Use> unplacedReads; ///< The reads of variables since the last line.
   /// The object numbers in Line::variables, keyed by thread and register, or by 0 and a place in memory.
   llvm::DenseMap<std::pair<ThreadId, uint32_t>, uint32_t> variableNumbers;

@@ -17,7 +17,7 @@ void TransitionGraph::clear() {
   edges.clear();
 }
 
-void TransitionGraph::beginNode(uint32_t node, const Outlook &outlook, bool hasExactChoices) {
+void TransitionGraph::beginNode(uint32_t node, const NextSteps &outlook, bool hasExactChoices) {
   nodes.resize(std::max<size_t>(nodes.size(), node + 1));
   bool hasEnded = outlook.steps().empty();
   nodes[current = node] = {static_cast<uint32_t>(edges.size()), 0, hasEnded, hasEnded};
@@ -28,7 +28,7 @@ void TransitionGraph::beginNode(uint32_t node, const Outlook &outlook, bool hasE
     ThreadId thread = outlook.stepsOf(position).front().thread;
     certainties.resize(std::max<size_t>(certainties.size(), thread + 1));
     certainties[thread] = steps.empty() || any_of(steps, mayBlock)                           ? Certainty::MayBlock
-                          : hasExactChoices && none_of(steps, std::mem_fn(&Step::isGuessed)) ? Certainty::TakesAny
+                          : hasExactChoices && none_of(steps, std::mem_fn(&Step::mayBeUnreal)) ? Certainty::TakesAny
                                                                                              : Certainty::TakesSome;
     nodes[node].mayEnd |= any_of(outlook.stepsOf(position), ends);
     nodes[node].mustEnd |=
@@ -46,7 +46,7 @@ void TransitionGraph::add(const Step &step, uint32_t target, Step::Repeats repea
   nodes.resize(std::max<size_t>(nodes.size(), target + 1));
   edges.push_back(Edge{target, step.round, static_cast<uint16_t>(step.thread), step.isRefuted(),
                        step.isSpurious ? Certainty::MayBlock : certainties[step.thread],
-                       static_cast<uint16_t>(step.depthOfRound), repeats});
+                       static_cast<uint16_t>(step.depthOfLoop), repeats});
   ++nodes[current].count;
 }
 
@@ -113,7 +113,7 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
         continue;
       Loop &loop = loops[entry->second].try_emplace(edge.thread, INT_MIN, None).first->second;
       if (edge.round != None)
-        loop = std::max(loop, {-int(edge.depthOfRound), edge.round});
+        loop = std::max(loop, {-int(edge.depthOfLoop), edge.round});
     }
   }
   if (traps.empty())

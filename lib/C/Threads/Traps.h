@@ -32,7 +32,7 @@ struct Trap {
 
   /// Returns true if the step blocks forever. A join does not count, since the joined thread is stuck itself or runs
   /// forever.
-  bool waitsForEver(const Step &step) const {
+  bool waitsForever(const Step &step) const {
     return step.end == Step::End::Blocks && step.obstacle != Obstacle::Thread && !movers.contains(step.thread);
   }
 };
@@ -43,7 +43,7 @@ public:
   void clear();
   /// Starts the outgoing transitions of a node, which add() appends. A node that has not been started may lead
   /// anywhere.
-  void beginNode(uint32_t node, const Outlook &outlook, bool hasExactChoices);
+  void beginNode(uint32_t node, const NextSteps &outlook, bool hasExactChoices);
   void add(const Step &step, uint32_t target, Step::Repeats repeats);
   /// Records that a node has no steps of its own, because `other` subsumes it.
   void addReplacement(uint32_t node, uint32_t other);
@@ -64,7 +64,7 @@ private:
     uint16_t thread : 13;
     bool isRefuted : 1; ///< It leads back to its own node, but stands for no run.
     Certainty certainty : 2;
-    uint16_t depthOfRound : 14;
+    uint16_t depthOfLoop : 14;
     uint8_t repeats : 2;
   };
   struct Node {

@@ -16,7 +16,7 @@ namespace tenon {
 /// Rewrites a formula so that, at a step with the label `beyond`, each action or fluent takes the value that favors the
 /// formula. One that no `occurring` label can change keeps its value. The time is linear in the formula's distinct
 /// nodes.
-TemporalFormulaRef withBenefitOfDoubt(const TemporalFormula &formula, const FluentTable &fluents, LabelId beyond,
+TemporalFormulaRef optimisticBeyondBound(const TemporalFormula &formula, const FluentTable &fluents, LabelId beyond,
                                       const std::set<LabelId> &occurring);
 
 } // namespace tenon

@@ -24,9 +24,9 @@ public:
   std::optional<bool> run();
 
 private:
-  using Set = PlainSets::Set;
-  static constexpr Set None = PlainSets::None;
-  enum Kind : uint32_t { Having = PlainSets::FirstFreeKind, Assigned, Stuck };
+  using Set = SimpleMdd::Set;
+  static constexpr Set None = SimpleMdd::None;
+  enum Kind : uint32_t { Having = SimpleMdd::FirstFreeKind, Assigned, Stuck };
   /// A set, split by the value of a term.
   using Cases = std::map<Rational, Set>;
 
@@ -53,7 +53,7 @@ private:
   const CommandSystem &system;
   const StateDiagram &diagram;
   bool isDeadlock, isRefuted = false, isTooDeep = false;
-  PlainSets sets;
+  SimpleMdd sets;
   uint32_t depth, nesting = 0;
   std::vector<uint32_t> levelOf;
   std::vector<std::vector<Rule>> rulesFrom; ///< Those whose first level it is.
@@ -63,15 +63,15 @@ private:
 } // namespace
 
 /// Returns None if the diagram is not one of this system.
-PlainSets::Set CommandCertifier::read() {
+SimpleMdd::Set CommandCertifier::read() {
   levelOf.assign(system.cells.size(), depth);
-  std::vector<Set> below{PlainSets::Leaf};
+  std::vector<Set> below{SimpleMdd::Leaf};
   for (uint32_t level = depth; level-- != 0;) {
     const StateDiagram::Level &given = diagram.levels[level];
     levelOf[given.components.front()] = level;
     std::vector<Set> here;
     for (const auto &node : given.nodes) {
-      PlainSets::Branches branches;
+      SimpleMdd::Branches branches;
       for (auto [value, child] : node)
         branches.emplace_back(given.values[value].front(), below[child]);
       here.push_back(sets.make(std::move(branches)));
@@ -108,13 +108,13 @@ void CommandCertifier::addRule(const Command &command) {
 }
 
 /// The states of the set in which the cell has the value, or all of its states after the cell has been set to it.
-PlainSets::Set CommandCertifier::atCell(Kind kind, uint32_t cell, uint32_t value, uint32_t level, Set set) {
+SimpleMdd::Set CommandCertifier::atCell(Kind kind, uint32_t cell, uint32_t value, uint32_t level, Set set) {
   return sets.once({kind, cell, value, set}, [&] {
     if (level != levelOf[cell])
       return sets.map(set, [&](uint32_t, Set rest) { return atCell(kind, cell, value, level + 1, rest); });
     if (kind == Having)
       return sets.make({{value, sets.after(set, value)}});
-    PlainSets::Branches branches;
+    SimpleMdd::Branches branches;
     for (Set rest : make_second_range(sets.branches(set)))
       branches.emplace_back(value, rest);
     return sets.make(std::move(branches));
@@ -160,7 +160,7 @@ const CommandCertifier::Cases &CommandCertifier::casesOf(Term term, uint32_t lev
   return entry->second;
 }
 
-PlainSets::Set CommandCertifier::where(Term condition, uint32_t level, Set set) {
+SimpleMdd::Set CommandCertifier::where(Term condition, uint32_t level, Set set) {
   known.clear();
   const Cases &cases = casesOf(condition, level, set);
   auto holds = cases.find(truth(true));
@@ -169,7 +169,7 @@ PlainSets::Set CommandCertifier::where(Term condition, uint32_t level, Set set) 
 
 /// A cell is written at once if no later write reads it, and else after those. The latter takes an image for each
 /// combination of values.
-PlainSets::Set CommandCertifier::image(ArrayRef<Write> writes, uint32_t level, Set set) {
+SimpleMdd::Set CommandCertifier::image(ArrayRef<Write> writes, uint32_t level, Set set) {
   if (writes.empty() || set == None)
     return set;
   const Write &write = writes.front();
@@ -185,7 +185,7 @@ PlainSets::Set CommandCertifier::image(ArrayRef<Write> writes, uint32_t level, S
 }
 
 /// Checks the commands that begin at the level or below, and returns the states in which none of them is enabled.
-PlainSets::Set CommandCertifier::stuck(uint32_t level, Set set) {
+SimpleMdd::Set CommandCertifier::stuck(uint32_t level, Set set) {
   return level == depth ? set : sets.once({Stuck, set, None, None}, [&] {
     Set left = sets.map(set, [&](uint32_t, Set rest) { return stuck(level + 1, rest); });
     for (const auto &[command, writes] : rulesFrom[level]) {
@@ -199,11 +199,11 @@ PlainSets::Set CommandCertifier::stuck(uint32_t level, Set set) {
 }
 
 std::optional<bool> CommandCertifier::run() {
-  Set all = read(), initial = PlainSets::Leaf;
+  Set all = read(), initial = SimpleMdd::Leaf;
   if (all == None)
     return false;
   for (const StateDiagram::Level &level : reverse(diagram.levels)) {
-    PlainSets::Branches branches;
+    SimpleMdd::Branches branches;
     for (Term value : system.cells[level.components.front()].initial)
       branches.emplace_back(valueOf(value->constant()), initial);
     initial = sets.make(std::move(branches));

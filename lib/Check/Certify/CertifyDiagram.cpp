@@ -22,9 +22,9 @@ public:
   std::optional<bool> verdict(bool holds) const { return sets.isCutOff() ? std::nullopt : std::optional(holds); }
 
 private:
-  using Set = PlainSets::Set;
-  static constexpr Set None = PlainSets::None;
-  enum Kind : uint32_t { After = PlainSets::FirstFreeKind, Before, Blocked, Stuck, Forward, Backward, Uncovered };
+  using Set = SimpleMdd::Set;
+  static constexpr Set None = SimpleMdd::None;
+  enum Kind : uint32_t { After = SimpleMdd::FirstFreeKind, Before, Blocked, Stuck, Forward, Backward, Uncovered };
   using Tuple = std::vector<StateId>;
   using Labels = llvm::ArrayRef<LabelId>;
 
@@ -58,7 +58,7 @@ private:
 
   const Network &network;
   const StateDiagram &diagram;
-  PlainSets sets;
+  SimpleMdd sets;
   uint32_t depth, queries = 0;
   bool seesError = false;                            ///< ERROR counts as a state, which no set of ours has.
   std::vector<std::pair<uint32_t, uint32_t>> places; ///< The level of each component, and its position there.
@@ -81,7 +81,7 @@ bool DiagramCertifier::read() {
   places.assign(network.components.size(), {depth, 0});
   tuples.resize(depth);
   values.resize(depth);
-  std::vector<Set> below{PlainSets::Leaf};
+  std::vector<Set> below{SimpleMdd::Leaf};
   for (uint32_t level = depth; level-- != 0;) {
     const StateDiagram::Level &given = diagram.levels[level];
     for (auto [position, component] : llvm::enumerate(given.components))
@@ -98,7 +98,7 @@ bool DiagramCertifier::read() {
     }
     std::vector<Set> here;
     for (const auto &node : given.nodes) {
-      PlainSets::Branches branches;
+      SimpleMdd::Branches branches;
       for (auto [value, child] : node) {
         if (value >= numbers.size() || child >= below.size())
           return false;
@@ -139,8 +139,8 @@ uint32_t DiagramCertifier::valueOf(uint32_t level, const Tuple &tuple) {
   return value->second;
 }
 
-PlainSets::Set DiagramCertifier::singleton(llvm::ArrayRef<StateId> configuration) {
-  Set set = PlainSets::Leaf;
+SimpleMdd::Set DiagramCertifier::singleton(llvm::ArrayRef<StateId> configuration) {
+  Set set = SimpleMdd::Leaf;
   for (uint32_t level = depth; level-- != 0;) {
     Tuple tuple;
     for (uint32_t component : diagram.levels[level].components)
@@ -177,11 +177,11 @@ DiagramCertifier::Successors DiagramCertifier::successors(uint32_t rule, uint32_
 }
 
 /// The states that the rule leads to from the set.
-PlainSets::Set DiagramCertifier::after(uint32_t rule, uint32_t level, Set set) {
+SimpleMdd::Set DiagramCertifier::after(uint32_t rule, uint32_t level, Set set) {
   if (set == None || rules[rule].endsAbove(level))
     return set;
   return sets.once({After, rule, set, None}, [&] {
-    PlainSets::Branches image;
+    SimpleMdd::Branches image;
     for (auto [value, rest] : sets.branches(set))
       for (uint32_t target : successors(rule, level, value).values)
         image.emplace_back(target, after(rule, level + 1, rest));
@@ -190,7 +190,7 @@ PlainSets::Set DiagramCertifier::after(uint32_t rule, uint32_t level, Set set) {
 }
 
 /// The states of `within` from which the rule leads into the set.
-PlainSets::Set DiagramCertifier::before(uint32_t rule, uint32_t level, Set set, Set within) {
+SimpleMdd::Set DiagramCertifier::before(uint32_t rule, uint32_t level, Set set, Set within) {
   if (set == None || within == None || rules[rule].endsAbove(level))
     return sets.intersect(set, within);
   return sets.once({Before, rule, set, within}, [&] {
@@ -204,7 +204,7 @@ PlainSets::Set DiagramCertifier::before(uint32_t rule, uint32_t level, Set set, 
 }
 
 /// The states of the set in which somebody refuses the rule.
-PlainSets::Set DiagramCertifier::blocked(uint32_t rule, uint32_t level, Set set) {
+SimpleMdd::Set DiagramCertifier::blocked(uint32_t rule, uint32_t level, Set set) {
   if (set == None || rules[rule].endsAbove(level))
     return None;
   return sets.once({Blocked, rule, set, None}, [&] {
@@ -215,7 +215,7 @@ PlainSets::Set DiagramCertifier::blocked(uint32_t rule, uint32_t level, Set set)
 }
 
 /// The states of the set in which all these rules are refused.
-PlainSets::Set DiagramCertifier::stuck(Set set, llvm::function_ref<bool(const Rule &)> isMeant) {
+SimpleMdd::Set DiagramCertifier::stuck(Set set, llvm::function_ref<bool(const Rule &)> isMeant) {
   uint32_t query = ++queries;
   auto visit = [&](auto &self, uint32_t level, Set node) -> Set {
     return level == depth ? node : sets.once({Stuck, query, node, None}, [&] {
@@ -230,7 +230,7 @@ PlainSets::Set DiagramCertifier::stuck(Set set, llvm::function_ref<bool(const Ru
 }
 
 /// Adds one image under each rule in turn. Low rules fire from `calm`, and backward the others fire from `within`.
-PlainSets::Set DiagramCertifier::sweep(Kind direction, uint32_t level, Set set, Set within, Set calm) {
+SimpleMdd::Set DiagramCertifier::sweep(Kind direction, uint32_t level, Set set, Set within, Set calm) {
   if (level == depth)
     return set;
   return sets.once({direction, set, within, calm}, [&] {
@@ -247,7 +247,7 @@ PlainSets::Set DiagramCertifier::sweep(Kind direction, uint32_t level, Set set, 
   });
 }
 
-PlainSets::Set DiagramCertifier::closure(Kind direction, Set set, Set within) {
+SimpleMdd::Set DiagramCertifier::closure(Kind direction, Set set, Set within) {
   Set calm = sets.intersect(within, quiet);
   for (Set last = None; set != last && set != within && !sets.isCutOff();)
     set = sweep(direction, 0, last = set, within, calm);
@@ -298,7 +298,7 @@ bool DiagramCertifier::isInvariant(llvm::ArrayRef<ReplayOutcome> faults) {
 }
 
 /// The states of the set that have a step with one of the labels.
-PlainSets::Set DiagramCertifier::enabling(Set set, Labels labels) {
+SimpleMdd::Set DiagramCertifier::enabling(Set set, Labels labels) {
   llvm::DenseSet<LabelId> wanted(labels.begin(), labels.end());
   wanted.erase(LabelTable::Tau);
   Set found = None;

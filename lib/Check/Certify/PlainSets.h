@@ -13,7 +13,7 @@
 namespace tenon {
 
 /// Hash-consed decision diagrams for sets of vectors of equal length. Equal sets have equal IDs. Nothing is ever freed.
-class PlainSets {
+class SimpleMdd {
 public:
   using Set = uint32_t;
   static constexpr Set None = 0, Leaf = 1; ///< The empty set, and the set of the empty vector.
@@ -23,7 +23,7 @@ public:
   using Key = std::tuple<uint32_t, Set, Set, Set>;
   enum Kind : uint32_t { Union, Intersection, Difference, FirstFreeKind };
 
-  PlainSets(const Budget &budget, uint64_t maxSteps) : budget(budget), maxSteps(maxSteps) {}
+  SimpleMdd(const Budget &budget, uint64_t maxSteps) : budget(budget), maxSteps(maxSteps) {}
 
   /// Whether the step limit or the budget is exhausted. All results are meaningless from then on.
   bool isCutOff() const { return steps > maxSteps; }

@@ -53,7 +53,7 @@ std::vector<Answer> Agenda::answer(const Entry &entry, Checker &checker) const {
   SaveAndRestore restore(checker.onViolation);
   if (listener.onViolation && !entry.isPart)
     checker.onViolation = [&](ArrayRef<Answer> known) { listener.onViolation(entry.question, known); };
-  return checker.answerWhole(entry.question, entry.definition);
+  return checker.answerAllParts(entry.question, entry.definition);
 }
 
 std::vector<Answer> Agenda::answerAll() {
@@ -93,10 +93,10 @@ void Agenda::forEachLater(function_ref<bool(const Question &)> visit) const {
 
 void Agenda::setWatched(ArrayRef<const Question *> questions) {
   watched = questions;
-  nextLook = 0;
+  nextTurnDue = 0;
 }
 
-void Agenda::hurry(const Question &question) {
+void Agenda::answerNow(const Question &question) {
   if (host.options.review && host.lowering.theModel().specs.empty())
     giveTurn(*find_if(entries, [&](const Entry &entry) { return &entry.question == &question; }), NoTurn);
 }
@@ -108,13 +108,13 @@ void Agenda::hurry(const Question &question) {
 void Agenda::interlude(Work work) {
   constexpr Work Patience = 250 * WorkPerMillisecond, WorkOfHostForOne = 5;
   hostWork += work;
-  while (hostWork >= std::max(Patience, nextLook) && host.lowering.theBudget().exceeded() == Budget::Limit::None) {
+  while (hostWork >= std::max(Patience, nextTurnDue) && host.lowering.theBudget().exceeded() == Budget::Limit::None) {
     Entry *entry = nextGuest();
-    nextLook = entry ? WorkOfHostForOne * (guestWork + entry->turn) : NoTurn;
-    if (hostWork >= nextLook)
+    nextTurnDue = entry ? WorkOfHostForOne * (guestWork + entry->turn) : NoTurn;
+    if (hostWork >= nextTurnDue)
       giveTurn(*entry, entry->turn);
   }
-  remind();
+  notifyOfDelay();
 }
 
 /// The first of those whose next turn is the shortest.
@@ -172,7 +172,7 @@ void Agenda::keep(Entry &entry, std::vector<Answer> answers) {
   if (listener.onAnswers)
     listener.onAnswers(entry.question, answers);
   entry.answers = std::move(answers);
-  hasNews = true;
+  hasNewAnswers = true;
 }
 
 /// The listener has heard the parts that were answered before, and these take the place of the present answers.
@@ -193,9 +193,9 @@ void Agenda::keepWithParts(std::vector<Answer> answers) {
   entries[present].answers = std::move(answers);
 }
 
-void Agenda::remind() {
+void Agenda::notifyOfDelay() {
   constexpr Work NoticeableWork = 500 * WorkPerMillisecond;
-  if (!listener.onDelay || hostWork < NoticeableWork || !std::exchange(hasNews, false))
+  if (!listener.onDelay || hostWork < NoticeableWork || !std::exchange(hasNewAnswers, false))
     return;
 
   std::vector<Answer> open;

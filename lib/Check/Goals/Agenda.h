@@ -26,7 +26,7 @@ public:
   /// Answers all questions, and returns the answers in the order of the questions.
   std::vector<Answer> answerAll();
   /// Whether answerAll() has skipped a question that the listener does not want.
-  bool hasLeftOut() const { return hasUnwanted; }
+  bool hasSkippedQuestions() const { return hasUnwanted; }
 
   /// Visits the unanswered questions about the same system that follow the current one or are parts of it, until
   /// `visit` returns false.
@@ -35,7 +35,7 @@ public:
   /// list.
   void setWatched(llvm::ArrayRef<const Question *> questions);
   /// Answers a later question now. The question must be known to be violated, so that its search ends.
-  void hurry(const Question &question);
+  void answerNow(const Question &question);
 
 private:
   struct Entry {
@@ -57,7 +57,7 @@ private:
   void giveTurn(Entry &entry, Work allowance);
   void keep(Entry &entry, std::vector<Answer> answers);
   void keepWithParts(std::vector<Answer> answers);
-  void remind();
+  void notifyOfDelay();
 
   Checker &host;
   Checker::Listener listener;
@@ -67,9 +67,9 @@ private:
   std::vector<const Question *> watched;
   std::unique_ptr<Guest> guest;
   Work hostWork = 0, guestWork = 0;
-  Work nextLook = 0; ///< No turn is due until `hostWork` reaches this.
+  Work nextTurnDue = 0; ///< No turn is due until `hostWork` reaches this.
   bool hasUnwanted = false;
-  bool hasNews = false; ///< True if an answer has arrived since the last call of Listener::onDelay.
+  bool hasNewAnswers = false; ///< True if an answer has arrived since the last call of Listener::onDelay.
 };
 
 } // namespace tenon

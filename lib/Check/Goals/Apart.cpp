@@ -76,7 +76,7 @@ static std::string superviseWorker(Worker &worker, const Budget &budget) {
   }
 }
 
-std::string runApart(const Task &task, const Budget &budget, function_ref<std::string(const Budget &, bool)> work) {
+std::string runInWorker(const Task &task, const Budget &budget, function_ref<std::string(const Budget &, bool)> work) {
   // Each process sees only its own memory, and several rivals may have one.
   constexpr double ShareOfRival = 0.6;
   std::unique_ptr<Worker> worker;

@@ -59,7 +59,7 @@ static DenseSet<LabelId> boundedActionsOf(const ComponentModel &component, Lower
   std::optional<DenseSet<LabelId>> recurring = lts ? recurringUntilIdle(*lts) : std::nullopt;
   if (!recurring)
     return {};
-  DenseSet<LabelId> done = labelsDoneBy(*lts, /*isProperty=*/false), bounded;
+  DenseSet<LabelId> done = transitionLabelsOf(*lts, /*isProperty=*/false), bounded;
   for (DenseSet<LabelId> *labels : {&done, &*recurring}) // An action in a step with shared variables has become a call.
     for (LabelId label : DenseSet<LabelId>(*labels))
       labels->insert(lowering.theModel().labels->plain(label));

@@ -184,7 +184,7 @@ Lowered<Network> Checker::watchedNetwork(const Question &question, std::optional
     return monitor.failure();
   if (isTarget(question.property))
     blockFailures(*network, *monitor);
-  network->components.insert(network->components.begin(), {question.property, network->seenPartOf(*monitor)});
+  network->components.insert(network->components.begin(), {question.property, network->restrictToVisible(*monitor)});
   return network;
 }
 
@@ -243,7 +243,7 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
     result.notes.push_back(std::string("not certified: too large for the independent check") +
                            (result.verdict == Verdict::Violated ? ", which has only replayed the run" : ""));
   } else if (result.verdict == Verdict::Holds) {
-    leaveUnconfirmed(result, Verdict::Holds, "was not certified: " + budget.describe(limit));
+    markUnconfirmed(result, Verdict::Holds, "was not certified: " + budget.describe(limit));
   } else {
     result.notes.push_back("not certified: " + budget.describe(limit));
   }
@@ -282,7 +282,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     const Network &network = *searched;
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
     result.statistics = search->statistics;
-    result.searched = search->statistics.states != 0 || !named || !finding.isRough;
+    result.searched = search->statistics.states != 0 || !named || !finding.needsShortening;
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
       result.verdict = Verdict::Violated;
       announceFault(*task.question, isDeadlock);
@@ -297,7 +297,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     } else {
       result.verdict = Verdict::Holds;
       // Where nothing can fail, a search ends at the first deadlock.
-      result.hasForeignCounts =
+      result.hasCountsOfOtherGoal =
           search->deadlock && none_of(network.components, [](const Component &c) { return c.lts->hasError(); });
       result.components = finding.components;
       result.assumptions = finding.assumptions;
@@ -314,7 +314,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   credit(result, finding);
   result.work = whole.work;
-  result.hasForeignCounts |= whole.hasForeignCounts;
+  result.hasCountsOfOtherGoal |= whole.hasCountsOfOtherGoal;
   result.isAboutPrograms = task.programs && !(finding.network && finding.engine == named);
   if (task.programs && finding.engine != named && result.engine.empty())
     result.engine = finding.engine->title();
@@ -354,7 +354,7 @@ void Checker::add(const Question &question, Answer result) {
   result.seconds = std::exchange(watch, {}).seconds();
   if (result.kind == CheckKind::Safety && result.verdict == Verdict::Holds && question.property.empty())
     errorFreeSystems.insert(question.system);
-  keepDeadlock(result, lowering);
+  cacheDeadlock(result, lowering);
   locate(result.runs(), lowering);
   results.push_back(std::move(result));
 }
@@ -377,7 +377,7 @@ void Checker::addLimit(const Question &question, CheckKind kind, StringRef prope
   if (!failure.isLimit())
     return;
   addUnknown(question, kind, property, failure.reason);
-  results.back().isUnlowered = true;
+  results.back().hitLoweringLimit = true;
   if (failure.limit == Budget::Limit::Time || !failure.progress.empty())
     results.back().attempts = {{"translation", failure.progress.empty() ? "not finished" : failure.progress}};
 }
@@ -457,7 +457,7 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
     all.insert(all.begin(), controllers.begin(), controllers.end());
     lowering.warnOfDeferred();
   }
-  if (all.empty() && !questions.hasLeftOut() && !lowering.theDiagnostics().hasErrors()) {
+  if (all.empty() && !questions.hasSkippedQuestions() && !lowering.theDiagnostics().hasErrors()) {
     if (any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict)))
       lowering.theDiagnostics().error(SMRange(),
                                       "the model has only controllers; add a composition of one with its plant");
@@ -472,7 +472,7 @@ std::vector<Answer> Checker::ask(const Question &question) {
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
-  return answerWhole(question, lowering.theModel().findDefinition(question.system));
+  return answerAllParts(question, lowering.theModel().findDefinition(question.system));
 }
 
 Answer Checker::outlineOf(const Question &question) const {
@@ -485,7 +485,7 @@ Answer Checker::outlineOf(const Question &question) const {
   return outline;
 }
 
-std::vector<Answer> Checker::answerWhole(const Question &question, std::optional<DefinitionRef> definition) {
+std::vector<Answer> Checker::answerAllParts(const Question &question, std::optional<DefinitionRef> definition) {
   if (question.goal && !isAsked(*question.goal, lowering))
     return {};
   std::vector<Answer> all;
@@ -572,7 +572,7 @@ static std::string whyNotCompared(const SystemModel &side, Lowering &lowering) {
   constexpr FeatureSet Compared = FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound, Feature::Acceptance};
   std::string why = whyDeclined(featuresOf(side), Compared);
   if (why.empty()) // Those beside it could change what it sees.
-    why = whyLooksOutside(side, lowering.theModel());
+    why = whyPeeksOutside(side, lowering.theModel());
   return why.empty() ? whyUnbounded(side, lowering) : why;
 }
 
@@ -663,7 +663,7 @@ void Checker::checkFromSource(const Question &question, std::optional<Definition
   Expected<Finding> finding = engine ? engine->attempt(task, lowering.theBudget()) : decide(task, nullptr);
   if (finding.errorIsA<InternalError>())
     return addUnknown(question, kind, "", toString(finding.takeError()));
-  if (finding.errorIsA<UnfitSystem>() && question.method.isBinding) {
+  if (finding.errorIsA<UnsuitableSystem>() && question.method.isBinding) {
     lowering.theDiagnostics().error(question.range(), toString(finding.takeError()));
     return;
   }
@@ -721,7 +721,7 @@ void Checker::fallBack(Question question, std::optional<DefinitionRef> definitio
 static void noteAsWritten(Task &task, const CheckOptions &options) {
   const Question &question = *task.question;
   bool isPlain = !question.aim || question.aim == Goal::Kind::ErrorFree || question.aim == Goal::Kind::Satisfies;
-  if (!isPlain || !options.review || isTarget(question.property) || !followsSource(*task.lowering))
+  if (!isPlain || !options.review || isTarget(question.property) || !isUnmodifiedLowering(*task.lowering))
     return;
   task.followsFrom.emplace();
   if (!question.property.empty())
@@ -734,7 +734,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   noteAsWritten(task, options);
   Lowered<ProgramSystem> programs;
   Lowered<Network> network;
-  if (takesPrograms(question, lowering))
+  if (shouldUsePrograms(question, lowering))
     programs = lowerPrograms(question, lowering, /*isHasty=*/true);
   else
     network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
@@ -747,7 +747,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   }
   task.network = network ? &*network : nullptr;
   task.programs = programs ? &*programs : nullptr;
-  listenForFault(task);
+  setViolationCallback(task);
   Finding finding = programs ? decidePrograms(task, *programs, definition) : decide(task);
   if (std::holds_alternative<LoweringFailure>(finding.found))
     return;
@@ -776,7 +776,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
   if (const SystemModel *system = definition ? nullptr : model.findSystem(question.system);
       system && system->leaves.empty())
     return reportEmpty();
-  if (takesPrograms(question, lowering))
+  if (shouldUsePrograms(question, lowering))
     return checkDataDefaults(question, definition);
   Lowered<Network> network = networkOf(definition);
   if (!network) {
@@ -822,8 +822,8 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
     Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
     noteAsWritten(task, options);
     task.programs = &*programs;
-    listenForFault(task);
-    task.maxStates = isUnsafe && isProtocol(model, question.system) ? StatesBesideError : 0;
+    setViolationCallback(task);
+    task.maxStates = isUnsafe && isProtocol(model, question.system) ? MaxStatesIfErrorReached : 0;
     add(question, programResult(task, decidePrograms(task, *programs, definition), definition));
     if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)
       results.back().reason = "not searched to the end, because the system can reach ERROR; see its safety";

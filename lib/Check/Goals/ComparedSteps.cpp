@@ -61,7 +61,7 @@ static DenseSet<LabelId> bareActionsOf(const ProgramSystem &programs) {
   return names;
 }
 
-static Lowered<NamesOfSide> namesOf(const SimulationSide &side, ValueNames values) {
+static Lowered<NamesOfSide> namesOf(const ComparedSystem &side, ValueNames values) {
   const Model &model = side.lowering.theModel();
   Lowered<Alphabet> actions = watchedLabels(side.name, {model.labels, {}}, side.lowering);
   if (!actions)
@@ -233,7 +233,7 @@ static Lowered<ComparedSteps> comparedSteps(const NamesOfSide &left, const Names
   return named;
 }
 
-Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right, ComparisonKind kind) {
+Lowered<ComparedSteps> comparedSteps(const ComparedSystem &left, const ComparedSystem &right, ComparisonKind kind) {
   const LabelTable &labels = *left.lowering.theModel().labels;
   ValueNames onLeft = valueNamesOf(left.name, left.lowering), onRight = valueNamesOf(right.name, right.lowering);
   if (onLeft.signatures.empty() && onRight.signatures.empty())

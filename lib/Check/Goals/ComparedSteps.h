@@ -35,7 +35,7 @@ private:
 /// Determines which step arguments a comparison counts. Values count only if both sides spell them alike, and otherwise
 /// `doubt` is set. This lowers the sides only if one has values, and visits no state. It fails if a side cannot be
 /// lowered, if equal values could have different labels, or if just one side has a name both with and without values.
-Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right, ComparisonKind kind);
+Lowered<ComparedSteps> comparedSteps(const ComparedSystem &left, const ComparedSystem &right, ComparisonKind kind);
 
 } // namespace tenon
 

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::detail {
 
-Contestant::~Contestant() {
+EngineRun::~EngineRun() {
   std::unique_lock lock(venue.mutex);
   isDismissed = true;
   outer.cancel();
@@ -17,7 +17,7 @@ Contestant::~Contestant() {
   thread.clear();
 }
 
-void Contestant::resume(Work share, std::unique_lock<std::mutex> &lock) {
+void EngineRun::resume(Work share, std::unique_lock<std::mutex> &lock) {
   allowance += share;
   if (hasEnded() || allowance == 0 || allowance < (thread.empty() ? 2 * spent : spent))
     return;
@@ -37,7 +37,7 @@ void Contestant::resume(Work share, std::unique_lock<std::mutex> &lock) {
   lock.lock();
 }
 
-bool Contestant::spend(Work work, bool canWait) {
+bool EngineRun::spend(Work work, bool canWait) {
   std::unique_lock lock(venue.mutex);
   spent += work;
   if (spent > allowance && canWait) {
@@ -52,7 +52,7 @@ bool Contestant::spend(Work work, bool canWait) {
 }
 
 /// A worker would wait for ever for a lock that another thread holds while the process is copied.
-std::unique_ptr<Worker> Contestant::startWorker(function_ref<std::string()> work) {
+std::unique_ptr<Worker> EngineRun::startWorker(function_ref<std::string()> work) {
   std::unique_lock lock(venue.mutex);
   --venue.working;
   venue.change.wait(lock, [this] { return venue.working == 0 || isDismissed; });
@@ -60,7 +60,7 @@ std::unique_ptr<Worker> Contestant::startWorker(function_ref<std::string()> work
   return isDismissed ? nullptr : Worker::start(work);
 }
 
-void Contestant::run(bool canWait) {
+void EngineRun::run(bool canWait) {
   std::unique_lock lock(venue.mutex);
   ++venue.working;
   lock.unlock();

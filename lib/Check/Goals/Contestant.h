@@ -12,8 +12,8 @@
 
 namespace tenon::detail {
 
-/// The synchronization state that the engines of one task share. The mutex guards the members of each `Contestant`.
-struct Venue {
+/// The synchronization state that the engines of one task share. The mutex guards the members of each `EngineRun`.
+struct TurnSync {
   std::mutex mutex;
   std::condition_variable change;
   std::function<void()> onProgress; ///< Called with the mutex held, in any thread.
@@ -22,18 +22,18 @@ struct Venue {
 
 /// One run of an engine, divided into turns. Between turns it waits inside Budget::spend(), so it keeps its state. If
 /// no thread can be started, it instead restarts whenever its allowance has doubled.
-class Contestant {
+class EngineRun {
 public:
   /// The engine stops with Limit::Memory when the whole process uses more than `share` of the memory.
-  Contestant(const Turn &given, Task own, const Budget &budget, double share, Venue &shared)
+  EngineRun(const Turn &given, Task own, const Budget &budget, double share, TurnSync &shared)
       : turn(given), task(std::move(own)), memoryShare(share), venue(shared) {
     outer.inherit(budget);
     outer.isConcurrent = true;
   }
   /// Stops the engine and waits for it. The caller must not hold the mutex.
-  ~Contestant();
-  Contestant(const Contestant &) = delete;
-  Contestant &operator=(const Contestant &) = delete;
+  ~EngineRun();
+  EngineRun(const EngineRun &) = delete;
+  EngineRun &operator=(const EngineRun &) = delete;
 
   /// Lets the engine continue for `share` more work. Returns at once if the engine has its own thread.
   void resume(Work share, std::unique_lock<std::mutex> &lock);
@@ -64,7 +64,7 @@ private:
   Budget outer; ///< Cancelled at the end, which also stops a solver that does not call spend().
   Stopwatch sinceResumed;
   double memoryShare;
-  Venue &venue;
+  TurnSync &venue;
   State state = State::Waiting;
   Work allowance = 0, spent = 0;
   bool isDismissed = false;

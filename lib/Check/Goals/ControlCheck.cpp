@@ -70,27 +70,27 @@ namespace {
 /// Unfolds the beginning of a play. A position that is met again is shown once, under a number.
 class PlayUnfolder {
 public:
-  PlayUnfolder(const LosingPlay &play, const ControlProblem &problem)
+  PlayUnfolder(const CounterStrategy &play, const ControlProblem &problem)
       : positions(ArrayRef(play.positions).take_front(MaxShown)), problem(problem) {
     entries[0] = 1;
-    for (const LosingPlay::Position &position : positions)
-      for (const LosingPlay::Move &move : position.moves)
+    for (const CounterStrategy::Position &position : positions)
+      for (const CounterStrategy::Move &move : position.moves)
         ++entries[move.target];
   }
 
   std::vector<ActionTree> from(uint32_t at, bool wasBlocked = false) {
     if (at >= positions.size())
       return {{"…", {}}};
-    const LosingPlay::Position &position = positions[at];
+    const CounterStrategy::Position &position = positions[at];
     if (position.moves.empty())
-      return {{position.turn == LosingPlay::Turn::Error ? "ERROR" : "deadlock", {}}};
+      return {{position.turn == CounterStrategy::Turn::Error ? "ERROR" : "deadlock", {}}};
     if (numbers.contains(at))
       return {{"as at " + numbers[at], {}}};
     if (entries[at] > 1)
       numbers.try_emplace(at, "(" + std::to_string(numbers.size() + 1) + ")");
-    bool isBlocked = position.turn == LosingPlay::Turn::Blocked;
+    bool isBlocked = position.turn == CounterStrategy::Turn::Blocked;
     std::vector<ActionTree> branches;
-    for (const LosingPlay::Move &move : position.moves) {
+    for (const CounterStrategy::Move &move : position.moves) {
       if (!branches.empty() && ++lines > MaxLines) {
         branches.push_back({"…", {}});
         break;
@@ -108,7 +108,7 @@ public:
 
 private:
   static constexpr size_t MaxShown = 40, MaxLines = 20;
-  ArrayRef<LosingPlay::Position> positions;
+  ArrayRef<CounterStrategy::Position> positions;
   const ControlProblem &problem;
   DenseMap<uint32_t, unsigned> entries;
   DenseMap<uint32_t, std::string> numbers;
@@ -121,18 +121,18 @@ static void reportPlay(const ControlTask &task, Lowering &lowering, ControlRepor
   constexpr size_t MaxPositions = 10'000;
   static constexpr const char *Turns[] = {"environment", "controller", "blocked", "error"};
   const ControlProblem &problem = task.problem;
-  const LosingPlay &play = *task.solution->play;
+  const CounterStrategy &play = *task.solution->play;
   result.reason = "there is no controller";
   result.tree = PlayUnfolder(play, problem).from(0);
   auto localsIn = localsOfPlant(problem.plant, lowering);
   report.positionCount = play.positions.size();
-  for (const LosingPlay::Position &position : ArrayRef(play.positions).take_front(MaxPositions)) {
+  for (const CounterStrategy::Position &position : ArrayRef(play.positions).take_front(MaxPositions)) {
     ControlReport::Position &shown = report.play.emplace_back();
-    shown.turn = position.moves.empty() && position.turn != LosingPlay::Turn::Error
+    shown.turn = position.moves.empty() && position.turn != CounterStrategy::Turn::Error
                      ? "deadlock"
                      : Turns[static_cast<size_t>(position.turn)];
     shown.state = join(localsIn(position.plantState), ", ");
-    for (const LosingPlay::Move &move : position.moves)
+    for (const CounterStrategy::Move &move : position.moves)
       shown.moves.emplace_back(problem.plant.table->text(move.label), move.target);
   }
   auto remark = [](const Remedy &remedy) { return remedy.isSmallest ? "" : " (fewer others may do)"; };
@@ -163,7 +163,7 @@ static std::string doubtAbout(const ControlTask &task, unsigned jobs, const Budg
   }
   if (!solution.play)
     return budget.describe(solution.limit);
-  std::optional<bool> isRight = certifyLosingPlay(task.problem, *solution.play, budget);
+  std::optional<bool> isRight = certifyCounterStrategy(task.problem, *solution.play, budget);
   return isRight == true ? ""
                          : "the losing play that was found is not certified: " +
                                (isRight ? "the independent check disagrees" : budget.describe(budget.causeOfFailure()));

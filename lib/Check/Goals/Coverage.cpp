@@ -37,7 +37,7 @@ public:
   explicit CoverageSearch(Lowering &lowering) : lowering(lowering), model(lowering.theModel()) {}
 
   void addSystem(StringRef name);
-  void addRuns(const SystemModel &system, const ProgramSystem &programs, ArrayRef<BareRun> runs);
+  void addRuns(const SystemModel &system, const ProgramSystem &programs, ArrayRef<RawRun> runs);
   Coverage finish();
 
 private:
@@ -83,7 +83,7 @@ void CoverageSearch::listDefinitions(const SystemModel &system) {
     if (leaf.component || leaf.isProperty)
       continue;
     LtsRef lts = leaf.kind == DefinitionKind::Process ? lowering.process(leaf) : nullptr;
-    if (!lts || writtenStates(lts->name(), lts->stateCount(), lowering).empty())
+    if (!lts || sourceStatesOf(lts->name(), lts->stateCount(), lowering).empty())
       skip(leaf.definition);
     else
       listed.insert(leaf.definition);
@@ -109,7 +109,7 @@ std::string CoverageSearch::search(const SystemModel &system, const Network *pri
     return prioritized->priority->isLow(label, model.labels->text(label));
   };
   auto noteOthers = [&] {
-    for (SMRange range : source->ranOutsideOfSteps())
+    for (SMRange range : source->codeRunOutsideSteps())
       places.insert(range.Start.getPointer());
   };
   SetVector<reference::State> states;
@@ -176,7 +176,7 @@ Coverage CoverageSearch::finish() {
       const auto *process = dyn_cast<ast::ProcessDefinition>(definition);
       StringSet<> sequels;
       if (process && (listed.contains(process->name.name) || skipped.contains(process->name.name)))
-        collectSequels(*process, sequels);
+        collectSequencedProcesses(*process, sequels);
       for (StringRef name : sequels.keys())
         skip(name);
     }
@@ -190,10 +190,10 @@ Coverage CoverageSearch::finish() {
   return coverage;
 }
 
-void CoverageSearch::addRuns(const SystemModel &system, const ProgramSystem &programs, ArrayRef<BareRun> runs) {
+void CoverageSearch::addRuns(const SystemModel &system, const ProgramSystem &programs, ArrayRef<RawRun> runs) {
   listDefinitions(system);
   auto noteStep = [&](const reference::Step &step) { note(step); };
-  size_t followed = count_if(runs, [&](const BareRun &run) {
+  size_t followed = count_if(runs, [&](const RawRun &run) {
     std::optional<reference::Replay> replayed =
         replayInSource(system, lowering, programs, run, {.notesStatements = true}, noteStep);
     return replayed && replayed->outcome == reference::Replay::Outcome::Followed;
@@ -203,7 +203,7 @@ void CoverageSearch::addRuns(const SystemModel &system, const ProgramSystem &pro
 }
 
 Coverage coverageOfRuns(const SystemModel &system, Lowering &lowering, const ProgramSystem &programs,
-                        ArrayRef<BareRun> runs) {
+                        ArrayRef<RawRun> runs) {
   CoverageSearch search(lowering);
   search.addRuns(system, programs, runs);
   return search.finish();

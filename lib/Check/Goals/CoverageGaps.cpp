@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon {
 
-void collectSequels(const ast::ProcessDefinition &process, StringSet<> &names) {
+void collectSequencedProcesses(const ast::ProcessDefinition &process, StringSet<> &names) {
   ast::walk(&process, [&](ast::Node node) {
     if (const auto *reference = node.as<ast::ReferenceBody>())
       for (const ast::SequentialCall &call : reference->calls)

@@ -20,7 +20,7 @@ using RunPlaces = std::set<const char *>;
 std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const RunPlaces &places);
 
 /// Adds the names of the processes that a process runs in sequence, as in `P;Q`.
-void collectSequels(const ast::ProcessDefinition &process, llvm::StringSet<> &names);
+void collectSequencedProcesses(const ast::ProcessDefinition &process, llvm::StringSet<> &names);
 
 } // namespace tenon
 

@@ -45,7 +45,7 @@ void Checker::announceFault(const Question &question, bool isDeadlock) const {
     announceViolation(question, kind);
 }
 
-void Checker::listenForFault(Task &task) const {
+void Checker::setViolationCallback(Task &task) const {
   if (!onViolation || task.question->aim == Goal::Kind::Repair)
     return;
   // Engines pass copies of the task on, with abstractions and products of the programs.

@@ -59,9 +59,9 @@ std::string Engine::refusal(Error obstacle) const {
 }
 
 char InternalError::ID = 0;
-char UnfitSystem::ID = 0;
+char UnsuitableSystem::ID = 0;
 
-Error Engine::wrongTrace() const {
+Error Engine::replayError() const {
   return make_error<InternalError>(("internal error: the trace that the engine '" + title() +
                                     "' has found is no run of the system; this is a fault in Tenon, and another "
                                     "--method may still answer")

@@ -17,7 +17,7 @@ namespace {
 
 class FormulaExplorer {
 public:
-  FormulaExplorer(const Question &question, const TemporalFormula &formula, GraphView view, Lowering &lowering,
+  FormulaExplorer(const Question &question, const TemporalFormula &formula, GraphOptions view, Lowering &lowering,
                   const CheckOptions &options)
       : question(question), formula(formula), view(std::move(view)), lowering(lowering), options(options) {}
 
@@ -34,7 +34,7 @@ private:
 
   const Question &question;
   const TemporalFormula &formula;
-  GraphView view;
+  GraphOptions view;
   Lowering &lowering;
   const CheckOptions &options;
   const Budget &budget = lowering.theBudget();
@@ -45,7 +45,7 @@ private:
 } // namespace
 
 Lowered<LiveSystem> FormulaExplorer::wholeGraph(uint64_t maxStates, StepPasses passes) const {
-  GraphView limited = view;
+  GraphOptions limited = view;
   limited.maxStates = maxStates;
   limited.passes = passes;
   return graphWithView(question, limited, lowering);
@@ -84,16 +84,16 @@ Lowered<LiveSystem> FormulaExplorer::growingGraph() {
     // With the graph, a formula without conditions may get an `X` for the initial choice, which the passes keep.
     FormulaOverValues known(formula, reduced.network, view.conditions.empty() ? nullptr : reduced.graph.get(),
                             lowering);
-    return noticesOthers({known.model, *known.formula}, reduced.network, budget) == false;
+    return dependsOnOtherSteps({known.model, *known.formula}, reduced.network, budget) == false;
   });
 }
 
 /// Without a violation, the part has only the zero vector. Its alphabet still tells which actions the system has.
 Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const TemporalFormula &asked, RunSearch &search) {
-  GraphView own = view;
+  GraphOptions own = view;
   if (allowsPasses())
     own.passes = StepPasses::all(options.engines->allowsPartialOrder);
-  own.choosePart = [&](ViewedSteps &steps) {
+  own.choosePart = [&](LivenessSteps &steps) {
     bool isWeak = question.meaning.fair == Choice::Weak;
     bool skipsChoice = view.conditions.empty() && steps.compiled->initialCount() > 1 && !allowsPasses();
     FormulaOverSteps judged(lowering.theModel(), skipsChoice ? afterInitialChoice(asked) : asked);
@@ -110,7 +110,7 @@ Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const TemporalFormula &asked
 /// The review needs the graph if the formula names an action that the system lacks, or if no run counts.
 bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
   Alphabet occurring = part.network.visibleAlphabet();
-  if (any_of(lowering.channelsOf(question.system).overValues(view.labels, occurring),
+  if (any_of(lowering.channelsOf(question.system).expandChannels(view.labels, occurring),
              [&](LabelId label) { return !occurring.contains(label); }))
     return true;
   if (question.meaning.fair == Choice::Weak)
@@ -162,9 +162,9 @@ Lowered<LiveSystem> FormulaExplorer::run() {
 Lowered<LiveSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
                                     std::vector<ir::ExprRef> conditions, Lowering &lowering,
                                     const CheckOptions &options) {
-  GraphView view{.conditions = std::move(conditions), .jobs = options.jobs};
+  GraphOptions view{.conditions = std::move(conditions), .jobs = options.jobs};
   if (question.meaning.fair == Choice::Weak)
-    view.threads = GraphView::Threads::Fair;
+    view.threads = GraphOptions::Threads::Fair;
   else
     view.crashesAreSpurious = canCrash(*lowering.theModel().findSystem(question.system));
   collectLabels(lowering.theModel(), formula, view.labels);

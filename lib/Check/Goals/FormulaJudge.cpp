@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-FormulaJudge::FormulaJudge(const FormulaOverSteps &over, ViewedSteps &steps, bool isWeak, const Budget &budget)
+FormulaJudge::FormulaJudge(const FormulaOverSteps &over, LivenessSteps &steps, bool isWeak, const Budget &budget)
     : over(over), steps(steps), isWeak(isWeak), alphabet(over.model, *over.formula), pool(alphabet),
       negation(pool.normalize(*over.formula, /*negated=*/true)),
       tableau(pool, negation, budget, trackedConditions(BitVector(over.conditions.size(), true))) {
@@ -29,7 +29,7 @@ Duties FormulaJudge::dutiesOf(const BitVector &movers) {
   return duties;
 }
 
-std::optional<RunJudge::StepKind> FormulaJudge::kindOf(Action action) {
+std::optional<RunAutomaton::StepKind> FormulaJudge::kindOf(Action action) {
   const NamedStep &named = steps.compiled->namedSteps()[action];
   StepKind kind{alphabet.letterOf(over.labelOf(seenAs(steps.system, named)))};
   if (isWeak) {
@@ -41,7 +41,7 @@ std::optional<RunJudge::StepKind> FormulaJudge::kindOf(Action action) {
   return hasTooManyDuties() ? std::nullopt : std::optional(kind);
 }
 
-std::optional<std::vector<RunJudge::Move>> FormulaJudge::movesOf(uint32_t from, uint32_t letter, uint32_t valuation) {
+std::optional<std::vector<RunAutomaton::Move>> FormulaJudge::movesOf(uint32_t from, uint32_t letter, uint32_t valuation) {
   BitVector values = tableau.valuesAfter(from, letter);
   values |= trackedConditions(steps.valuations[valuation]);
   std::optional<std::vector<Tableau::Edge>> edges = tableau.edges(from, letter, values);

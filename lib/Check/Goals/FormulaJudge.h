@@ -13,9 +13,9 @@ namespace tenon {
 /// Accepts the runs that violate a formula, and with `isWeak` only the weakly fair ones. Each thread and each until
 /// subformula needs one acceptance condition, and the judge gives up if there are more than 64. The arguments must
 /// outlive it.
-class FormulaJudge final : public RunJudge {
+class FormulaJudge final : public RunAutomaton {
 public:
-  FormulaJudge(const FormulaOverSteps &over, ViewedSteps &steps, bool isWeak, const Budget &budget);
+  FormulaJudge(const FormulaOverSteps &over, LivenessSteps &steps, bool isWeak, const Budget &budget);
 
   std::optional<StepKind> kindOf(Action action) override;
   uint32_t valuationOf(const uint64_t *state) override { return steps.valuationOf(state); }
@@ -30,7 +30,7 @@ private:
   void addUntils(LtlId formula, llvm::DenseSet<LtlId> &seen);
 
   const FormulaOverSteps &over;
-  ViewedSteps &steps;
+  LivenessSteps &steps;
   bool isWeak;
   StepAlphabet alphabet;
   LtlPool pool;

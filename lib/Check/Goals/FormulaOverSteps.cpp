@@ -89,7 +89,7 @@ bool ignoresOtherSteps(const Model &model, const TemporalFormula &formula, const
   constexpr size_t MaxCombinedConditions = 6;
   Budget glance;
   glance.inherit(budget);
-  glance.limitWork(Schedule().evenWork);
+  glance.limitWork(Schedule().breakEvenWork);
   return all_of(conjunctsOf(formula), [&](const TemporalFormula &conjunct) {
     // A formula with conditions begins in the initial state, so other steps only repeat what it has just seen.
     size_t conditions = FormulaOverSteps(model, conjunct).conditions.size();

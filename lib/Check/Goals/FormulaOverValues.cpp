@@ -31,7 +31,7 @@ FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const Networ
 }
 
 std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {
-  std::vector<LabelId> all = channels.overValues(labels, occurring);
+  std::vector<LabelId> all = channels.expandChannels(labels, occurring);
   DenseSet<LabelId> plain(all.begin(), all.end());
   for (const SystemGraph::Change &change : changes)
     if (plain.contains(change.plain))

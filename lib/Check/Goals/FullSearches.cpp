@@ -65,11 +65,11 @@ Finding Checker::decide(const Task &task, const Engine *method) const {
     if (!fullSearches.empty() && full.states == 0)
       full = fullSearches[{statesSearchedBy(task, withProperty), method}];
   Task limited = task;
-  limited.maxStatesOfHost = full.states / PartOfShortSearch;
+  limited.maxStatesOfPrimary = full.states / PartOfShortSearch;
   Finding finding = decideKeepingViolation(limited, *options.engines, budget, method);
   if (finding.statesInMemory == 0)
     return finding;
-  if (limited.maxStatesOfHost == 0) {
+  if (limited.maxStatesOfPrimary == 0) {
     fullSearches[{statesSearchedBy(task, /*withProperty=*/true), method}] = {finding.statesInMemory,
                                                                              budget.describe(Budget::Limit::Memory)};
   } else if (finding.verdict() == Verdict::Unknown) {

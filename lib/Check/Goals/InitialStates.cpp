@@ -43,7 +43,7 @@ static std::optional<Finding> violationFromSample(Task task, const EngineTable &
   return finding && finding->verdict() == Verdict::Violated ? finding : std::nullopt;
 }
 
-std::optional<Finding> Checker::decideBeforeListing(const Task &given, ProgramSystem &programs) {
+std::optional<Finding> Checker::decideBeforeEnumerating(const Task &given, ProgramSystem &programs) {
   constexpr Work FirstTurn = 500 * WorkPerMillisecond, Growth = 4;
   const SystemModel &system = *lowering.theModel().findSystem(given.question->system);
   const Budget &budget = lowering.theBudget();

@@ -71,13 +71,13 @@ Checker::LaterGoals Checker::laterGoals(const Task &task, const SystemProofs &pr
     later.hasDeadlock |= other.aim == Goal::Kind::DeadlockFree;
     if (!asksAboutProperty(other) || proofs.violated.contains(other.property) ||
         proofs.properties.contains(other.property) || kindOf(other) != CheckKind::Safety ||
-        !takesPrograms(other, lowering) || !seen.insert(other.property).second)
+        !shouldUsePrograms(other, lowering) || !seen.insert(other.property).second)
       return true;
 
     ProgramSystem watched = system;
     if (addMonitor(watched, *lowering.theModel().findSystem(other.system), other.property, other.observer(),
                    lowering) &&
-        onlyWatches(*watched.monitor, system) && mayNotice(*watched.monitor, system)) {
+        onlyWatches(*watched.monitor, system) && mayBeViolated(*watched.monitor, system)) {
       later.questions.push_back(&other);
       later.monitors.push_back(std::move(*watched.monitor));
     }
@@ -103,7 +103,7 @@ Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optiona
   if (auto check = options.engines->checkConstraints;
       check && model.findObserver(question.property) && !check(system, lowering.theDiagnostics(), lowering.theBudget()))
     return {};
-  if (std::optional<Finding> early = decideBeforeListing(task, programs))
+  if (std::optional<Finding> early = decideBeforeEnumerating(task, programs))
     return std::move(*early);
 
   auto lowerNetwork = [&] { return system.monitor ? watchedNetwork(question, definition) : networkOf(definition); };
@@ -142,22 +142,22 @@ Finding Checker::decideJointly(const Task &task, StringRef variant) {
   if (asksAboutProperty(question) && proofs.properties.contains(question.property))
     return proofs.properties.at(question.property);
   if (const std::optional<Finding> &known = isDeadlock ? proofs.noDeadlock : proofs.noError;
-      known && !(system.monitor && mayNotice(*system.monitor, system)))
+      known && !(system.monitor && mayBeViolated(*system.monitor, system)))
     return *known;
 
-  std::optional<Finding> finding = proofs.hasGivenUp ? std::nullopt : decideWithLater(task, proofs);
+  std::optional<Finding> finding = proofs.hasGivenUp ? std::nullopt : decideWithLaterGoals(task, proofs);
   if (!finding)
     finding = decide(task);
   if (finding->verdict() == Verdict::Violated && asksAboutProperty(question))
     proofs.violated.insert(question.property);
 
   Finding kept = *finding;
-  kept.hasForeignCounts |= system.monitor && addsStates(*system.monitor);
+  kept.hasCountsOfOtherGoal |= system.monitor && addsStates(*system.monitor);
   proofs.keep(std::move(kept), isDeadlock, {});
   return std::move(*finding);
 }
 
-std::optional<Finding> Checker::decideWithLater(const Task &task, SystemProofs &proofs) {
+std::optional<Finding> Checker::decideWithLaterGoals(const Task &task, SystemProofs &proofs) {
   constexpr uint64_t FewStates = 20'000;
   const Engine *named = task.question->method.engine, *search = options.engines->searchOfPrograms();
   // Threads mostly keep an `int` within small bounds, so their states are searched one by one all the same.
@@ -176,7 +176,7 @@ std::optional<Finding> Checker::decideWithLater(const Task &task, SystemProofs &
   Task glance = task;
   // A longer look would run the passes, which the joint search has to repeat.
   glance.maxStates =
-      std::min({FewStates, statesBeforePasses(*task.programs), task.maxStates ? task.maxStates : UINT64_MAX});
+      std::min({FewStates, statesBeforeReduction(*task.programs), task.maxStates ? task.maxStates : UINT64_MAX});
   Finding first = decide(glance);
   if (first.verdict() != Verdict::Unknown)
     return first;
@@ -207,7 +207,7 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
   if (task.programs->monitor)
     monitors.push_back(*task.programs->monitor);
   std::optional<ProgramSystem> watched =
-      monitors.empty() ? *task.programs : watchedByAll(*task.programs, monitors, MaxTransitions);
+      monitors.empty() ? *task.programs : withJointMonitor(*task.programs, monitors, MaxTransitions);
   proofs.hasGivenUp = !watched;
   if (!watched)
     return std::nullopt;
@@ -217,7 +217,7 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
   Task joint = task;
   joint.programs = &*watched;
   joint.needsShortRun = false;
-  joint.hasHadGlance = true;
+  joint.isKnownNotTiny = true;
   if (joint.followsFrom)
     for (const Question *question : later.questions)
       joint.followsFrom->push_back(question->property);
@@ -240,7 +240,7 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
     later.questions.erase(later.questions.begin() + ptrdiff_t(suspects.front()));
     later.monitors.erase(later.monitors.begin() + ptrdiff_t(suspects.front()));
     proofs.violated.insert(violated.property);
-    agenda->hurry(violated);
+    agenda->answerNow(violated);
     return searchWith(task, later, proofs);
   }
 
@@ -256,9 +256,9 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
                                                                                         : std::nullopt;
   }
 
-  finding.hasForeignCounts = hasForeignStates;
+  finding.hasCountsOfOtherGoal = hasForeignStates;
   Finding kept = finding;
-  kept.hasForeignCounts |= task.programs->monitor && addsStates(*task.programs->monitor);
+  kept.hasCountsOfOtherGoal |= task.programs->monitor && addsStates(*task.programs->monitor);
   proofs.keep(std::move(kept), aim.wantDeadlock, later.questions);
   return finding;
 }

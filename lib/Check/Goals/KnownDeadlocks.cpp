@@ -14,7 +14,7 @@ struct KnownDeadlocks {
 };
 } // namespace
 
-void keepDeadlock(const Answer &result, Lowering &lowering) {
+void cacheDeadlock(const Answer &result, Lowering &lowering) {
   const std::optional<Run> &run = result.counterexample;
   if (result.kind == CheckKind::Deadlock && result.verdict == Verdict::Violated && run && run->programs &&
       run->ending == Run::Ending::Deadlock)

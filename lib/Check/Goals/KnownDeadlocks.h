@@ -13,7 +13,7 @@
 namespace tenon {
 
 /// Caches a result if it is a deadlock of a system with data.
-void keepDeadlock(const Answer &result, Lowering &lowering);
+void cacheDeadlock(const Answer &result, Lowering &lowering);
 
 /// Returns the violation of `stuckfree` that a cached deadlock of the system shows, if there is one.
 std::optional<Answer> stuckInKnownDeadlock(const SystemModel &system, Lowering &lowering);

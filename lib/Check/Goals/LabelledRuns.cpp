@@ -21,7 +21,7 @@ static bool speaksInLabels(const Question &question, const SystemModel &data, Lo
   if (model.findObserver(question.property) || !whyNotExplicit(data).empty())
     return false;
   if (named && !named->alsoReadsPrograms())
-    return named->input == Engine::Input::Network && !named->needsParts();
+    return named->input == Engine::Input::Network && !named->needsComponentLts();
   if (question.method.mayDivide && question.aim != Goal::Kind::DeadlockFree && data.leaves.size() > 1)
     return true;
   LtsRef watcher;

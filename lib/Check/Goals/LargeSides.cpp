@@ -16,7 +16,7 @@ using namespace llvm;
 
 namespace tenon {
 
-bool isLargeSide(const SimulationSide &side, uint64_t few) {
+bool isLargeSide(const ComparedSystem &side, uint64_t few) {
   Lowering &lowering = side.lowering;
   const SystemModel *data = lowering.theModel().findSystem(side.name);
   if (!isPlainProduct(side.name, lowering.theModel()) || (data && !whyNotExplicit(*data).empty()))
@@ -41,7 +41,7 @@ bool isLargeSide(const SimulationSide &side, uint64_t few) {
   return !whole || whole->stateCount() > few;
 }
 
-bool allowsSomeAction(const SimulationSide &side) {
+bool allowsSomeAction(const ComparedSystem &side) {
   constexpr uint64_t MaxWork = 5'000'000;
   std::unique_ptr<StateSpace> space = spaceOf(side.name, side.lowering, {});
   if (!space)
@@ -142,7 +142,7 @@ private:
 
 } // namespace
 
-std::optional<Lts> partAlong(const Network &network, const Lts &guide, const Budget &budget) {
+std::optional<Lts> partReachedBy(const Network &network, const Lts &guide, const Budget &budget) {
   LazyProduct product(network, budget);
   Alphabet alphabet = network.visibleAlphabet();
   std::vector<Action> visible{TauAction};
@@ -158,8 +158,8 @@ std::optional<Lts> partAlong(const Network &network, const Lts &guide, const Bud
   return GuidedSearch(alphabet, expand, guide, budget).run(network.name);
 }
 
-/// partAlong() on the steps of programs. There is no result if a step has too many values.
-static std::optional<Lts> partOfPrograms(const SimulationSide &side, const Alphabet &alphabet, const Lts &guide) {
+/// partReachedBy() on the steps of programs. There is no result if a step has too many values.
+static std::optional<Lts> partOfPrograms(const ComparedSystem &side, const Alphabet &alphabet, const Lts &guide) {
   std::unique_ptr<StateSpace> space = spaceOf(side.name, side.lowering, {});
   if (!space)
     return std::nullopt;
@@ -172,23 +172,23 @@ static std::optional<Lts> partOfPrograms(const SimulationSide &side, const Alpha
   return GuidedSearch(alphabet, expand, guide, side.lowering.theBudget()).run(side.name.str());
 }
 
-std::optional<Lts> specificationAlong(const SimulationSide &specification, const Lts &system,
+std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, const Lts &system,
                                       const ChannelNames &channels, uint64_t few) {
   Lowering &lowering = specification.lowering;
   std::optional<Alphabet> watched = watchedLabels(specification.name, system.alphabet(), lowering);
   // A label that stands for all values of a channel is replaced by these only in the whole specification.
-  if (!watched || channels.overValues(watched->labels(), system.alphabet()) != watched->labels())
+  if (!watched || channels.expandChannels(watched->labels(), system.alphabet()) != watched->labels())
     return std::nullopt;
   if (const SystemModel *data = lowering.theModel().findSystem(specification.name);
       data && !lowering.hasSmallParts(*data, few))
     if (std::optional<Lts> part = partOfPrograms(specification, *watched, system))
       return part;
   std::optional<Network> network = lowering.networkNamed(specification.name);
-  std::optional<Lts> part = network ? partAlong(*network, system, lowering.theBudget()) : std::nullopt;
+  std::optional<Lts> part = network ? partReachedBy(*network, system, lowering.theBudget()) : std::nullopt;
   return part ? std::optional(blocking(*part, watched->labels())) : std::nullopt;
 }
 
-LoweredLts behaviorOfSide(const SimulationSide &side) {
+LoweredLts behaviorOfSide(const ComparedSystem &side) {
   Lowering &lowering = side.lowering;
   const SystemModel *data = lowering.theModel().findSystem(side.name);
   uint64_t few = Schedule().openingStates;
@@ -204,13 +204,13 @@ LoweredLts behaviorOfSide(const SimulationSide &side) {
   return lowering.ltsNamed(side.name);
 }
 
-std::optional<ComparisonResult> differenceOnDemand(const SimulationSide &left, const SimulationSide &right) {
+std::optional<ComparisonResult> differenceOnDemand(const ComparedSystem &left, const ComparedSystem &right) {
   // Equivalent systems have to be composed after all, so the search for a difference stays short.
   const Schedule schedule;
   bool isLeftLarge = isLargeSide(left, schedule.openingStates);
   if (isLeftLarge == isLargeSide(right, schedule.openingStates))
     return std::nullopt;
-  const SimulationSide &large = isLeftLarge ? left : right, &small = isLeftLarge ? right : left;
+  const ComparedSystem &large = isLeftLarge ? left : right, &small = isLeftLarge ? right : left;
   const SystemModel *data = large.lowering.theModel().findSystem(large.name);
   if (data && !large.lowering.hasSmallParts(*data, schedule.openingStates))
     return std::nullopt;
@@ -221,7 +221,7 @@ std::optional<ComparisonResult> differenceOnDemand(const SimulationSide &left, c
   Budget glance;
   glance.inherit(large.lowering.theBudget());
   glance.limitWork(schedule.openingWork);
-  std::optional<Lts> part = partAlong(*network, *guide, glance);
+  std::optional<Lts> part = partReachedBy(*network, *guide, glance);
   if (!part)
     return std::nullopt;
   std::optional<ComparisonResult> comparison = expectedToStdOptional(

@@ -48,7 +48,7 @@ void LiveSystem::tidy(Run &run) const {
     run.network = nullptr;
 }
 
-void LiveSystem::creditReduction(Answer &answer) const {
+void LiveSystem::noteReduction(Answer &answer) const {
   if (graph && !isPart())
     answer.meetsBound = threads.beyond.has_value();
   if (isReduced() || isSearchReduced)
@@ -62,7 +62,7 @@ void LiveSystem::qualifyCertificate(Answer &answer) const {
     answer.notes.emplace_back("the whole graph is too large, so the certificate trusts the reductions");
 }
 
-std::string passesBound(StringRef system) {
+std::string boundExceededReason(StringRef system) {
   return ("every fair run of " + system + " passes the bound").str();
 }
 
@@ -92,7 +92,7 @@ const Engine *methodFor(const LiveSystem &system, const Question &question, cons
                                                                                  : question.method.engine;
 }
 
-bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options) {
+bool usesComponentLts(const Question &question, Lowering &lowering, const CheckOptions &options) {
   constexpr uint64_t TransitionsOfState = 4;
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   const Engine *named = question.method.engine;
@@ -118,18 +118,18 @@ Lowered<LiveSystem> liveSystemOf(Lowered<Network> network) {
   return LiveSystem(std::move(*network));
 }
 
-Lowered<LiveSystem> graphWithView(const Question &question, const GraphView &view, Lowering &lowering) {
+Lowered<LiveSystem> graphWithView(const Question &question, const GraphOptions &view, Lowering &lowering) {
   auto graph = lowering.graph(*lowering.theModel().findSystem(question.system), view);
   if (!graph)
     return graph.failure();
   return LiveSystem(std::move(graph));
 }
 
-Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
+Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering, const CheckOptions &options,
                              function_ref<bool(const LiveSystem &)> isViolated,
                              function_ref<bool(const LiveSystem &)> isEnough, function_ref<bool()> isSettled) {
   auto build = [&](StepPasses passes, uint64_t maxStates) {
-    GraphView own = view;
+    GraphOptions own = view;
     own.passes = passes;
     own.maxStates = std::min(maxStates, view.maxStates);
     own.jobs = options.jobs;

@@ -90,7 +90,7 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
   if (std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true}))
     for (const Program &component : system->components)
       for (LabelId channel : component.channels)
-        for (LabelId label : lowering.channelsOf(name).overValues(system->visible(channel), occurring))
+        for (LabelId label : lowering.channelsOf(name).expandChannels(system->visible(channel), occurring))
           exempt.insert(label);
   // To give a step a name asks nothing of it.
   for (const SystemLeaf &leaf : data.leaves)
@@ -112,8 +112,8 @@ static std::vector<ProgressRequirement> requirementsOf(ArrayRef<const ProgressTe
                                                        const ChannelNames &channels) {
   std::vector<ProgressRequirement> requirements;
   for (const ProgressTest *test : tests)
-    requirements.push_back({test->conditional, channels.overValues(test->condition, occurring),
-                            channels.overValues(test->labels, occurring), false});
+    requirements.push_back({test->conditional, channels.expandChannels(test->condition, occurring),
+                            channels.expandChannels(test->labels, occurring), false});
   return requirements;
 }
 
@@ -186,7 +186,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   const auto &search = std::get<ProgressSearch>(finding.found);
   bool isVacuous = options.review && search.alwaysPassesBound && !search.reachesError;
   if (tests.empty() && isVacuous && !requirements.front().labels.empty())
-    return results.back().notes.push_back("progress of every action was not checked: " + passesBound(system));
+    return results.back().notes.push_back("progress of every action was not checked: " + boundExceededReason(system));
   if (tests.empty() && !isExplored && search.limit != Budget::Limit::None)
     return results.back().notes.push_back("progress of every action was not checked: the product was not explored");
   std::vector<LabelId> named;
@@ -210,7 +210,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
     credit(result, finding);
     if (!finding.reason.empty())
       result.reason = finding.reason;
-    seen.creditReduction(result);
+    seen.noteReduction(result);
     if (isDecided)
       result.reason = "because of the deadlock";
     if (options.certify && result.verdict != Verdict::Unknown) {
@@ -229,7 +229,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
           SourceCertifier(*data, question, lowering, options).certifyProgress(result, requirements[i], occurring));
     seen.qualifyCertificate(result);
     if (isVacuous && !tests.empty())
-      result.setVacuous(passesBound(system));
+      result.setVacuous(boundExceededReason(system));
     if (options.review && question.aim)
       review->reviewProgress(result, named, occurring);
     if (options.review && !tests.empty() && result.verdict == Verdict::Holds && !result.vacuous &&
@@ -310,7 +310,7 @@ void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQue
       names.push_back(model.fluents[fluent].name);
     fluents->append(names);
   }
-  std::vector<std::string> starving = starvingIn(run, question.formula, model);
+  std::vector<std::string> starving = missedEventualities(run, question.formula, model);
   Run &counterexample = result.counterexample.emplace(system.runAlong(std::move(run), detail));
   counterexample.starving = std::move(starving);
   auto describeFluents = [&](std::vector<Run::Step> &steps, size_t first) {
@@ -385,7 +385,7 @@ static Lowered<LiveSystem> systemForFormula(const Question &asked, const Tempora
   bool needsRoles = hasData && asked.meaning.fair == Choice::Fair && needsGraphForFairChoice(asked, lowering) &&
                     !FormulaOverSteps(lowering.theModel(), formula).isSafety();
   needsRoles |= hasData && canCrash(*lowering.theModel().findSystem(asked.system));
-  if (hasData && (isWeak || needsRoles || !conditions.empty() || !takesParts(asked, lowering, options)))
+  if (hasData && (isWeak || needsRoles || !conditions.empty() || !usesComponentLts(asked, lowering, options)))
     return graphForFormula(asked, formula, conditions, lowering, options);
   Lowered<Network> network = parts();
   if (!network)
@@ -408,7 +408,7 @@ static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionM
     return programs.failure();
   auto ask = [&](Monitor::Role role) {
     ProgramSystem watchedPrograms = *programs;
-    watchInvariantFormula(watchedPrograms, data, assertion, role, lowering);
+    addInvariantMonitor(watchedPrograms, data, assertion, role, lowering);
     Answer answer = decideSafety(watchedPrograms);
     if (answer.counterexample)
       answer.counterexample = unwatchedRun(*answer.counterexample, std::make_shared<const ProgramSystem>(*programs));
@@ -475,7 +475,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
       Task task = taskFor(asked, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/false});
       task.programs = &programs;
       task.engines = options.engines.get();
-      task.maxStates = isGlance ? statesBeforePasses(programs) : 0;
+      task.maxStates = isGlance ? statesBeforeReduction(programs) : 0;
       return safetyResult(task, decide(task), /*isDeadlock=*/false);
     });
   };
@@ -549,7 +549,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
       return add(asked, std::move(*afterCuts));
   }
   credit(result, finding);
-  live->creditReduction(result);
+  live->noteReduction(result);
   if (options.certify && result.verdict == Verdict::Holds)
     if (auto found =
             live->isPart() ? FormulaCertificate() : certificateOfFormula(network, question, lowering.theBudget());
@@ -631,9 +631,9 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
   if (!tests.empty() && refusesUnfair(question, question.property, lowering))
     return;
   auto isViolated = [&](const LiveSystem &part) { return violatesAll(part, tests, lowering); };
-  GraphView view{.crashesAreSpurious = data && canCrash(*data)};
+  GraphOptions view{.crashesAreSpurious = data && canCrash(*data)};
   bool needsGraph = view.crashesAreSpurious || needsGraphForFairChoice(question, lowering);
-  Lowered<LiveSystem> system = !needsGraph && takesParts(question, lowering, options)
+  Lowered<LiveSystem> system = !needsGraph && usesComponentLts(question, lowering, options)
                                    ? liveSystemOf(parts())
                                    : graphFor(question, view, lowering, options, isViolated);
   system ? checkProgress(question, *system, tests) : addLimit(question, system.failure());
@@ -650,9 +650,9 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   bool isAsked = !model.progressTests.empty() || !model.assertions.empty();
   std::string obstacle = isAsked ? whyUnbounded(data, lowering) : byTypes;
   bool hasTests = !model.progressTests.empty() && isAboutTerminalSets(question, model);
-  GraphView view{.threads = GraphView::Threads::Stuck, .crashesAreSpurious = hasTests && canCrash(data)};
+  GraphOptions view{.threads = GraphOptions::Threads::Stuck, .crashesAreSpurious = hasTests && canCrash(data)};
   bool isFinite = obstacle.empty(), needsGraph = view.crashesAreSpurious || needsGraphForFairChoice(question, lowering);
-  bool hasParts = !needsGraph && (known || (isFinite && takesParts(question, lowering, options)));
+  bool hasParts = !needsGraph && (known || (isFinite && usesComponentLts(question, lowering, options)));
 
   // Unless the file has progress tests, nobody has asked for the graph, so it is kept in proportion to the search.
   constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
@@ -714,7 +714,7 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
   auto check = [&](const AssertionModel &assertion) {
     // A formula has a graph of its own.
     bool takesFormulas =
-        system || (data && (!whyUnbounded(*data, lowering).empty() || !takesParts(question, lowering, options)));
+        system || (data && (!whyUnbounded(*data, lowering).empty() || !usesComponentLts(question, lowering, options)));
     bool isSettled = std::get<SafetySearch>(known.found).error && known.engine != &options.engines->direct();
     if (!takesFormulas)
       addUnknown(question, CheckKind::Ltl, assertion.name.text, obstacle);

@@ -88,7 +88,7 @@ struct MappedSearch {
 
   /// Makes more room if the search may have lacked it, and says whether it has.
   bool grows(Room &room) const {
-    if (room.system.growsFor(system.steps) || room.specification.growsFor(specification.steps))
+    if (room.system.growIfOutgrown(system.steps) || room.specification.growIfOutgrown(specification.steps))
       return true;
     if (!path || system.steps.testOf(system.fits)(path->states.back().data()))
       return false;

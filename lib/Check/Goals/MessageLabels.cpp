@@ -134,7 +134,7 @@ private:
   bool checkSteps(const SystemLeaf &leaf) {
     LabelTable &labels = *model.labels;
     for (const ChannelModel &step : stepsAsChannels(*leaf.component, labels)) {
-      for (const LongerLabel &longer : longerLabels(step.label, leaf, labels))
+      for (const ExtendedLabel &longer : extendedLabelsOf(step.label, leaf, labels))
         if (LabelPath path = labels.path(longer.label); step.valuesNamed(longer.parts)) {
           lowering.theDiagnostics().error(leaf.range, "'" + sourceName(path) + "' is one value of the step '" +
                                                           sourceName(path.drop_back(longer.parts.size())) +
@@ -172,7 +172,7 @@ private:
         actions.insert(label);
     for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes)) {
       const ChannelModel &channel = model.channels[number];
-      for (const LongerLabel &longer : longerLabels(channel.label, leaf, labels))
+      for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, leaf, labels))
         if (isMisspeltMessage(longer.parts, channel) &&
             !model.findChannel(labels.extended(channel.label, longer.parts)))
           report(labels.path(longer.label), longer.parts.size(), channel, leaf.range);

@@ -51,7 +51,7 @@ StringSet<> namesReadByBounds(const SystemModel &system, const Model &model) {
   return namesReadBy(std::move(bounds), model);
 }
 
-std::string whyConditionsAreOpen(const SystemModel &system, StringRef observer,
+std::string whyConditionsDependOnOthers(const SystemModel &system, StringRef observer,
                                  ArrayRef<const VariableModel *> ofOthers, const Model &model) {
   StringSet<> own;
   for (const SystemLeaf &leaf : system.leaves)

@@ -201,9 +201,9 @@ static ComponentSet neighborsOfProcess(StringRef process, ArrayRef<const SystemL
 }
 
 /// A single thread is no whole system. So if two are compared, any other component may be meant to run beside them.
-static SharedUses usesOfOtherComponents(ArrayRef<const SimulationSide *> sides, ArrayRef<const SystemLeaf *> compared) {
+static SharedUses usesOfOtherComponents(ArrayRef<const ComparedSystem *> sides, ArrayRef<const SystemLeaf *> compared) {
   SharedUses uses;
-  for (const SimulationSide *side : sides)
+  for (const ComparedSystem *side : sides)
     for (const ComponentModel &component : side->lowering.theModel().components)
       if (none_of(compared, [&](const SystemLeaf *leaf) { return leaf->definition == component.declaredName; }))
         addSharedUses(component, side->lowering.theModel(), uses);
@@ -221,8 +221,8 @@ std::vector<const ComponentModel *> componentsBeside(StringRef definition, const
   return {others.begin(), others.end()};
 }
 
-static Surroundings surroundingsOf(const SimulationSide &left, const SimulationSide &right) {
-  const SimulationSide *sides[] = {&left, &right};
+static Surroundings surroundingsOf(const ComparedSystem &left, const ComparedSystem &right) {
+  const ComparedSystem *sides[] = {&left, &right};
   Surroundings around;
   auto &[threads, own, beside, elsewhere] = around;
   bool isRestricted = false;
@@ -307,7 +307,7 @@ static std::string whyTypesDiffer(const Surroundings &around) {
     for (const SharedUse &use : make_second_range(around.own[i])) {
       if (!use.variable)
         continue;
-      const WrittenVariable &own = use.variable->written;
+      const ColumnPath &own = use.variable->written;
       auto hasIt = [&](const SharedUses *uses) { return findColumnOf(own.root, *uses) != nullptr; };
       auto differs = [&](const SharedUses *uses) {
         const VariableModel *theirs = findColumnOf(own.root, *uses);
@@ -320,16 +320,16 @@ static std::string whyTypesDiffer(const Surroundings &around) {
 }
 
 /// Names a bound of a side that others can move, although the side reads a constant there.
-static std::string whyBoundsMove(const SimulationSide &left, const SimulationSide &right, const Surroundings &around) {
+static std::string whyBoundsMove(const ComparedSystem &left, const ComparedSystem &right, const Surroundings &around) {
   std::vector<const VariableModel *> changed;
   for (const SharedUses *others : {&around.beside[0], &around.beside[1], &around.elsewhere})
     for (const SharedUse &use : make_second_range(*others))
       if (use.isWritten && use.variable)
         changed.push_back(use.variable);
-  for (const SimulationSide *side : {&left, &right}) {
+  for (const ComparedSystem *side : {&left, &right}) {
     const Model &model = side->lowering.theModel();
     if (const SystemModel *system = model.findSystem(side->name))
-      if (std::string why = whyConditionsAreOpen(*system, "", changed, model); !why.empty())
+      if (std::string why = whyConditionsDependOnOthers(*system, "", changed, model); !why.empty())
         return why;
   }
   return {};
@@ -553,7 +553,7 @@ static Error problemOf(const LoweringFailure &failure) {
   return problem(failure.isLimit() ? failure.reason : "the model has errors");
 }
 
-static Lowered<ProgramSystem> programsOfSide(const SimulationSide &side, const ChannelNames &channels) {
+static Lowered<ProgramSystem> programsOfSide(const ComparedSystem &side, const ChannelNames &channels) {
   Lowering &lowering = side.lowering;
   std::optional<DefinitionRef> definition = lowering.theModel().findDefinition(side.name);
   const SystemModel *data = lowering.theModel().findSystem(side.name);
@@ -573,13 +573,13 @@ static Lowered<ProgramSystem> programsOfSide(const SimulationSide &side, const C
 
 /// The terms belong to `programs`, which programsOfSide() has made of the side.
 static Lowered<std::vector<OpenRestriction>>
-openRestrictionsOf(const SimulationSide &side, const ProgramSystem &programs, ArrayRef<OpenVariable> open) {
+openRestrictionsOf(const ComparedSystem &side, const ProgramSystem &programs, ArrayRef<OpenVariable> open) {
   const SystemModel *system = open.empty() ? nullptr : side.lowering.theModel().findSystem(side.name);
   std::vector<OpenRestriction> all;
   for (const Restriction &restriction : system ? ArrayRef(system->restrictions) : ArrayRef<Restriction>()) {
     Lowered<Term> isFalse = clauseTerm(*ir::negation(restriction.condition), *system, programs, side.lowering);
     if (isFalse)
-      isFalse = writtenOutClause(*isFalse, programs.variables, *programs.terms, side.lowering.theBudget());
+      isFalse = expandClauseTerm(*isFalse, programs.variables, *programs.terms, side.lowering.theBudget());
     if (!isFalse)
       return isFalse.failure();
     OpenRestriction found{&restriction, *isFalse, variablesOf(*isFalse)};
@@ -654,7 +654,7 @@ static LackingRestrictions restrictionsBeyond(const ProgramSystem &system, Array
   return lacking;
 }
 
-static Error problemOfLacking(const Restriction &restriction, const SimulationSide &side) {
+static Error problemOfLacking(const Restriction &restriction, const ComparedSystem &side) {
   return problem("`" + restriction.written->word() + "` does not apply to '" + side.name +
                  "', which lacks a variable of it; compose each side with the other components");
 }
@@ -667,13 +667,13 @@ static Expected<Lts> besideOthers(ProgramSystem &system, ArrayRef<OpenVariable> 
   for (const OpenRestriction &restriction : ofTypes)
     if (Error error = restrictStarts(system, restriction))
       return error;
-  spellArguments(system, spelled);
+  addArgumentsToLabels(system, spelled);
   if (!FiniteStates::canEnumerate(system))
     return problem("some data has too many values to list; give it a range");
   return lowerToLts(system, budget);
 }
 
-static Expected<Answer> compareBesideOthers(const SimulationSide &left, const SimulationSide &right,
+static Expected<Answer> compareBesideOthers(const ComparedSystem &left, const ComparedSystem &right,
                                             ArrayRef<OpenVariable> open, const Lowered<ComparedSteps> &named,
                                             function_ref<Expected<Answer>(LtsRef, LtsRef)> compare,
                                             ComparisonKind kind) {
@@ -718,11 +718,11 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
   return answer;
 }
 
-bool areVariablesCompared(const SimulationSide &left, const SimulationSide &right, bool isSymmetric) {
+bool areVariablesCompared(const ComparedSystem &left, const ComparedSystem &right, bool isSymmetric) {
   return any_of(openVariablesOf(surroundingsOf(left, right), isSymmetric), std::mem_fn(&OpenVariable::isSeen));
 }
 
-bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right) {
+bool areChangedByOthers(const ComparedSystem &left, const ComparedSystem &right) {
   return any_of(openVariablesOf(surroundingsOf(left, right)), std::mem_fn(&OpenVariable::isChanged));
 }
 
@@ -735,7 +735,7 @@ static void leaveUndecided(Answer &result, std::string reason) {
   result.reason = std::move(reason);
 }
 
-void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
+void compareInEnvironment(Answer &result, const ComparedSystem &left, const ComparedSystem &right,
                         function_ref<Expected<Answer>(LtsRef, LtsRef)> compare, ComparisonKind kind) {
   if (result.verdict == Verdict::Unknown)
     return;

@@ -35,7 +35,7 @@ static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
   std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true});
   if (!system)
     return false;
-  CompiledSteps steps(*system, planWithCopies(*system, StepPasses::all(), lowering.theBudget()),
+  CompiledSteps steps(*system, planWithExpansion(*system, StepPasses::all(), lowering.theBudget()),
                       /*stopsAtViolation=*/false);
   StateSearch whole(steps, {.wantError = false, .wantDeadlock = false}, lowering.theBudget());
   for (uint64_t most = FirstTransitions; whole.advance(SpeedOfSearch * most) == StateSearch::Status::Paused;)
@@ -44,22 +44,22 @@ static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
   return true;
 }
 
-bool hasOutgrownParts(StringRef system, Lowering &lowering) {
+bool hasOversizedComponent(StringRef system, Lowering &lowering) {
   return lowering.memo<OutgrownParts>().bySystem.lookup(system);
 }
 
 static bool getsNetwork(const Engine &engine, const SystemModel &data, Lowering &lowering) {
   if (engine.input != Engine::Input::Network || !whyNotFiniteParts(data, lowering).empty())
     return false;
-  if (!engine.needsParts())
-    return lowering.hasQuickParts(data, WorkOfQuickParts);
+  if (!engine.needsComponentLts())
+    return lowering.hasQuickParts(data, MaxComponentLtsWork);
   auto [known, isNew] = lowering.memo<OutgrownParts>().bySystem.try_emplace(data.name);
   if (isNew)
     known->second = partsOutgrowWhole(data, lowering);
   return !known->second;
 }
 
-bool takesPrograms(const Question &question, Lowering &lowering) {
+bool shouldUsePrograms(const Question &question, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
   if (!data || model.findObserver(question.property))

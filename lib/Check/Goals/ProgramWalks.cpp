@@ -65,7 +65,7 @@ private:
   std::vector<uint32_t> owners;
   std::vector<Rule> rules{1};
   DenseMap<uint64_t, uint32_t> ruleOfName;
-  FiniteStates::Loose now{initialPlace(system), {}}, next;
+  FiniteStates::UnstoredState now{initialPlace(system), {}}, next;
   std::vector<FiniteStates::Offer> offers;
   std::vector<uint32_t> offered{Start}; ///< The rule of each offer.
   std::vector<DataValue> inputs;        ///< Of the last step.
@@ -344,7 +344,7 @@ struct ProgramWalks::Walks {
             std::max(biased.depth, steeredCounts.depth)};
   }
   std::optional<Walkable::Path> steer(Work until);
-  std::optional<Walkable::Path> search(Work until, bool mayTire);
+  std::optional<Walkable::Path> search(Work until, bool stopsWhenStale);
 };
 
 std::optional<Walkable::Path> ProgramWalks::Walks::steer(Work until) {
@@ -360,11 +360,11 @@ std::optional<Walkable::Path> ProgramWalks::Walks::steer(Work until) {
 }
 
 /// The two kinds of walks take turns. The biased ones find most of their faults early, so their share falls.
-std::optional<Walkable::Path> ProgramWalks::Walks::search(Work until, bool mayTire) {
+std::optional<Walkable::Path> ProgramWalks::Walks::search(Work until, bool stopsWhenStale) {
   constexpr Work BiasedTurn = 20 * WorkPerMillisecond, GreatestLead = 7;
   for (Work lead = 0; system.work() < until; lead = std::min(lead + 1, GreatestLead)) {
     Work before = system.work(), end = std::min(until, before + BiasedTurn);
-    if (walker.run(end, mayTire))
+    if (walker.run(end, stopsWhenStale))
       return walker.path();
     // Tired walks may only be stuck at a narrow place, so the steered ones get a last turn.
     if (system.work() < end)
@@ -379,8 +379,8 @@ ProgramWalks::ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint
     : walks(std::make_unique<Walks>(system, wantsDeadlock, seed, budget)) {}
 ProgramWalks::~ProgramWalks() = default;
 
-std::optional<ProgramRun> ProgramWalks::run(Work until, bool mayTire, const Budget *shortening) {
-  std::optional<Walkable::Path> path = walks->search(until, mayTire);
+std::optional<ProgramRun> ProgramWalks::run(Work until, bool stopsWhenStale, const Budget *shortening) {
+  std::optional<Walkable::Path> path = walks->search(until, stopsWhenStale);
   if (!path) {
     walks->system.report();
     return std::nullopt;

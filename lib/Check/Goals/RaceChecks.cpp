@@ -36,7 +36,7 @@ void Checker::checkRaces(const Question &question, std::optional<DefinitionRef> 
     return add(question, holdsWithoutSearch("no two accesses conflict"));
   Task task = taskFor(question, SafetyAim());
   task.programs = &probed.programs;
-  listenForFault(task);
+  setViolationCallback(task);
   task.engines = options.engines.get();
   Answer result = safetyResult(task, decide(task), /*isDeadlock=*/false);
   result.kind = CheckKind::Race;

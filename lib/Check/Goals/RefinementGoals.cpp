@@ -172,7 +172,7 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   if (!property)
     return std::nullopt;
   network->components.insert(network->components.begin(),
-                             {question.property, network->seenPartOf(*network->overRules(property))});
+                             {question.property, network->restrictToVisible(*network->overRules(property))});
   Finding finding = decide({.aim = SafetyAim(), .network = &*network, .jobs = options.jobs}, nullptr);
   return refinementAnswer(finding, &*network, question, lowering);
 }
@@ -192,7 +192,7 @@ std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
     return refinesAsSafety(question);
   LtsRef system = behaviorOfSystem(question.system, lowering, options.engines->schedule());
   std::optional<Lts> part =
-      system ? specificationAlong({lowering, question.property}, *system, lowering.channelsOf(question.system), few)
+      system ? specificationReachedBy({lowering, question.property}, *system, lowering.channelsOf(question.system), few)
              : std::nullopt;
   if (!part)
     return std::nullopt;
@@ -232,8 +232,8 @@ void Checker::checkRefines(const Question &question) {
   }
   // Nobody reads an answer that is not reviewed, such as that about a candidate for a repair.
   if (std::optional<Run> &run = result->counterexample; options.review && run && !run->network && !run->programs)
-    replaceWord(*run, runDoing(wordOf(*run), run->ending == Run::Ending::Error, question.system, lowering));
-  compareAmongOthers(*result, {lowering, question.system}, {lowering, question.property}, compare,
+    replaceWord(*run, findRunWithTrace(wordOf(*run), run->ending == Run::Ending::Error, question.system, lowering));
+  compareInEnvironment(*result, {lowering, question.system}, {lowering, question.property}, compare,
                      ComparisonKind::Specification);
   add(question, std::move(*result));
 }

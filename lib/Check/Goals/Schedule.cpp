@@ -23,7 +23,7 @@ namespace tenon {
 
 namespace {
 
-using detail::Contestant;
+using detail::EngineRun;
 using detail::describeAim;
 using detail::describeOutcome;
 using detail::describeWork;
@@ -38,7 +38,7 @@ std::string describeProgress(const SearchProgress &progress) {
 }
 
 /// How the turn of a contestant has ended, for the log.
-std::string describeTurn(const Contestant &contestant, double share) {
+std::string describeTurn(const EngineRun &contestant, double share) {
   std::string ending = describeProgress(contestant.progress);
   if (!contestant.hasEnded())
     ending = ending.empty() ? "goes on" : "goes on, with " + ending;
@@ -87,13 +87,13 @@ bool isDecisive(const Finding &finding) {
 void inheritAsHost(Budget &own, const Budget &budget, const Task &task) {
   own.inherit(budget);
   own.onProofProgress = budget.onProofProgress;
-  if (task.maxStatesOfHost != 0)
-    own.setMaxStates(std::min(task.maxStatesOfHost, budget.stateLimit()));
+  if (task.maxStatesOfPrimary != 0)
+    own.setMaxStates(std::min(task.maxStatesOfPrimary, budget.stateLimit()));
 }
 
 /// Returns Finding::statesInMemory for that engine. The user's limit on states does not count as a lack of memory.
 uint64_t statesInMemoryOf(const Finding &finding, const SearchProgress &last, const Task &task, const Budget &budget) {
-  bool isAtLimit = task.maxStatesOfHost == 0 && budget.stateLimit() != UINT64_MAX && lastShortage() == Shortage::States;
+  bool isAtLimit = task.maxStatesOfPrimary == 0 && budget.stateLimit() != UINT64_MAX && lastShortage() == Shortage::States;
   return finding.limit == Limit::Memory && last.text.empty() && !isAtLimit ? last.states : 0;
 }
 
@@ -130,7 +130,7 @@ private:
   bool hasSuitedRival() const {
     return any_of(turns, [this](const Turn &turn) { return turn.suits && !isLastResort(turn); });
   }
-  bool awaitsHandover(const Contestant &contestant) const;
+  bool awaitsHandover(const EngineRun &contestant) const;
   void handOver();
   void goOnWithoutHost(Limit limit);
   void explainUnknown(Finding &finding) const;
@@ -140,12 +140,12 @@ private:
   void enter(double memoryShare);
   void enter(const Turn &turn, Task own);
   void lowerParts();
-  double weightOf(const Contestant &contestant) const;
+  double weightOf(const EngineRun &contestant) const;
   void logRound(Work round) const;
-  void takeNews(const Contestant &contestant);
-  bool isWorthWaitingFor(const Contestant &contestant) const;
+  void takeNews(const EngineRun &contestant);
+  bool isWorthWaitingFor(const EngineRun &contestant) const;
   bool playRound();
-  bool mayWin(const Contestant &contestant) const;
+  bool mayWin(const EngineRun &contestant) const;
   void dismissAll();
   std::vector<Attempt> attempts() const;
   void showProgress() const;
@@ -175,13 +175,13 @@ private:
   SmallVector<const Engine *> handedOver;
   SafetyAim winnersAim;
   std::string internalError; ///< That of a contestant. It ends the contest.
-  detail::Venue venue;
-  std::list<Contestant> contestants;
+  detail::TurnSync venue;
+  std::list<EngineRun> contestants;
 };
 
 std::vector<Attempt> Tournament::attempts() const {
   std::vector<Attempt> all{{host->title().str(), describeProgress(hostProgress)}};
-  for (const Contestant &contestant : contestants)
+  for (const EngineRun &contestant : contestants)
     all.push_back({contestant.turn.engine->title().str(), describeProgress(contestant.progress)});
   erase_if(all, [](const Attempt &attempt) { return attempt.progress.empty(); });
   return all;
@@ -219,15 +219,15 @@ std::string Tournament::obstacleOf(const Turn &turn, const Task &own) const {
 }
 
 void Tournament::enter(const Turn &turn, Task own) {
-  own.maxStates = own.maxStatesOfHost = 0;
+  own.maxStates = own.maxStatesOfPrimary = 0;
   own.jobs = 1;
   own.hasRivals = true;
-  own.afterTurns = own.lowering ? &own.lowering->theBudget() : nullptr;
+  own.shorteningBudget = own.lowering ? &own.lowering->theBudget() : nullptr;
   auto *aim = std::get_if<SafetyAim>(&own.aim);
   bool ignoresMonitor = own.programs && aim && aim->wantError && aim->wantDeadlock;
   if (ignoresMonitor)
     aim->wantError = false;
-  if (parts && turn.engine->needsParts()) {
+  if (parts && turn.engine->needsComponentLts()) {
     own.network = parts.get();
     own.programs = nullptr;
   }
@@ -252,7 +252,7 @@ void Tournament::enter(const Turn &turn, Task own) {
                             const ProgramSystem &violated) { return tell(&violated == copy ? *original : violated); };
     own.programs = programs.get();
   }
-  Contestant &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, venue);
+  EngineRun &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, venue);
   contestant.network = programs ? nullptr : parts;
   contestant.programs = programs;
   // Many never get a turn, and need no terms of their own.
@@ -278,12 +278,12 @@ void Tournament::lowerParts() {
     return;
   parts = std::make_shared<const Network>(std::move(*network));
   for (const Turn &turn : turns)
-    if (turn.engine->needsParts())
+    if (turn.engine->needsComponentLts())
       enter(turn, task);
 }
 
-bool Tournament::awaitsHandover(const Contestant &contestant) const {
-  return any_of(contestants, [&](const Contestant &other) {
+bool Tournament::awaitsHandover(const EngineRun &contestant) const {
+  return any_of(contestants, [&](const EngineRun &other) {
     return other.turn.engine == contestant.turn.follows && !other.hasEnded() && other.workAllowed() < schedule.patience;
   });
 }
@@ -291,19 +291,19 @@ bool Tournament::awaitsHandover(const Contestant &contestant) const {
 /// Between rounds, this lets those begin again whose forerunner has ended. They leave if there is nothing to prove.
 void Tournament::handOver() {
   bool isRefuted = unconfirmed && unconfirmed->verdict == Verdict::Violated;
-  std::list<Contestant> leaving;
-  auto dismissIf = [&](function_ref<bool(const Contestant &)> isMeant) {
+  std::list<EngineRun> leaving;
+  auto dismissIf = [&](function_ref<bool(const EngineRun &)> isMeant) {
     for (auto next = contestants.begin(); next != contestants.end();)
       if (auto one = next++; isMeant(*one))
         leaving.splice(leaving.end(), contestants, one);
   };
   if (isRefuted)
-    return dismissIf([](const Contestant &one) { return one.turn.follows && !one.hasEnded(); });
-  for (const Contestant &ended : contestants) {
+    return dismissIf([](const EngineRun &one) { return one.turn.follows && !one.hasEnded(); });
+  for (const EngineRun &ended : contestants) {
     if (!ended.hasEnded() || is_contained(handedOver, ended.turn.engine))
       continue;
     handedOver.push_back(ended.turn.engine);
-    dismissIf([&](const Contestant &one) { return one.turn.follows == ended.turn.engine; });
+    dismissIf([&](const EngineRun &one) { return one.turn.follows == ended.turn.engine; });
     for (const Turn &turn : turns)
       if (turn.follows == ended.turn.engine && ended.finding) {
         Task own = task;
@@ -315,7 +315,7 @@ void Tournament::handOver() {
 
 void Tournament::dismissAll() {
   // A contestant may still tell of its progress, which reads the list.
-  std::list<Contestant> leaving;
+  std::list<EngineRun> leaving;
   std::lock_guard lock(venue.mutex);
   leaving.swap(contestants);
 }
@@ -330,39 +330,39 @@ double Tournament::workOfStates(double count) const {
 /// Few states of programs can have very many transitions.
 bool Tournament::isLarge() const {
   return std::max(reachable, double(hostProgress.states)) > double(schedule.openingStates) ||
-         (task.programs && hostWork > (host->isOpenEnded() ? schedule.openingWork : schedule.evenWork));
+         (task.programs && hostWork > (host->isOpenEnded() ? schedule.openingWork : schedule.breakEvenWork));
 }
 
 /// The work that the direct search is known to need.
 double Tournament::need() const {
-  double known = workOfStates(task.programs ? reachable / std::max(schedule.savedByPasses, mergedStates) : reachable);
+  double known = workOfStates(task.programs ? reachable / std::max(schedule.reductionFactor, mergedStates) : reachable);
   if (task.maxStates != 0)
-    known = std::min(known, double(task.maxStates) * WorkOfState * schedule.greatestLead);
+    known = std::min(known, double(task.maxStates) * WorkOfState * schedule.maxWorkRatio);
   return std::max(double(hostWork), known);
 }
 
 /// The others get at most so many times the work of the direct search.
 double Tournament::lead() const {
   if (!task.programs || hasSuitedRival())
-    return schedule.greatestLead;
-  return std::min<double>(schedule.greatestLead,
-                          std::max(schedule.modestShare, need() / double(2 * schedule.hopelessWork)));
+    return schedule.maxWorkRatio;
+  return std::min<double>(schedule.maxWorkRatio,
+                          std::max(schedule.initialShare, need() / double(2 * schedule.hopelessWork)));
 }
 
 bool Tournament::isRoundDue() const {
   if (host->isOpenEnded()) {
     double shares = 0;
-    for (const Contestant &contestant : contestants)
+    for (const EngineRun &contestant : contestants)
       shares += weightOf(contestant);
     return double(nextClock()) <= double(hostWork) * shares;
   }
   double needed = need();
-  double allowed = std::sqrt(needed * std::sqrt(needed * double(schedule.evenWork)));
+  double allowed = std::sqrt(needed * std::sqrt(needed * double(schedule.breakEvenWork)));
   return double(nextClock()) <= std::min(allowed, double(hostWork) * lead());
 }
 
 /// To check a proof state by state takes longer than the direct search, so such a proof does not end the contest.
-bool Tournament::mayWin(const Contestant &contestant) const {
+bool Tournament::mayWin(const EngineRun &contestant) const {
   const std::optional<Finding> &finding = contestant.finding;
   if (winner || !finding || !isDecisive(*finding))
     return false;
@@ -372,10 +372,10 @@ bool Tournament::mayWin(const Contestant &contestant) const {
 }
 
 /// Whoever has covered the most states gains the most, if those are more than the direct search has.
-double Tournament::weightOf(const Contestant &contestant) const {
+double Tournament::weightOf(const EngineRun &contestant) const {
   if (contestant.hasEnded() || isWaiting(contestant.turn) || awaitsHandover(contestant))
     return 0;
-  double fading = std::sqrt(std::min(1.0, double(schedule.evenWork) / double(clock)));
+  double fading = std::sqrt(std::min(1.0, double(schedule.breakEvenWork) / double(clock)));
   if (host->isOpenEnded())
     return contestant.turn.onlyRefutes ? fading : 1;
   // The walks of programs build on what they have seen, so they keep their share where the search is hopeless.
@@ -383,7 +383,7 @@ double Tournament::weightOf(const Contestant &contestant) const {
     return task.programs && isHopeless ? 1 : fading;
   // Several last resorts run at a time, and get about one share together.
   if (isLastResort(contestant.turn))
-    return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(contestant.workAllowed() + 1))) / 3;
+    return std::sqrt(std::min(1.0, double(schedule.breakEvenWork) / double(contestant.workAllowed() + 1))) / 3;
   bool leads = contestant.progress.reachable == reachable && workOfStates(reachable) > double(hostWork);
   return leads ? 2 : 1;
 }
@@ -398,7 +398,7 @@ void Tournament::logRound(Work round) const {
 }
 
 /// Keeps what a contestant knows that has not won its round.
-void Tournament::takeNews(const Contestant &contestant) {
+void Tournament::takeNews(const EngineRun &contestant) {
   reachable = std::max(reachable, contestant.progress.reachable);
   if (internalError.empty())
     internalError = contestant.internalError;
@@ -413,11 +413,11 @@ void Tournament::takeNews(const Contestant &contestant) {
 }
 
 /// A last resort may never end, so it keeps the contest going only until it has had as much work as the host.
-bool Tournament::isWorthWaitingFor(const Contestant &contestant) const {
+bool Tournament::isWorthWaitingFor(const EngineRun &contestant) const {
   if (contestant.hasEnded() || contestant.turn.onlyRefutes)
     return false;
   return !isLastResort(contestant.turn) ||
-         (!awaitsHandover(contestant) && contestant.workAllowed() < std::max(hostWork, schedule.evenWork));
+         (!awaitsHandover(contestant) && contestant.workAllowed() < std::max(hostWork, schedule.breakEvenWork));
 }
 
 /// Returns whether there is anybody left who could prove the task.
@@ -429,14 +429,14 @@ bool Tournament::playRound() {
   logRound(round);
   std::unique_lock lock(venue.mutex);
   std::vector<double> weights;
-  for (const Contestant &contestant : contestants)
+  for (const EngineRun &contestant : contestants)
     weights.push_back(weightOf(contestant));
   double unit = double(round) / std::max(1.0, std::accumulate(weights.begin(), weights.end(), 0.0));
   auto weight = weights.begin();
-  auto isRunning = std::mem_fn(&Contestant::isRunning);
+  auto isRunning = std::mem_fn(&EngineRun::isRunning);
   auto first = contestants.end(); // Of those who have decided.
   for (auto next = contestants.begin();;) {
-    first = find_if(contestants, [&](const Contestant &contestant) { return mayWin(contestant); });
+    first = find_if(contestants, [&](const EngineRun &contestant) { return mayWin(contestant); });
     if (first == contestants.end() && next != first && std::cmp_less(count_if(contestants, isRunning), task.jobs)) {
       next->resume(static_cast<Work>(unit * *weight++), lock);
       ++next;
@@ -451,14 +451,14 @@ bool Tournament::playRound() {
        zip(make_range(contestants.begin(), first == contestants.end() ? first : std::next(first)), weights))
     if (share != 0)
       log.write([&one = contestant, work = unit * share] { return describeTurn(one, work); });
-  for (Contestant &contestant : make_range(contestants.begin(), first))
+  for (EngineRun &contestant : make_range(contestants.begin(), first))
     takeNews(contestant);
   if (first == contestants.end()) {
     lock.unlock();
     handOver();
     budget.pauseAfter(round);
     return internalError.empty() &&
-           any_of(contestants, [this](const Contestant &one) { return isWorthWaitingFor(one); });
+           any_of(contestants, [this](const EngineRun &one) { return isWorthWaitingFor(one); });
   }
   reachable = std::max(reachable, first->progress.reachable);
   winner = std::exchange(first->finding, std::nullopt);
@@ -468,7 +468,7 @@ bool Tournament::playRound() {
   if (const auto *aim = std::get_if<SafetyAim>(&first->task.aim))
     winnersAim = *aim;
   // Those after it may be in the middle of their turns, so they cannot go on in the same way each time.
-  std::list<Contestant> leaving;
+  std::list<EngineRun> leaving;
   leaving.splice(leaving.end(), contestants, first, contestants.end());
   lock.unlock();
   return false;
@@ -503,7 +503,7 @@ bool Tournament::hostMayGoOn(Work work) {
 /// The others get all the memory that the host has given back. A limit on states is meant to keep a run short, so then
 /// they get only the work that they would have got beside it, or enough for an easy proof about data.
 void Tournament::goOnWithoutHost(Limit limit) {
-  bool lacksMemory = limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfHost != 0 || task.programs);
+  bool lacksMemory = limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfPrimary != 0 || task.programs);
   if (!lacksMemory && !(limit == Limit::States && host->isOpenEnded() && internalError.empty()))
     return;
   isHopeless = true;
@@ -511,7 +511,7 @@ void Tournament::goOnWithoutHost(Limit limit) {
     // What the host has spent on compiling and planning does not count.
     constexpr double WorkOfSlowState = 20'000;
     double searched = std::min(double(hostWork), double(budget.stateLimit()) * WorkOfSlowState);
-    Work least = hasSuitedRival() ? schedule.hopelessWork : task.programs ? schedule.evenWork : 0;
+    Work least = hasSuitedRival() ? schedule.hopelessWork : task.programs ? schedule.breakEvenWork : 0;
     return !lacksMemory || budget.stateLimit() == UINT64_MAX || nextClock() <= least ||
            double(nextClock()) <= searched * lead();
   };
@@ -539,7 +539,7 @@ void Tournament::explainUnknown(Finding &finding) const {
     evidence->reason = budget.describe(limit);
   }
   if (unconfirmed)
-    leaveUnconfirmed(*evidence, unconfirmed->verdict,
+    markUnconfirmed(*evidence, unconfirmed->verdict,
                      unconfirmed->lack + (unconfirmed->verdict == Verdict::Violated ? ": " + evidence->reason : ""));
 }
 
@@ -560,7 +560,7 @@ Expected<Finding> Tournament::contest() {
   Task hosted = task;
   hosted.onSymmetry = [this](double states) { mergedStates = states; };
   if (!task.hasRivals)
-    hosted.afterTurns = &budget;
+    hosted.shorteningBudget = &budget;
   if (host->needsProcess() && hasWorkers())
     hosted.startWorker = Worker::start; // No contestant runs while the host does.
   Expected<Finding> attempt = host->attempt(hosted, own);
@@ -625,7 +625,7 @@ Expected<Finding> Tournament::run() {
     if (own.limit == Limit::None)
       return conclude(std::move(own));
     if (winner && !polish(*winner, task, budget))
-      return winner->engine->wrongTrace();
+      return winner->engine->replayError();
     if (!wantsBoth(task))
       return conclude(winner ? *winner : uncertified ? *uncertified : own);
     // The runs of the direct search are shortest, so what it has found comes first.
@@ -664,8 +664,8 @@ Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget
   std::string progress = task.programs ? describeProgress(last) : last.text;
   if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
     finding->attempts = {{engine.name.str(), progress}};
-  if (finding->isRough && !polish(*finding, task, budget))
-    return engine.wrongTrace();
+  if (finding->needsShortening && !polish(*finding, task, budget))
+    return engine.replayError();
   return finding;
 }
 

@@ -210,7 +210,7 @@ static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const 
     auto bad = FormulaTranslator(network, question.model, conjunct, budget).reducibleViolations(question.choice);
     if (!bad)
       return AcceptanceSearch{{}, false, budget.causeOfFailure(), result.statistics};
-    if (bad->noticesOthers)
+    if (bad->dependsOnOtherSteps)
       return createStringError(NoticesOthers);
     std::optional<ProjectedNetwork> projection;
     if (!options.partialOrder)
@@ -243,12 +243,12 @@ static Lasso withoutRests(const Lasso &source) {
   return run;
 }
 
-std::optional<bool> noticesOthers(const FormulaQuestion &question, const Network &network, const Budget &budget) {
+std::optional<bool> dependsOnOtherSteps(const FormulaQuestion &question, const Network &network, const Budget &budget) {
   for (const TemporalFormula &conjunct : conjunctsOf(question.formula)) {
     auto bad = FormulaTranslator(network, question.model, conjunct, budget).reducibleViolations(Choice::Arbitrary);
     if (!bad)
       return std::nullopt;
-    if (bad->noticesOthers)
+    if (bad->dependsOnOtherSteps)
       return true;
   }
   return false;
@@ -301,7 +301,7 @@ std::string whyNoNetwork(const Task &task) {
     return "the property has constraints on data";
   if (why.empty() && data)
     why = task.lowering->whyIndivisible(data->name);
-  if (why.empty() && data && hasOutgrownParts(data->name, *task.lowering))
+  if (why.empty() && data && hasOversizedComponent(data->name, *task.lowering))
     return "a component by itself is larger than the whole system";
   return why.empty() ? "the question is not about transition systems" : why;
 }
@@ -315,7 +315,7 @@ public:
   SearchEngine(StringRef name, StringRef summary, Technique technique, SearchOptions options)
       : Engine(name, summary, Input::Network), technique(technique), options(std::move(options)) {}
 
-  bool needsParts() const override { return technique == Technique::Compositional; }
+  bool needsComponentLts() const override { return technique == Technique::Compositional; }
   bool usesPasses() const override { return technique == Technique::Reduced; }
   bool alsoReadsPrograms() const override {
     return technique == Technique::Reduced || (technique == Technique::Direct && options.sharedSteps);
@@ -371,7 +371,7 @@ private:
   /// The engine that does the work for programs, if there is one.
   const Engine *searchOfPrograms(const Task &task) const {
     const Engine *search = task.engines ? task.engines->searchOfPrograms() : nullptr;
-    return !needsParts() && search && search->objection(task).empty() ? search : nullptr;
+    return !needsComponentLts() && search && search->objection(task).empty() ? search : nullptr;
   }
 
   Expected<Finding> runOnPrograms(Task task, const Budget &budget) const {
@@ -388,7 +388,7 @@ private:
     Budget share;
     share.inherit(budget);
     share.onProgress = budget.onProgress;
-    share.limitWork(SaturatingMultiply(std::exchange(task.maxStates, 0), WorkOfLimitedState));
+    share.limitWork(SaturatingMultiply(std::exchange(task.maxStates, 0), WorkPerLimitState));
     return run(task, share);
   }
 

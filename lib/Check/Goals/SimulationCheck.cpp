@@ -65,7 +65,7 @@ std::vector<ActionTree> unfoldTree(const SpelledTree &tree) {
 
 /// What is to be explored. `property` and `deterministic` change a composite's behavior, so that it has to be composed.
 /// So does `minimal` where silent steps count.
-static Lowered<Network> networkOf(const SimulationSide &side, const SimulationOptions &options) {
+static Lowered<Network> networkOf(const ComparedSystem &side, const SimulationOptions &options) {
   Lowering &lowering = side.lowering;
   const Model &model = lowering.theModel();
   std::optional<DefinitionRef> definition = model.findDefinition(side.name);
@@ -84,7 +84,7 @@ static Lowered<Network> networkOf(const SimulationSide &side, const SimulationOp
 
 /// Where the actions that the simulating side lacks are ignored, its plain `c` has to stand for the values of `c`.
 /// Otherwise none of them would be checked.
-static LoweredLts followerOf(const SimulationSide &side, const Network &system, const SimulationOptions &options) {
+static LoweredLts followerOf(const ComparedSystem &side, const Network &system, const SimulationOptions &options) {
   std::optional<DefinitionRef> definition = side.lowering.theModel().findDefinition(side.name);
   if (definition && options.ignoreForeign)
     return lowerSpecification(*definition, side.lowering.channelsOf(system.name), system.visibleAlphabet(),
@@ -102,10 +102,10 @@ static void certifyResult(const LtsRef &composed, const Lts &right, const Simula
     result.certified = certifySimulation(*composed, right, options, budget);
   if (result.certified)
     return;
-  leaveUnconfirmed(result, Verdict::Holds, "was not certified: " + budget.describe(budget.causeOfFailure()));
+  markUnconfirmed(result, Verdict::Holds, "was not certified: " + budget.describe(budget.causeOfFailure()));
 }
 
-std::optional<Answer> checkSimulation(const SimulationSide &left, const SimulationSide &right,
+std::optional<Answer> checkSimulation(const ComparedSystem &left, const ComparedSystem &right,
                                       const SimulationOptions &options, bool certify) {
   Stopwatch watch;
   const Budget &budget = left.lowering.theBudget();
@@ -145,7 +145,7 @@ std::optional<Answer> checkSimulation(const SimulationSide &left, const Simulati
   auto compareWhole = [&](const LtsRef &one, const LtsRef &other) {
     return compare(networkOfOne(one), *other, [&] { return one; });
   };
-  compareAmongOthers(result, left, right, compareWhole,
+  compareInEnvironment(result, left, right, compareWhole,
                      options.ignoreForeign ? ComparisonKind::Specification : ComparisonKind::Preorder);
   return result;
 }

@@ -81,7 +81,7 @@ std::optional<SourceCertifier::Sought> SourceCertifier::soughtBy(const Answer &a
 std::optional<reference::Replay> SourceCertifier::replay(const Run &run, reference::SystemOptions options) const {
   if (!run.programs)
     return std::nullopt;
-  BareRun bare;
+  RawRun bare;
   for (const Valuation &valuation : run.initialValues)
     bare.initialValues.push_back(valuation.value);
   bare.moves = movesOf(run.trace);
@@ -108,7 +108,7 @@ std::optional<bool> SourceCertifier::isReached(const Sought &sought, bool isSure
               any_of(state.steps, [&](const reference::Step &step) { return sought.isIn(step, isSure); });
     return !isFound && !state.isPartial;
   };
-  bool isComplete = reference::explore(*source, maxStates, lowering.theBudget(), visit) == reference::Explored::All;
+  bool isComplete = reference::explore(*source, maxStates, lowering.theBudget(), visit) == reference::ExploreResult::All;
   return isFound || isComplete ? std::optional(isFound) : std::nullopt;
 }
 

@@ -51,7 +51,7 @@ private:
   LtsBuilder builder;
   SystemGraph graph;
   std::map<std::vector<uint32_t>, LabelId> rules, changes;
-  std::map<reference::Duty, uint32_t> duties; ///< They count as threads, behind the leaves.
+  std::map<reference::FairnessConstraint, uint32_t> duties; ///< They count as threads, behind the leaves.
 };
 
 } // namespace
@@ -90,11 +90,11 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
   append_range(key, step.unfair);
   key.push_back(step.unfair.size());
   SmallVector<uint32_t, 2> served;
-  for (const reference::Duty &duty : step.duties)
+  for (const reference::FairnessConstraint &duty : step.duties)
     if (isWeak && step.changesState)
       served.push_back(duties.try_emplace(duty, leaves + duties.size()).first->second);
-  append_range(key, concat<const uint32_t>(step.selfRuled, served));
-  key.push_back(step.selfRuled.size());
+  append_range(key, concat<const uint32_t>(step.explicitlyFair, served));
+  key.push_back(step.explicitlyFair.size());
   auto [entry, isNew] = rules.try_emplace(std::move(key));
   if (!isNew)
     return entry->second;
@@ -113,13 +113,13 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
     graph.threads.byRule[rule].due.reset();
     graph.threads.byRule[rule].moves.reset(setOf(step.unfair));
   }
-  if (ThreadRoles::Role &role = graph.threads.byRule[rule]; isWeak && !step.selfRuled.empty()) {
+  if (ThreadRoles::Role &role = graph.threads.byRule[rule]; isWeak && !step.explicitlyFair.empty()) {
     auto isOnDuty = [&](uint32_t leaf) {
-      return step.changesState && is_contained(map_range(step.duties, std::mem_fn(&reference::Duty::leaf)), leaf);
+      return step.changesState && is_contained(map_range(step.duties, std::mem_fn(&reference::FairnessConstraint::leaf)), leaf);
     };
-    role.moves.reset(setOf(step.selfRuled)) |= setOf(served);
+    role.moves.reset(setOf(step.explicitlyFair)) |= setOf(served);
     if (step.unfair.empty())
-      role.due = all_of(step.selfRuled, isOnDuty) ? role.moves : setOf(served);
+      role.due = all_of(step.explicitlyFair, isOnDuty) ? role.moves : setOf(served);
   }
   return rule;
 }
@@ -128,7 +128,7 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, s
   isWeak = fairness == Choice::Weak;
   crashesAreSpurious = fairness && !isWeak;
   auto isOptional = [&](const reference::Step &step) {
-    bool isOffDuty = !step.selfRuled.empty() && (step.duties.empty() || !step.changesState);
+    bool isOffDuty = !step.explicitlyFair.empty() && (step.duties.empty() || !step.changesState);
     return step.isCrash || (isWeak && (!step.unfair.empty() || isOffDuty));
   };
   builder.reserveStates(states.size());
@@ -206,7 +206,7 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
                none_of(state.steps, [](const reference::Step &step) { return step.target == ErrorState; });
     return !state.isPartial && none_of(state.steps, std::mem_fn(&reference::Step::isDoubtful));
   };
-  if (reference::explore(*source, maxStates, lowering.theBudget(), visit) != reference::Explored::All)
+  if (reference::explore(*source, maxStates, lowering.theBudget(), visit) != reference::ExploreResult::All)
     return std::nullopt;
   // ERROR keeps a progress test from holding, but it is no violation of it.
   bool errorIsHarmless = answer.kind == CheckKind::Progress && answer.verdict == Verdict::Violated;

@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon {
 
 std::optional<reference::Replay> replayInSource(const SystemModel &system, Lowering &lowering,
-                                                const ProgramSystem &programs, const BareRun &run,
+                                                const ProgramSystem &programs, const RawRun &run,
                                                 reference::SystemOptions options,
                                                 function_ref<void(const reference::Step &)> onStep) {
   if (programs.components.size() != system.leaves.size())
@@ -74,7 +74,7 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
   reference::Replay result = reference::replay(*source, next, lowering.theBudget(), onStep);
   if (onStep) {
     reference::Step beginning;
-    beginning.ran = source->ranOutsideOfSteps();
+    beginning.ran = source->codeRunOutsideSteps();
     onStep(beginning);
   }
   return isLost || result.outcome == reference::Replay::Outcome::GivenUp ? std::nullopt : std::optional(result);

@@ -47,7 +47,7 @@ struct StarvationSearch {
 
 } // namespace
 
-std::vector<std::string> starvingIn(const Lasso &run, const TemporalFormula &formula, const Model &model) {
+std::vector<std::string> missedEventualities(const Lasso &run, const TemporalFormula &formula, const Model &model) {
   StarvationSearch search{model};
   for (const Step &step : run.prefix.steps)
     search.prefix.push_back(step.label);

@@ -10,7 +10,7 @@ namespace tenon {
 
 /// Returns, in label order, the actions and fluents that the violated parts of a formula require eventually, and that
 /// never occur on the run's cycle. The time is O(length of the run × size of the formula × its depth).
-std::vector<std::string> starvingIn(const Lasso &run, const TemporalFormula &formula, const Model &model);
+std::vector<std::string> missedEventualities(const Lasso &run, const TemporalFormula &formula, const Model &model);
 
 } // namespace tenon
 

@@ -40,14 +40,14 @@ void Checker::translate(const Question &question, std::optional<DefinitionRef> d
       results.back().answeredBy && results.back().answeredBy->input == Engine::Input::Source) {
     Answer &result = results.back();
     if (result.counterexample->network)
-      unwatch(result, definition);
+      removeMonitor(result, definition);
     result.property = result.counterexample->culprit;
     if (!result.contracts())
       result.reason.clear();
   }
 }
 
-Answer *Checker::askWatched(const Question &question, std::optional<DefinitionRef> definition) {
+Answer *Checker::askWithMonitor(const Question &question, std::optional<DefinitionRef> definition) {
   size_t before = results.size();
   dispatch(question, definition);
   if (results.size() == before || !results.back().counterexample)
@@ -56,7 +56,7 @@ Answer *Checker::askWatched(const Question &question, std::optional<DefinitionRe
   const Model &model = lowering.theModel();
   bool isProbed = results.back().counterexample->network && model.findObserver(question.property);
   if (!isProbed)
-    unwatch(results.back(), definition);
+    removeMonitor(results.back(), definition);
   // Only the programs tell an action that leads to ERROR from one that fails before it is done.
   const Run &run = *results.back().counterexample;
   if (!isProbed && !(run.network && run.ending == Run::Ending::Error && model.hasData(question.system)))
@@ -65,7 +65,7 @@ Answer *Checker::askWatched(const Question &question, std::optional<DefinitionRe
   exact.method = {options.engines->searchOfPrograms()};
   Answer first = std::move(results.back());
   results.pop_back();
-  Answer *second = askWatched(exact, definition);
+  Answer *second = askWithMonitor(exact, definition);
   assert(!(isProbed && second && second->verdict == Verdict::Holds) && "probes show only states that are reached");
   if (second && second->counterexample) {
     first.counterexample = std::move(second->counterexample);
@@ -77,7 +77,7 @@ Answer *Checker::askWatched(const Question &question, std::optional<DefinitionRe
   return second;
 }
 
-void Checker::unwatch(Answer &result, std::optional<DefinitionRef> definition) {
+void Checker::removeMonitor(Answer &result, std::optional<DefinitionRef> definition) {
   Run &run = *result.counterexample;
   if (run.network) {
     Network own = *run.network;
@@ -102,15 +102,15 @@ void Checker::unwatch(Answer &result, std::optional<DefinitionRef> definition) {
 //===----------------------------------------------------------------------===//
 
 void Checker::checkInvariant(const Question &question, std::optional<DefinitionRef> definition) {
-  Answer *result = askWatched(question, definition);
+  Answer *result = askWithMonitor(question, definition);
   if (!result || result->kind == CheckKind::Repair)
     return;
   result->kind = CheckKind::Invariant;
   if (question.leavesErrorToSafety())
-    lookBesideError(question, definition, /*maxStates=*/0);
+    recheckIgnoringErrors(question, definition, /*maxStates=*/0);
 }
 
-void Checker::lookBesideError(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates) {
+void Checker::recheckIgnoringErrors(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates) {
   if (const Answer &last = results.back();
       last.kind != CheckKind::Invariant || !last.counterexample || last.counterexample->condition)
     return;
@@ -128,7 +128,7 @@ void Checker::lookBesideError(const Question &question, std::optional<Definition
   task.programs = &*programs;
   task.engines = options.engines.get();
   task.maxStates = maxStates;
-  std::optional<Finding> early = decideBeforeListing(task, *programs);
+  std::optional<Finding> early = decideBeforeEnumerating(task, *programs);
   add(question, safetyResult(task, early ? *early : decideJointly(task, "without failures"), /*isDeadlock=*/false));
   Answer &result = results.back();
   result.kind = CheckKind::Invariant;
@@ -136,7 +136,7 @@ void Checker::lookBesideError(const Question &question, std::optional<Definition
   if (result.meetsBound == false) // A step that would pass both a range and the bound was left out as one that fails.
     result.meetsBound.reset();
   if (result.counterexample)
-    unwatch(result, definition);
+    removeMonitor(result, definition);
   else if (result.verdict == Verdict::Holds)
     result.reason = EndsInError;
   else if (maxStates != 0)
@@ -153,7 +153,7 @@ void Checker::checkDefaultInvariants(const Question &question, std::optional<Def
     asked.property = invariant->name;
     checkInvariant(asked, definition);
     if (!results.empty())
-      lookBesideError(asked, definition, StatesBesideError);
+      recheckIgnoringErrors(asked, definition, MaxStatesIfErrorReached);
   }
 }
 
@@ -172,7 +172,7 @@ void Checker::requireInvariantsToFit(ArrayRef<std::optional<DefinitionRef>> syst
 //===----------------------------------------------------------------------===//
 
 void Checker::checkReaches(const Question &question, std::optional<DefinitionRef> definition) {
-  if (!askWatched(question, definition))
+  if (!askWithMonitor(question, definition))
     return;
   Answer &result = results.back();
   result.kind = CheckKind::Reachability;

@@ -44,7 +44,7 @@ static std::optional<Answer> proofBySaturation(const SystemModel &system, const 
   share.onProgress = [&](const SearchProgress &progress) { reachable = std::max(reachable, progress.reachable); };
   share.onWork = [&](Work work) {
     return (spent += double(work)) <= std::clamp(WorkOfUnreducedState * reachable, LeastShare * graphWork,
-                                                 engines.schedule().greatestLead * graphWork);
+                                                 engines.schedule().maxWorkRatio * graphWork);
   };
   std::optional<SearchStatistics> counts = engines.saturateThreads(system, lowering, share);
   return counts ? std::optional(proofOfNoStuckThread(SaturationMethod, std::move(*counts), std::nullopt))
@@ -181,7 +181,7 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
     return proof.has_value();
   };
   Lowered<LiveSystem> system =
-      data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options, isSettledBy, {}, isDecided)
+      data ? graphFor(question, {GraphOptions::Threads::Stuck}, lowering, options, isSettledBy, {}, isDecided)
            : liveSystemOf(networkOf(definition));
   if (proof)
     return add(question, std::move(*proof));
@@ -198,7 +198,7 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   result.kind = CheckKind::Stuck;
   result.statistics = search.statistics;
   result.searched = true;
-  system->creditReduction(result);
+  system->noteReduction(result);
   if (named && named != &options.engines->direct() && !(data && asksForReduction(question)))
     result.notes.push_back(named->refusal(createStringError(
         asksForSaturation ? "it has found no proof, and shows no stuck thread" : "it does not tell threads apart")));

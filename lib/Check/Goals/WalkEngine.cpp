@@ -41,9 +41,9 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     constexpr Work Patience = 3000 * WorkPerMillisecond;
-    WalkOptions how{seed, task.hasRivals ? UINT64_MAX : Patience, /*mayTire=*/!task.hasRivals};
+    WalkOptions how{seed, task.hasRivals ? UINT64_MAX : Patience, /*stopsWhenStale=*/!task.hasRivals};
     if (task.maxStates != 0)
-      how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkOfLimitedState));
+      how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkPerLimitState));
     if (task.programs)
       return walkPrograms(task, how, budget);
     const auto *aim = std::get_if<SafetyAim>(&task.aim);
@@ -52,7 +52,7 @@ public:
     WalkSearch search =
         searchByWalks(*task.network, {aim->wantError, aim->wantDeadlock, aim->stopAtFirst}, how, budget);
     Finding finding = ending(search.limit, search.counts, how);
-    finding.isRough = true;
+    finding.needsShortening = true;
     finding.found = SafetySearch(std::move(search));
     return finding;
   }
@@ -60,7 +60,7 @@ public:
 private:
   static Finding ending(Budget::Limit limit, const WalkCounts &counts, const WalkOptions &how) {
     Finding finding{{}, limit};
-    if (how.mayTire && limit == Budget::Limit::States)
+    if (how.stopsWhenStale && limit == Budget::Limit::States)
       finding.reason = counts.text() + " found no violation, but walks cannot prove that there is none" +
                        optionAdvice("; --seed gives other walks");
     return finding;
@@ -90,7 +90,7 @@ private:
       if (Budget::Limit limit = budget.spend(compiling - Trifle); limit != Budget::Limit::None)
         return problem(budget.describe(limit));
     ProgramWalks walks(system, isDeadlock, seed, budget);
-    std::optional<ProgramRun> found = walks.run(how.maxWork, how.mayTire, task.afterTurns);
+    std::optional<ProgramRun> found = walks.run(how.maxWork, how.stopsWhenStale, task.shorteningBudget);
     ProgramEvidence result;
     result.statistics = walks.counts().statistics();
     if (!found) {
@@ -101,7 +101,7 @@ private:
       return finding;
     }
     if (!replays(*found, isDeadlock))
-      return wrongTrace();
+      return replayError();
     result.verdict = Verdict::Violated;
     result.counterexample = runOf(system, *found, task.detail);
     if (task.certify)

@@ -74,7 +74,7 @@ Ports Assembler::composition(const ast::CompositeDefinition &definition, ArrayRe
   Ports ports = body(definition.body, scope);
   uint32_t number = result.ownScope = result.scopes.size() + 1;
   result.scopes[number] = {first, result.parts.size()};
-  applyDefinition(ports, number, definition.hiding ? scope.concealmentOf(*definition.hiding) : Concealment());
+  applyDefinition(ports, number, definition.hiding ? scope.hidingSetOf(*definition.hiding) : HidingSet());
   return ports;
 }
 
@@ -186,7 +186,7 @@ Ports Assembler::leaf(const ast::Definition &definition, ArrayRef<Words> argumen
     inner.result.ports = inner.composition(*composite, arguments);
     if (const std::optional<ast::PriorityClause> &priority = composite->priority)
       inner.result.low = PlainScope(file, definition, composite->parameters, arguments)
-                             .concealmentOf({{}, !priority->low, priority->set});
+                             .hidingSetOf({{}, !priority->low, priority->set});
     part.composed = std::make_shared<const Assembly>(std::move(inner.result));
   } else {
     part.process = &processOf(definition, arguments, file);

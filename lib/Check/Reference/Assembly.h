@@ -43,7 +43,7 @@ struct Assembly {
   uint32_t ownScope = 0; ///< The scope number of the definition itself, if that is a composition.
   bool isAlone = false; ///< True if the environment calls the definition's operations, and answers its calls.
 
-  Concealment low; ///< Selects the labels of low priority, if the definition is composed first.
+  HidingSet low; ///< Selects the labels of low priority, if the definition is composed first.
 
   /// Returns the names of the visible ports, sorted and without duplicates.
   std::vector<Words> alphabet() const;

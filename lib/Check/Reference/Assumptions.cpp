@@ -40,7 +40,7 @@ void Machine::assume(Frame &frame, const ast::Expr &condition) {
     if (!beginsStep())
       return;
     firstAssume = std::min(firstAssume, thread.frames.size());
-    Effects effects = isWithinStep() || isBlind ? Effects() : effectsOf(condition);
+    Effects effects = isWithinStep() || ignoresValues ? Effects() : effectsOf(condition);
     bool mayVary = effects.mayVary || (effects.readsOwn && (effects.writesOwn || !instance->operations.empty()));
     frame.phase = !effects.acts || !needsOldValues(condition) ? WaitsInPlace : mayVary ? TriesAgain : NotesReadings;
     return evaluate(condition);
@@ -92,7 +92,7 @@ void Machine::awaitChange(Frame &frame) {
 }
 
 /// A condition that only reads "can also be tested as a whole, in one step, wherever it has got to".
-void Machine::retest(Ways &ways) const {
+void Machine::retest(StepPaths &ways) const {
   for (size_t depth = thread.frames.size() - 1; depth-- > 0;) {
     const auto *statement = thread.frames[depth].asStatement<ast::ClaimStatement>();
     if (!statement || statement->isAssert)
@@ -104,7 +104,7 @@ void Machine::retest(Ways &ways) const {
     again.thread.frames.back().isAtomic = true;
     if (Effects effects = again.effectsOf(*statement->condition); !effects.readsShared || effects.acts)
       return;
-    Ways more = std::move(again).runAll();
+    StepPaths more = std::move(again).runAll();
     llvm::move(more.done, std::back_inserter(ways.done));
     append_range(ways.reads, more.reads);
     if (!ways.missing)

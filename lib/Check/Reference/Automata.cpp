@@ -71,7 +71,7 @@ void Machine::goTo(const ast::ReferenceBody &reference) {
       auto value = find_if(values, [&](const Datum &one) { return one.text() == text; });
       fits &= value != values.end();
       if (fits && index.variable)
-        bound.push_back({&*index.variable, *value, Variable::Life::Index});
+        bound.push_back({&*index.variable, *value, Variable::Lifetime::Index});
     }
     if (!fits)
       continue;

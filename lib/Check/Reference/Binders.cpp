@@ -18,7 +18,7 @@ SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index) {
 const Type *Machine::typeOfWhole(const ast::IndexSpec &index) const {
   const auto *listed = dyn_cast<ast::ListExpr>(index.low);
   if (!listed)
-    return unlessOption(typeOf(*index.low));
+    return stripOption(typeOf(*index.low));
   const Type *member = nullptr;
   bool mayBeNone = false;
   for (const ast::Expr *item : listed->items) {
@@ -26,7 +26,7 @@ const Type *Machine::typeOfWhole(const ast::IndexSpec &index) const {
     if (!own && isa<ast::NameExpr>(item))
       own = numbered(compute(*item), item->range.Start).type;
     mayBeNone |= isOption(own) || (!own && isa<ast::NameExpr>(item));
-    member = member ? member : unlessOption(own);
+    member = member ? member : stripOption(own);
   }
   member = !member || member->kind == Type::Kind::Int ? &intType() : member;
   return &file().sequenceType(Type::Shape::SortedSet, mayBeNone ? file().optionType(*member) : *member,
@@ -45,7 +45,7 @@ bool Machine::hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneS
   // A blind machine knows a constant, even if a function has computed it with variables of its own.
   const ast::Expr *next = operands[frame.values.size()];
   const Type *listed = isa<ast::ListExpr>(next) ? typeOfWhole(index) : nullptr;
-  if (std::optional<Datum> value = isBlind && !listed ? constant(*next) : std::nullopt) {
+  if (std::optional<Datum> value = ignoresValues && !listed ? constant(*next) : std::nullopt) {
     frame.values.push_back(std::move(*value));
   } else {
     Frame &operand = push(next);
@@ -69,10 +69,10 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
     return Domain::unknown();
   // Nothing stops a blind machine early, so it does not go through a long range, nor guess each member of a large set.
   constexpr int64_t MaxBlindValues = 64;
-  if (isBlind && index.setVariable() && std::ssize(operands[0].parts) > MaxBlindValues &&
+  if (ignoresValues && index.setVariable() && std::ssize(operands[0].parts) > MaxBlindValues &&
       operands[0].has(Datum::Kind::Undefined))
     return Domain::unknown(*operands[0].type->setOf);
-  if (isBlind && index.high && operands[1].number.numerator - operands[0].number.numerator > MaxBlindValues)
+  if (ignoresValues && index.high && operands[1].number.numerator - operands[0].number.numerator > MaxBlindValues)
     return Domain::unknown();
   if (index.high)
     return Domain(file().rangeType(operands[0].number.numerator, operands[1].number.numerator));
@@ -103,7 +103,7 @@ bool Machine::goesByPosition(const ast::IndexSpec &index) const {
 /// A value that is fetched by its position is no constant, so a function takes a step to test it.
 Variable Machine::variableOf(const ast::IndexSpec &index, Datum value) const {
   bool isConstant = !value.has(Datum::Kind::Undefined) && !goesByPosition(index);
-  return {&*index.variable, std::move(value), isConstant ? Variable::Life::Constant : Variable::Life::Scoped};
+  return {&*index.variable, std::move(value), isConstant ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped};
 }
 
 /// A list without a type and without parts stands for the least, the greatest or the first of nothing.
@@ -363,8 +363,8 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
     for (uint32_t i = 0; i < allowed.size(); ++i)
       branchOff(index, allowed[i], /*isMember=*/false);
   }
-  file().isPartial |= domain.size() > MaxWays;
-  for (uint32_t i = std::min<uint32_t>(domain.size(), MaxWays); i-- > 0;) {
+  file().isPartial |= domain.size() > MaxStepPaths;
+  for (uint32_t i = std::min<uint32_t>(domain.size(), MaxStepPaths); i-- > 0;) {
     Datum flag = domain.has(i);
     bool isMember = hasFailed || failsLate || flag.kind == Datum::Kind::Undefined || isTrue(flag.number);
     if (isMember || hasMarks)

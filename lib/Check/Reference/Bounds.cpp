@@ -13,7 +13,7 @@ bool Machine::UseFinder::expandsMacro(const ast::CallExpr &call, function_ref<vo
   const auto *macro = file.find<ast::MacroDefinition>(call.callee.name);
   if (!macro)
     return false;
-  Frame frame{.node = macro->value, .sight = Frame::Sight::File};
+  Frame frame{.node = macro->value, .sight = Frame::Visibility::File};
   for (auto [formal, argument] : zip(macro->formals, call.arguments))
     frame.locals.push_back(standingFor(*argument, formal, *commonType(&intType(), typeOf(*argument))));
   within([&] {
@@ -29,7 +29,7 @@ const Type *Machine::UseFinder::typeOf(const ast::Expr &e) {
     return typeOf(*paren->inner);
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e); choice && !machine.typeOf(e))
     return commonType(typeOf(*choice->whenTrue), typeOf(*choice->whenFalse));
-  const Type *type = unlessOption(machine.typeOf(e));
+  const Type *type = stripOption(machine.typeOf(e));
   if (!type && isa<ast::NameExpr, ast::LabelConstantExpr>(e))
     return machine.numbered(machine.compute(e), e.range.Start).type;
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
@@ -178,7 +178,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::CallExpr &e) 
     return boundsOf(*e.arguments.front());
   if (machine.builtinAt(*e.label) == Builtin::Extreme)
     return hull({boundsOf(*e.arguments.front()), boundsOf(*e.arguments.back())});
-  if (const Type *declared = unlessOption(machine.typeOf(e)); declared && declared->bounds)
+  if (const Type *declared = stripOption(machine.typeOf(e)); declared && declared->bounds)
     return declared->bounds;
   if (machine.builtinAt(*e.label) == Builtin::Any) {
     Bounds low = boundsOf(*e.arguments.front()), high = boundsOf(*e.arguments.back());
@@ -193,7 +193,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::CallExpr &e) 
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::QuantifierExpr &e) {
   std::vector<Bounds> terms;
   bool mayLackTerms = false, isCounted = true;
-  forEach(e.indices, Variable::Life::Constant, [&] {
+  forEach(e.indices, Variable::Lifetime::Constant, [&] {
     terms.push_back(boundsOf(*e.operand));
     for (const ast::IndexSpec &index : e.indices) {
       mayLackTerms |= index.setVariable() || index.filter || machine.hasVariableBounds(index);
@@ -226,7 +226,7 @@ Variable Machine::UseFinder::standingFor(const ast::Expr &e, const ast::Identifi
   if (type.isCompound())
     return unknown(name, type);
   if (std::optional<Datum> value = machine.constant(e, &type); value && convert(*value, type))
-    return {&name, *convert(*value, type), Variable::Life::Constant};
+    return {&name, *convert(*value, type), Variable::Lifetime::Constant};
   Bounds bounds = type.kind == Type::Kind::Int ? boundsOf(e) : std::nullopt;
   bool fits = bounds && hull({bounds, type.bounds}) == type.bounds;
   return unknown(name, fits ? file.rangeType(bounds->first, bounds->second) : type);

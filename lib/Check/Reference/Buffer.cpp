@@ -29,11 +29,11 @@ public:
     capacity = static_cast<int64_t>(Machine(file.outside).compute(*definition->capacity).number.numerator);
   }
 
-  Outcome start(const Scene &) override { return {stateOf({})}; }
+  Outcome start(const LeafContext &) override { return {stateOf({})}; }
 
-  Prospect prospectOf(uint32_t state, const Scene &) override {
+  LeafOffers offersAt(uint32_t state, const LeafContext &) override {
     Queue queue = queueOf(state);
-    Prospect prospect{{}, std::nullopt, /*hasEnded=*/false, /*isIdle=*/true};
+    LeafOffers prospect{{}, std::nullopt, /*hasEnded=*/false, /*isIdle=*/true};
     if (queue.size() < capacity)
       prospect.offers.push_back(
           {Offer::Kind::Read, input, {}, type, nullptr, false, [this, queue](const Datum &value, const Memory &) {
@@ -53,7 +53,7 @@ public:
   }
 
   /// "Values left in a buffer at the end are not a deadlock."
-  Profile profile(bool, const Scene &) override { return {.hasIdle = true}; }
+  LeafSummary profile(bool, const LeafContext &) override { return {.hasIdle = true}; }
 
 private:
   struct Item {

@@ -49,7 +49,7 @@ Machine::Builtin Machine::builtinAt(const ast::LabelElement &callee) const {
 const Type *Machine::resultOf(Builtin builtin, const ast::CallExpr &call) const {
   if (builtin == Builtin::Extreme)
     return commonType(typeOf(*call.arguments.front()), typeOf(*call.arguments.back()));
-  if (const Type *set = builtin > Builtin::Extreme ? unlessOption(typeOf(*call.arguments.front())) : nullptr)
+  if (const Type *set = builtin > Builtin::Extreme ? stripOption(typeOf(*call.arguments.front())) : nullptr)
     return &file().sequenceType(
         Type::Shape::List,
         builtin == Builtin::Subsets ? *set : file().sequenceType(Type::Shape::List, set->element(), set->size), 0);
@@ -87,7 +87,7 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
       operands.emplace_back(
           argument, &recordOf(*file().find<ast::ComponentDefinition>(callee.parts.front().name)).part(1 + position));
     else if (builtin == Builtin::FetchAdd)
-      operands.emplace_back(argument, unlessOption(typeOf(written.front().root, written.front().steps)));
+      operands.emplace_back(argument, stripOption(typeOf(written.front().root, written.front().steps)));
     else if (builtin != Builtin::Any)
       operands.emplace_back(argument, typeOf(written.front().root, written.front().steps));
     else if (callee.form == ast::CallForm::Any)
@@ -101,7 +101,7 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
         load(locate(written.front().root, written.front().steps, frame.values)).value_or(Datum()));
   if (!decision && !beginsAccess())
     return;
-  hasGuessed |= isBlind;
+  hasGuessed |= ignoresValues;
   ArrayRef<Datum> values = frame.values;
   SmallVector<Place, 2> places;
   for (const Written &place : drop_begin(written, builtin == Builtin::Count ? 1 : 0)) // That finds its own place.
@@ -176,14 +176,14 @@ std::optional<Datum> Machine::countOne(Frame &frame, const ast::LabelElement &si
 
 /// "An arbitrary value of a finite type, anew each time." It waits as long as its range is empty.
 std::optional<Datum> Machine::anyValue(const ast::CallExpr *call, ArrayRef<Datum> bounds) {
-  if (!call || isBlind || any_of(bounds, [](const Datum &bound) { return bound.kind == Datum::Kind::Undefined; }))
+  if (!call || ignoresValues || any_of(bounds, [](const Datum &bound) { return bound.kind == Datum::Kind::Undefined; }))
     return Datum();
   Domain all = arbitraryValuesOf(
       bounds.empty() ? typeOf(*call->type) : file().rangeType(bounds[0].number.numerator, bounds[1].number.numerator));
   if (all.size() == 0)
     return waitsUntil(Datum::ofBool(false)) ? std::optional(Datum()) : std::nullopt;
-  file().isPartial |= all.size() > MaxWays;
-  return all[choose(std::min<size_t>(all.size(), MaxWays))];
+  file().isPartial |= all.size() > MaxStepPaths;
+  return all[choose(std::min<size_t>(all.size(), MaxStepPaths))];
 }
 
 } // namespace tenon::reference

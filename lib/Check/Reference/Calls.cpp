@@ -112,7 +112,7 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   if (size_t given = frame.values.size() - 1; given < operands.size()) {
     auto [operand, type] = operands[given];
     // A blind machine knows a constant, even if a function has computed it with variables of its own.
-    if (std::optional<Datum> value = isBlind ? constant(*operand, type) : std::nullopt)
+    if (std::optional<Datum> value = ignoresValues ? constant(*operand, type) : std::nullopt)
       return frame.values.push_back(std::move(*value));
     return evaluate(*operand, type);
   }
@@ -185,8 +185,8 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
   called.locals = std::move(references);
   for (auto [formal, value, isFixed] : zip(function.formals, values.parts, isConstant))
     if (!file().isReference(formal))
-      called.locals.push_back({&formal.name, isBlind && !isFixed ? *convert({}, *value.type) : std::move(value),
-                               isFixed ? Variable::Life::Constant : Variable::Life::Scoped});
+      called.locals.push_back({&formal.name, ignoresValues && !isFixed ? *convert({}, *value.type) : std::move(value),
+                               isFixed ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped});
   // An `accept` with which the function begins marks the place before the call, even if an argument is bad.
   if (hasFailed && !onlyComputes && !isWithinStep() && !isOver && !hasBranched) {
     Machine rest = *this;
@@ -197,7 +197,7 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
   if (!followsTest)
     return;
   // "If `f` begins with the mark `idle` or `accept`, the test of `a` in `a && f()` is a step of its own."
-  if (Ways first = Machine(*this).runAll(); (first.isIdle && !wasIdle) || first.accepts) {
+  if (StepPaths first = Machine(*this).runAll(); (first.isIdle && !wasIdle) || first.accepts) {
     isOver = true;
     rounds.clear();
   }
@@ -208,7 +208,7 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
   enum { Guard, Body, End };
   switch (frame.phase++) {
   case Guard:
-    frame.sight = instance->defines(function) ? Frame::Sight::Component : Frame::Sight::File;
+    frame.sight = instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File;
     if (function.guard)
       evaluate(*function.guard);
     return;
@@ -223,7 +223,7 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
 
 /// "A `return` with a value is one step … In `y = f(x);`, its last step also assigns to `y`, unless `y` is shared."
 /// Outside of a function, it ends the component.
-void Machine::giveBack(Frame &frame, const ast::ReturnStatement &statement) {
+void Machine::runReturn(Frame &frame, const ast::ReturnStatement &statement) {
   if (!statement.value) {
     leave(Exit::Return);
     if (!isWithinStep())

@@ -11,7 +11,7 @@ namespace tenon::reference {
 ArrayRef<Offer> CommonStep::offersOf(uint32_t leaf, const Memory &memory) {
   if (!memory || !prospects[leaf].after)
     return prospects[leaf].offers;
-  const Prospect &later = found.later.emplace_back(prospects[leaf].after(memory));
+  const LeafOffers &later = found.later.emplace_back(prospects[leaf].after(memory));
   if (!found.missing)
     found.missing = later.missing;
   // "If an undefined value would decide whether the step has to wait, or for whom, the ERROR may come."
@@ -66,7 +66,7 @@ SmallVector<size_t> CommonStep::rivalsAmong(ArrayRef<Joiners> joiners, const Mem
 /// "A plain action synchronizes all components and processes that have it." "An FSP action with the name and indices
 /// of a channel joins every communication on that channel." These come last, "and each of their orders is a possible
 /// step."
-void CommonStep::complete(const Meeting &meeting, Parties parties, Joiners joiners) {
+void CommonStep::complete(const CombinedStep &meeting, Parties parties, Joiners joiners) {
   constexpr size_t MaxRivals = 7;
   SmallVector<Joiners> byLeaf;
   while (!joiners.empty()) {
@@ -82,26 +82,26 @@ void CommonStep::complete(const Meeting &meeting, Parties parties, Joiners joine
   do {
     for (auto [position, rival] : zip(rivals, order))
       ordered[position] = byLeaf[rival];
-    runFirstHalves(meeting, parties, ordered);
+    runUpToCommunication(meeting, parties, ordered);
   } while (rivals.size() <= MaxRivals && std::next_permutation(order.begin(), order.end()));
 }
 
-void CommonStep::runFirstHalves(const Meeting &meeting, Parties &parties, ArrayRef<Joiners> joiners) {
+void CommonStep::runUpToCommunication(const CombinedStep &meeting, Parties &parties, ArrayRef<Joiners> joiners) {
   if (joiners.empty())
-    return runSecondHalves(meeting, parties);
+    return runAfterCommunication(meeting, parties);
   for (const Offer *offer : actionsAt(joiners.front(), meeting.shared)) {
-    Meeting next = meeting;
+    CombinedStep next = meeting;
     if (offer->shared)
       next.shared = offer->shared;
     parties.push_back({joiners.front().front()->leaf, offer});
-    runFirstHalves(next, parties, joiners.drop_front());
+    runUpToCommunication(next, parties, joiners.drop_front());
     parties.pop_back();
   }
 }
 
-void CommonStep::runSecondHalves(Meeting meeting, ArrayRef<Party> parties) {
+void CommonStep::runAfterCommunication(CombinedStep meeting, ArrayRef<Party> parties) {
   if (parties.empty()) {
-    bool isStep = none_of(meeting.parts, [](const Meeting::Part &part) { return part.outcome.onlyReads; });
+    bool isStep = none_of(meeting.parts, [](const CombinedStep::Part &part) { return part.outcome.onlyReads; });
     return (isStep ? found.all : found.unfinished).push_back(std::move(meeting));
   }
   const Party &party = parties.front();
@@ -111,11 +111,11 @@ void CommonStep::runSecondHalves(Meeting meeting, ArrayRef<Party> parties) {
   else
     outcomes = finish(party, meeting.shared);
   for (Outcome &outcome : outcomes) {
-    Meeting longer = meeting;
+    CombinedStep longer = meeting;
     if (outcome.shared && !party.outcome)
       longer.shared = outcome.shared;
     longer.parts.push_back({party.leaf, party.offer, std::move(outcome)});
-    runSecondHalves(std::move(longer), parties.drop_front());
+    runAfterCommunication(std::move(longer), parties.drop_front());
   }
 }
 

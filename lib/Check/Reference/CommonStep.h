@@ -28,22 +28,22 @@ public:
   using Parties = llvm::SmallVector<Party, 2>;
 
   /// The steps are added to `found`.
-  CommonStep(llvm::ArrayRef<Prospect> prospects, Meetings &found) : prospects(prospects), found(found) {}
+  CommonStep(llvm::ArrayRef<LeafOffers> prospects, CombinedSteps &found) : prospects(prospects), found(found) {}
 
   llvm::ArrayRef<Offer> offersOf(uint32_t leaf, const Memory &memory);
   /// Runs the part of a party's step that follows the communication.
   std::vector<Outcome> finish(const Party &party, const Memory &memory);
   /// Finds all steps that these parties take together with the leaves of `joiners`. `meeting` must have no parts yet.
-  void complete(const Meeting &meeting, Parties parties, Joiners joiners);
+  void complete(const CombinedStep &meeting, Parties parties, Joiners joiners);
 
 private:
   llvm::SmallVector<const Offer *, 2> actionsAt(Joiners ports, const Memory &memory);
   llvm::SmallVector<size_t> rivalsAmong(llvm::ArrayRef<Joiners> joiners, const Memory &memory);
-  void runFirstHalves(const Meeting &meeting, Parties &parties, llvm::ArrayRef<Joiners> joiners);
-  void runSecondHalves(Meeting meeting, llvm::ArrayRef<Party> parties);
+  void runUpToCommunication(const CombinedStep &meeting, Parties &parties, llvm::ArrayRef<Joiners> joiners);
+  void runAfterCommunication(CombinedStep meeting, llvm::ArrayRef<Party> parties);
 
-  llvm::ArrayRef<Prospect> prospects;
-  Meetings &found;
+  llvm::ArrayRef<LeafOffers> prospects;
+  CombinedSteps &found;
 };
 
 } // namespace tenon::reference

@@ -57,7 +57,7 @@ public:
 
 private:
   /// "Silent steps count as actions outside of S. Priority applies before the composition's own hiding."
-  bool isLow(const Meeting &meeting) const {
+  bool isLow(const CombinedStep &meeting) const {
     const Composition::Event *event = meeting.event;
     bool hasName = event && (event->junction->scope == 0 || event->junction->scope == assembly.ownScope);
     // The loop of an accepting state yields to everything.
@@ -67,16 +67,16 @@ private:
   }
 
   Process::Place placeOf(const std::vector<State> &row) {
-    std::vector<Prospect> prospects;
+    std::vector<LeafOffers> prospects;
     for (auto [leaf, state] : zip(leaves, row))
-      prospects.push_back(leaf->prospectOf(state, {}));
-    std::vector<Meeting> meetings = meet(prospects, composition, /*isAlone=*/false, std::nullopt).all;
+      prospects.push_back(leaf->offersAt(state, {}));
+    std::vector<CombinedStep> meetings = meet(prospects, composition, /*isAlone=*/false, std::nullopt).all;
     if (auto yields = std::bind_front(&ProductWriter::isLow, this); !all_of(meetings, yields))
       llvm::erase_if(meetings, yields);
     Process::Place place;
-    for (const Meeting &meeting : meetings) {
+    for (const CombinedStep &meeting : meetings) {
       std::vector<State> next = row;
-      for (const Meeting::Part &part : meeting.parts)
+      for (const CombinedStep::Part &part : meeting.parts)
         next[part.leaf] = part.outcome.state;
       place.transitions.push_back({Process::Silent, rows.numberOf(std::move(next))});
       if (meeting.event && meeting.event->junction->scope == 0)
@@ -84,7 +84,7 @@ private:
     }
     if (mayRest(assembly, composition, profiles, prospects)) {
       place.isEnd = meetings.empty() && isEnd(composition, profiles, prospects);
-      place.isIdle = !place.isEnd && any_of(profiles, std::mem_fn(&Profile::hasIdle));
+      place.isIdle = !place.isEnd && any_of(profiles, std::mem_fn(&LeafSummary::hasIdle));
     }
     return place;
   }
@@ -93,7 +93,7 @@ private:
   Definitions &file;
   Composition composition;
   std::vector<std::unique_ptr<Leaf>> leaves;
-  std::vector<Profile> profiles;
+  std::vector<LeafSummary> profiles;
   StateNumbers<std::vector<State>> rows;
   Process result;
 };
@@ -113,7 +113,7 @@ static std::set<State> afterSilentSteps(const Process &process, SmallVector<Stat
 /// `deterministic` "merges all states that the same trace can reach. The merged state is ERROR if any of them is ERROR,
 /// or can reach it by silent steps. It is END only if all of them are. It is idle if one of them is idle, and each of
 /// the others is idle, is END or has a silent step."
-std::optional<Process> madeDeterministic(const Process &product, Definitions &file) {
+std::optional<Process> determinized(const Process &product, Definitions &file) {
   auto mayStay = [](const Process::Place *place) {
     return place->isIdle || place->isEnd ||
            is_contained(map_range(place->transitions, std::mem_fn(&Process::Transition::action)), Process::Silent);
@@ -148,7 +148,7 @@ const Process &processOf(const Assembly::Part &part, const Channels &channels, D
   // "A `property` composition is made deterministic."
   bool isProperty = part.kind == Port::Owner::Property;
   if (own && (isProperty || cast<ast::CompositeDefinition>(part.definition)->modifiers.deterministic))
-    own = madeDeterministic(*own, file);
+    own = determinized(*own, file);
   if (own && isProperty)
     makeProperty(*own);
   if (own)

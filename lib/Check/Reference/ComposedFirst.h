@@ -9,7 +9,7 @@
 namespace tenon::reference {
 
 /// Determinizes a process. Returns nullopt if the result has more than MaxComposedStates states.
-std::optional<Process> madeDeterministic(const Process &product, Definitions &file);
+std::optional<Process> determinized(const Process &product, Definitions &file);
 
 /// Returns the process of a part that is neither a component nor a buffer. `channels` are the system's channels, under
 /// the part's names for them. `file` caches the result, and may record an obstacle.

@@ -98,8 +98,8 @@ private:
   }
 
   std::vector<Members> product(ArrayRef<Members> left, ArrayRef<Members> right) {
-    constexpr size_t MaxWays = 65536;
-    if (!message && left.size() * right.size() > MaxWays) {
+    constexpr size_t MaxStepPaths = 65536;
+    if (!message && left.size() * right.size() > MaxStepPaths) {
       file.giveUp("an action can happen in too many ways");
       return left;
     }
@@ -164,7 +164,7 @@ Composition::Composition(const Ports &ports, const Channels &outer, Definitions 
     for (const Port &other : ports)
       if (other.name.size() > step.name.size() && WordsRef(other.name).take_front(step.name.size()).equals(step.name))
         file.giveUp("a part of the system names the arguments of a step");
-  if (hasOpenQuestion())
+  if (hasUnspecifiedCase())
     file.giveUp("it is unclear who takes part in a value that is renamed");
   for (Junction &junction : make_second_range(junctions))
     junction.partners = WayFinder(file).inParallel(junction.members);
@@ -182,12 +182,12 @@ ArrayRef<const Composition::Member *> Composition::membersOf(uint32_t leaf, Name
 }
 
 /// "In a process that has both `ch[v]` and `ch`, the plain `ch` matches only the other values."
-static Composition::Way wayOf(const Members &ports) {
+static Composition::PortCombination combinationOf(const Members &ports) {
   SmallDenseSet<uint32_t> naming;
   for (const Composition::Member *port : ports)
     if (!port->channel && port->message)
       naming.insert(port->leaf);
-  Composition::Way way;
+  Composition::PortCombination way;
   for (const Composition::Member *port : ports)
     if (port->channel)
       way.ends.push_back(port);
@@ -206,7 +206,7 @@ bool Composition::isClearing(ArrayRef<const Member *> ports) {
 
 /// A buffer is never cleared by itself, and any one of the components that have `c.clear` can do it. If the action was
 /// renamed, or a channel has got its name, it synchronizes like any other.
-static void addWay(const Composition::Way &way, std::vector<Composition::Way> &ways) {
+static void addWay(const Composition::PortCombination &way, std::vector<Composition::PortCombination> &ways) {
   auto has = [&](Port::Owner owner) {
     return any_of(way.joiners, [&](const Port *port) { return port->owner == owner; });
   };
@@ -216,7 +216,7 @@ static void addWay(const Composition::Way &way, std::vector<Composition::Way> &w
     auto watches = [](const Port *port) { return port->owner == Port::Owner::Property; };
     copy_if(way.joiners, std::back_inserter(ways.emplace_back().joiners),
             [&](const Port *port) { return isOwn(port) || watches(port); });
-    Composition::Way rest = way;
+    Composition::PortCombination rest = way;
     llvm::erase_if(rest.joiners, isOwn);
     return rest.ends.empty() && all_of(rest.joiners, watches) ? void() : addWay(rest, ways);
   }
@@ -246,7 +246,7 @@ const Composition::Event &Composition::eventOf(Junction &junction, const Message
   copy_if(junction.members, std::back_inserter(ports),
           [&](const Member *port) { return port->carries(message) || (port->channel && !port->only); });
   for (const Members &way : WayFinder(file, &message, values).inParallel(ports))
-    addWay(wayOf(way), event.ways);
+    addWay(combinationOf(way), event.ways);
   return event;
 }
 

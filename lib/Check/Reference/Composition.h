@@ -33,7 +33,7 @@ public:
   static bool isClearing(llvm::ArrayRef<const Member *> ports);
 
   /// One combination of ports that can synchronize on a label.
-  struct Way {
+  struct PortCombination {
     Members ends;    ///< A step takes one of these that writes, and another that reads.
     Members joiners; ///< Each leaf among these takes part in every step. Sorted by leaf.
   };
@@ -41,7 +41,7 @@ public:
   struct Event {
     const Junction *junction = nullptr;
     Name label = nullptr;
-    std::vector<Way> ways = {};
+    std::vector<PortCombination> ways = {};
   };
   /// The ports of one plain action or channel.
   struct Junction {
@@ -72,7 +72,7 @@ public:
 private:
   void addRenamedValue(const Port &port);
   /// Whether the semantics leave a relabelling of this system unspecified. See OpenQuestions.cpp.
-  bool hasOpenQuestion() const;
+  bool hasUnspecifiedCase() const;
 
   Definitions &file;
   std::map<uint32_t, Channels> channels; ///< Keyed by scope.

@@ -14,7 +14,7 @@ namespace tenon::reference {
 
 /// "Using `none` as a T fails."
 Datum Machine::valueIn(const Datum &value) {
-  return isNone(value) ? *convert(fail(), value.type->part(1)) : heldBy(value);
+  return isNone(value) ? *convert(fail(), value.type->part(1)) : payloadOf(value);
 }
 
 /// Whether the value of the innermost frame is wanted even if it is `none`.
@@ -90,7 +90,7 @@ Datum Machine::withElement(const Datum &sequence, const Datum &value, bool adds)
 }
 
 const Type *Machine::unionWith(StringRef tag, const Type *expected) const {
-  if (const Type *type = unlessOption(expected); type && type->shape == Type::Shape::Union)
+  if (const Type *type = stripOption(expected); type && type->shape == Type::Shape::Union)
     return is_contained(type->part(0).members, tag) ? type : nullptr;
   for (const ast::Definition *definition : file().source.definitions)
     if (const auto *record = dyn_cast<ast::StructDefinition>(definition))
@@ -115,7 +115,7 @@ Datum Machine::undeclared(const ast::Identifier &name, const Type *expected) con
   if (tagged && (expected || !numbered(label, name.range.Start).type))
     return withTag(*tagged, name.name);
   if (name.name == "none" && expected)
-    return Datum::filled(file().optionType(*unlessOption(expected)), Datum::Kind::Number);
+    return Datum::filled(file().optionType(*stripOption(expected)), Datum::Kind::Number);
   const Type *values = valuesNamed(name);
   if (!values)
     return label;
@@ -128,7 +128,7 @@ Datum Machine::undeclared(const ast::Identifier &name, const Type *expected) con
 Datum Machine::hasTag(const Datum &value, StringRef tag) {
   if (value.has(Datum::Kind::Undefined))
     return {};
-  return Datum::ofBool(!isNone(value) && heldBy(value).parts.front().text() == tag);
+  return Datum::ofBool(!isNone(value) && payloadOf(value).parts.front().text() == tag);
 }
 
 void Machine::container(Frame &frame, const ast::ContainerExpr &e) {
@@ -196,7 +196,7 @@ void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
 
 /// Goes from a place to a part of it. "An index outside of the list, and a member of another tag, fail."
 void Machine::descend(Place &place, const ast::PathStep &step, const Datum &index) {
-  const Datum *value = place.exists && (!isBlind || place.variable->isConstant()) ? &place.variable->value : nullptr;
+  const Datum *value = place.exists && (!ignoresValues || place.variable->isConstant()) ? &place.variable->value : nullptr;
   for (uint32_t position : place.cell.path)
     value = value && position < value->parts.size() ? &value->parts[position] : nullptr;
   if (place.type->shape == Type::Shape::Plain || (value && value->has(Datum::Kind::Undefined)))

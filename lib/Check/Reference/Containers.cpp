@@ -26,7 +26,7 @@ std::vector<Datum> membersIn(const Datum &container) {
 std::strong_ordering orderOf(const Datum &a, const Datum &b) {
   if (isNone(a) || isNone(b))
     return isNone(b) <=> isNone(a);
-  const Datum &left = heldBy(a), &right = heldBy(b);
+  const Datum &left = payloadOf(a), &right = payloadOf(b);
   if (left.kind != Datum::Kind::Parts)
     return (right.number < left.number) <=> (left.number < right.number);
   if (left.parts.size() != right.parts.size())
@@ -44,7 +44,7 @@ bool areEqual(const Datum &left, const Datum &right) {
   if (isNone(left) || isNone(right))
     return isNone(left) && isNone(right);
   if (isOption(left.type) || isOption(right.type))
-    return areEqual(heldBy(left), heldBy(right));
+    return areEqual(payloadOf(left), payloadOf(right));
   if (left.type != right.type && isContainer(left.type) && isContainer(right.type))
     return left.type->shape == Type::Shape::List
                ? std::ranges::equal(membersIn(left), membersIn(right), areEqual)
@@ -70,7 +70,7 @@ std::optional<Datum> reshaped(const Datum &value, const Type &type,
   };
   if (isOption(&type) && !isNone(value)) {
     result.parts.front() = Datum::ofBool(true);
-    put(result.parts.back(), heldBy(value), type.part(1));
+    put(result.parts.back(), payloadOf(value), type.part(1));
   } else if (type.shape == Type::Shape::Union) {
     result.parts.front() = value.parts.front();
     for (uint32_t field : type.fields[variantOf(value)])
@@ -95,8 +95,8 @@ std::optional<Datum> reshaped(const Datum &value, const Type &type,
   return fits ? std::optional(result) : std::nullopt;
 }
 
-const Type *typeBehind(const Type *whole, const ast::PathStep &step) {
-  const Type *type = unlessOption(whole);
+const Type *typeOfPathStep(const Type *whole, const ast::PathStep &step) {
+  const Type *type = stripOption(whole);
   if (!type || type->isSequence())
     return type && (step.index || step.name.name == "last") ? &type->element() : nullptr;
   if (step.index ? type->kind != Type::Kind::Array

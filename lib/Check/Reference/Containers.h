@@ -19,14 +19,14 @@ inline bool isContainer(const Type *type) {
   return type && (type->setOf || type->isSequence());
 }
 /// Strips the `?` from an option type, and returns any other type, or null, unchanged.
-inline const Type *unlessOption(const Type *type) {
+inline const Type *stripOption(const Type *type) {
   return isOption(type) ? &type->part(1) : type;
 }
 inline bool isNone(const Datum &value) {
   return isOption(value.type) && value.parts.front().kind == Datum::Kind::Number && !isTrue(value.parts.front().number);
 }
 /// Returns the payload of an option, or any other value unchanged.
-inline const Datum &heldBy(const Datum &value) {
+inline const Datum &payloadOf(const Datum &value) {
   return isOption(value.type) ? value.parts.back() : value;
 }
 inline size_t variantOf(const Datum &value) {
@@ -44,7 +44,7 @@ bool areEqual(const Datum &left, const Datum &right);
 std::optional<Datum> reshaped(const Datum &value, const Type &type,
                               llvm::function_ref<std::optional<Datum>(const Datum &, const Type &)> fit);
 /// Returns the type of the member or element that a path step selects, or null if there is none.
-const Type *typeBehind(const Type *whole, const ast::PathStep &step);
+const Type *typeOfPathStep(const Type *whole, const ast::PathStep &step);
 
 } // namespace tenon::reference
 

@@ -110,7 +110,7 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
   if (value.kind == Datum::Kind::Undefined)
     return Datum::filled(type, Datum::Kind::Undefined);
   if (isOption(value.type) && !isOption(&type.innermost()))
-    return isNone(value) ? std::nullopt : convert(heldBy(value), type);
+    return isNone(value) ? std::nullopt : convert(payloadOf(value), type);
   if (type.shape != Type::Shape::Plain || (type.setOf && isContainer(value.type) && value.type != &type))
     return reshaped(value, type, convert);
   if (type.isCompound()) {

@@ -123,7 +123,7 @@ static Datum adapted(Datum value, const Type &type) {
 /// value that it is compared with. Values in braces get the latter too.
 Datum Machine::numbered(const Datum &value, SMLoc place, const Datum &other) const {
   if (value.kind == Datum::Kind::Parts && !value.type && other.type)
-    return convert(value, *unlessOption(other.type)).value_or(value);
+    return convert(value, *stripOption(other.type)).value_or(value);
   if (value.kind != Datum::Kind::Label)
     return value;
   if (other.type)
@@ -148,7 +148,7 @@ static bool isEnumerator(const Words &value, const Definitions &file) {
 /// "Where its own type does not fit, a constant of the file is its number." The innermost frame reads one of this type.
 bool Machine::wantsNumberFor(const Type &own) const {
   const Frame &frame = thread.frames.back();
-  const Type *expected = frame.expected ? unlessOption(&frame.expected->innermost()) : nullptr;
+  const Type *expected = frame.expected ? stripOption(&frame.expected->innermost()) : nullptr;
   if (!expected || expected == &own || (own.kind != Type::Kind::Bits && own.kind != Type::Kind::Bool))
     return false;
   if (own.kind == Type::Kind::Bool || thread.frames.size() == 1)
@@ -173,8 +173,8 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     while (expected && expected->kind == Type::Kind::Array)
       expected = &expected->part(0);
     if (own)
-      return yield(own->life == Variable::Life::Index ? asLabel(own->value) : own->value);
-    if (const Type *plain = unlessOption(expected);
+      return yield(own->life == Variable::Lifetime::Index ? asLabel(own->value) : own->value);
+    if (const Type *plain = stripOption(expected);
         plain && plain->kind == Type::Kind::Enum && is_contained(plain->members, root.name))
       return yield(Datum::ofLabel(root.name));
     if (root.name == "true" || root.name == "false")
@@ -190,7 +190,7 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
   // Only the variables of the functions that a constant calls have values.
   if (wantsConstant &&
       (!own || (!own->isConstant() && !outer->surroundings &&
-                (own == outer->find(root.name) || own == outer->find(root.name, Frame::Sight::Component))))) {
+                (own == outer->find(root.name) || own == outer->find(root.name, Frame::Visibility::Component))))) {
     status = Status::Blocked;
     return;
   }
@@ -212,7 +212,7 @@ void Machine::part(Frame &frame, const ast::PartExpr &e) {
   if (const Type *type = frame.values.front().type ? nullptr : typeOf(*e.whole)) // It was written in braces.
     frame.values.front() = adapted(frame.values.front(), *type);
   // An index that is outside fails before the next one is evaluated.
-  Variable whole{nullptr, frame.values.front(), Variable::Life::Constant};
+  Variable whole{nullptr, frame.values.front(), Variable::Lifetime::Constant};
   Place place{&whole, {.leaf = 0}, whole.value.type, whole.value.kind != Datum::Kind::Undefined};
   size_t next = 1;
   for (const ast::PathStep &step : e.steps) {
@@ -278,7 +278,7 @@ Datum Machine::combined(ast::BinaryOperator op, const Datum &left, const Datum &
 
 /// A set or a list whose numbers may also be those of an `other` one. Any other type stays as it is.
 const Type *Machine::withMembersOf(const Type *other, const Type *type) const {
-  if (!isContainer(type) || !isContainer(other = unlessOption(other)))
+  if (!isContainer(type) || !isContainer(other = stripOption(other)))
     return type;
   const Type &own = type->element(), &more = other->element();
   if (&own == &more || own.kind != Type::Kind::Int || more.kind != Type::Kind::Int || !own.bounds)
@@ -302,7 +302,7 @@ const Type *Machine::typeBeside(const ast::Expr &operand, const ast::Expr &neigh
   if (const auto *constant = name && !find(name->name) ? file().find<ast::ConstDefinition>(name->name) : nullptr)
     return constant->type ? &Machine(file().outside).typeOf(*constant->type) : type;
   const Type *declared = isa<ast::UnaryExpr, ast::BinaryExpr>(neighbor) ? nullptr : typeOf(neighbor);
-  return declared ? unlessOption(declared) : &intType();
+  return declared ? stripOption(declared) : &intType();
 }
 
 /// "`&&`, `||` … stop as soon as their value is known."
@@ -317,7 +317,7 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   // A list, a label or a literal takes the type of the other side.
   bool orders = e.op >= Op::Less && e.op <= Op::GreaterEqual;
   bool sharesType = !takesCount(e.op) && e.op != Op::And && e.op != Op::Or;
-  const Type *whole = unlessOption(frame.expected);
+  const Type *whole = stripOption(frame.expected);
   if (frame.values.empty() && isContainer(whole))
     return evaluate(*e.lhs, withMembersOf(typeOf(*e.rhs), whole));
   if (frame.values.empty() && frame.expected && e.op == Op::ShiftLeft)
@@ -369,8 +369,8 @@ bool Machine::isWithinRemainderByOne() const {
 
 bool Machine::isWithinQuantifier() const {
   for (const Frame &frame : reverse(thread.frames))
-    if (frame.sight != Frame::Sight::All || isa_and_nonnull<ast::QuantifierExpr>(frame.as<ast::Expr>()))
-      return frame.sight == Frame::Sight::All;
+    if (frame.sight != Frame::Visibility::All || isa_and_nonnull<ast::QuantifierExpr>(frame.as<ast::Expr>()))
+      return frame.sight == Frame::Visibility::All;
   return false;
 }
 
@@ -394,14 +394,14 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
 
 /// "A set or a list that is a part of a value in braces has to fit at once."
 void Machine::fitLastPart(Frame &frame, const Type &part) {
-  if (isContainer(unlessOption(&part)) && !convert(frame.values.back(), part))
+  if (isContainer(stripOption(&part)) && !convert(frame.values.back(), part))
     frame.values.back() = *convert(fail(), part);
 }
 
 void Machine::list(Frame &frame, const ast::ListExpr &e) {
   if (frame.expected && e.items.empty()) // "`{}` is the value nearest to zero."
     return yield(Datum::filled(*frame.expected, Datum::Kind::Number));
-  frame.expected = unlessOption(frame.expected);
+  frame.expected = stripOption(frame.expected);
   if (isContainer(frame.expected))
     return setLiteral(frame, e);
   size_t next = frame.values.size();
@@ -427,9 +427,9 @@ void Machine::macro(Frame &frame, const ast::MacroDefinition &definition, const 
     return evaluate(*e.arguments[frame.values.size()], &intType());
   if (frame.values.size() > e.arguments.size())
     return yield(Datum(frame.values.back()));
-  frame.sight = Frame::Sight::File;
+  frame.sight = Frame::Visibility::File;
   for (auto [formal, value] : zip(definition.formals, frame.values))
-    frame.locals.push_back({&formal, value, Variable::Life::Index});
+    frame.locals.push_back({&formal, value, Variable::Lifetime::Index});
   evaluate(*definition.value);
 }
 

@@ -54,7 +54,7 @@ bool Machine::namesChosen(const ast::Expr &e, ArrayRef<StringRef> hidden) const 
 bool Machine::isPlain(const ast::Expr &e) const {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     const Variable *own = find(name->name);
-    return own ? own->life == Variable::Life::Index : file().mayBeConstant(name->name);
+    return own ? own->life == Variable::Lifetime::Index : file().mayBeConstant(name->name);
   }
   return !isa<ast::PathExpr, ast::QuantifierExpr, ast::ConditionalExpr, ast::ListExpr, ast::ContainerExpr>(e) &&
          !calleeOf(e, file()) &&
@@ -70,7 +70,7 @@ bool Machine::isPlain(const ast::LabelElement &label) const {
 /// Goes through a function or an expression, with the names that are declared within it.
 class Machine::EffectFinder {
 public:
-  EffectFinder(const Machine &machine, ArrayRef<const ast::FunctionStatement *> callers, Frame::Sight sight)
+  EffectFinder(const Machine &machine, ArrayRef<const ast::FunctionStatement *> callers, Frame::Visibility sight)
       : machine(machine), callers(callers), sight(sight) {}
 
   void visit(const ast::FunctionStatement &function) {
@@ -168,7 +168,7 @@ private:
     if (!quantifier || quantifier->otherwise || !quantifier->indices.front().high)
       return false;
     auto valueOf = [&](const ast::Expr &bound) {
-      return sight == Frame::Sight::All ? constantIn(machine, bound)
+      return sight == Frame::Visibility::All ? constantIn(machine, bound)
                                         : constantIn(machine.atHeadOf(*callers.back()), bound);
     };
     std::optional<Datum> low = valueOf(*quantifier->indices.front().low),
@@ -178,7 +178,7 @@ private:
 
   bool isAtTop(StringRef name) const {
     const Variable *own = is_contained(locals, name) ? nullptr : machine.find(name, sight);
-    return own && !own->isConstant() && own == machine.find(name, Frame::Sight::Component);
+    return own && !own->isConstant() && own == machine.find(name, Frame::Visibility::Component);
   }
 
   void read(StringRef name) {
@@ -196,7 +196,7 @@ private:
       if (!operation)
         return false;
       Machine answering(provider);
-      EffectFinder finder(answering, operation, Frame::Sight::Component);
+      EffectFinder finder(answering, operation, Frame::Visibility::Component);
       finder.visit(*operation);
       return finder.found.acts;
     });
@@ -323,7 +323,7 @@ private:
 
   const Machine &machine;
   ArrayRef<const ast::FunctionStatement *> callers;
-  Frame::Sight sight;
+  Frame::Visibility sight;
   SmallVector<StringRef, 8> locals;
 };
 
@@ -334,14 +334,14 @@ Effects Machine::effectsOf(const ast::FunctionStatement &function,
     return known->second;
   SmallVector<const ast::FunctionStatement *, 4> within(around);
   within.push_back(&function);
-  EffectFinder finder(*this, within, instance->defines(function) ? Frame::Sight::Component : Frame::Sight::File);
+  EffectFinder finder(*this, within, instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File);
   finder.visit(function);
   return instance->effects[key] = finder.found;
 }
 
 Effects Machine::effectsOfCode(ast::Node code) const {
   SmallVector<const ast::FunctionStatement *, 4> around = callers();
-  EffectFinder finder(*this, around, Frame::Sight::All);
+  EffectFinder finder(*this, around, Frame::Visibility::All);
   finder.visit(code);
   return finder.found;
 }

@@ -48,7 +48,7 @@ void Machine::run(Frame &frame, const ast::LabelElement &label) {
   frame.values.push_back(values[chosen]);
   if (part.kind == ast::LabelPart::Kind::Index && part.index.variable) {
     Frame &user = thread.frames.end()[-2], &scope = user.as<ast::Action>() ? thread.frames.end()[-3] : user;
-    scope.locals.push_back({&*part.index.variable, values[chosen], Variable::Life::Index});
+    scope.locals.push_back({&*part.index.variable, values[chosen], Variable::Lifetime::Index});
   }
 }
 
@@ -57,7 +57,7 @@ bool Machine::standsForSeveral(const ast::IndexSpec &index) const {
   if (index.kind != ast::IndexSpec::Kind::Expression)
     return true;
   const auto *name = dyn_cast<ast::NameExpr>(index.low);
-  if (const Variable *own = name ? find(name->name) : nullptr; own && own->life != Variable::Life::Index)
+  if (const Variable *own = name ? find(name->name) : nullptr; own && own->life != Variable::Lifetime::Index)
     return false;
   return name && (isDefinedAt(file().setNamed(name->name), name->range.Start) ||
                   isDefinedAt(file().rangeNamed(name->name), name->range.Start));
@@ -117,7 +117,7 @@ void Machine::expand(ArrayRef<ast::LabelPart> parts, const Datum &before, std::v
   for (const Datum &value : valuesOf(part)) {
     Machine within = inner();
     if (part.kind == ast::LabelPart::Kind::Index && part.index.variable)
-      within.push(part.index.low).locals.push_back({&*part.index.variable, value, Variable::Life::Index});
+      within.push(part.index.low).locals.push_back({&*part.index.variable, value, Variable::Lifetime::Index});
     within.expand(parts.drop_front(), joined(before, value), labels);
   }
 }

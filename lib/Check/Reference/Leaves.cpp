@@ -30,28 +30,28 @@ public:
   ThreadLeaf(Instance given, bool hasAccept, ThreadStore &store)
       : instance(std::move(given)), hasAccept(hasAccept), store(store) {}
 
-  Outcome start(const Scene &scene) override {
+  Outcome start(const LeafContext &scene) override {
     Machine machine = machineAt({}, scene);
     machine.start();
     machine.thread.isUnstarted = instance.record != nullptr;
     return outcomeOf(std::move(machine));
   }
 
-  Prospect prospectOf(uint32_t state, const Scene &scene) override { return prospectWith(nullptr, state, scene); }
-  Profile profile(bool isSure, const Scene &scene) override;
+  LeafOffers offersAt(uint32_t state, const LeafContext &scene) override { return prospectWith(nullptr, state, scene); }
+  LeafSummary profile(bool isSure, const LeafContext &scene) override;
 
 private:
-  Prospect prospectWith(const Memory &memory, uint32_t state, const Scene &scene) {
+  LeafOffers prospectWith(const Memory &memory, uint32_t state, const LeafContext &scene) {
     const Thread &thread = store[state];
     // "After its last statement [a provider] keeps taking calls, and counts as idle."
     bool isProvider = !instance.operations.empty() && !thread.hasCrashed, isAtEnd = thread.frames.empty();
     bool staysOn = isProvider || canRestart();
     if (thread.isUnstarted || (isAtEnd && !staysOn && instance.isJoined && !thread.hasFinished))
       return atStartOrFinish(thread, scene);
-    Ways ways = machineAt(thread, scene, memory).step();
+    StepPaths ways = machineAt(thread, scene, memory).step();
     if (scene.notesAccesses)
       addReadsOfNamedSteps(ways);
-    Prospect prospect{{}, ways.missing, isAtEnd && !staysOn, ways.isIdle || (isAtEnd && staysOn)};
+    LeafOffers prospect{{}, ways.missing, isAtEnd && !staysOn, ways.isIdle || (isAtEnd && staysOn)};
     prospect.accepts = thread.mark == ast::LocalProcess::Mark::Accept || ways.accepts ||
                        (thread.mark == ast::LocalProcess::Mark::None && !hasAccept);
     if (ways.missing)
@@ -90,13 +90,13 @@ private:
   }
 
   /// "Until then it is idle, and does nothing else."
-  Prospect atStartOrFinish(const Thread &thread, const Scene &scene) {
+  LeafOffers atStartOrFinish(const Thread &thread, const LeafContext &scene) {
     ast::LocalProcess::Mark mark = thread.isUnstarted ? ast::LocalProcess::Mark::None : thread.mark;
-    Prospect prospect{.isIdle = thread.isUnstarted,
+    LeafOffers prospect{.isIdle = thread.isUnstarted,
                       .accepts = mark == ast::LocalProcess::Mark::Accept ||
                                  (mark == ast::LocalProcess::Mark::None && !hasAccept),
                       .mayShare = true};
-    Ways ways = machineAt(thread, scene).startOrFinish();
+    StepPaths ways = machineAt(thread, scene).startOrFinish();
     for (Machine &machine : ways.done)
       prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});
     // "A thread counts only from its `spawn` on."
@@ -120,7 +120,7 @@ private:
       if (!part.has(Datum::Kind::Unset))
         continue;
       std::vector<Datum> choices = completionsOf(part);
-      if (choices.size() > MaxWays / all.size()) {
+      if (choices.size() > MaxStepPaths / all.size()) {
         instance.file->isPartial = true;
         choices.resize(1);
       }
@@ -132,14 +132,14 @@ private:
   }
 
   /// "The component then begins again. Its variables start anew, except those that are declared `durable`."
-  Outcomes restarted(const Thread &old, const Scene &scene) {
+  Outcomes restarted(const Thread &old, const LeafContext &scene) {
     std::vector<Machine> machines{machineAt({.hasRestarted = true}, scene)};
     machines.front().start();
     machines.front().ran = {instance.component->crash};
     for (auto [number, variable] : enumerate(old.variables)) {
       std::vector<Datum> values = isDurable(variable) ? std::vector{variable.value}
                                                       : completionsOf(machines.front().thread.variables[number].value);
-      if (values.size() > MaxWays / machines.size()) {
+      if (values.size() > MaxStepPaths / machines.size()) {
         instance.file->isPartial = true;
         values.resize(1);
       }
@@ -164,7 +164,7 @@ private:
     });
   }
 
-  Machine machineAt(const Thread &thread, const Scene &scene, const Memory &memory = nullptr) const {
+  Machine machineAt(const Thread &thread, const LeafContext &scene, const Memory &memory = nullptr) const {
     Machine machine(instance, thread, memory ? memory : scene.shared);
     machine.surroundings = instance.component ? nullptr : scene.surroundings;
     machine.notesStatements = scene.notesStatements;
@@ -178,7 +178,7 @@ private:
   }
 
   Outcome outcomeOf(Machine machine) {
-    bool failsLate = machine.failsLate || (machine.hasOverflown && machine.isOutOfRange());
+    bool failsLate = machine.failsLate || (machine.hasOverflowed && machine.isOutOfRange());
     bool isError = machine.hasFailed || machine.entersError;
     return {isError ? ErrorState : store.numberOf(std::move(machine.thread)),
             machine.hasFailed,
@@ -190,13 +190,13 @@ private:
             machine.isUnfair,
             /*isCrash=*/false,
             failsLate,
-            machine.isSelfRuled,
+            machine.isExplicitlyFair,
             std::move(machine.duties),
             std::move(machine.accesses),
             machine.isSpurious};
   }
 
-  Outcomes outcomesOf(Ways ways, bool listsReads = false) {
+  Outcomes outcomesOf(StepPaths ways, bool listsReads = false) {
     assert(ways.waiting.empty() && "a step has one communication");
     Outcomes outcomes{.missing = ways.missing, .isBlocked = ways.isBlocked, .usesShared = ways.usesShared};
     if (listsReads)
@@ -237,7 +237,7 @@ private:
   }
 
   /// A provider "takes calls between its own steps".
-  void addOperations(uint32_t state, const Scene &scene, std::vector<Offer> &offers) {
+  void addOperations(uint32_t state, const LeafContext &scene, std::vector<Offer> &offers) {
     if (operations.empty())
       for (const ast::Statement *item : instance.component->items)
         if (const auto *function = dyn_cast<ast::FunctionStatement>(item);
@@ -268,8 +268,8 @@ private:
 /// "A component without `or crash` has no END if its code cannot get to the end, as after `while (true)` or
 /// `assume(false);`." "It needs the mark if it … calls or provides an operation, or uses a buffer or a shared
 /// variable." So its code is run without values.
-Profile ThreadLeaf::profile(bool isSure, const Scene &scene) {
-  Profile profile{.hasIdle = instance.record != nullptr};
+LeafSummary ThreadLeaf::profile(bool isSure, const LeafContext &scene) {
+  LeafSummary profile{.hasIdle = instance.record != nullptr};
   ThreadStore places;
   SetVector<uint32_t> reached;
   auto arrive = [&](Machine &machine) {
@@ -279,7 +279,7 @@ Profile ThreadLeaf::profile(bool isSure, const Scene &scene) {
   };
   auto blindAt = [&](const Thread &thread) {
     Machine machine(instance, thread, scene.shared);
-    machine.isBlind = true;
+    machine.ignoresValues = true;
     return machine;
   };
   Machine first = blindAt({});
@@ -287,12 +287,12 @@ Profile ThreadLeaf::profile(bool isSure, const Scene &scene) {
   arrive(first);
   for (size_t next = 0; next < reached.size();) {
     const Thread &thread = places[reached[next++]];
-    Ways ways = blindAt(thread).step();
+    StepPaths ways = blindAt(thread).step();
     bool staysOn = !instance.operations.empty() || canRestart();
     profile.hasEnd |= (thread.frames.empty() && !staysOn) || (canCrash() && !thread.frames.empty() && !ways.hasStopped);
     profile.hasIdle |= ways.isIdle || (thread.frames.empty() && staysOn);
     for (const Machine &waiting : ways.waiting) {
-      Ways rest = waiting.resume({});
+      StepPaths rest = waiting.resume({});
       if (!isSure || !all_of(rest.done, std::mem_fn(&Machine::hasGuessed)))
         profile.channels.insert(labelOf(waiting.communication));
       llvm::move(rest.done, std::back_inserter(ways.done));
@@ -316,11 +316,11 @@ public:
       names.push_back(file.nameOf(label));
   }
 
-  Outcome start(const Scene &) override { return {0}; }
+  Outcome start(const LeafContext &) override { return {0}; }
 
-  Prospect prospectOf(uint32_t state, const Scene &scene) override {
+  LeafOffers offersAt(uint32_t state, const LeafContext &scene) override {
     const Process::Place &place = process.states[state];
-    Prospect prospect{{}, std::nullopt, place.isEnd, isIdle || place.isIdle};
+    LeafOffers prospect{{}, std::nullopt, place.isEnd, isIdle || place.isIdle};
     for (const Process::Transition &transition : place.transitions) {
       Offer &offer = prospect.offers.emplace_back();
       offer.finish = [&transition, notes = scene.notesStatements && transition.range.isValid()](const Datum &,
@@ -335,7 +335,7 @@ public:
     return prospect;
   }
 
-  Profile profile(bool, const Scene &) override {
+  LeafSummary profile(bool, const LeafContext &) override {
     return {any_of(process.states, std::mem_fn(&Process::Place::isEnd)),
             isIdle || any_of(process.states, std::mem_fn(&Process::Place::isIdle))};
   }

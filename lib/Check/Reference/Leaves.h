@@ -35,8 +35,8 @@ struct Outcome {
   bool hasReadShared = false;
   std::vector<llvm::SMRange> ran = {};
   bool isUnfair = false, isCrash = false;
-  bool failsLate = false, isSelfRuled = false; ///< As in Machine.
-  std::vector<Duty> duties = {};
+  bool failsLate = false, isExplicitlyFair = false; ///< As in Machine.
+  std::vector<FairnessConstraint> duties = {};
   std::vector<Access> accesses = {};
   bool isSpurious = false;
   /// True if the step did not complete, and this only holds its `accesses` up to a wait or failure.
@@ -45,11 +45,11 @@ struct Outcome {
 
 struct Outcomes {
   std::vector<Outcome> all = {};
-  std::optional<Cell> missing = {}; ///< See Ways::missing.
+  std::optional<Cell> missing = {}; ///< See StepPaths::missing.
   bool isBlocked = false;
   bool mayWait = false; ///< True if an undefined value decided whether the step continues.
-  bool usesShared = false; ///< See Ways::usesShared.
-  /// See Ways::reads. Set only if accesses are recorded, and the leaf did not fail before the communication.
+  bool usesShared = false; ///< See StepPaths::usesShared.
+  /// See StepPaths::reads. Set only if accesses are recorded, and the leaf did not fail before the communication.
   std::optional<std::vector<Access>> reads = {};
 };
 
@@ -67,24 +67,24 @@ struct Offer {
 };
 
 /// The offers and status of a leaf in one state.
-struct Prospect {
+struct LeafOffers {
   std::vector<Offer> offers = {};
   std::optional<Cell> missing = {};
   bool hasEnded = false, isIdle = false, accepts = true;
   bool mayShare = false; ///< True for a component of a model with shared variables.
   /// Recomputes the offers after a partner has written shared variables. Empty if the offers do not depend on those.
-  std::function<Prospect(const Memory &)> after = {};
-  std::vector<Access> reads = {}; ///< See Ways::reads.
+  std::function<LeafOffers(const Memory &)> after = {};
+  std::vector<Access> reads = {}; ///< See StepPaths::reads.
 };
 
 /// A summary of what a leaf can do in any of its states.
-struct Profile {
+struct LeafSummary {
   bool hasEnd = false, hasIdle = false, usesShared = false;
   llvm::DenseSet<Name> channels = {}; ///< The channels and operations at which it may wait.
 };
 
 /// What a leaf can see of the rest of the system, and what it should record.
-struct Scene {
+struct LeafContext {
   std::shared_ptr<Variables> shared;
   const Surroundings *surroundings = nullptr;
   bool notesStatements = false, notesAccesses = false;
@@ -94,10 +94,10 @@ class Leaf {
 public:
   virtual ~Leaf() = default;
   /// Returns the leaf's initial state, which may be ErrorState.
-  virtual Outcome start(const Scene &scene) = 0;
-  virtual Prospect prospectOf(uint32_t state, const Scene &scene) = 0;
+  virtual Outcome start(const LeafContext &scene) = 0;
+  virtual LeafOffers offersAt(uint32_t state, const LeafContext &scene) = 0;
   /// Summarizes the leaf. With `isSure`, includes only what it reaches regardless of the values of its variables.
-  virtual Profile profile(bool isSure, const Scene &scene) = 0;
+  virtual LeafSummary profile(bool isSure, const LeafContext &scene) = 0;
   /// Returns false for a process, whose states have no Thread.
   virtual bool hasThreads() const { return true; }
 };

@@ -31,7 +31,7 @@ bool Machine::useMutex(Frame &frame, const ast::LabelElement &mutex, bool takes)
     return false;
   if (!takes && isHeld.kind == Datum::Kind::Number && !isTrue(isHeld.number))
     fail();
-  hasGuessed |= isBlind;
+  hasGuessed |= ignoresValues;
   store(place, Datum::ofBool(takes));
   return true;
 }
@@ -115,7 +115,7 @@ bool Machine::returnsUnderLock(const Datum &value) {
   while (!releasesFirst(Exit::ReturnValue))
     drop();
   const Type &type = *resultOf(*called->as<ast::FunctionStatement>());
-  thread.frames.back().values.push_back(isBlind ? Datum::filled(type, Datum::Kind::Undefined) : value);
+  thread.frames.back().values.push_back(ignoresValues ? Datum::filled(type, Datum::Kind::Undefined) : value);
   endStep();
   return true;
 }

@@ -36,14 +36,14 @@ void Machine::start() {
     push(&first);
     for (const ast::IndexSpec &index : first.indices)
       if (index.variable)
-        thread.frames.back().locals.push_back({&*index.variable, valuesOf(index).front(), Variable::Life::Index});
+        thread.frames.back().locals.push_back({&*index.variable, valuesOf(index).front(), Variable::Lifetime::Index});
   }
   isOver = true;
   while (status == Status::Running)
     advance();
 }
 
-Ways Machine::step() && {
+StepPaths Machine::step() && {
   if (thread.frames.empty())
     return {};
   if (instance->locals.empty())
@@ -51,13 +51,13 @@ Ways Machine::step() && {
   for (const Frame &frame : thread.frames)
     note(frame);
   isUnfair = any_of(thread.frames, [](const Frame &frame) { return frame.asStatement<ast::UnfairStatement>(); });
-  isSelfRuled = instance->hasFairness;
-  Ways ways = Machine(*this).runAll();
+  isExplicitlyFair = instance->hasFairness;
+  StepPaths ways = Machine(*this).runAll();
   retest(ways);
   return ways;
 }
 
-Ways Machine::resume(Datum value, const Memory &memory) const {
+StepPaths Machine::resume(Datum value, const Memory &memory) const {
   Machine rest = *this;
   if (memory)
     rest.shared = memory;
@@ -68,7 +68,7 @@ Ways Machine::resume(Datum value, const Memory &memory) const {
 }
 
 /// "The body of an operation runs in one step."
-Ways Machine::answer(const ast::FunctionStatement &operation, const Datum &arguments) && {
+StepPaths Machine::answer(const ast::FunctionStatement &operation, const Datum &arguments) && {
   floor = thread.frames.size();
   isAnswering = true;
   hasCommunicated = true;
@@ -81,7 +81,7 @@ Ways Machine::answer(const ast::FunctionStatement &operation, const Datum &argum
   return std::move(*this).runAll();
 }
 
-Ways Machine::test(const ast::Expr &condition, const Type *expected) && {
+StepPaths Machine::test(const ast::Expr &condition, const Type *expected) && {
   hasCommunicated = true;
   evaluate(condition, expected);
   thread.frames.back().isAtomic = true;
@@ -98,15 +98,15 @@ Datum Machine::compute(const ast::Expr &e, const Type *expected) const {
   return own.result;
 }
 
-Ways Machine::runAll() && {
-  Ways ways;
+StepPaths Machine::runAll() && {
+  StepPaths ways;
   std::vector<Machine> pending;
   StringSet<> guessedAt;
   guesses = &guessedAt;
   found = &ways;
   others = &pending;
   pending.push_back(std::move(*this));
-  for (size_t count = 0; !pending.empty() && !ways.missing && count < MaxWays; ++count) {
+  for (size_t count = 0; !pending.empty() && !ways.missing && count < MaxStepPaths; ++count) {
     Machine machine = std::move(pending.back());
     pending.pop_back();
     while (machine.status == Status::Running)
@@ -124,7 +124,7 @@ Ways Machine::runAll() && {
 
 /// "If an undefined value would decide whether the step has to wait, or for whom, the ERROR may come although it would
 /// wait."
-void Machine::markDoubts(Ways &ways) const {
+void Machine::markDoubts(StepPaths &ways) const {
   std::set<std::string> partners;
   for (const Machine &machine : concat<Machine>(ways.done, ways.waiting))
     if (machine.hasGuessed)
@@ -174,7 +174,7 @@ void Machine::drop() {
 /// "A variable without an initializer … keeps its value when its declaration runs again."
 void Machine::endScope(Frame &frame) {
   for (Variable &variable : frame.locals)
-    if (variable.life == Variable::Life::Kept && variable.value.has(Datum::Kind::Number))
+    if (variable.life == Variable::Lifetime::Kept && variable.value.has(Datum::Kind::Number))
       thread.keep(std::move(variable));
   frame.locals.clear();
 }
@@ -239,8 +239,8 @@ bool Machine::waitsUntil(const Datum &condition) {
 }
 
 Datum Machine::fail() {
-  isDoubtful |= hasOverflown && !hasFailed; // Nobody can tell any more whether the bound would leave the step out.
-  hasFailed = !isBlind;
+  isDoubtful |= hasOverflowed && !hasFailed; // Nobody can tell any more whether the bound would leave the step out.
+  hasFailed = !ignoresValues;
   return {};
 }
 

@@ -41,10 +41,10 @@ struct Access {
 };
 
 /// The maximum number of paths that are followed through one step.
-constexpr size_t MaxWays = size_t(1) << 18;
+constexpr size_t MaxStepPaths = size_t(1) << 18;
 
 /// The results of running a machine along all its paths.
-struct Ways {
+struct StepPaths {
   std::vector<Machine> done; ///< The machines that have finished the step, or have failed in it.
   std::vector<Machine> waiting; ///< The machines that have reached their communication.
   /// An initial value that the step needs first. If set, the other members are meaningless.
@@ -74,17 +74,17 @@ public:
   /// Creates the thread's variables, and advances it to the beginning of its first step.
   void start();
   /// Runs the next step of the thread up to its communication, or to its end if it has none.
-  Ways step() &&;
+  StepPaths step() &&;
   /// Runs the rest of a step, given the value that its communication has delivered.
-  Ways resume(Datum value, const Memory &memory = nullptr) const;
+  StepPaths resume(Datum value, const Memory &memory = nullptr) const;
   /// Runs an operation for a caller. Each finished machine holds its `result`.
-  Ways answer(const ast::FunctionStatement &operation, const Datum &arguments) &&;
+  StepPaths answer(const ast::FunctionStatement &operation, const Datum &arguments) &&;
   /// Runs the extra step of a spawned thread before its statements, or the one after them.
-  Ways startOrFinish() &&;
+  StepPaths startOrFinish() &&;
   /// Returns the type of the hidden shared record of a thread of this component.
   const Type &recordOf(const ast::ComponentDefinition &component) const;
   /// Evaluates a condition in one step. Each finished machine holds its `result`.
-  Ways test(const ast::Expr &condition, const Type *expected = nullptr) &&;
+  StepPaths test(const ast::Expr &condition, const Type *expected = nullptr) &&;
 
   /// Computes the alphabet of the instance, with this alphabet extension if it is not null. May record an obstacle.
   Uses uses(const ast::LabelSet *extension) &&;
@@ -113,7 +113,7 @@ public:
   Memory oldShared;
   const Surroundings *oldSurroundings = nullptr;
   /// If true, the machine treats all variables as unknown, and takes every path that constants allow.
-  bool isBlind = false;
+  bool ignoresValues = false;
   bool notesStatements = false, notesAccesses = false;
 
   Communication communication; ///< What the machine waits for.
@@ -126,12 +126,12 @@ public:
   bool hasReadShared = false, hasWrittenShared = false;
   bool isUnfair = false;          ///< The step enters an `unfair` statement, or begins within one.
   std::vector<llvm::SMRange> ran; ///< With `notesStatements`, the statements and actions that the step has run.
-  bool isSelfRuled = false; ///< True if the step's only fairness is that of its `duties`.
-  std::vector<Duty> duties;
+  bool isExplicitlyFair = false; ///< True if the step's only fairness is that of its `duties`.
+  std::vector<FairnessConstraint> duties;
   std::vector<Access> accesses; ///< With `notesAccesses`, the step's accesses so far.
   /// Under a bound, a step continues after a value has left its range. If `failsLate` is set, the step goes to ERROR
   /// unless the bound cuts it off.
-  bool hasOverflown = false, failsLate = false;
+  bool hasOverflowed = false, failsLate = false;
   /// Whether a variable is still outside of its range.
   bool isOutOfRange() const;
   bool hasBadArgument = false; ///< True if a value left its range before a function whose statements are steps.
@@ -152,7 +152,7 @@ private:
   };
 
   // Machine.cpp
-  Ways runAll() &&;
+  StepPaths runAll() &&;
   void advance();
   Frame &push(Frame::Node node);
   void pop();
@@ -173,7 +173,7 @@ private:
   bool beginsAccess();
   void endStep();
   void useMarks();
-  void markDoubts(Ways &ways) const;
+  void markDoubts(StepPaths &ways) const;
   std::optional<Datum> communicate(Communication wanted);
 
   // Statements.cpp
@@ -185,7 +185,7 @@ private:
   std::optional<bool> decide(Frame &frame, const ast::Expr &condition);
   void branch(Frame &frame, const ast::IfStatement &statement);
   void loop(Frame &frame, const ast::LoopStatement &statement);
-  bool goesRound(Frame &frame, const ast::LoopStatement &statement);
+  bool continuesLoop(Frame &frame, const ast::LoopStatement &statement);
   void select(Frame &frame, const ast::SelectStatement &statement);
   void dispatch(Frame &frame, const ast::SwitchStatement &statement);
   void jump(const ast::JumpStatement &statement);
@@ -216,7 +216,7 @@ private:
   void noteReading(Reading reading);
   void awaitChange(Frame &frame);
   void startOver(Frame &frame);
-  void retest(Ways &ways) const;
+  void retest(StepPaths &ways) const;
 
   // Automata.cpp
   void run(Frame &frame, const ast::LocalProcess &local);
@@ -254,7 +254,7 @@ private:
   // Calls.cpp
   void call(Frame &frame, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments);
   void run(Frame &frame, const ast::FunctionStatement &function);
-  void giveBack(Frame &frame, const ast::ReturnStatement &statement);
+  void runReturn(Frame &frame, const ast::ReturnStatement &statement);
   void handOver(Datum value);
   const Frame *activation() const;
   bool mayMeetMark() const;
@@ -390,7 +390,7 @@ private:
   // Names.cpp
   Machine inner() const;
   Machine atHeadOf(const ast::FunctionStatement &function) const;
-  const Variable *find(llvm::StringRef name, Frame::Sight sight = Frame::Sight::All) const;
+  const Variable *find(llvm::StringRef name, Frame::Visibility sight = Frame::Visibility::All) const;
   bool isDefinedAt(const ast::Definition *sought, llvm::SMLoc place) const;
   uint32_t visibleCount() const;
   const Variable *findShared(llvm::StringRef name) const;
@@ -428,7 +428,7 @@ private:
   const Instance *instance;
   const Machine *outer = nullptr; ///< The machine for which this one computes a constant.
   Status status = Status::Running;
-  Ways *found = nullptr;
+  StepPaths *found = nullptr;
   std::vector<Machine> *others = nullptr; ///< The worklist of copies that have yet to run.
   llvm::StringSet<> *guesses = nullptr; ///< The program points at which some copy has branched on an undefined value.
   std::optional<size_t> decision; ///< The alternative that this copy takes at the choice where it was forked.
@@ -460,7 +460,7 @@ llvm::SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index);
 /// Returns the type to which a value is promoted in arithmetic: int for a bool or enum, and the payload of an option.
 /// May be null.
 inline const Type *promoted(const Type *type) {
-  return type && (type->kind == Type::Kind::Bool || type->kind == Type::Kind::Enum) ? &intType() : unlessOption(type);
+  return type && (type->kind == Type::Kind::Bool || type->kind == Type::Kind::Enum) ? &intType() : stripOption(type);
 }
 /// Whether the operator is a shift or a power, whose right operand is a count and does not affect the result type.
 bool takesCount(ast::BinaryOperator op);

@@ -41,7 +41,7 @@ struct MappedGraph {
                  like = std::move(values);
              }
              return none_of(expansion.steps, std::mem_fn(&Step::isDoubtful));
-           }) == Explored::All;
+           }) == ExploreResult::All;
   }
 
   /// Adds the states with this image that `state` stands for, and those that they lead to without changing it.

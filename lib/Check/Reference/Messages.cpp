@@ -71,7 +71,7 @@ Datum Channel::valueOf(const Message &message) const {
   return value;
 }
 
-bool Channel::hasNoMoreThan(ArrayRef<Message> messages) const {
+bool Channel::isCoveredBy(ArrayRef<Message> messages) const {
   std::vector<const Type *> types = scalars();
   Integer count(1);
   for (const Type *scalar : types) {

@@ -48,7 +48,7 @@ struct Channel {
   /// operation.
   Datum valueOf(const Message &message) const;
   /// Whether these distinct messages cover all values of the channel's type.
-  bool hasNoMoreThan(llvm::ArrayRef<Message> messages) const;
+  bool isCoveredBy(llvm::ArrayRef<Message> messages) const;
 };
 
 /// Channels, keyed by their names in some scope.

@@ -54,15 +54,15 @@ bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
 
 /// The innermost variable, parameter or index of this name, apart from shared variables. A function does not see the
 /// blocks of its caller, and one of the file "cannot see the caller's variables" at all.
-const Variable *Machine::find(StringRef name, Frame::Sight sight) const {
+const Variable *Machine::find(StringRef name, Frame::Visibility sight) const {
   for (const Frame &frame : reverse(thread.frames)) {
-    if (sight != Frame::Sight::All)
+    if (sight != Frame::Visibility::All)
       break;
     if (const Variable *local = lastNamed(frame.locals, name))
       return local;
     sight = frame.sight;
     // "A function of the file can use a parameter of the calling component only if no constant [has] that name."
-    if (const auto *function = sight == Frame::Sight::File ? frame.as<ast::FunctionStatement>() : nullptr;
+    if (const auto *function = sight == Frame::Visibility::File ? frame.as<ast::FunctionStatement>() : nullptr;
         function && instance->component &&
         !isDefinedAt(file().find<ast::ConstDefinition>(name), function->name.range.Start))
       return any_of(instance->component->parameters,
@@ -70,7 +70,7 @@ const Variable *Machine::find(StringRef name, Frame::Sight sight) const {
                  ? nullptr
                  : lastNamed(instance->parameters, name);
   }
-  if (sight == Frame::Sight::File)
+  if (sight == Frame::Visibility::File)
     return nullptr;
   if (outer)
     return outer->find(name, sight);
@@ -96,7 +96,7 @@ std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration,
   std::optional<Datum> value =
       type && !type->isCompound() && !namesChosen(*item.initial) ? constant(*item.initial, type) : std::nullopt;
   value = value ? convert(*value, *type) : std::nullopt;
-  return value ? std::optional(Variable{&item.name, *value, Variable::Life::Constant}) : std::nullopt;
+  return value ? std::optional(Variable{&item.name, *value, Variable::Lifetime::Constant}) : std::nullopt;
 }
 
 /// A condition finds an unshared buffer among the leaves, by the name that it has in the system.
@@ -149,7 +149,7 @@ bool Machine::hasIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t fir
 /// It is null if the type has no such part.
 static const Type *typeAfter(ArrayRef<ast::PathStep> steps, const Type *type) {
   for (const ast::PathStep &step : steps)
-    type = typeBehind(type, step);
+    type = typeOfPathStep(type, step);
   return type;
 }
 
@@ -161,8 +161,8 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
     return Place{const_cast<Variable *>(variable), {leaf, variable->name, variable->value.type}, variable->value.type};
   };
   const Variable *own = find(root.name);
-  if (own && own->life == Variable::Life::Index) // "An index hides a variable only where a single value is read."
-    own = find(root.name, Frame::Sight::Component);
+  if (own && own->life == Variable::Lifetime::Index) // "An index hides a variable only where a single value is read."
+    own = find(root.name, Frame::Visibility::Component);
   if (const Referent *referent = own ? own->referent.get() : nullptr)
     return {const_cast<Variable *>(variableAt(referent->cell)), referent->cell, own->value.type, referent->exists,
             referent->isInContainer && !hasFailed};
@@ -205,7 +205,7 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
   assert((place.variable || surroundings) && "Sema has resolved all names");
   if (!place.variable)
     return place;
-  if (place.exists && !isBlind && !isReferring) // Only a reference has a path so far.
+  if (place.exists && !ignoresValues && !isReferring) // Only a reference has a path so far.
     place.exists = isInUse(place.variable->value, place.cell.path);
   if (!place.exists)
     fail();
@@ -227,7 +227,7 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
       index = Datum::ofInt(-1);
     descend(place, step, index);
   }
-  if (place.exists && !isBlind && !isReferring && lacksMessage(place)) {
+  if (place.exists && !ignoresValues && !isReferring && lacksMessage(place)) {
     fail();
     place.exists = false;
   }
@@ -246,7 +246,7 @@ std::optional<Datum> Machine::load(const Place &place) {
     found->usesShared = true;
     hasReadShared = hasReadShared || !isWithinRemainderByOne();
   }
-  if (!place.exists || (isBlind && !place.variable->isConstant()))
+  if (!place.exists || (ignoresValues && !place.variable->isConstant()))
     return Datum::filled(*place.type, Datum::Kind::Undefined);
   if (place.cell.leaf == Cell::Shared && instance->look && file().isViewed(place.cell.name->name)) {
     Datum queues = place.variable->value;
@@ -272,7 +272,7 @@ void Machine::store(const Place &place, const Datum &value) {
   Datum stored = fitted(value, *place.type);
   if (failsLate && mayComeBack(place))
     failsLate = hadFailed;
-  if (!place.variable || isBlind)
+  if (!place.variable || ignoresValues)
     return;
   noteAccess(place, /*isWrite=*/true);
   Variable *variable = place.variable;
@@ -386,7 +386,7 @@ const Type &Machine::namedType(StringRef name) const {
 /// A machine that sees the names which the signature of a function sees.
 Machine Machine::atHeadOf(const ast::FunctionStatement &function) const {
   Machine scope(function.isOperation ? file().outside : *instance);
-  scope.push(&function).sight = instance->defines(function) ? Frame::Sight::Component : Frame::Sight::File;
+  scope.push(&function).sight = instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File;
   return scope;
 }
 
@@ -408,7 +408,7 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
   using Op = ast::BinaryOperator;
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     const Variable *own = find(name->name), *variable = own ? own : findShared(name->name);
-    return variable && variable->life != Variable::Life::Index ? variable->value.type : compute(e).type;
+    return variable && variable->life != Variable::Lifetime::Index ? variable->value.type : compute(e).type;
   }
   if (const auto *path = dyn_cast<ast::PathExpr>(&e))
     return typeOf(path->root, path->steps);
@@ -416,7 +416,7 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
     return typeAfter(part->steps, typeOf(*part->whole));
   if (const auto *value = dyn_cast<ast::ContainerExpr>(&e))
     return value->form == ast::ContainerExpr::Form::Is      ? &boolType()
-           : value->form == ast::ContainerExpr::Form::Slice ? unlessOption(typeOf(*value->operands.front()))
+           : value->form == ast::ContainerExpr::Form::Slice ? stripOption(typeOf(*value->operands.front()))
                                                             : unionWith(value->tag.name, nullptr);
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
     return typeOf(*paren->inner);

@@ -93,7 +93,7 @@ static bool hasMergedValues(const Composition::Member &plain, uint32_t border, c
          any_of(make_second_range(labels), [](const std::set<Words> &merged) { return merged.size() > 1; });
 }
 
-bool Composition::hasOpenQuestion() const {
+bool Composition::hasUnspecifiedCase() const {
   return any_of(all, [&](const Member &port) {
     return regainsValue(port, *this) || meetsLostValue(port) || joinsSeveralChannels(port, *this) ||
            any_of(port.borders, [&](const auto &border) {

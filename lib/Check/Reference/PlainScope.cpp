@@ -25,7 +25,7 @@ std::vector<Words> Renaming::imagesOf(WordsRef label) const {
   return images;
 }
 
-bool Concealment::hides(Words label) const {
+bool HidingSet::hides(Words label) const {
   while (!label.empty() && !listed.contains(label))
     label.pop_back();
   return label.empty() == exposes;
@@ -34,7 +34,7 @@ bool Concealment::hides(Words label) const {
 Variables variablesOf(const Bindings &bindings) {
   Variables variables;
   for (const auto &[name, value] : bindings)
-    variables.push_back({name, Datum::ofIndex(value), Variable::Life::Index});
+    variables.push_back({name, Datum::ofIndex(value), Variable::Lifetime::Index});
   return variables;
 }
 
@@ -236,7 +236,7 @@ Renaming PlainScope::renamingOf(ArrayRef<const ast::RelabelClause *> clauses) co
   return renaming;
 }
 
-Concealment PlainScope::concealmentOf(const ast::HidingClause &clause) const {
+HidingSet PlainScope::hidingSetOf(const ast::HidingClause &clause) const {
   std::vector<Words> listed = membersOf(*clause.set);
   // The threads that meet on a Chan do so across any `@`, as they do on every shared variable.
   for (const ast::Definition *definition : file->source.definitions)

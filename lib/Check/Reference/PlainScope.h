@@ -18,7 +18,7 @@ struct Renaming {
 };
 
 /// A hiding `\ S`, or an interface `@ S`.
-struct Concealment {
+struct HidingSet {
   std::set<Words> listed;
   bool exposes = false;
   bool hides(Words label) const;
@@ -41,7 +41,7 @@ public:
   std::vector<Words> membersOf(const ast::LabelSet &set) const;
   std::vector<Words> labelsOf(const ast::LabelElement &label) const;
   Renaming renamingOf(llvm::ArrayRef<const ast::RelabelClause *> clauses) const;
-  Concealment concealmentOf(const ast::HidingClause &clause) const;
+  HidingSet hidingSetOf(const ast::HidingClause &clause) const;
 
   void forEach(llvm::ArrayRef<ast::LabelPart> parts, Visitor visit, const Words &before = {}) const;
   void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Visitor visit, const Words &before = {}) const;

@@ -93,12 +93,12 @@ void applyRenaming(Ports &ports, const Renaming &renaming) {
   }
 }
 
-void applyDefinition(Ports &ports, uint32_t number, Concealment concealment) {
+void applyDefinition(Ports &ports, uint32_t number, HidingSet concealment) {
   std::map<Words, ListedValues> values = valuesAmong(concealment.listed, ports);
   // "Hiding all values of `c` hides the channel `c`, with its buffer."
   Channels whole;
   for (auto &[name, listed] : values)
-    if (listed.channel->hasNoMoreThan(listed.messages)) {
+    if (listed.channel->isCoveredBy(listed.messages)) {
       whole[name] = listed.channel;
       if (listed.channel->input)
         concealment.listed.insert(name);

@@ -57,7 +57,7 @@ void applyPrefixes(Ports &ports, llvm::ArrayRef<Words> prefixes, const Channels 
 /// Applies `P/{new/old}`.
 void applyRenaming(Ports &ports, const Renaming &renaming);
 /// Applies the definition `||N = P \ S.`, where `number` identifies this use of N.
-void applyDefinition(Ports &ports, uint32_t number, Concealment concealment);
+void applyDefinition(Ports &ports, uint32_t number, HidingSet concealment);
 
 } // namespace tenon::reference
 

@@ -22,7 +22,7 @@ public:
   ProcessWriter(const ast::ProcessDefinition &definition, ArrayRef<Words> arguments, Definitions &file)
       : definition(definition), file(file), top(file, definition, definition.parameters, arguments),
         renaming(top.renamingOf(definition.relabels)),
-        concealment(definition.hiding ? top.concealmentOf(*definition.hiding) : Concealment()) {}
+        concealment(definition.hiding ? top.hidingSetOf(*definition.hiding) : HidingSet()) {}
 
   Process run();
 
@@ -53,7 +53,7 @@ private:
   Definitions &file;
   const PlainScope top;
   const Renaming renaming;
-  const Concealment concealment;
+  const HidingSet concealment;
   enum : State { Stop, End, FirstLocal };
   std::vector<Process::Place> states{{}, {.isEnd = true}};
   std::map<std::pair<StringRef, Words>, State> locals;
@@ -247,7 +247,7 @@ const Process &processOf(const ast::Definition &definition, ArrayRef<Words> argu
   if (written && !written->modifiers.minimal) {
     own = ProcessWriter(*written, arguments, file).run();
     if (written->modifiers.deterministic)
-      own = madeDeterministic(*own, file);
+      own = determinized(*own, file);
   } else if (isProductOfLeaves(definition, file)) {
     own = processOf(partOf(definition, arguments, file), {}, file);
   }

@@ -47,11 +47,11 @@ void Machine::noteAccess(const Place &place, bool isWrite) {
     found->reads.push_back(accesses.back());
 }
 
-void addReadsOfNamedSteps(Ways &ways) {
+void addReadsOfNamedSteps(StepPaths &ways) {
   for (const Machine &machine : ways.waiting) {
     if (ways.missing || !machine.thread.frames.back().asStatement<ast::AtomicStatement>())
       continue;
-    Ways rest = machine.resume({});
+    StepPaths rest = machine.resume({});
     append_range(ways.reads, rest.reads);
     ways.missing = rest.missing;
   }
@@ -78,16 +78,16 @@ struct NextAccesses {
 } // namespace
 
 /// There are none if a part fails. Of a meeting that is no step, only the reads count.
-static std::optional<NextAccesses> accessesIn(const Meeting &meeting) {
-  auto onlyReads = [](const Meeting::Part &part) { return part.outcome.onlyReads; };
-  auto isAnswer = [](const Meeting::Part &part) { return part.offer->kind == Offer::Kind::Answer; };
+static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
+  auto onlyReads = [](const CombinedStep::Part &part) { return part.outcome.onlyReads; };
+  auto isAnswer = [](const CombinedStep::Part &part) { return part.offer->kind == Offer::Kind::Answer; };
   bool isStep = none_of(meeting.parts, onlyReads);
   // "An operation runs whole at the place of its call", and "the writer comes before the reader".
-  auto comesFirst = [&](const Meeting::Part &part) { return isAnswer(part) || part.offer->kind == Offer::Kind::Write; };
+  auto comesFirst = [&](const CombinedStep::Part &part) { return isAnswer(part) || part.offer->kind == Offer::Kind::Write; };
   bool isFirstDone =
-      none_of(meeting.parts, [&](const Meeting::Part &part) { return comesFirst(part) && onlyReads(part); });
+      none_of(meeting.parts, [&](const CombinedStep::Part &part) { return comesFirst(part) && onlyReads(part); });
   NextAccesses next;
-  for (const Meeting::Part &part : meeting.parts) {
+  for (const CombinedStep::Part &part : meeting.parts) {
     if (!onlyReads(part) && (part.outcome.hasFailed || part.outcome.failsLate))
       return std::nullopt;
     // "An operation runs for its caller", so it can race with the next access of its own provider.
@@ -101,11 +101,11 @@ static std::optional<NextAccesses> accessesIn(const Meeting &meeting) {
 
 /// "A thread can next make each access of a step that is possible and does not fail", and "each read that it gets to
 /// before it has to wait or fails". It gets behind a meeting if the partners come there, and those before it finish.
-bool isRace(ArrayRef<Prospect> prospects, const Meetings &meetings) {
+bool isRace(ArrayRef<LeafOffers> prospects, const CombinedSteps &meetings) {
   std::vector<NextAccesses> all;
   for (uint32_t leaf = 0; leaf < prospects.size(); ++leaf)
     all.push_back({{leaf}, prospects[leaf].reads});
-  for (const Meeting &meeting : concat<const Meeting>(meetings.all, meetings.unfinished))
+  for (const CombinedStep &meeting : concat<const CombinedStep>(meetings.all, meetings.unfinished))
     if (std::optional<NextAccesses> next = accessesIn(meeting))
       all.push_back(std::move(*next));
   return std::ranges::find_first_of(all, all, &NextAccesses::raceWith) != all.end();

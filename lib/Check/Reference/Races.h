@@ -7,11 +7,11 @@
 
 namespace tenon::reference {
 
-/// Adds the reads after the name of a `step` to Ways::reads, since such a name needs no partner.
-void addReadsOfNamedSteps(Ways &ways);
+/// Adds the reads after the name of a `step` to StepPaths::reads, since such a name needs no partner.
+void addReadsOfNamedSteps(StepPaths &ways);
 
 /// Whether the state with these offers and steps has a data race. The time is quadratic in their accesses.
-bool isRace(llvm::ArrayRef<Prospect> prospects, const Meetings &meetings);
+bool isRace(llvm::ArrayRef<LeafOffers> prospects, const CombinedSteps &meetings);
 
 } // namespace tenon::reference
 

@@ -25,7 +25,7 @@ Machine::Written Machine::withLastAsIndex(const Written &written) const {
   Written place = written;
   for (auto [i, step] : enumerate(place.steps)) {
     ArrayRef<ast::PathStep> before = ArrayRef(written.steps).take_front(i);
-    const Type *whole = step.name.name == "last" ? unlessOption(typeOf(written.root, before)) : nullptr;
+    const Type *whole = step.name.name == "last" ? stripOption(typeOf(written.root, before)) : nullptr;
     if (whole && whole->isSequence())
       step.index = &file().lastPositionOf(written.root, before, step.range);
   }
@@ -93,7 +93,7 @@ std::optional<Variable> Machine::referenceTo(const Written &written, const ast::
   }
   SaveAndRestore unchanged(hasFailed), referring(isReferring, true);
   Place place = locateNext(written, indices);
-  return Variable{&name, Datum::filled(*place.type, Datum::Kind::Undefined), Variable::Life::Scoped,
+  return Variable{&name, Datum::filled(*place.type, Datum::Kind::Undefined), Variable::Lifetime::Scoped,
                   std::make_shared<const Referent>(Referent{place.cell, place.exists, place.isInContainer})};
 }
 

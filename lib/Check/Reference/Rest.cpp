@@ -19,7 +19,7 @@ namespace tenon::reference {
 
 /// The rule "ignores the actions that a nested composition hides, if all its leaves are FSP processes with no END and
 /// no idle state." These are the numbers of such compositions.
-static DenseSet<uint32_t> serversIn(const Assembly &assembly, ArrayRef<Profile> profiles) {
+static DenseSet<uint32_t> serversIn(const Assembly &assembly, ArrayRef<LeafSummary> profiles) {
   auto isEndless = [&](uint32_t leaf) {
     Port::Owner kind = assembly.parts[leaf].kind;
     return kind == Port::Owner::Property ||
@@ -34,7 +34,7 @@ static DenseSet<uint32_t> serversIn(const Assembly &assembly, ArrayRef<Profile> 
 
 /// "Of the processes that these actions connect, one must be waiting for an action that is not hidden."
 static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition &composition,
-                            ArrayRef<Prospect> prospects) {
+                            ArrayRef<LeafOffers> prospects) {
   IntEqClasses connected(prospects.size());
   std::set<uint32_t> within, ready;
   for (const Composition::Member &port : composition.members()) {
@@ -55,7 +55,7 @@ static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition
 }
 
 /// Steps of one name are no partners, since "a step makes nobody wait". Neither are the components that clear a buffer.
-static bool hasEndedPartner(const Composition::Member &port, ArrayRef<Prospect> prospects) {
+static bool hasEndedPartner(const Composition::Member &port, ArrayRef<LeafOffers> prospects) {
   auto hasEnded = [&](const Port *partner) { return !partner->isStep && prospects[partner->leaf].hasEnded; };
   auto isComponent = [](const Port *one) { return one->owner == Port::Owner::Component; };
   return all_of(port.junction->partners, [&](const Composition::Members &way) {
@@ -72,12 +72,12 @@ static bool hasEndedPartner(const Composition::Member &port, ArrayRef<Prospect> 
 /// Each leaf is at its END, or idle, or no longer needed. "That is so if it has no END and no idle state anywhere, at
 /// least one leaf has ended, and each of its actions also belongs to a leaf that has ended. This case does not apply to
 /// a component that uses shared variables, buffers or operations."
-bool mayRest(const Assembly &assembly, const Composition &composition, ArrayRef<Profile> profiles,
-             ArrayRef<Prospect> prospects) {
-  auto rests = [](const Prospect &prospect) { return prospect.hasEnded || prospect.isIdle; };
+bool mayRest(const Assembly &assembly, const Composition &composition, ArrayRef<LeafSummary> profiles,
+             ArrayRef<LeafOffers> prospects) {
+  auto rests = [](const LeafOffers &prospect) { return prospect.hasEnded || prospect.isIdle; };
   if (all_of(prospects, rests))
     return !prospects.empty();
-  if (none_of(prospects, std::mem_fn(&Prospect::hasEnded)))
+  if (none_of(prospects, std::mem_fn(&LeafOffers::hasEnded)))
     return false;
   for (auto [profile, prospect] : zip(profiles, prospects))
     if (!rests(prospect) && (profile.hasEnd || profile.hasIdle || profile.usesShared))
@@ -95,11 +95,11 @@ bool mayRest(const Assembly &assembly, const Composition &composition, ArrayRef<
 
 /// "If some of its parts have ended while another idly waits for an action that they do not have, that leaf is idle,
 /// but has not ended."
-bool isEnd(const Composition &composition, ArrayRef<Profile> profiles, ArrayRef<Prospect> prospects) {
+bool isEnd(const Composition &composition, ArrayRef<LeafSummary> profiles, ArrayRef<LeafOffers> prospects) {
   for (auto [profile, prospect] : zip(profiles, prospects))
     if (profile.hasEnd && !prospect.hasEnded)
       return false;
-  return any_of(prospects, std::mem_fn(&Prospect::hasEnded)) &&
+  return any_of(prospects, std::mem_fn(&LeafOffers::hasEnded)) &&
          all_of(composition.members(), [&](const Composition::Member &port) {
            return !prospects[port.leaf].isIdle || hasEndedPartner(port, prospects);
          });

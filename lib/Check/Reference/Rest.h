@@ -11,11 +11,11 @@ namespace tenon::reference {
 
 /// Whether a state without steps is a valid end state and no deadlock (docs/semantics.md, Idle states). `profiles` and
 /// `prospects` have one entry for each leaf. The time is linear in the partners of all ports.
-bool mayRest(const Assembly &assembly, const Composition &composition, llvm::ArrayRef<Profile> profiles,
-             llvm::ArrayRef<Prospect> prospects);
+bool mayRest(const Assembly &assembly, const Composition &composition, llvm::ArrayRef<LeafSummary> profiles,
+             llvm::ArrayRef<LeafOffers> prospects);
 
 /// Whether a state for which mayRest() holds is also the END state of the whole system.
-bool isEnd(const Composition &composition, llvm::ArrayRef<Profile> profiles, llvm::ArrayRef<Prospect> prospects);
+bool isEnd(const Composition &composition, llvm::ArrayRef<LeafSummary> profiles, llvm::ArrayRef<LeafOffers> prospects);
 
 } // namespace tenon::reference
 

@@ -8,18 +8,18 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-Explored explore(System &system, size_t maxStates, const Budget &budget,
+ExploreResult explore(System &system, size_t maxStates, const Budget &budget,
                  function_ref<bool(State, const Expansion &)> visit) {
   bool isPartial = false;
   for (State state = 0; state < system.size(); ++state) {
     if (system.size() > maxStates || (state % 64 == 0 && budget.exceeded() != Budget::Limit::None))
-      return Explored::Some;
+      return ExploreResult::Some;
     Expansion expansion = system.expand(state);
     isPartial |= expansion.isPartial;
     if (!visit(state, expansion))
-      return Explored::Stopped;
+      return ExploreResult::Stopped;
   }
-  return isPartial ? Explored::Some : Explored::All;
+  return isPartial ? ExploreResult::Some : ExploreResult::All;
 }
 
 /// States, each with the number of the step that has led to it. The steps count from 1.

@@ -60,7 +60,7 @@ void Machine::membership(Frame &frame, const ast::BinaryExpr &e) {
   const auto *listed = dyn_cast<ast::ListExpr>(e.rhs);
   ArrayRef<const ast::Expr *> operands = listed ? listed->items : ArrayRef(e.rhs);
   if (frame.values.empty()) {
-    const Type *set = unlessOption(typeOf(*e.rhs));
+    const Type *set = stripOption(typeOf(*e.rhs));
     for (const ast::Expr *item : listed ? operands : ArrayRef<const ast::Expr *>())
       if (isa<ast::ListExpr>(e.lhs) && typeOf(*item))
         return evaluate(*e.lhs, typeBeside(*e.lhs, *item, typeOf(*item)));
@@ -79,7 +79,7 @@ static bool hasSets(const Type &type) {
 }
 
 static size_t bracesOf(const Type *type) {
-  type = unlessOption(type);
+  type = stripOption(type);
   return type && type->isCompound() && type->shape != Type::Shape::Union
              ? 1 + bracesOf(isContainer(type) ? &type->element() : &type->part(0))
              : 0;

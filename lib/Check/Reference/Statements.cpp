@@ -47,7 +47,7 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
   case Kind::Jump:
     return jump(cast<ast::JumpStatement>(statement));
   case Kind::Return:
-    return giveBack(frame, cast<ast::ReturnStatement>(statement));
+    return runReturn(frame, cast<ast::ReturnStatement>(statement));
   case Kind::Claim:
     return claim(frame, cast<ast::ClaimStatement>(statement));
   case Kind::Step:
@@ -121,7 +121,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
                   Datum::filled(type, thread.hasRestarted || &type.innermost() == &file().threadType()
                                           ? Datum::Kind::Number
                                           : Datum::Kind::Unset),
-                  Variable::Life::Kept};
+                  Variable::Lifetime::Kept};
     if (auto earlier = find_if(thread.kept, isDeclared); earlier != thread.kept.end() && !isWithinStep()) {
       variable = std::move(*earlier);
       thread.kept.erase(earlier);
@@ -136,7 +136,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
   // Any other initializer "is an assignment that runs whenever control reaches it."
   if (frame.values.empty())
     return beginsStep() ? evaluate(*item.initial, &typeGiven(*item.initial, type)) : void();
-  Datum value = isBlind ? Datum::filled(type, Datum::Kind::Undefined) : fitted(frame.values.front(), type);
+  Datum value = ignoresValues ? Datum::filled(type, Datum::Kind::Undefined) : fitted(frame.values.front(), type);
   bool goesOn = !isAtTop && !isWithinStep() && joinsBranch(*item.initial, type);
   if (isAtTop)
     thread.variables[thread.declared++].value = std::move(value);
@@ -170,7 +170,7 @@ std::optional<bool> Machine::decide(Frame &frame, const ast::Expr &condition) {
   }
   bool outcome = holds(frame.values.front());
   if (frame.rounds > 0 && frame.values.front().kind == Datum::Kind::Number && !constant(condition))
-    ++frame.testedRounds;
+    ++frame.testedIterations;
   if (isWithinStep() && mayMeetMark())
     noteBranch(condition, effectsOf(*activation()->as<ast::FunctionStatement>(), callers()));
   frame.values.clear();
@@ -213,7 +213,7 @@ void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
     frame.phase = Head;
     return;
   case Head:
-    if (goesRound(frame, statement))
+    if (continuesLoop(frame, statement))
       frame.phase = testsFirst ? Test : Body;
     return;
   case Test:
@@ -237,12 +237,12 @@ void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
 /// Whether control passes the head of a loop. "A round [without a step] counts as one silent step, unless it has begun
 /// with a `select`." Within a step, the compiler has made sure that the loop ends. Only undefined values can make it
 /// seem endless, and "variables can decide on at most 256 rounds".
-bool Machine::goesRound(Frame &frame, const ast::LoopStatement &statement) {
+bool Machine::continuesLoop(Frame &frame, const ast::LoopStatement &statement) {
   constexpr uint32_t MaxOpenRounds = 256, MaxRounds = 1 << 16;
   frame.isIdle = frame.hasIdleHead;
   if (isWithinStep()) {
-    if (!isBlind && (hasFailed || hasGuessed) &&
-        (frame.rounds++ > frame.testedRounds + MaxOpenRounds || frame.rounds > MaxRounds))
+    if (!ignoresValues && (hasFailed || hasGuessed) &&
+        (frame.rounds++ > frame.testedIterations + MaxOpenRounds || frame.rounds > MaxRounds))
       status = Status::Blocked;
     return true;
   }
@@ -356,7 +356,7 @@ void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
   if (value.kind == Datum::Kind::Number && !isTrue(value.number))
     fail();
   // What follows an `assert` can be reached only if it may hold.
-  hasGuessed |= isBlind && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
+  hasGuessed |= ignoresValues && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
   drop();
   endStep();
 }
@@ -448,7 +448,7 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   if (!hasIndices(frame, steps, 0))
     return;
   size_t indices = indexCount(steps), operands = frame.values.size() - indices;
-  const Type *whole = simple.op >= ast::BinaryOperator::Add ? unlessOption(typeOf(root, steps)) : nullptr;
+  const Type *whole = simple.op >= ast::BinaryOperator::Add ? stripOption(typeOf(root, steps)) : nullptr;
   // Where no other thread can come between, `s += x` and `s -= x` evaluate x first, and count as a plain write.
   if (isContainer(whole) && (isAtomic() || !isShared(root))) {
     if (operands == 0)
@@ -476,7 +476,7 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   if (simple.value && operands == (simple.op ? 1 : 0))
     return evaluate(*simple.value, isContainer(whole)                    ? &whole->element()
                                    : simple.op && takesCount(*simple.op) ? nullptr
-                                   : simple.op                           ? unlessOption(typeOf(root, steps))
+                                   : simple.op                           ? stripOption(typeOf(root, steps))
                                                                          : typeOf(root, steps));
   if (isShared(root) && !beginsAccess())
     return;

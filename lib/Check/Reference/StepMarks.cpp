@@ -47,7 +47,7 @@ void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
   if (!leadsToStep())
     return;
   hasChosen = true;
-  Duty &duty = duties.emplace_back(Duty{instance->leaf, &statement});
+  FairnessConstraint &duty = duties.emplace_back(FairnessConstraint{instance->leaf, &statement});
   for (const Frame &outer : reverse(thread.frames)) {
     const auto *function = outer.as<ast::FunctionStatement>();
     if (function || outer.asStatement<ast::ChooseStatement>())
@@ -89,7 +89,7 @@ void Machine::old(Frame &frame, const ast::CallExpr &e) {
 
 /// "A step that the bound cuts is no ERROR, even if a value has left its range." That is not so within an expression.
 bool Machine::defersRanges() const {
-  return file().hasBound && instance->component && !outer && !isBlind && !hasFailed &&
+  return file().hasBound && instance->component && !outer && !ignoresValues && !hasFailed &&
          none_of(thread.frames, std::mem_fn(&Frame::onlyComputes));
 }
 
@@ -107,7 +107,7 @@ bool Machine::mayComeBack(const Place &place) const {
 Datum Machine::overflown(const Datum &value, const Type &type) {
   // A container that has no room cannot go on even beyond the bound.
   if (!file().isBeyondBound || type.shape != Type::Shape::Plain || type.setOf)
-    hasOverflown = failsLate = true;
+    hasOverflowed = failsLate = true;
   if (!type.isCompound())
     return Datum::ofNumber(value.number, type);
   if (type.shape != Type::Shape::Plain || type.setOf)

@@ -48,11 +48,11 @@ namespace {
 
 class Matchmaker {
 public:
-  Matchmaker(ArrayRef<Prospect> prospects, Composition &composition, bool isAlone,
+  Matchmaker(ArrayRef<LeafOffers> prospects, Composition &composition, bool isAlone,
              std::optional<ArrayRef<Rational>> inputs)
       : prospects(prospects), composition(composition), isAlone(isAlone), inputs(inputs) {}
 
-  Meetings run() {
+  CombinedSteps run() {
     for (uint32_t leaf = 0; leaf < prospects.size(); ++leaf)
       for (const Offer &offer : prospects[leaf].offers)
         lead({leaf, &offer});
@@ -90,7 +90,7 @@ private:
   void synchronize(const Party &party) {
     for (const Message &message : party.port->junction->named) {
       const Composition::Event &event = composition.eventOf(*party.port->junction, message);
-      for (const Composition::Way &way : event.ways)
+      for (const Composition::PortCombination &way : event.ways)
         if ((way.joiners.front()->leaf == party.leaf || party.offer->shared) && is_contained(way.joiners, party.port) &&
             tried.insert(&way).second)
           step.complete({&event}, {}, way.joiners);
@@ -106,7 +106,7 @@ private:
   void failLate(const Party &party) {
     size_t before = found.all.size();
     step.complete({}, {party}, {});
-    for (Meeting &meeting : drop_begin(found.all, before))
+    for (CombinedStep &meeting : drop_begin(found.all, before))
       meeting.parts.front().outcome.failsLate = true;
   }
 
@@ -230,28 +230,28 @@ private:
     if (reader)
       parties.push_back(*reader);
     const Composition::Event &event = composition.eventOf(*parties.back().port->junction, message);
-    for (const Composition::Way &way : event.ways)
+    for (const Composition::PortCombination &way : event.ways)
       if (connects(way, parties.back(), reader ? writer : std::nullopt))
         step.complete({.event = &event, .shared = memory}, parties, way.joiners);
   }
 
-  static bool connects(const Composition::Way &way, const Party &party, const std::optional<Party> &partner) {
+  static bool connects(const Composition::PortCombination &way, const Party &party, const std::optional<Party> &partner) {
     return is_contained(way.ends, party.port) &&
            (partner ? is_contained(way.ends, partner->port) : all_equal(map_range(way.ends, std::mem_fn(&Port::leaf))));
   }
 
-  ArrayRef<Prospect> prospects;
+  ArrayRef<LeafOffers> prospects;
   Composition &composition;
   bool isAlone;
   std::optional<ArrayRef<Rational>> inputs;
-  Meetings found;
+  CombinedSteps found;
   CommonStep step{prospects, found};
-  SmallPtrSet<const Composition::Way *, 8> tried;
+  SmallPtrSet<const Composition::PortCombination *, 8> tried;
 };
 
 } // namespace
 
-Meetings meet(ArrayRef<Prospect> prospects, Composition &composition, bool isAlone,
+CombinedSteps meet(ArrayRef<LeafOffers> prospects, Composition &composition, bool isAlone,
               std::optional<ArrayRef<Rational>> inputs) {
   return Matchmaker(prospects, composition, isAlone, inputs).run();
 }

@@ -11,7 +11,7 @@
 namespace tenon::reference {
 
 /// A joint step of one or more leaves, before the property's monitor has seen it.
-struct Meeting {
+struct CombinedStep {
   struct Part {
     uint32_t leaf = 0;
     const Offer *offer = nullptr;
@@ -23,17 +23,17 @@ struct Meeting {
   Memory shared = {};
 };
 
-struct Meetings {
-  std::vector<Meeting> all;
-  std::vector<Meeting> unfinished; ///< Incomplete steps, in which the outcome of some part has `onlyReads` set.
-  std::optional<Cell> missing; ///< See Ways::missing.
+struct CombinedSteps {
+  std::vector<CombinedStep> all;
+  std::vector<CombinedStep> unfinished; ///< Incomplete steps, in which the outcome of some part has `onlyReads` set.
+  std::optional<Cell> missing; ///< See StepPaths::missing.
   bool isPartial = false;          ///< The environment has more values, or partners have more orders, than were tried.
-  std::list<Prospect> later; ///< Owns the offers that were recomputed after a partner's write.
+  std::list<LeafOffers> later; ///< Owns the offers that were recomputed after a partner's write.
 };
 
 /// Combines the offers of the leaves into steps (docs/semantics.md). With `isAlone`, the system is one component, whose
 /// operations the environment calls and answers. With `inputs`, the environment sends only these scalars.
-Meetings meet(llvm::ArrayRef<Prospect> prospects, Composition &composition, bool isAlone,
+CombinedSteps meet(llvm::ArrayRef<LeafOffers> prospects, Composition &composition, bool isAlone,
               std::optional<llvm::ArrayRef<Rational>> inputs);
 
 /// Returns the values of a type that also fit `other`, which has the same shape. If there are too many, returns only

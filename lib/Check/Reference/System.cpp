@@ -57,7 +57,7 @@ public:
   Error begin();
 
   State initial() const override { return rows.empty() ? ErrorState : 0; }
-  std::vector<SMRange> ranOutsideOfSteps() const override;
+  std::vector<SMRange> codeRunOutsideSteps() const override;
   Words channelOf(WordsRef label) const override {
     auto step = spelled.find(label);
     return step != spelled.end() ? *step->second : labelOf(label, composition.visibleChannels()).path;
@@ -101,14 +101,14 @@ private:
   bool isAllowed(const Row &row, bool isInitial, std::optional<Cell> &missing);
   bool canStartIn(const Row &row, std::optional<Cell> &missing);
   std::optional<Expansion> chooseInitial();
-  Name labelFor(const Meeting &meeting);
+  Name labelFor(const CombinedStep &meeting);
   std::optional<Cell> testConditions(Expansion &expansion);
   bool isSoughtAfterCut(const Row &row, std::optional<Cell> &missing);
   bool isThread(uint32_t leaf) const;
-  Step stepOf(const Meeting &meeting);
-  void add(const Meeting &meeting, const Prospect &watcher, Expansion &expansion, std::optional<Cell> &missing);
-  std::vector<uint32_t> watch(const Meeting &meeting, const Prospect &watcher, std::optional<Cell> &missing);
-  bool isDeadlock(ArrayRef<Prospect> prospects, bool isSure);
+  Step stepOf(const CombinedStep &meeting);
+  void add(const CombinedStep &meeting, const LeafOffers &watcher, Expansion &expansion, std::optional<Cell> &missing);
+  std::vector<uint32_t> watch(const CombinedStep &meeting, const LeafOffers &watcher, std::optional<Cell> &missing);
+  bool isDeadlock(ArrayRef<LeafOffers> prospects, bool isSure);
 
   const Source source;
   SystemOptions options;
@@ -128,7 +128,7 @@ private:
   const size_t givenConditions = options.conditions.size(); ///< Those of an invariant or a target follow them.
   std::map<Words, Name> spelled; ///< The labels of steps with their arguments, each with the name alone.
   std::vector<Instance> conditionScopes;
-  std::vector<Profile> profiles[2]; ///< By `isSure`. They are made for the first state without steps.
+  std::vector<LeafSummary> profiles[2]; ///< By `isSure`. They are made for the first state without steps.
   std::vector<SMRange> passed;
   StringMap<State> numbers;
   std::vector<StringRef> rows;
@@ -136,7 +136,7 @@ private:
   // The state that is being expanded.
   Row now;
   RowView present{*this, now};
-  Scene scene;
+  LeafContext scene;
 };
 
 } // namespace
@@ -250,7 +250,7 @@ Error Interpreter::begin() {
   return Error::success();
 }
 
-std::vector<SMRange> Interpreter::ranOutsideOfSteps() const {
+std::vector<SMRange> Interpreter::codeRunOutsideSteps() const {
   std::vector<SMRange> all = passed;
   append_range(all, make_second_range(file.computed));
   return all;
@@ -379,7 +379,7 @@ bool Interpreter::holdsIn(const Row &row, const ast::Expr &condition, std::optio
   machine.surroundings = &view;
   machine.oldShared = scene.shared;
   machine.oldSurroundings = &present;
-  Ways ways = std::move(machine).test(condition);
+  StepPaths ways = std::move(machine).test(condition);
   if (ways.missing)
     missing = ways.missing;
   return !ways.missing && (ways.done.front().hasFailed ? ifUndefined : isTrue(ways.done.front().result.number));
@@ -423,7 +423,7 @@ std::optional<Expansion> Interpreter::chooseInitial() {
     return std::nullopt;
   Expansion expansion;
   std::vector<Row> pending{now};
-  for (size_t tries = 0; !pending.empty() && tries < MaxWays; ++tries) {
+  for (size_t tries = 0; !pending.empty() && tries < MaxStepPaths; ++tries) {
     Row row = std::move(pending.back());
     pending.pop_back();
     if (std::optional<Cell> missing; canStartIn(row, missing))
@@ -455,7 +455,7 @@ std::vector<Datum> Interpreter::mappedValues(State state, const ast::GoalDefinit
       Machine machine(scope, {}, shared);
       machine.surroundings = &present;
       const Type *type = like.empty() ? nullptr : &imported(*like[values.size()].type, file);
-      Ways ways = std::move(machine).test(type ? *one.value : *one.target, type);
+      StepPaths ways = std::move(machine).test(type ? *one.value : *one.target, type);
       Datum value = ways.missing || ways.done.front().hasFailed ? Datum() : ways.done.front().result;
       values.push_back(type ? convert(value, *type).value_or(Datum()) : value);
     });
@@ -479,7 +479,7 @@ std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
   for (auto [condition, scope] : zip(options.conditions, conditionScopes)) {
     Machine machine(scope, {}, scene.shared);
     machine.surroundings = &present;
-    Ways ways = std::move(machine).test(*condition.expression);
+    StepPaths ways = std::move(machine).test(*condition.expression);
     if (ways.missing)
       return ways.missing;
     expansion.conditions.push_back(!ways.done.front().hasFailed && isTrue(ways.done.front().result.number));
@@ -492,8 +492,8 @@ std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
 //===----------------------------------------------------------------------===//
 
 /// The label of a meeting that has an event. "A goal can also name the values of the arguments" of a step.
-Name Interpreter::labelFor(const Meeting &meeting) {
-  for (const Meeting::Part &part : meeting.parts)
+Name Interpreter::labelFor(const CombinedStep &meeting) {
+  for (const CombinedStep::Part &part : meeting.parts)
     if (const Offer &offer = *part.offer; offer.kind == Offer::Kind::Action && !offer.message.parts.empty() &&
                                           source.spelledSteps.contains(offer.label->back()))
       return file.nameOf(
@@ -510,7 +510,7 @@ bool Interpreter::isThread(uint32_t leaf) const {
 /// "A step is a move of all threads that take part. A call is a move of its caller, and not of the provider." "To read
 /// is to read a shared variable, or to call an operation that has no assignment to its provider's variables. A call
 /// that returns a value and leaves its provider as it was is a read, too."
-Step Interpreter::stepOf(const Meeting &meeting) {
+Step Interpreter::stepOf(const CombinedStep &meeting) {
   Step step;
   const Composition::Event *event = meeting.event;
   step.isHidden = event && event->junction->scope != 0;
@@ -519,7 +519,7 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     step.label = *labelFor(meeting);
   }
   step.isDoubtful = meeting.isDoubtful;
-  bool polls = any_of(meeting.parts, [&](const Meeting::Part &part) { return pollers.contains(part.leaf); });
+  bool polls = any_of(meeting.parts, [&](const CombinedStep::Part &part) { return pollers.contains(part.leaf); });
   bool changesShared = false;
   if (meeting.shared) {
     Variables after = polls ? withLocksOf(*scene.shared, *meeting.shared, file) : *meeting.shared;
@@ -534,8 +534,8 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     step.isSpurious |= outcome.isSpurious;
     if (outcome.isUnfair)
       step.unfair.push_back(leaf);
-    if (outcome.isSelfRuled)
-      step.selfRuled.push_back(leaf);
+    if (outcome.isExplicitlyFair)
+      step.explicitlyFair.push_back(leaf);
     append_range(step.duties, outcome.duties);
     if (offer->kind == Offer::Kind::Answer)
       onlyReads = leaf != meeting.parts.front().leaf && !(meeting.parts.front().outcome.shared && changesShared) &&
@@ -561,7 +561,7 @@ Step Interpreter::stepOf(const Meeting &meeting) {
 
 /// The states that the watcher can be in after a step. "A state omits an action of the alphabet: [in a property] the
 /// action leads to ERROR; [in an observer] the action is blocked."
-std::vector<uint32_t> Interpreter::watch(const Meeting &meeting, const Prospect &watcher,
+std::vector<uint32_t> Interpreter::watch(const CombinedStep &meeting, const LeafOffers &watcher,
                                          std::optional<Cell> &missing) {
   const Composition::Event *event = meeting.event;
   Name seen = !event ? nullptr : watched.contains(labelFor(meeting)) ? labelFor(meeting) : event->junction->name;
@@ -580,7 +580,7 @@ std::vector<uint32_t> Interpreter::watch(const Meeting &meeting, const Prospect 
   return states;
 }
 
-void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion &expansion,
+void Interpreter::add(const CombinedStep &meeting, const LeafOffers &watcher, Expansion &expansion,
                       std::optional<Cell> &missing) {
   Step step = stepOf(meeting);
   Row next = now;
@@ -594,7 +594,7 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
   step.changesState = next != now;
   bool isError = is_contained(ArrayRef(next).take_front(watcherPosition), ErrorState);
   // "A step after which e is false is left out, before ranges are tested", unless a component fails in it.
-  bool hasFailedThread = any_of(meeting.parts, [&](const Meeting::Part &part) {
+  bool hasFailedThread = any_of(meeting.parts, [&](const CombinedStep::Part &part) {
     return part.outcome.state == ErrorState && leaves[part.leaf]->hasThreads();
   });
   if (!hasFailedThread && !file.isBeyondBound && !isAllowed(next, /*isInitial=*/false, missing)) {
@@ -604,7 +604,7 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
     // range. The interpreter does not know which variables those are.
     step.breaksInvariant = !isError && isSoughtAfterCut(next, missing);
     step.isDoubtful |=
-        step.breaksInvariant && any_of(meeting.parts, [](const Meeting::Part &part) { return part.outcome.failsLate; });
+        step.breaksInvariant && any_of(meeting.parts, [](const CombinedStep::Part &part) { return part.outcome.failsLate; });
     return expansion.cutSteps.push_back(std::move(step));
   }
   for (const auto &[leaf, offer, outcome] : meeting.parts)
@@ -622,10 +622,10 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
 }
 
 /// Whether a state without steps is a deadlock.
-bool Interpreter::isDeadlock(ArrayRef<Prospect> prospects, bool isSure) {
-  std::vector<Profile> &known = profiles[isSure ? 1 : 0];
+bool Interpreter::isDeadlock(ArrayRef<LeafOffers> prospects, bool isSure) {
+  std::vector<LeafSummary> &known = profiles[isSure ? 1 : 0];
   for (uint32_t leaf = known.size(); leaf < watcherPosition; ++leaf) {
-    Profile &profile = known.emplace_back(leaves[leaf]->profile(isSure, scene));
+    LeafSummary &profile = known.emplace_back(leaves[leaf]->profile(isSure, scene));
     if (const Uses &uses = system.parts[leaf].uses; !isSure) {
       profile.usesShared |= !uses.shared.empty();
       for (const auto *used : {&uses.reads, &uses.writes})
@@ -651,14 +651,14 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
     });
   if (!missing)
     missing = testConditions(expansion);
-  std::vector<Prospect> prospects(leaves.size(), {.isIdle = true});
+  std::vector<LeafOffers> prospects(leaves.size(), {.isIdle = true});
   for (uint32_t leaf = 0; leaf < leaves.size() && !missing; ++leaf)
     if (leaves[leaf] && now[leaf] != ErrorState)
-      missing = (prospects[leaf] = leaves[leaf]->prospectOf(now[leaf], scene)).missing;
+      missing = (prospects[leaf] = leaves[leaf]->offersAt(now[leaf], scene)).missing;
   if (missing)
     return choose(*missing);
 
-  const Prospect watcher = std::move(prospects.back());
+  const LeafOffers watcher = std::move(prospects.back());
   prospects.pop_back();
   expansion.watcherFails = now[watcherPosition] == ErrorState || !watcher.accepts;
   for (auto [leaf, prospect] : enumerate(prospects)) {
@@ -677,9 +677,9 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
   if (!expansion.steps.empty() && options.areConstraintsUrgent && now[watcherPosition] != rowOf(0)[watcherPosition])
     return expansion;
 
-  Meetings meetings = meet(prospects, composition, system.isAlone, inputs);
+  CombinedSteps meetings = meet(prospects, composition, system.isAlone, inputs);
   missing = meetings.missing;
-  for (const Meeting &meeting : meetings.all)
+  for (const CombinedStep &meeting : meetings.all)
     if (!missing)
       add(meeting, watcher, expansion, missing);
   if (missing)

@@ -29,7 +29,7 @@ void Thread::set(const Cell &cell, const Datum &value) {
       return;
     }
   // Control has not got to the declaration yet.
-  keep({cell.name, Datum::filled(*cell.type, Datum::Kind::Unset), Variable::Life::Kept});
+  keep({cell.name, Datum::filled(*cell.type, Datum::Kind::Unset), Variable::Lifetime::Kept});
   set(cell, value);
 }
 

@@ -33,7 +33,7 @@ struct Referent {
 };
 
 struct Variable {
-  enum class Life : uint8_t {
+  enum class Lifetime : uint8_t {
     Index,    ///< A parameter of a definition, or an index of plain FSP.
     Constant, ///< The variable of a quantifier, or a parameter of a function that stands for a constant.
     Scoped, ///< Lives until its block ends.
@@ -42,11 +42,11 @@ struct Variable {
   /// The identifier in the declaration, whose address distinguishes equal names.
   const ast::Identifier *name = nullptr;
   Datum value;
-  Life life = Life::Scoped;
+  Lifetime life = Lifetime::Scoped;
   std::shared_ptr<const Referent> referent = {}; ///< Set for a reference. Only the type of `value` matters then.
   std::optional<size_t> messages = {}; ///< For the items of an unshared buffer, the number of elements in use.
 
-  bool isConstant() const { return life == Life::Index || life == Life::Constant; }
+  bool isConstant() const { return life == Lifetime::Index || life == Lifetime::Constant; }
 };
 using Variables = std::vector<Variable>;
 /// The shared variables in the middle of a step, or null if none has been written yet.
@@ -67,18 +67,18 @@ struct Frame {
                             const ast::LabelElement *, const ast::LocalProcess *, const ast::ProcessBody *,
                             const ast::Alternative *, const ast::Action *>;
   /// Which enclosing names are visible inside a frame.
-  enum class Sight : uint8_t { All, Component, File };
+  enum class Visibility : uint8_t { All, Component, File };
 
   Node node;
   uint32_t phase = 0, count = 0; ///< The frame's progress. Each construct uses these in its own way.
   /// The iterations of a loop within a step that has failed, and how many of them began with a defined condition. They
   /// only enforce the iteration limit, so Thread::key() omits them.
-  uint32_t rounds = 0, testedRounds = 0;
+  uint32_t rounds = 0, testedIterations = 0;
   std::vector<Datum> values = {}; ///< The values of the operands evaluated so far.
   Variables locals = {};
   std::vector<Reading> readings = {}; ///< The values whose change a blocked `assume` waits for.
   const Type *expected = nullptr; ///< The type that the context expects of an expression, or null.
-  Sight sight = Sight::All;
+  Visibility sight = Visibility::All;
   bool isAtomic = false; ///< True if everything inside the frame is one step.
   bool onlyComputes = false; ///< True if only the frame's shared reads are steps, and its statements are not.
   bool isInExpression = false; ///< True for a call whose result is used.

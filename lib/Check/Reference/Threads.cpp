@@ -55,7 +55,7 @@ void Machine::declareParameters() {
           {&parameter.name, instance->record ? Datum::filled(type, Datum::Kind::Number) : openValueOf(type)});
     else
       thread.variables.push_back({&parameter.name, argumentAs(type, argument),
-                                  isAssigned ? Variable::Life::Scoped : Variable::Life::Constant});
+                                  isAssigned ? Variable::Lifetime::Scoped : Variable::Lifetime::Constant});
     ++thread.declared;
   }
 }
@@ -79,7 +79,7 @@ Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments)
   for (auto [part, argument] : zip(drop_begin(record.parts), arguments))
     part = fitted(argument, *part.type);
   hasWrittenShared = true;
-  if (isBlind || hasFailed || record.has(Datum::Kind::Undefined))
+  if (ignoresValues || hasFailed || record.has(Datum::Kind::Undefined))
     return {};
   for (auto [position, child] : enumerate(instance->children)) {
     bool isMeant = child.planned->site == callee.range.Start && hasStatus(load(statusOf(*child.record)), Unstarted);
@@ -99,8 +99,8 @@ Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments)
 
 /// "A thread takes one step to start, in which it gets its arguments." "If its parent joins threads, it takes one more
 /// at its end."
-Ways Machine::startOrFinish() && {
-  Ways ways;
+StepPaths Machine::startOrFinish() && {
+  StepPaths ways;
   found = &ways;
   Place place = locate(*instance->record, {}, {});
   Datum record = load(place).value_or(Datum()), next = Datum::filled(*place.type, Datum::Kind::Number);
@@ -120,7 +120,7 @@ Ways Machine::startOrFinish() && {
 
 /// "Waits until that thread has ended, or all that this one has started." "Joining a handle without a thread fails."
 bool Machine::awaitEnd(const Datum *handle) {
-  if (isBlind || (handle && handle->kind == Datum::Kind::Undefined))
+  if (ignoresValues || (handle && handle->kind == Datum::Kind::Undefined))
     return waitsUntil({});
   if (handle && handle->number.numerator == 0)
     fail();

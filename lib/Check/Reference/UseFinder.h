@@ -29,7 +29,7 @@ private:
   // Uses.cpp
   void within(llvm::function_ref<void()> visit);
   void declare(Variable variable) { machine.thread.frames.back().locals.push_back(std::move(variable)); }
-  void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Variable::Life life, llvm::function_ref<bool()> visit);
+  void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Variable::Lifetime life, llvm::function_ref<bool()> visit);
   void forEach(llvm::ArrayRef<ast::LabelPart> parts, Labels labels, llvm::function_ref<void(const Labels &)> visit,
                bool isChannel = false);
   void visit(const ast::ProcessBody *body);

@@ -23,7 +23,7 @@ Uses Machine::UseFinder::run(const ast::LabelSet *extension) {
     visit(item);
   for (const ast::LocalProcess &local : machine.instance->locals) {
     found.hasAccept |= local.mark == ast::LocalProcess::Mark::Accept;
-    forEach(local.indices, Variable::Life::Index, [&] {
+    forEach(local.indices, Variable::Lifetime::Index, [&] {
       visit(local.body);
       return true;
     });
@@ -60,20 +60,20 @@ void Machine::UseFinder::within(function_ref<void()> visit) {
 }
 
 /// It leaves out the further values of the last index once `visit` returns false.
-void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Life life, function_ref<bool()> visit) {
+void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lifetime life, function_ref<bool()> visit) {
   if (indices.empty())
     return within([&] { visit(); });
   const ast::IndexSpec &index = indices.front();
   for (const ast::Expr *operand : operandsOf(index))
     this->visit(operand);
-  Domain domain = life == Variable::Life::Index ? Domain(machine.valuesOf(index)) : allowedBy(index);
-  if (life == Variable::Life::Scoped) // The variable of a `for` is known only by its type.
+  Domain domain = life == Variable::Lifetime::Index ? Domain(machine.valuesOf(index)) : allowedBy(index);
+  if (life == Variable::Lifetime::Scoped) // The variable of a `for` is known only by its type.
     domain = Domain::unknown(domain.size() > 0 ? *domain[0].type : intType());
   bool goesOn = true;
   for (uint32_t i = 0, size = domain.size(); i < size; ++i) {
     within([&] {
       if (Datum value = domain[i]; index.variable)
-        declare({&*index.variable, value, value.has(Datum::Kind::Undefined) ? Variable::Life::Scoped : life});
+        declare({&*index.variable, value, value.has(Datum::Kind::Undefined) ? Variable::Lifetime::Scoped : life});
       this->visit(index.filter);
       forEach(indices.drop_front(), life, [&] { return goesOn = visit(); });
     });
@@ -97,7 +97,7 @@ void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
   };
   const ast::LabelPart &part = parts.front();
   if (part.index.variable)
-    forEach(part.index, Variable::Life::Index, [&] { return goOn(machine.find(part.index.variable->name)->value); });
+    forEach(part.index, Variable::Lifetime::Index, [&] { return goOn(machine.find(part.index.variable->name)->value); });
   else if (part.kind == ast::LabelPart::Kind::Index && !machine.standsForSeveral(part.index) &&
            !machine.isPlain(*part.index.low))
     goOn(valuesOf(*part.index.low, isChannel));
@@ -289,12 +289,12 @@ void Machine::UseFinder::visit(const ast::Statement *statement) {
     for (ArrayRef<const ast::Statement *> branch : select->branches)
       visitBlock(branch);
   } else if (const auto *chosen = dyn_cast<ast::ChooseStatement>(statement)) {
-    forEach(chosen->indices, Variable::Life::Constant, [&] {
+    forEach(chosen->indices, Variable::Lifetime::Constant, [&] {
       visit(chosen->body);
       return true;
     });
   } else if (const auto *each = dyn_cast<ast::ForEachStatement>(statement)) {
-    forEach(each->indices, Variable::Life::Scoped, [&] {
+    forEach(each->indices, Variable::Lifetime::Scoped, [&] {
       visit(each->body);
       return true;
     });
@@ -320,7 +320,7 @@ void Machine::UseFinder::visit(const ast::Expr *e) {
   const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e);
   visit(quantifier ? quantifier->otherwise : nullptr);
   if (quantifier)
-    return forEach(quantifier->indices, Variable::Life::Constant, [&, acts = machine.effectsOf(*e).acts] {
+    return forEach(quantifier->indices, Variable::Lifetime::Constant, [&, acts = machine.effectsOf(*e).acts] {
       visit(quantifier->operand);
       return acts;
     });
@@ -380,8 +380,8 @@ void Machine::UseFinder::visitBody(const ast::FunctionStatement &function, Varia
     machine.thread.frames.back() = {.node = &function,
                                     .values = {Datum::ofPath({})},
                                     .locals = std::move(parameters),
-                                    .sight = machine.instance->defines(function) ? Frame::Sight::Component
-                                                                                 : Frame::Sight::File};
+                                    .sight = machine.instance->defines(function) ? Frame::Visibility::Component
+                                                                                 : Frame::Visibility::File};
     visit(function.guard);
     visit(function.body);
   });

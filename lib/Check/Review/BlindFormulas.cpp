@@ -25,7 +25,7 @@ bool onlyForbids(const FormulaQuestion &question, const Budget &budget) {
   if (!isSafety(question.model, question.formula))
     return !asksForSomething(question.formula, false);
   std::optional<Lts> monitor = safetyMonitor(question.model, question.formula, budget);
-  return !monitor || labelsDoneBy(*monitor, /*isProperty=*/true).empty();
+  return !monitor || transitionLabelsOf(*monitor, /*isProperty=*/true).empty();
 }
 
 std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) const {
@@ -45,7 +45,7 @@ std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) con
   std::vector<LabelId> replaced;
   auto addMeant = [&](std::vector<LabelId> &labels) {
     for (LabelId label : std::vector(labels))
-      if (std::vector<LabelId> meant = lacking.contains(label) ? actions.meantBy(label) : std::vector<LabelId>();
+      if (std::vector<LabelId> meant = lacking.contains(label) ? actions.likelyIntended(label) : std::vector<LabelId>();
           !meant.empty()) {
         append_range(labels, labelsOf(meant));
         replaced.push_back(label);

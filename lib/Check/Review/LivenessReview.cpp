@@ -89,7 +89,7 @@ void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
   table.sortUnique(absent);
   bool many = absent.size() > 1;
   const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
-  LabelId named = spelling.mostTelling(absent, table);
+  LabelId named = spelling.bestLabelToReport(absent, table);
   std::string text = table.text(named).str(), offer = spelling.suggestion(table.path(named));
   if (offer.empty())
     offer = offerFor(labels, lowering.memo<LastActions>().actionsOf(system, lowering));
@@ -107,7 +107,7 @@ void Review::warnOfAbsentLabels(const ProgressTest &test, const Question &questi
                                 bool isMeant) {
   const LabelTable &table = *lowering.theModel().labels;
   auto occurs = [&](LabelId label) {
-    return any_of(lowering.channelsOf(question.system).overValues(label, occurring),
+    return any_of(lowering.channelsOf(question.system).expandChannels(label, occurring),
                   [&](LabelId value) { return occurring.contains(value); });
   };
   auto message = [&](const std::string &action) {
@@ -123,7 +123,7 @@ void Review::warnOfAbsentLabels(const ProgressTest &test, const Question &questi
     const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
     std::vector<LabelId> sorted = absent;
     table.sortUnique(sorted);
-    LabelPath named = isEmpty ? table.path(spelling.mostTelling(sorted, table)) : LabelPath();
+    LabelPath named = isEmpty ? table.path(spelling.bestLabelToReport(sorted, table)) : LabelPath();
     std::string text = dottedText(named);
     if (isEmpty && !spelling.nearest(named).empty()) {
       if (warned.insert("progress " + test.name).second)
@@ -161,7 +161,7 @@ void Review::markIfUnseen(Answer &result, ArrayRef<LabelId> watched, const Alpha
     result.setVacuous(actions.describeUnseen(result.property, watched));
 }
 
-std::string Review::whyBlind(const CheckedFormula &checked, const Finding &finding) {
+std::string Review::whyFormulaIsVacuous(const CheckedFormula &checked, const Finding &finding) {
   const Question &asked = checked.asked;
   const LiveSystem &system = checked.system;
   const FormulaQuestion &formula = checked.question;
@@ -191,7 +191,7 @@ std::string Review::whyBlind(const CheckedFormula &checked, const Finding &findi
   if (std::vector<LabelId> absent = held.absentCauses(actions); !absent.empty())
     return actions.describeUnseen(checked.assertion.name.text.str(), absent);
   if (held.isBounded())
-    return finding.engine && held.hasNoRun() ? passesBound(asked.system) : "";
+    return finding.engine && held.hasNoRun() ? boundExceededReason(asked.system) : "";
   return finding.engine && held.hasNoRun() ? "without fairness only infinite runs count, and " + asked.system +
                                                  " has none; `fair weak` also counts the runs that end"
                                            : "";
@@ -204,7 +204,7 @@ void Review::reviewFormula(Answer &result, const CheckedFormula &formula, const 
     markIfUnseen(result, labels, formula.occurring, &formula.question);
   }
   if (result.verdict == Verdict::Holds && !result.vacuous && !formula.system.isPart())
-    if (std::string why = whyBlind(formula, finding); !why.empty())
+    if (std::string why = whyFormulaIsVacuous(formula, finding); !why.empty())
       result.setVacuous(why);
 }
 

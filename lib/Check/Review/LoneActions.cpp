@@ -142,7 +142,7 @@ private:
   }
 
   void misspelt(const Use &use) {
-    for (auto [likeness, label] : actions.respelt(pathOf(use)))
+    for (auto [likeness, label] : actions.similarlySpelled(pathOf(use)))
       if (const Use *other = strangerIn(label, use);
           other && (likeness == LabelSpelling::Likeness::Typo || lacksPartner(label, use)))
         return found(use, *other, SpellingAdvice);

@@ -38,7 +38,7 @@ static std::vector<OpenEnd> openEndsOf(const SystemActions &actions, const Model
     for (const Participant::Part &part : who.parts)
       if (std::optional<uint32_t> number = part.isChannel ? model.findChannel(part.written) : std::nullopt;
           number && part.isDone && !model.channels[*number].isOperation() &&
-          !isHandOver(model.channels[*number].type) && actions.usesOf(part.label).size() == 1)
+          !isRendezvous(model.channels[*number].type) && actions.usesOf(part.label).size() == 1)
         ends.push_back({{&who, &part}, &model.channels[*number], is_contained(who.leaf.component->reads, *number)});
   return ends;
 }

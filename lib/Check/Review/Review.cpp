@@ -119,11 +119,11 @@ bool Review::refusesQuestions(ArrayRef<Question> questions, bool isWholeFile) {
 }
 
 void Review::warnWithoutAnswer(const Question &question) {
-  warnOfMasked(question, nullptr);
+  warnOfPriorityMasking(question, nullptr);
   reviewTrivialGoals(question, {}, lowering);
 }
 
-void Review::warnOfMasked(const Question &question, const Answer *result) {
+void Review::warnOfPriorityMasking(const Question &question, const Answer *result) {
   Subject &subject = subjectOf(question.system);
   if (!std::exchange(subject.isSearched, true) && subject.actions.hasProcesses())
     warnOfMaskedFaults(question.system, result, lowering, options);
@@ -181,7 +181,7 @@ std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
     if (!property)
       return std::nullopt;
     alphabet = property->alphabet().labels();
-    allowed = labelsDoneBy(*property, /*isProperty=*/true);
+    allowed = transitionLabelsOf(*property, /*isProperty=*/true);
   }
   for (LabelId label : alphabet)
     (allowed.contains(label) ? watcher.allowed : watcher.forbidden).push_back(label);
@@ -196,7 +196,7 @@ void Review::warnOfAbsentActions(const Watcher &watcher, const SystemActions &ac
   copy_if(watcher.forbidden, std::back_inserter(absent), [&](LabelId label) {
     LabelPath name = actions.pathOf(label);
     return watcher.isComposed || isTarget(watcher.name) || !actions.named(name).empty() ||
-           !actions.respelt(name).empty() || !actions.reprefixed(name).empty();
+           !actions.similarlySpelled(name).empty() || !actions.reprefixed(name).empty();
   });
   erase_if(absent, [&](LabelId label) { return !actions.usesOf(label).empty(); });
   if (absent.empty())
@@ -239,7 +239,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   const SystemModel *data = model.findSystem(name);
   bool isAboutPrograms = result && result->answeredBy ? result->isAboutPrograms
                                                       : (!result || result->kind == CheckKind::Repair) &&
-                                                            takesPrograms({options, name}, lowering);
+                                                            shouldUsePrograms({options, name}, lowering);
   if (isAboutPrograms || hasLargeParts(name, lowering)) {
     std::optional<ProgramSystem> system =
         lowerSystem(*model.findSystem(name), lowering, {.keepsChoices = true, .isHasty = true});
@@ -260,7 +260,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   if (!network)
     return false;
   Alphabet occurring = network->alphabet();
-  std::vector<LabelId> wanted = lowering.channelsOf(name).overValues(labels, occurring);
+  std::vector<LabelId> wanted = lowering.channelsOf(name).expandChannels(labels, occurring);
   erase_if(wanted, [&](LabelId label) { return !occurring.contains(label); });
   if (wanted.empty())
     return true;
@@ -388,11 +388,11 @@ static bool meetByArguments(StringRef specification, const Alphabet &watched, co
       steps.insert(step);
   if (steps.empty())
     return false;
-  spellArguments(*programs, steps);
+  addArgumentsToLabels(*programs, steps);
   if (!FiniteStates::canEnumerate(*programs))
     return false;
   std::optional<Lts> whole = expectedToStdOptional(lowerToLts(*programs, lowering.theBudget()));
-  return whole && any_of(labelsDoneBy(*whole, /*isProperty=*/false),
+  return whole && any_of(transitionLabelsOf(*whole, /*isProperty=*/false),
                          [&](LabelId label) { return watched.contains(label) && isValueAmong(steps, label); });
 }
 
@@ -559,8 +559,8 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
       }
     }
   // The searches for other faults would only run into the same limit again.
-  subject.isSearched |= any_of(results, std::mem_fn(&Answer::isUnlowered));
-  warnOfMasked(question, &results.front());
+  subject.isSearched |= any_of(results, std::mem_fn(&Answer::hitLoweringLimit));
+  warnOfPriorityMasking(question, &results.front());
   reviewTrivialGoals(question, results, lowering);
   addUncheckedError(results, question, subject);
   for (Answer &result : results) {

@@ -62,7 +62,7 @@ ArrayRef<LabelId> SystemActions::named(LabelPath name) const {
   return found == byName.end() ? ArrayRef<LabelId>() : found->second;
 }
 
-std::vector<std::pair<LabelSpelling::Likeness, LabelId>> SystemActions::respelt(LabelPath name) const {
+std::vector<std::pair<LabelSpelling::Likeness, LabelId>> SystemActions::similarlySpelled(LabelPath name) const {
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> found;
   for (auto [likeness, text] : spelling.respellings(name))
     for (LabelId label : byName.lookup(text))
@@ -105,11 +105,11 @@ std::vector<LabelId> SystemActions::underKnownPrefixes(LabelPath name) const {
   return found;
 }
 
-std::vector<LabelId> SystemActions::meantBy(LabelId absent) const {
+std::vector<LabelId> SystemActions::likelyIntended(LabelId absent) const {
   std::vector<LabelId> found = reprefixed(pathOf(absent));
   if (!found.empty())
     return found;
-  if (auto near = respelt(pathOf(absent)); !near.empty() && near.front().first == LabelSpelling::Likeness::Typo)
+  if (auto near = similarlySpelled(pathOf(absent)); !near.empty() && near.front().first == LabelSpelling::Likeness::Typo)
     found.push_back(near.front().second);
   return found;
 }
@@ -135,7 +135,7 @@ std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {
     append_range(hidden, named(pathOf(label)));
     std::vector<LabelId> &found = likely[lastWordOf(pathOf(label))];
     append_range(found, reprefixed(pathOf(label)));
-    if (auto near = respelt(pathOf(label)); !near.empty())
+    if (auto near = similarlySpelled(pathOf(label)); !near.empty())
       found.push_back(near.front().second);
   }
   if (!hidden.empty())

@@ -42,7 +42,7 @@ public:
   // labels.
   bool isCompared() const { return !byName.empty(); }
   llvm::ArrayRef<LabelId> named(LabelPath name) const;
-  std::vector<std::pair<LabelSpelling::Likeness, LabelId>> respelt(LabelPath name) const;
+  std::vector<std::pair<LabelSpelling::Likeness, LabelId>> similarlySpelled(LabelPath name) const;
   /// Returns the labels that have one prefix or index more, or one less.
   std::vector<LabelId> reprefixed(LabelPath name) const;
   /// Returns the system's names for an action that a definition calls `written`.
@@ -51,7 +51,7 @@ public:
   std::vector<LabelId> underKnownPrefixes(LabelPath name) const;
   /// Returns the likely intended labels for one that the system lacks: the result of reprefixed(), or else a similar
   /// spelling.
-  std::vector<LabelId> meantBy(LabelId absent) const;
+  std::vector<LabelId> likelyIntended(LabelId absent) const;
   /// Returns the labels in which one number is off by one.
   std::vector<LabelId> shifted(LabelPath name) const;
 

@@ -119,7 +119,7 @@ std::optional<Answer> uncheckedError(const Answer &checked, const Method &method
   // The searches for other goals leave out the steps that fail.
   bool isRuledOut = is_contained({CheckKind::Deadlock, CheckKind::Ltl}, checked.kind) &&
                     checked.verdict == Verdict::Holds && checked.reachesError == false;
-  if (checked.isUnlowered || isRuledOut || hasNoErrorState(checked.system, lowering))
+  if (checked.hitLoweringLimit || isRuledOut || hasNoErrorState(checked.system, lowering))
     return std::nullopt;
   CheckOptions unreviewed = options;
   unreviewed.review = false;
@@ -131,10 +131,10 @@ std::optional<Answer> uncheckedError(const Answer &checked, const Method &method
   Budget share;
   share.inherit(lowering.theBudget());
   share.limitWork(LeastWork + 2 * checked.work);
-  std::optional<Lowering> limited = checked.asWanted() ? std::nullopt : std::optional(lowering.sibling(share));
+  std::optional<Lowering> limited = checked.meetsExpectation() ? std::nullopt : std::optional(lowering.sibling(share));
   std::vector<Answer> found =
       Checker(limited ? *limited : lowering, unreviewed).ask({unreviewed, checked.system, Goal::Kind::ErrorFree});
-  if (found.empty() || (found.front().asWanted() && found.front().certified != false) ||
+  if (found.empty() || (found.front().meetsExpectation() && found.front().certified != false) ||
       (limited && found.front().verdict == Verdict::Unknown))
     return std::nullopt;
   Answer &error = found.front();

@@ -62,7 +62,7 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
   constexpr size_t FewNotes = 3;
   for (SMRange setter : ArrayRef(setters).take_front(FewNotes))
     remark.note(setter, "`" + quoteOf(setter) + "` never runs");
-  if (readerHasCommandLine)
+  if (userHasCommandLine)
     remark.note("`tenon check --coverage` lists all that no run reaches");
 }
 

@@ -18,7 +18,7 @@ static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &ac
   append_range(found, actions.named(name));
   append_range(found, actions.renamedFrom(absent));
   append_range(found, actions.underKnownPrefixes(name));
-  for (auto [likeness, label] : actions.respelt(name))
+  for (auto [likeness, label] : actions.similarlySpelled(name))
     if (likeness != LabelSpelling::Likeness::Faint)
       found.push_back(label);
   return found;
@@ -98,7 +98,7 @@ static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<
                                 Lowering &lowering) {
   // A counterexample stays one, and so does a run to a target.
   Verdict withoutRun = result.kind == CheckKind::Reachability ? Verdict::Violated : Verdict::Holds;
-  if (result.verdict != withoutRun || result.vacuous || (withoutRun == Verdict::Violated && !result.asWanted()))
+  if (result.verdict != withoutRun || result.vacuous || (withoutRun == Verdict::Violated && !result.meetsExpectation()))
     return;
   std::optional<WrongNames> wrong = findWrongNames(decisive, alphabet, actions, *lowering.theModel().labels);
   if (!wrong || isAllowedFor(result.source.range, requirement, lowering))
@@ -106,7 +106,7 @@ static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<
   std::string text = (result.kind == CheckKind::Reachability ? "the target" : requirement.str()) + " " + wrong->text;
   if (wrong->isAbsent)
     return result.setVacuous(text);
-  leaveUnconfirmed(result, result.verdict, "only for the actions that it names");
+  markUnconfirmed(result, result.verdict, "only for the actions that it names");
   lowering.theDiagnostics()
       .refuse(Warning::AbsentAction, result.source.range, text)
       .note("the actions of a thread begin with its name; add them to the goal if they count too");
@@ -145,7 +145,7 @@ void reviewNamesInFormula(Answer &result, const Question &question, const System
     append_range(decisive, test->condition);
   StringRef family = StringRef(result.property).split('.').first;
   // The default checks ask each formula of each system, also of those that it was not written for.
-  if (decisive.empty() || (!question.aim && !isMeantFor(family, result.system, lowering)))
+  if (decisive.empty() || (!question.aim && !requirementAppliesTo(family, result.system, lowering)))
     return;
   reviewDecisiveNames(
       result, family, decisive, [&] { return actionsOfRequirement(family, result.system, lowering); }, actions,
@@ -160,7 +160,7 @@ std::string describeWrongNames(StringRef requirement, StringRef system, Lowering
   else
     decisive = alphabet;
   ArrayRef<const Goal *> goals = model.goalsAbout(system, requirement);
-  bool isForAnother = goals.empty() && !model.composites.empty() && !isMeantFor(requirement, system, lowering);
+  bool isForAnother = goals.empty() && !model.composites.empty() && !requirementAppliesTo(requirement, system, lowering);
   if (decisive.empty() || isForAnother || expectsVacuous(model, system, requirement))
     return "";
   std::optional<WrongNames> wrong = findWrongNames(

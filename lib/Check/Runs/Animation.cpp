@@ -530,7 +530,7 @@ private:
   }
 
   bool takeAs(const Run::Step &wanted) override {
-    std::optional<ConcreteMove> same = sameMoveIn(system, *followed, wanted.inPrograms);
+    std::optional<ConcreteMove> same = translateMove(system, *followed, wanted.inPrograms);
     if (!same)
       return false;
     ConcreteMove &move = *same;

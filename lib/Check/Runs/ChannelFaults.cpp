@@ -158,7 +158,7 @@ void markFaultsOfChannels(Run &run) {
     if (step.inPrograms.movers.empty())
       continue;
     std::optional<ConcreteMove> move =
-        run.excerpted ? sameMoveIn(system, *run.programs, step.inPrograms) : step.inPrograms;
+        run.excerpted ? translateMove(system, *run.programs, step.inPrograms) : step.inPrograms;
     std::optional<ConcreteState> after = move ? expectedToOptional(replayMove(system, now, *move)) : std::nullopt;
     if (!after)
       return;

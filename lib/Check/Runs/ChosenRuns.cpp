@@ -23,9 +23,9 @@ static std::optional<ProgramSystem> withFewCopies(ProgramSystem system) {
 
 Run runOfCopies(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail) {
   if (std::optional<ProgramSystem> copies = run.replay.isViolation ? std::nullopt : withFewCopies(system))
-    return runOf(*copies, sameRunIn(*copies, system, run), detail);
+    return runOf(*copies, translateRun(*copies, system, run), detail);
   ProgramSystem excerpt = withCopiesFor(system, system, run.moves.distinct());
-  Run told = runOf(excerpt, sameRunIn(excerpt, system, run), detail);
+  Run told = runOf(excerpt, translateRun(excerpt, system, run), detail);
   told.excerpted = std::make_shared<const ProgramSystem>(system);
   return told;
 }
@@ -57,8 +57,8 @@ public:
   InternedVector<ConcreteMove> moves; ///< They lack what the environment sends.
 
 private:
-  FiniteStates::Loose looseOf(const StateMeaning &meaning) const {
-    FiniteStates::Loose state{meaning.locations, {}};
+  FiniteStates::UnstoredState looseOf(const StateMeaning &meaning) const {
+    FiniteStates::UnstoredState state{meaning.locations, {}};
     for (auto [id, value] : enumerate(meaning.values)) {
       SmallDomain domain = states.domain(id);
       for (size_t i = 0; i < layout.size(id); ++i)
@@ -71,7 +71,7 @@ private:
   bool mayLeadTo(const FiniteStates::Offer &offer, const StateMeaning &target) {
     if (target.locations.empty())
       return offer.fails || offer.source->isCut;
-    FiniteStates::Loose after;
+    FiniteStates::UnstoredState after;
     if (!offer.inputs.empty() || !states.follow(offer, {}, after))
       return true;
     for (auto [id, value] : enumerate(target.values))
@@ -121,7 +121,7 @@ std::optional<Run> withAllCopies(Run run, const Budget &budget) {
     return std::nullopt;
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
     if (!step.omitted)
-      step.inPrograms = *sameMoveIn(*copies, *run.programs, step.inPrograms);
+      step.inPrograms = *translateMove(*copies, *run.programs, step.inPrograms);
   run.programs = std::move(copies);
   return run;
 }

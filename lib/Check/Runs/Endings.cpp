@@ -45,7 +45,7 @@ std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &sta
   return leaves;
 }
 
-std::vector<std::pair<Term, bool>> unmetPartsOf(Term guard, const ConcreteState &state) {
+std::vector<std::pair<Term, bool>> unmetConjunctsOf(Term guard, const ConcreteState &state) {
   std::vector<std::pair<Term, bool>> unmet;
   for (SmallVector<std::pair<Term, bool>> open{{guard, true}}; guard && !open.empty();) {
     auto [term, wanted] = open.pop_back_val();
@@ -84,7 +84,7 @@ static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &syst
 
 /// Whether the variables of its own component let an action begin.
 static bool isWilling(const ProgramAction &action, const ProgramSystem &system, const ConcreteState &state) {
-  return holdsIn(state, divideCondition(action.guard, system.variables, *system.terms).own);
+  return holdsIn(state, splitBySharing(action.guard, system.variables, *system.terms).own);
 }
 
 namespace {
@@ -100,7 +100,7 @@ static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_
                                             const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
   if (!isWilling(action, system, state))
     return std::nullopt;
-  for (auto [part, wanted] : unmetPartsOf(action.guard, state))
+  for (auto [part, wanted] : unmetConjunctsOf(action.guard, state))
     if (std::string lack = lackInQueue(part, wanted, system, state); !lack.empty())
       return WaitReason{lack};
   if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
@@ -131,7 +131,7 @@ static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_
 /// The primitive of the library for which a step waits, if it does so for one.
 static std::optional<WaitReason> primitiveObstacle(const ProgramAction &action, const ProgramSystem &system,
                                                    const ConcreteState &state) {
-  for (auto [part, wanted] : unmetPartsOf(action.guard, state))
+  for (auto [part, wanted] : unmetConjunctsOf(action.guard, state))
     for (auto [id, element] : decisiveReadsOf(part, state.values))
       if (const auto &written = system.variables[id].written; written && stepsToPrimitive(*written))
         return WaitReason{primitiveAt(*written, element)};
@@ -187,7 +187,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       if (t.isBystander || t.isRestart || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
           (t.action.defined && t.action.guard == system.terms->boolean(false)))
         continue;
-      if (isHandOver(t.action.message.get())) // The same call has another way, which tells what it waits for.
+      if (isRendezvous(t.action.message.get())) // The same call has another way, which tells what it waits for.
         continue;
       auto same = find_if(drop_begin(leaves, before),
                           [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
@@ -230,13 +230,13 @@ std::string awaitedValuesOf(const Run &run, const Run::Leaf &leaf) {
     for (const ProgramTransition &t :
          program.name == leaf.name ? program.from(location) : ArrayRef<ProgramTransition>())
       if (t.range.Start == leaf.source.range.Start)
-        for (auto [part, wanted] : unmetPartsOf(t.action.guard, state))
+        for (auto [part, wanted] : unmetConjunctsOf(t.action.guard, state))
           for (auto [id, element] : decisiveReadsOf(part, state.values))
             if (const ProgramVariable &variable = system.variables[id];
                 !variable.isScratch && variable.written && variable.written->type.innermost().isScalar())
               for (const std::string &text : valuationOf(system, id, state.values[id]).describeElements(element))
                 values.insert(text);
-  return fewReadsOf(values.getArrayRef());
+  return joinFirstReads(values.getArrayRef());
 }
 
 void describeSpin(Run::Leaf &leaf, ArrayRef<Run::Step> cycle) {

@@ -56,7 +56,7 @@ static void describeCommunication(const ProgramSystem &system, const SystemStep 
   exchange.result = passed.result;
   if (first.action.isOperation()) {
     exchange.text = name + "(" + passed.values + ")";
-  } else if (isHandOver(first.action.message.get())) {
+  } else if (isRendezvous(first.action.message.get())) {
     exchange.text = first.text;
   } else if (exchange.from && programAt(system, *exchange.from).isBuffer) {
     exchange.text = programAt(system, *exchange.from).name + "?" + passed.values;
@@ -103,7 +103,7 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
       if (isCrash(programAt(system, mover.first), transitionAt(system, mover)))
         exchange.kind = Exchange::Kind::Crash;
   }
-  if (std::string asides = namedAsidesOf(system, step); !asides.empty())
+  if (std::string asides = chosenRecordSuffix(system, step); !asides.empty())
     exchange.text = first.text + asides;
   exchange.text = withWrittenIndices(std::move(exchange.text), system, step.movers);
   return exchange;

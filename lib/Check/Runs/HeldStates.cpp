@@ -136,7 +136,7 @@ std::vector<Run::Wait::Holder> HeldStates::holdersOf(uint32_t resource, Port wan
   for (const Move &move : movesAt(resource, own.last))
     if (distance[move.target] != Unreachable && distance[move.target] < distance[own.last])
       givers.insert(users[opposite(move.port)].begin(), users[opposite(move.port)].end());
-  Holdings ledger;
+  ResourceLedger ledger;
   uint32_t state = own.first;
   bool wasFree = false;
   for (auto [step, next] : own.moves) {
@@ -148,7 +148,7 @@ std::vector<Run::Wait::Holder> HeldStates::holdersOf(uint32_t resource, Port wan
       if (!actor || (!givers.contains(*actor) && givers.contains(partner)))
         actor = partner;
     if (wasFree)
-      ledger.book({actor, step, DynamicAPInt(distance[next] - distance[state])});
+      ledger.recordChange({actor, step, DynamicAPInt(distance[next] - distance[state])});
     state = next;
   }
   // Who lacks a release still holds what the thread would take in the same way, and would give back.

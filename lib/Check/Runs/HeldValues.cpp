@@ -41,7 +41,7 @@ private:
   Rational takenBetween(const Rational &before, const Rational &after) const {
     return isTakenUpward ? after - before : before - after;
   }
-  Holdings ledger() const;
+  ResourceLedger ledger() const;
   bool wasGuarded(size_t step) const;
   bool gives(const ProgramAction &action, ArrayRef<Term> arguments) const;
   bool canGive(uint32_t party) const;
@@ -89,10 +89,10 @@ std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
 }
 
 /// What the owner does alone after a partner has moved it on, it does for that partner.
-Holdings HeldValue::ledger() const {
+ResourceLedger HeldValue::ledger() const {
   const Parties::Party &own = parties.all[variable.component];
-  Holdings ledger;
-  Holdings::Entry served;
+  ResourceLedger ledger;
+  ResourceLedger::Entry served;
   Rational value = run.initialValues[id].value.elements[position];
   Location location = own.first;
   for (auto [step, next] : own.moves) {
@@ -101,14 +101,14 @@ Holdings HeldValue::ledger() const {
       if (valueAfter(run.trace[step]))
         ledger.forgetParties();
     }
-    Holdings::Entry entry = served;
+    ResourceLedger::Entry entry = served;
     if (auto partners = parties.partnersIn(step, variable.component); !partners.empty())
       entry = {partners.front(), step, {}};
     if (std::exchange(location, next) != next)
       served = entry;
     if (const Rational *after = valueAfter(run.trace[step])) {
       entry.amount = takenBetween(std::exchange(value, *after), *after);
-      ledger.book(std::move(entry));
+      ledger.recordChange(std::move(entry));
     }
   }
   return ledger;
@@ -243,7 +243,7 @@ static std::vector<Run::Wait> waitsInStep(const Parties &parties, const SystemSt
   const ProgramSystem &system = *parties.run.programs;
   const ConcreteState &state = parties.run.stateOfLeaves;
   std::vector<Run::Wait> found;
-  for (auto [part, wanted] : unmetPartsOf(step.guard, state)) {
+  for (auto [part, wanted] : unmetConjunctsOf(step.guard, state)) {
     std::set<VariableElement> reads = decisiveReadsOf(part, state.values);
     if (all_of(reads, [&](VariableElement read) { return system.variables[read.first].component == mover.first; }))
       return {};

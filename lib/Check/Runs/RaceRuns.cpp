@@ -29,7 +29,7 @@ public:
 
   /// Returns the move in the system without claims and probes, unless it is one of these.
   std::optional<ConcreteMove> take(const ConcreteMove &found, const ProgramSystem &from) {
-    ConcreteMove move = *sameMoveIn(system, from, found);
+    ConcreteMove move = *translateMove(system, from, found);
     const auto *special = find_if(move.movers, [&](Mover mover) { return originOf(mover).kind != Origin::Kind::Step; });
     if (special != move.movers.end() && originOf(*special).kind == Origin::Kind::Probe) {
       int64_t scalar = commonScalar(move, *special);
@@ -74,7 +74,7 @@ private:
   }
 
   /// Whether a column counts the readers of one of the library's locks, and is negative under a writer.
-  static bool countsHolders(const WrittenVariable &column) {
+  static bool countsHolders(const ColumnPath &column) {
     std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
     if (!steps || isHiddenMember(column))
       return false;
@@ -86,7 +86,7 @@ private:
 
   void noteReadWriteLocks(Mover mover, const ConcreteState &before) {
     for (VariableId id : transitionAt(system, mover).action.variablesWritten()) {
-      const WrittenVariable *column = system.variables[id].written.get();
+      const ColumnPath *column = system.variables[id].written.get();
       if (!column || !countsHolders(*column))
         continue;
       for (auto [element, old, value] : enumerate(before.values[id].elements, now.values[id].elements)) {
@@ -141,7 +141,7 @@ private:
 
   /// An operation runs for its caller, which is the `leader` of the step.
   Run::Access accessOf(Mover mover, Mover leader, int64_t scalar) const {
-    const PlaceAccess &made = originOf(mover).accesses.front();
+    const SharedAccess &made = originOf(mover).accesses.front();
     const ir::AccessSite &site = *made.site;
     const ProgramAction &action = transitionAt(system, mover).action;
     bool isCalled = action.isOperation() && mover != leader;

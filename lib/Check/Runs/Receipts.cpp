@@ -131,10 +131,10 @@ static void noteSendings(Mailbox &box, Mailbox::Sending now, const ContainerMemb
     box.sendings.push_back(kept[member.value].empty() ? now : kept[member.value].pop_back_val());
 }
 
-std::vector<Receipt> receiptsOf(const Run &run, const DeclaredVariables &declared, const Budget &budget) {
+std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVariables &declared, const Budget &budget) {
   const ProgramSystem &system = *run.programs;
   std::vector<Mailbox> boxes = mailboxesOf(run, declared);
-  std::vector<Receipt> receipts;
+  std::vector<MessageTransfer> receipts;
   if (boxes.empty())
     return receipts;
   auto originOf = [&](auto mover) {
@@ -170,12 +170,12 @@ std::vector<Receipt> receiptsOf(const Run &run, const DeclaredVariables &declare
   return receipts;
 }
 
-std::vector<Receipt> threadReceiptsOf(const Run &run) {
+std::vector<MessageTransfer> threadTransfersOf(const Run &run) {
   const ProgramSystem &system = *run.programs;
-  std::vector<Receipt> receipts;
+  std::vector<MessageTransfer> receipts;
   if (none_of(system.components, std::mem_fn(&Program::isSpawned)))
     return receipts;
-  std::map<VariableId, std::vector<Receipt>> signals; // What has been written to each link, and not been read yet.
+  std::map<VariableId, std::vector<MessageTransfer>> signals; // What has been written to each link, and not been read yet.
   forEachStepOf(
       run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const ConcreteState &after) {
         uint32_t thread = step.movers.front().first;
@@ -184,7 +184,7 @@ std::vector<Receipt> threadReceiptsOf(const Run &run) {
           return;
         bool starts = program.isSpawned && before.place[thread] == program.initial;
         for (auto [id, element] : decisiveReadsOf(step.guard, before.values))
-          llvm::erase_if(signals[id], [&](Receipt &signal) {
+          llvm::erase_if(signals[id], [&](MessageTransfer &signal) {
             bool hasEnded = before.place[signal.from] != ErrorLocation &&
                             programAt(system, signal.from).locations[before.place[signal.from]].end;
             if (signal.from == thread || !(starts || hasEnded))

@@ -160,7 +160,7 @@ std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step) {
 static bool hasToldArray(Term term, const ProgramSystem &system) {
   return any_of(variablesOf(term), [&](VariableId id) {
     return id < system.variables.size() && system.variables[id].sort.kind == SortKind::Array &&
-           isToldAsRead(id, system);
+           isReportedAsRead(id, system);
   });
 }
 
@@ -173,13 +173,13 @@ static Term withFewInstances(Term term, const ProgramSystem &system) {
   return expandBinders(plain, system.variables, *system.terms, Budget(), {.maxInstances = FewInstances}) ? term : plain;
 }
 
-std::string namedAsidesOf(const ProgramSystem &system, const SystemStep &step) {
+std::string chosenRecordSuffix(const ProgramSystem &system, const SystemStep &step) {
   const ProgramTransition &first = transitionAt(system, step.movers.front());
   bool areShown = !first.namedAsides.empty() && writtenStep(system, step) == first.shownText();
   return areShown ? " (" + join(first.namedAsides, ") (") + ")" : "";
 }
 
-std::string fewReadsOf(ArrayRef<std::string> reads) {
+std::string joinFirstReads(ArrayRef<std::string> reads) {
   constexpr size_t FewReads = 4;
   return join(reads.take_front(FewReads), ", ") + (reads.size() > FewReads ? ", ..." : "");
 }
@@ -195,7 +195,7 @@ static bool isColumnOfSequence(DataType type, uint32_t column) {
 }
 
 /// Single flags of a set, places of a list or a queue, and the members of a primitive would tell people nothing.
-bool isToldAsRead(VariableId id, const ProgramSystem &system) {
+bool isReportedAsRead(VariableId id, const ProgramSystem &system) {
   const ProgramVariable &variable = system.variables[id];
   return variable.isShared && !variable.item.isSet() && !variable.isScratch && !belongsToQueue(id, system.variables) &&
          !(variable.written && (isColumnOfSequence(variable.written->type, variable.written->column) ||
@@ -220,7 +220,7 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
     for (Term part : subtermsOf(withFewInstances(term, system))) {
       Term whole = part->op() == TermOp::Select ? part->operand(0) : part;
       if (whole->op() != TermOp::Variable || part->sort().kind == SortKind::Array || mentionsInputs(part) ||
-          !part->freeIndices().empty() || !isToldAsRead(whole->variable(), system))
+          !part->freeIndices().empty() || !isReportedAsRead(whole->variable(), system))
         continue;
       const ProgramVariable &variable = system.variables[whole->variable()];
       size_t element = 0;
@@ -235,7 +235,7 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
       if (reads.insert(name + " = " + printValue(valueIn(state, {}, part), variable.item)) && elements)
         elements->emplace_back(whole->variable(), element);
     }
-  return fewReadsOf(reads.getArrayRef());
+  return joinFirstReads(reads.getArrayRef());
 }
 
 Run::Statement Recorder::statementOf(std::pair<uint32_t, uint32_t> mover) const {
@@ -262,7 +262,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
     described.text = std::move(text);
   }
-  described.asides = namedAsidesOf(system, step);
+  described.asides = chosenRecordSuffix(system, step);
   if (!described.asides.empty())
     described.text = transitionAt(system, step.movers.front()).text;
   if (transitionAt(system, step.movers.front()).isAccess()) { // A network has a hidden rule for it.
@@ -389,7 +389,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
   LabelId wanted = system.labels->plain(step.visibleLabel);
   const auto &named = recorded.network->components[componentOf.front()].origin->moversOf;
   auto mayMove = [&](auto mover) {
-    if (isStandIn(transitionAt(system, mover)))
+    if (isPlaceholder(transitionAt(system, mover)))
       return false;
     if (auto movers = named.find(step.visibleLabel); movers != named.end())
       return is_contained(movers->second, mover.first);

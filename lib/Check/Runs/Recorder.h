@@ -40,15 +40,15 @@ std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step);
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state,
                           std::vector<std::pair<VariableId, size_t>> *elements = nullptr);
 /// Whether sharedReadsOf() reports the value of this variable.
-bool isToldAsRead(VariableId id, const ProgramSystem &system);
+bool isReportedAsRead(VariableId id, const ProgramSystem &system);
 /// Joins the first few texts of `reads`.
-std::string fewReadsOf(llvm::ArrayRef<std::string> reads);
+std::string joinFirstReads(llvm::ArrayRef<std::string> reads);
 /// Returns the suffix for the text of a step that chooses a record, such as ` (with m = {id: 1})`. Empty for other
 /// steps.
-std::string namedAsidesOf(const ProgramSystem &system, const SystemStep &step);
+std::string chosenRecordSuffix(const ProgramSystem &system, const SystemStep &step);
 
 /// Returns the unsatisfied conjuncts of a guard without inputs, each with the truth value that its term needs.
-std::vector<std::pair<Term, bool>> unmetPartsOf(Term guard, const ConcreteState &state);
+std::vector<std::pair<Term, bool>> unmetConjunctsOf(Term guard, const ConcreteState &state);
 
 /// Executes steps and records their descriptions. Searches and interactive simulation both use it, so their runs read
 /// alike.

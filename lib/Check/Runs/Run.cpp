@@ -313,7 +313,7 @@ static void quoteWholeCall(Run &run, const Model &model) {
 void locate(ArrayRef<Run *> runs, Lowering &lowering) {
   constexpr size_t MaxNamedStates = 100'000;
   const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
-  StringMap<std::vector<WrittenState>> processes;
+  StringMap<std::vector<SourceState>> processes;
   for (Run *run : runs) {
     locateSteps(*run, sources);
     markPieces(*run, [&sources, excerpted = run->excerpted](Run &piece) {
@@ -336,7 +336,7 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       if (!leaf.process.empty()) {
         auto [states, isNew] = processes.try_emplace(leaf.process);
         if (isNew && leaf.stateCount <= MaxNamedStates)
-          states->second = writtenStates(leaf.process, leaf.stateCount, lowering);
+          states->second = sourceStatesOf(leaf.process, leaf.stateCount, lowering);
         bool isNamed = states->second.size() == leaf.stateCount;
         leaf.state = isNamed ? states->second[leaf.number].local : "state " + std::to_string(leaf.number);
         leaf.source.range = isNamed ? states->second[leaf.number].range : SMRange();

@@ -225,7 +225,7 @@ public:
     });
   }
 
-  std::vector<bool> partsOfInvariant(StateId state) override {
+  std::vector<bool> invariantAtoms(StateId state) override {
     if (!packed || state == 0 || !hasInvariant() || breaksInvariant(state))
       return {};
     std::vector<int64_t> row = packed->row(state - 1);
@@ -253,7 +253,7 @@ private:
       if (providerBit.emplace_back(provides && providers.size() < 64 ? uint64_t(1) << providers.size() : 0))
         providers.push_back(component.name);
       for (const ProgramTransition &t : component.transitions)
-        if (isHandOver(t.action.message.get()) ||
+        if (isRendezvous(t.action.message.get()) ||
             (!t.memories.empty() && !t.action.communicates() && system.visible(t.action.label) == LabelTable::Tau))
           accesses.insert(&t.action);
       // An operation that nobody calls has no transitions.
@@ -262,7 +262,7 @@ private:
     }
     for (const Program &component : system.components)
       for (const ProgramTransition &t : component.transitions)
-        if (isHandOver(t.action.message.get()))
+        if (isRendezvous(t.action.message.get()))
           calls.insert(t.action.label);
         else if (!t.action.isOperation())
           calls.erase(t.action.label);
@@ -583,7 +583,7 @@ std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t ma
   return bad;
 }
 
-void closeSilently(StateSpace &space, std::vector<StateId> &states) {
+void closeUnderSilentSteps(StateSpace &space, std::vector<StateId> &states) {
   constexpr size_t MaxStates = 1000;
   SmallDenseSet<uint64_t, 16> seen;
   erase_if(states, [&](StateId state) { return seen.size() >= MaxStates || !seen.insert(state).second; });
@@ -620,7 +620,7 @@ static bool followsBadRun(StateSpace &space, const BadRun &run, bool keepsTurns,
   return false;
 }
 
-bool goesAsBadly(StateSpace &space, const BadRun &run, uint64_t maxWork) {
+bool reproducesFailure(StateSpace &space, const BadRun &run, uint64_t maxWork) {
   return (!run.turns.empty() && followsBadRun(space, run, /*keepsTurns=*/true, maxWork)) ||
          followsBadRun(space, run, /*keepsTurns=*/false, maxWork);
 }

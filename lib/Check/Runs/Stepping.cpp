@@ -69,7 +69,7 @@ static json::Array restConditionsOf(const Network &network) {
   return conditions;
 }
 
-json::Value steppingOf(const Network &network) {
+json::Value steppingJson(const Network &network) {
   std::set<std::string> hidden, low;
   Alphabet rules = network.rules();
   for (Action action = 0; action <= rules.size(); ++action) {
@@ -168,7 +168,7 @@ private:
   /// A state of the table is one of the system, and where each watcher is.
   using Node = std::pair<uint32_t, std::vector<Watcher::Standing>>;
 
-  using Unpacked = FiniteStates::Loose;
+  using Unpacked = FiniteStates::UnstoredState;
   /// Most steps are like an earlier one. What is slow to work out is remembered by the numbers that it depends on.
   using Numbers = SmallVector<int64_t, 16>;
 
@@ -271,7 +271,7 @@ private:
   std::vector<VariableId> variablesOfLabel(const ProgramAction &access) const {
     std::vector<VariableId> read = access.variablesRead();
     if (none_of(read, [&](VariableId id) {
-          return isToldAsRead(id, system) && system.variables[id].sort.kind == SortKind::Array;
+          return isReportedAsRead(id, system) && system.variables[id].sort.kind == SortKind::Array;
         }))
       llvm::erase_if(read, [&](VariableId id) { return system.variables[id].item.isSet(); });
     return read;
@@ -390,7 +390,7 @@ private:
 
 } // namespace
 
-json::Value steppingOf(const ProgramSystem &system, const Budget &budget, ArrayRef<Watcher> watchers) {
+json::Value steppingJson(const ProgramSystem &system, const Budget &budget, ArrayRef<Watcher> watchers) {
   if (!all_of(system.variables, [](const ProgramVariable &v) { return FiniteStates::domainOf(v).has_value(); }))
     return nullptr;
   return SteppingTable(system, watchers).run(budget);

@@ -64,7 +64,7 @@ static Run::Condition breachOf(const Monitor &monitor, const ProgramTransition &
   std::vector<DataValue> values = recorder.state().values;
   append_range(values, map_range(before, std::mem_fn(&Valuation::value)));
   std::optional<ConditionReason> reason =
-      monitor.explain ? monitor.explain(test.range.Start, twoRowsOf(recorder.run().programs->variables), values)
+      monitor.explain ? monitor.explain(test.range.Start, doubledVariables(recorder.run().programs->variables), values)
                       : std::nullopt;
   if (!reason)
     return condition;
@@ -139,7 +139,7 @@ Run unwatchedRun(const ProgramSystem &watched, ArrayRef<Valuation> initialValues
         condition = conditionOf(*monitor, test, recorder);
     if (condition)
       break;
-    ConcreteMove move = *sameMoveIn(own, watched, watchedMove);
+    ConcreteMove move = *translateMove(own, watched, watchedMove);
     if (move.movers.front().first == own.components.size()) {
       const ProgramTransition &taken = transitionAt(watched, move.movers.front());
       if (taken.range.isValid())

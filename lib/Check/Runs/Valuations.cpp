@@ -41,7 +41,7 @@ public:
 
   std::string path(size_t item, bool withMembers) const {
     std::string steps;
-    for (const WrittenVariable::Step &step : reverse(whole.written->steps))
+    for (const ColumnPath::Step &step : reverse(whole.written->steps))
       if (step.size != 0)
         steps.insert(0, "[" + indexText(step.index, std::exchange(item, item / step.size) % step.size) + "]");
       else if (withMembers)
@@ -54,7 +54,7 @@ public:
     return name(item) + (whole.written->isMutex ? " is " : " = ") + text(item);
   }
 
-  std::string nested(ArrayRef<WrittenVariable::Step> steps, size_t outer) const {
+  std::string nested(ArrayRef<ColumnPath::Step> steps, size_t outer) const {
     if (steps.empty())
       return text(outer);
     if (steps.front().size == 0)
@@ -108,7 +108,7 @@ Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue valu
     result.isInner = true;
   } else if (auto outer = result.written ? stepsToPrimitive(*result.written) : std::nullopt) {
     // The member that people see goes by the name of its primitive.
-    auto shown = std::make_shared<WrittenVariable>(*result.written);
+    auto shown = std::make_shared<ColumnPath>(*result.written);
     shown->steps.erase(shown->steps.begin() + std::ssize(*outer));
     result.written = shown;
   }
@@ -121,7 +121,7 @@ std::string Valuation::shownName() const {
   if (!written)
     return variable;
   std::string name = owner + written->root, indices;
-  for (const WrittenVariable::Step &step : written->steps)
+  for (const ColumnPath::Step &step : written->steps)
     if (step.size != 0)
       indices += "[..]";
     else

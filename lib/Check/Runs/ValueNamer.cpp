@@ -187,7 +187,7 @@ void ValueNamer::nameStep(Run::Step &step) {
       DataType type = declared.find(one.first) ? declared.cellOf(one).type : DataType();
       return type.isContainer() || type.is(DataType::Kind::Queue);
     });
-    step.reads = fewReadsOf(describeCells(elements));
+    step.reads = joinFirstReads(describeCells(elements));
   }
   std::map<const DeclaredVariable *, VariableChange> changes;
   for (Valuation &value : step.values) {

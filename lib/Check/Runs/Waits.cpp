@@ -68,12 +68,12 @@ SmallVector<uint32_t, 2> Parties::partnersIn(size_t step, uint32_t party) const 
   return partners;
 }
 
-void Holdings::forgetParties() {
+void ResourceLedger::forgetParties() {
   for (Entry &taken : open)
     taken.party.reset();
 }
 
-void Holdings::book(Entry entry) {
+void ResourceLedger::recordChange(Entry entry) {
   if (Rational() < entry.amount) {
     isSignal |= is_contained(donors, entry.party);
     open.push_back(std::move(entry));
@@ -94,7 +94,7 @@ void Holdings::book(Entry entry) {
     donors.push_back(entry.party);
 }
 
-std::vector<Run::Wait::Holder> Holdings::holders(const Parties &parties,
+std::vector<Run::Wait::Holder> ResourceLedger::holders(const Parties &parties,
                                                  function_ref<bool(uint32_t, size_t)> accepts) const {
   std::vector<Run::Wait::Holder> found;
   DenseSet<uint32_t> seen;

@@ -45,7 +45,7 @@ struct Parties {
 };
 
 /// Tracks how much of one resource each party has acquired.
-class Holdings {
+class ResourceLedger {
 public:
   struct Entry {
     std::optional<uint32_t> party; ///< Unset if the resource changed by itself.
@@ -55,7 +55,7 @@ public:
 
   /// Records an acquisition, or a release if the amount is negative. A release cancels the party's own latest entries
   /// first, and then the oldest ones of other parties.
-  void book(Entry entry);
+  void recordChange(Entry entry);
   /// Forgets who holds what has been acquired so far, because omitted steps have changed the resource.
   void forgetParties();
   /// Returns the parties that still hold something and satisfy `accepts`, each with the first such acquiring step.

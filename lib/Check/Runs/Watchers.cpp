@@ -159,7 +159,7 @@ static std::optional<Watcher> watcherOf(StringRef name, const AssertionModel *as
     followValues(programs->monitor.emplace(Monitor{programOf(*formula, formula->name())}).program, *data, model,
                  *programs->terms);
   else if (assertion)
-    watchInvariantFormula(*programs, *data, *assertion, Monitor::Role::Invariant, lowering);
+    addInvariantMonitor(*programs, *data, *assertion, Monitor::Role::Invariant, lowering);
   programs->reading = reading;
   return Watcher{name.str(), std::make_shared<const ProgramSystem>(std::move(*programs))};
 }

@@ -143,7 +143,7 @@ static std::optional<Run> searchWordIn(const std::shared_ptr<const ProgramSystem
   return run;
 }
 
-std::optional<Run> runDoing(ArrayRef<std::string> word, bool fails, StringRef system, Lowering &lowering) {
+std::optional<Run> findRunWithTrace(ArrayRef<std::string> word, bool fails, StringRef system, Lowering &lowering) {
   WordSearch search(word, fails, *lowering.theModel().labels, lowering.theBudget());
   if (const SystemModel *data = lowering.theModel().findSystem(system)) {
     std::optional<ProgramSystem> programs = lowerSystem(*data, lowering);

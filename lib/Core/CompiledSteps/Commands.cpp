@@ -147,7 +147,7 @@ void CommandSystem::Builder::addConditions() {
   auto count = static_cast<uint32_t>(system.components.size());
   auto accepts = [](Location, const ProgramLocation &location) { return location.accepting; };
   std::vector<Term> parts{terms.boolean(stopsAtViolation && isViolation(system, initialPlace(system)))};
-  if (table.asksWholePlace) {
+  if (table.needsAllLocations) {
     parts = {terms.notOf(isAtAny(count, accepts))};
     for (uint32_t component = 0; component < count; ++component)
       parts.push_back(isAtAny(component, accepts));
@@ -255,13 +255,13 @@ void CommandSystem::Builder::addCommand(const SystemStep &step, ArrayRef<DataVal
   if (command.guard == terms.boolean(false))
     return;
   command.fails = is_contained(ArrayRef(step.target).take_front(system.components.size()), ErrorLocation) ||
-                  (stopsAtViolation && !table.asksWholePlace && isViolation(system, step.target));
+                  (stopsAtViolation && !table.needsAllLocations && isViolation(system, step.target));
   SmallVector<Term, 4> changes;
   for (const SystemStep::Update &update : step.updates) {
     size_t first = command.writes.size();
     if (!command.fails && table.isLive(step.target, update.variable))
       addWrites(update.variable, translate(update.value, command), command);
-    if (keepsRoles && isOfReader(system.variables[update.variable], step, system))
+    if (keepsRoles && isReaderVariable(system.variables[update.variable], step, system))
       for (auto [cell, value] : drop_begin(command.writes, first))
         changes.push_back(terms.notEqual(out.cells[cell].name, value));
   }
@@ -301,7 +301,7 @@ void CommandSystem::Builder::addRule(const StepTable::Rule &rule, Place &place, 
   if (rule.isWatched && !is_contained(involved, monitor)) {
     for (Location location = 0; location < system.monitor->program.locations.size(); ++location)
       branch(monitor, location);
-    if (!stopsAtViolation || table.asksWholePlace)
+    if (!stopsAtViolation || table.needsAllLocations)
       branch(monitor, ErrorLocation);
     return;
   }

@@ -367,7 +367,7 @@ CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool st
   // Sets that fit into one word together are so small that their copies are quicker.
   bool isNarrow = table->layout.words() == 1 && !hasLists();
   if (table->plan.copies && !reducers->facts && !isNarrow)
-    if (std::optional<StepPlan> same = planForLoops(system, table->plan))
+    if (std::optional<StepPlan> same = planWithoutExpansion(system, table->plan))
       loops = std::make_unique<StepTable>(system, std::move(*same), stopsAtViolation);
 }
 CompiledSteps::~CompiledSteps() = default;
@@ -441,7 +441,7 @@ uint64_t CompiledSteps::initialCount() const {
 
 /// Unless `hasSameActions`, the path is one of another table with the same states.
 static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true> &generator, SuccessorBuffer &buffer,
-                                    RealSteps real, bool hasSameActions) {
+                                    RunReconstructor real, bool hasSameActions) {
   StepRunner::Trail steps;
   for (auto [depth, action] : enumerate(path.actions)) {
     buffer.clear();
@@ -535,7 +535,7 @@ std::optional<ProgramRun> CompiledSteps::runOn(const StatePath &path, bool keeps
   size_t words = table->layout.words();
   StepGenerator<0, true> recorder(*table, *reducers);
   SuccessorBuffer buffer(words);
-  StepRunner::Trail trail = stepsAlong(path, recorder, buffer, RealSteps(*table, *reducers), !loops);
+  StepRunner::Trail trail = stepsAlong(path, recorder, buffer, RunReconstructor(*table, *reducers), !loops);
   auto isFault = [&](StepRunner::Result result, const uint64_t *state) {
     if (path.states.size() == path.actions.size())
       return result == StepRunner::Result::Failed;
@@ -572,7 +572,7 @@ std::optional<ProgramRun> CompiledSteps::runOn(const StatePath &path, bool keeps
     run.append(system, step, inputsOf(depth));
   }
   run.replay = replayRun(system, run.initialValues, run.moves);
-  return sameRunIn(written, system, std::move(run));
+  return translateRun(written, system, std::move(run));
 }
 
 } // namespace tenon

@@ -34,15 +34,15 @@ static StepSymmetry::Counterparts composedCounterparts(const StepSymmetry::Count
 }
 
 Conjugates::Conjugates(const StepSymmetry &rotation, const StateMap &map)
-    : rotation(rotation), map(map), placesBack(map.places), counterpartsBack(rotation.counterparts) {
+    : rotation(rotation), map(map), inversePlaces(map.places), inverseCounterparts(rotation.counterparts) {
   for (unsigned power = 2; power < rotation.order; ++power) {
-    placesBack = composedPlaces(placesBack, map.places);
-    counterpartsBack = composedCounterparts(counterpartsBack, rotation.counterparts);
+    inversePlaces = composedPlaces(inversePlaces, map.places);
+    inverseCounterparts = composedCounterparts(inverseCounterparts, rotation.counterparts);
   }
 }
 
-bool Conjugates::applyTo(const StateMap &exchange) const {
-  for (auto [slot, image] : enumerate(composedPlaces(placesBack, map.places)))
+bool Conjugates::appliesTo(const StateMap &exchange) const {
+  for (auto [slot, image] : enumerate(composedPlaces(inversePlaces, map.places)))
     if (image.slot != slot || !image.values.empty())
       return false;
   auto haveOneUnknown = [](const StateMap::Site &a, const StateMap::Site &b) { return a.unknown == b.unknown; };
@@ -53,12 +53,12 @@ bool Conjugates::applyTo(const StateMap &exchange) const {
   return true;
 }
 
-std::vector<StepSymmetry::Image> Conjugates::placesBefore(ArrayRef<StepSymmetry::Image> places) const {
-  return composedPlaces(composedPlaces(map.places, places), placesBack);
+std::vector<StepSymmetry::Image> Conjugates::placesOfPrecedingSwap(ArrayRef<StepSymmetry::Image> places) const {
+  return composedPlaces(composedPlaces(map.places, places), inversePlaces);
 }
 
-StepSymmetry::Counterparts Conjugates::counterpartsBefore(const StepSymmetry::Counterparts &counterparts) const {
-  return composedCounterparts(composedCounterparts(rotation.counterparts, counterparts), counterpartsBack);
+StepSymmetry::Counterparts Conjugates::counterpartsOfPreceding(const StepSymmetry::Counterparts &counterparts) const {
+  return composedCounterparts(composedCounterparts(rotation.counterparts, counterparts), inverseCounterparts);
 }
 
 } // namespace tenon

@@ -19,17 +19,17 @@ public:
 
   /// Returns true if the rotation and the swap compose like the permutations that their sites were made for. For that,
   /// both must move each variable to one with the same unknowns, and the rotation's full cycle must be the identity.
-  bool applyTo(const StateMap &exchange) const;
+  bool appliesTo(const StateMap &exchange) const;
   /// Given the places or the counterparts of a swap, these two return those of the preceding swap.
-  std::vector<StepSymmetry::Image> placesBefore(llvm::ArrayRef<StepSymmetry::Image> places) const;
-  StepSymmetry::Counterparts counterpartsBefore(const StepSymmetry::Counterparts &counterparts) const;
+  std::vector<StepSymmetry::Image> placesOfPrecedingSwap(llvm::ArrayRef<StepSymmetry::Image> places) const;
+  StepSymmetry::Counterparts counterpartsOfPreceding(const StepSymmetry::Counterparts &counterparts) const;
 
 private:
   const StepSymmetry &rotation;
   const StateMap &map;
   /// The places and counterparts of the inverse rotation, which is its last power before the identity.
-  std::vector<StepSymmetry::Image> placesBack;
-  StepSymmetry::Counterparts counterpartsBack;
+  std::vector<StepSymmetry::Image> inversePlaces;
+  StepSymmetry::Counterparts inverseCounterparts;
 };
 
 } // namespace tenon

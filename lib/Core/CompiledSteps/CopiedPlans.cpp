@@ -18,7 +18,7 @@ static bool hasTwins(const ProgramSystem &system) {
   });
 }
 
-/// About what planWithCopies() costs beyond planSteps(). It is 0 if it would make no copies.
+/// About what planWithExpansion() costs beyond planSteps(). It is 0 if it would make no copies.
 static Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
   constexpr double MaxInstances = 1e6, WorkOfCopy = 100'000, WorkOfInstance = 3000; // The passes are included.
   if (!(passes.mergeLocal || passes.persistentSets || passes.symmetry))
@@ -52,7 +52,7 @@ bool hasSymmetry(const StepPlan &plan) {
 }
 
 /// An exchange that shares a component with the one before it adds a member to their family.
-double statesMergedBy(const StepPlan &plan) {
+double estimateOrbitSize(const StepPlan &plan) {
   double states = 1;
   unsigned members = 1;
   BitVector before;
@@ -82,7 +82,7 @@ bool leavesFewerStates(const StepPlan &plan, const StepPlan &other) {
   return hasSymmetry(plan) || countSafeSteps(plan) > countSafeSteps(other);
 }
 
-StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget) {
+StepPlan planWithExpansion(const ProgramSystem &system, StepPasses passes, const Budget &budget) {
   // The passes cannot pause, so they pay in advance.
   Work work = workOfCopies(system, passes);
   auto copies =
@@ -112,7 +112,7 @@ static bool areCopiesQuicker(const ProgramSystem &system) {
          });
 }
 
-std::optional<StepPlan> planForLoops(const ProgramSystem &system, StepPlan plan) {
+std::optional<StepPlan> planWithoutExpansion(const ProgramSystem &system, StepPlan plan) {
   if (areCopiesQuicker(system))
     return std::nullopt;
   if (!hasChoices(system))

@@ -200,7 +200,7 @@ bool TypeGuesser::attempt(ArrayRef<ThreadFamily> families, FamilyCycle cycle, As
   guess->resize(unknowns.size());
   std::vector<SymmetryProof::Demand> demands;
   while (std::optional<SymmetryProof::Demand> demand = guess ? proof.refute(*map, *guess, unknowns) : std::nullopt) {
-    if (demand->isInDoubt)
+    if (demand->mayBeSpurious)
       circuit.giveUp();
     demands.push_back(*demand);
     guess = leastGuess(demands, std::nullopt);
@@ -236,12 +236,12 @@ void TypeGuesser::addEarlierExchanges(ArrayRef<ThreadFamily> families) {
   if (!rotation)
     return;
   Conjugates conjugates(*rotation, *turn);
-  while (pair.first-- > 0 && conjugates.applyTo(*exchange)) {
-    exchange = mapFor(conjugates.placesBefore(exchange->places), family, pair);
+  while (pair.first-- > 0 && conjugates.appliesTo(*exchange)) {
+    exchange = mapFor(conjugates.placesOfPrecedingSwap(exchange->places), family, pair);
     std::optional<StepSymmetry> symmetry = exchange ? symmetryOf(*exchange, families, pair) : std::nullopt;
     if (!symmetry)
       return;
-    symmetry->counterparts = conjugates.counterpartsBefore(found.back().counterparts);
+    symmetry->counterparts = conjugates.counterpartsOfPreceding(found.back().counterparts);
     found.push_back(std::move(*symmetry));
   }
 }

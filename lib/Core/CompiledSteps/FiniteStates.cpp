@@ -58,7 +58,7 @@ Place FiniteStates::placeOf(const Words &words) const {
   return place;
 }
 
-void FiniteStates::unpack(const Words &words, Loose &state) const {
+void FiniteStates::unpack(const Words &words, UnstoredState &state) const {
   state.place = placeOf(words);
   state.row.resize(table->layout.cells.size());
   for (auto [field, number] : zip(table->layout.cells, state.row))
@@ -70,7 +70,7 @@ Place FiniteStates::place(uint32_t state) const {
 }
 
 std::vector<int64_t> FiniteStates::row(uint32_t state) const {
-  Loose loose;
+  UnstoredState loose;
   unpack(wordsOf(state), loose);
   return std::move(loose.row);
 }
@@ -117,7 +117,7 @@ const int64_t *FiniteStates::numbersOf(ArrayRef<DataValue> inputs, ArrayRef<int6
 /// A search needs no state behind a step to ERROR, so that is not compiled.
 void FiniteStates::fail(const PackedStep &step, ArrayRef<DataValue> inputs) {
   const PackedLayout &layout = table->layout;
-  Loose state;
+  UnstoredState state;
   unpack(next = present, state);
   for (auto [component, location] : step.targets)
     if (state.place[component] = location; location == ErrorLocation && component < system.components.size()) {
@@ -158,7 +158,7 @@ void FiniteStates::addChoices(Offer offer, std::vector<Offer> &list) {
       continue;
     uint64_t &name = list.emplace_back(offer).name;
     for (int64_t value : offer.chosen)
-      name = scramble(scramble(name) + value + 1) >> 1;
+      name = splitMix64(splitMix64(name) + value + 1) >> 1;
   }
 }
 
@@ -223,7 +223,7 @@ bool FiniteStates::successors(uint32_t state, uint64_t &maxSteps, function_ref<v
 // States that are not stored
 //===----------------------------------------------------------------------===//
 
-bool FiniteStates::start(function_ref<int64_t(SmallDomain)> choose, Loose &state) {
+bool FiniteStates::start(function_ref<int64_t(SmallDomain)> choose, UnstoredState &state) {
   std::vector<DataValue> values;
   const InitialRows *listed = system.initialRows.get();
   const int64_t *number = listed ? listed->rows[choose({0, std::ssize(listed->rows) - 1})].data() : nullptr;
@@ -242,7 +242,7 @@ bool FiniteStates::start(function_ref<int64_t(SmallDomain)> choose, Loose &state
   return true;
 }
 
-uint32_t FiniteStates::offers(const Loose &state, std::vector<Offer> &list) {
+uint32_t FiniteStates::offers(const UnstoredState &state, std::vector<Offer> &list) {
   const PackedLayout &layout = table->layout;
   std::fill(present.begin(), present.end(), 0);
   if (is_contained(ArrayRef<Location>(state.place).take_front(system.components.size()), ErrorLocation)) {
@@ -260,7 +260,7 @@ bool FiniteStates::admits(const Offer &offer, ArrayRef<DataValue> inputs) {
   return runner->holds(*offer.step, offer.step->filter, numbersOf(inputs, offer.chosen), present.data());
 }
 
-bool FiniteStates::follow(const Offer &offer, ArrayRef<DataValue> inputs, Loose &state) {
+bool FiniteStates::follow(const Offer &offer, ArrayRef<DataValue> inputs, UnstoredState &state) {
   if (!take(*offer.step, offer.withChosen(inputs)))
     return false;
   unpack(next, state);

@@ -26,7 +26,7 @@ static std::vector<PackedCode::Command> commandsOf(ArrayRef<const PackedStep *> 
   std::vector<PackedCode::Command> commands;
   for (const PackedStep *step : steps) {
     uint64_t head = uint64_t(step->wakes) << 32 | commands.size() | (step->fails ? SuccessorBuffer::ErrorFlag : 0);
-    commands.push_back({conjunctsBeyond(*step, common), head, step->cleared, step->raised, step->updates});
+    commands.push_back({conjunctsExcept(*step, common), head, step->cleared, step->raised, step->updates});
   }
   return commands;
 }
@@ -48,7 +48,7 @@ static uint32_t addJointScan(ArrayRef<const PackedStep *> steps, ArrayRef<Term> 
 void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
   Activity activity("compiling");
   for (uint32_t rule : part.rules)
-    append_range(part.steps, make_pointer_range(table.stepsWithoutCode(rule, state)));
+    append_range(part.steps, make_pointer_range(table.uncompiledStepsOf(rule, state)));
   std::vector<Term> guards = commonConditions(part.steps, &PackedStep::guard),
                     filters = commonConditions(part.steps, &PackedStep::filter), common = guards;
   append_range(common, filters);
@@ -87,15 +87,15 @@ const RuleGroup::Part &StepRunner::withFailures(const RuleGroup::Part &part, con
 /// A rule can be fused if it always has the same steps, and these receive nothing. Its neighbors need the same choices.
 /// A bundle keeps its code when the groups change. With `onlyBundles`, the other rules get none.
 std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles) {
-  if (table.plan.namesSteps || table.asksWholePlace || keepsTrails)
+  if (table.plan.namesSteps || table.needsAllLocations || keepsTrails)
     return {{rules}};
   auto inputsOf = [&](uint32_t rule) {
-    ArrayRef<PackedStep> steps = table.stepsWithoutCode(rule, state);
+    ArrayRef<PackedStep> steps = table.uncompiledStepsOf(rule, state);
     return steps.empty() ? ArrayRef<StepInput>() : ArrayRef(steps.front().source.inputs);
   };
   auto canBeFused = [&](uint32_t rule) {
     return table.rules[rule].partners.empty() && (!onlyBundles || table.rules[rule].bundle) &&
-           all_of(table.stepsWithoutCode(rule, state), [&](const PackedStep &step) {
+           all_of(table.uncompiledStepsOf(rule, state), [&](const PackedStep &step) {
              return step.received().empty() && inputsOf(rule).equals(step.source.inputs);
            });
   };

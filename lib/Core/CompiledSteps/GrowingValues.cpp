@@ -40,7 +40,7 @@ private:
     std::vector<BitField> cells; ///< Those that have bits.
     DenseSet<int64_t> values{};
     int64_t magnitude = 0;
-    size_t lastNews = 0; ///< The number of the last state that gave it a new value.
+    size_t lastNewStateStep = 0; ///< The number of the last state that gave it a new value.
   };
   struct State {
     const uint64_t *words;
@@ -59,7 +59,7 @@ private:
   std::vector<State> states;
   std::vector<uint32_t> deepest;
   std::priority_queue<std::pair<int, uint32_t>> youngest;
-  size_t lastNews = 0, mostValues = 0;
+  size_t lastNewStateStep = 0, mostValues = 0;
 };
 
 } // namespace
@@ -82,7 +82,7 @@ GrowthSearch::GrowthSearch(const ProgramSystem &system, StateRoom room)
 void GrowthSearch::add(ArrayRef<uint64_t> words, int age) {
   uint64_t hash = 0;
   for (uint64_t word : words)
-    hash = scramble(hash + word + 1);
+    hash = splitMix64(hash + word + 1);
   if (!known.insert(hash >> 1).second)
     return;
   words = words.copy(memory);
@@ -91,7 +91,7 @@ void GrowthSearch::add(ArrayRef<uint64_t> words, int age) {
       // A variable that is forgotten has its least value.
       if (int64_t value = cell.get(words.data()); value != cell.domain.low && each.values.insert(value).second) {
         each.magnitude = std::max(each.magnitude, std::abs(value));
-        lastNews = each.lastNews = states.size();
+        lastNewStateStep = each.lastNewStateStep = states.size();
         mostValues = std::max<size_t>(mostValues, each.values.size());
         age = 0;
       }
@@ -123,7 +123,7 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
   add(std::vector<uint64_t>(words), 0);
   for (size_t done = 0; mostValues <= MaxValues && states.size() < room && !steps.isIncomplete(); ++done) {
     if (done == states.size() ||
-        states.size() > LeastStates + std::min(Patience * lastNews, MaxStates / FewValues * mostValues) ||
+        states.size() > LeastStates + std::min(Patience * lastNewStateStep, MaxStates / FewValues * mostValues) ||
         !meter.spend(WorkOfSuccessor * successors.size() + std::exchange(successors.reductionWork, 0)))
       return std::nullopt;
     State state = takeNext(done / Turn % 2 == 0);
@@ -139,7 +139,7 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
     int64_t weight = overflows ? each.magnitude + 1 : each.values.size();
     return layout.variables[each.variable].isScratch ? weight : 2 * weight;
   });
-  if (!overflows && (mostValues <= FewValues || Patience * worst.lastNews < states.size()))
+  if (!overflows && (mostValues <= FewValues || Patience * worst.lastNewStateStep < states.size()))
     return std::nullopt;
   return GrowingVariable{worst.variable, worst.values.size(), overflows};
 }
@@ -172,7 +172,7 @@ std::map<VariableId, std::set<int64_t>> sampleValues(ProgramSystem system, const
   for (ListRoom room;;) {
     GrowthSearch search(system, room.ofStates());
     search.run(budget);
-    if (!room.growsFor(search.searched()))
+    if (!room.growIfOutgrown(search.searched()))
       return search.valuesSeen();
   }
 }
@@ -181,7 +181,7 @@ std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, 
   for (ListRoom room;;) {
     GrowthSearch search(system, room.ofStates());
     std::optional<GrowingVariable> found = search.run(budget);
-    if (!room.growsFor(search.searched()))
+    if (!room.growIfOutgrown(search.searched()))
       return found;
   }
 }

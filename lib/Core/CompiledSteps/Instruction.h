@@ -41,7 +41,7 @@ enum class Opcode : uint8_t {
   IfNext,
 
   // These build the successor.
-  Open, ///< Begins another outcome, with the head word x and a copy of the state.
+  BeginOutcome, ///< Begins another outcome, with the head word x and a copy of the state.
   WriteBits,    ///< The bits x of word b become y.
   WriteCell,    ///< Cell b becomes [a].
   WriteElement, ///< Element [b] of the x cells from cell y on becomes [a].

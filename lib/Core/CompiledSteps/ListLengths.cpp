@@ -37,7 +37,7 @@ unsigned capacityOfColumn(const ProgramVariable &variable) {
   return sequence ? sequence->size() : 0;
 }
 
-unsigned mostItemsOfColumn(const ProgramVariable &variable) {
+unsigned maxLengthOfColumn(const ProgramVariable &variable) {
   std::optional<DataType> sequence = sequenceOf(variable);
   if (!sequence || !sequence->isSortedSet() || !sequence->element().isFinite())
     return capacityOfColumn(variable);
@@ -93,7 +93,7 @@ static void addSpareElements(DataType type, uint32_t column, unsigned listLength
 
 BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength) {
   BitVector spare;
-  if (const WrittenVariable *written = variable.written.get(); listLength != 0 && written && written->type.isPadded())
+  if (const ColumnPath *written = variable.written.get(); listLength != 0 && written && written->type.isPadded())
     addSpareElements(written->type, written->column, listLength, spare);
   return spare.size() == variable.sort.length ? spare : BitVector(variable.sort.length);
 }
@@ -154,7 +154,7 @@ unsigned CompiledSteps::longestListOnWalks() {
   return static_cast<unsigned>(longest);
 }
 
-bool ListRoom::lacksGuessFor(const ProgramSystem &system) const {
+bool ListRoom::needsLengthGuess(const ProgramSystem &system) const {
   return proved == 0 && room.items != 0 && hasLongLists(system.variables);
 }
 
@@ -167,7 +167,7 @@ void ListRoom::guessLengths(const ProgramSystem &system, CompiledSteps &steps) {
 
 static constexpr unsigned GrowthOfItems = 2, GrowthOfFlags = 4;
 
-bool ListRoom::growsFor(const CompiledSteps &steps) {
+bool ListRoom::growIfOutgrown(const CompiledSteps &steps) {
   const StepPlan &plan = steps.plan();
   if (!steps.isIncomplete() || !(plan.limitsLists || steps.hasLists()))
     return false;

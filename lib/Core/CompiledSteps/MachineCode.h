@@ -53,7 +53,7 @@ struct MachineCode {
 /// Translates the routines that begin at these positions, in linear time. The instructions and the layout must outlive
 /// the result. It has no routines if the host has no machine code, or the system gives no executable memory.
 MachineCode makeMachineCode(llvm::ArrayRef<Instruction> instructions, llvm::ArrayRef<uint32_t> starts,
-                            const PackedLayout &layout, bool notesBits);
+                            const PackedLayout &layout, bool recordsAccesses);
 
 } // namespace tenon
 

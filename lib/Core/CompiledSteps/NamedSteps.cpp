@@ -19,12 +19,12 @@ static void spellElements(PackedCode::Root array, int64_t count, PackedMachine &
   raw_svector_ostream text(key);
   std::optional<DataValue> exact;
   for (int64_t position = 0; position < count; ++position) {
-    if (std::optional<int64_t> number = machine.quickly(array, position)) {
+    if (std::optional<int64_t> number = machine.evaluateFast(array, position)) {
       text << *number << ',';
       continue;
     }
     if (!exact)
-      exact = machine.slowly(array.term);
+      exact = machine.evaluateExactly(array.term);
     const Rational &element = exact->elements[position];
     text << element.numerator;
     if (element.denominator != 1)
@@ -40,12 +40,12 @@ static void spellDuty(ArrayRef<PackedCode::Root> row, PackedMachine &machine, Sm
   const PackedCode::Root *used = row.end() - arrays;
   for (PackedCode::Root value : row.drop_back(arrays)) {
     if (!isArray(value)) {
-      machine.spell(value, key);
+      machine.appendKey(value, key);
       continue;
     }
-    std::optional<int64_t> count = machine.quickly(*used);
+    std::optional<int64_t> count = machine.evaluateFast(*used);
     if (!count)
-      count = static_cast<int64_t>(machine.slowly(used->term).scalar().numerator);
+      count = static_cast<int64_t>(machine.evaluateExactly(used->term).scalar().numerator);
     spellElements(value, *count, machine, key);
     ++used;
   }
@@ -61,7 +61,7 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
   SmallString<64> key(StringRef(reinterpret_cast<const char *>(&address), sizeof(address)));
   key.append({isEager ? "e" : "-", changesReader ? "c" : "-", overwrites ? "o" : "-"});
   MessageReader message(step, machine);
-  message.spell(key);
+  message.appendKey(key);
   bool changesState =
       !step.duties.empty() && (step.fails || step.source.isCut || !std::equal(state, state + words, after));
   std::vector<std::string> dutyValues;
@@ -136,12 +136,12 @@ std::function<void(const uint64_t *, SmallVectorImpl<char> &)> CompiledSteps::ke
         for (PackedCode::Root root : roots) {
           // A small number may come of a computation with long ones.
           SmallString<16> spelled;
-          machine.spell(root, spelled);
+          machine.appendKey(root, spelled);
           int64_t number = 0;
           if (spelled.front() == '=')
             std::memcpy(&number, &spelled[1], sizeof(number));
           else
-            number = static_cast<int64_t>(std::clamp(machine.slowly(root.term).scalar().numerator,
+            number = static_cast<int64_t>(std::clamp(machine.evaluateExactly(root.term).scalar().numerator,
                                                      DynamicAPInt(INT64_MIN), DynamicAPInt(INT64_MAX)));
           uint8_t bytes[10];
           key.append(bytes, bytes + encodeSLEB128(number, bytes));

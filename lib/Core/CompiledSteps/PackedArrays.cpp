@@ -23,7 +23,7 @@ static int64_t spareRunAt(const BitVector &spare, int64_t position, bool isUpwar
 template <typename Read, typename Write>
 static int64_t moveElements(int64_t length, int64_t at, int64_t count, int64_t shift, Read read, Write write,
                             const BitVector *spare) {
-  auto near = [&](int64_t number) { return std::clamp(number, -PackedMachine::Reach, PackedMachine::Reach); };
+  auto near = [&](int64_t number) { return std::clamp(number, -PackedMachine::MaxIndex, PackedMachine::MaxIndex); };
   int64_t first = std::max<int64_t>(at, 0), end = std::min(near(at) + near(count), length), moved = 0;
   for (int64_t done = 0; done < end - first;) {
     int64_t position = shift > 0 ? first + done : end - 1 - done, from = position + near(shift);

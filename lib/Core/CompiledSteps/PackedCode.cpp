@@ -114,10 +114,10 @@ PackedCode::Root PackedCode::addAssignment(VariableId variable, Term value) {
   return {value, RoutineBuilder(*this).buildAssignment({variable}, value)};
 }
 
-void PackedCode::translate(bool notesBits) {
-  translations[notesBits].isMade = true;
-  translations[notesBits].code = makeMachineCode(
-      instructions, to_vector(map_range(routines, [](Routine one) { return one.start; })), layout, notesBits);
+void PackedCode::translate(bool recordsAccesses) {
+  translations[recordsAccesses].isMade = true;
+  translations[recordsAccesses].code = makeMachineCode(
+      instructions, to_vector(map_range(routines, [](Routine one) { return one.start; })), layout, recordsAccesses);
 }
 
 uint32_t PackedCode::addCommands(ArrayRef<Term> common, Term excluded, ArrayRef<Command> commands) {

@@ -59,12 +59,12 @@ public:
   bool narrows(uint32_t scan) const;
   /// Counts the work of a run. Once the total is about the cost of JIT compilation, translates all routines to machine
   /// code, if the host supports that. The code must not be changed or copied after the first call.
-  void noteRun(Work work, bool notesBits) {
+  void countRunWork(Work work, bool recordsAccesses) {
     // Code that records accessed bits can replace the other kind, which is only a little faster.
     constexpr Work Patience = 8;
-    if (Translation &own = translations[notesBits];
+    if (Translation &own = translations[recordsAccesses];
         !own.isMade && (own.work += work) > workOfTranslation() * (translations[1].isMade ? Patience : 1))
-      translate(notesBits);
+      translate(recordsAccesses);
   }
   Work workOfTranslation() const { return 30'000 + 250 * size(); }
 
@@ -134,7 +134,7 @@ private:
     bool isMade = false; ///< True once translation was tried, even if the host has produced no routines.
   };
 
-  void translate(bool notesBits);
+  void translate(bool recordsAccesses);
   Usage &usageOf(Term term) { return usages.find(term)->second; }
   Usage analyze(Term term);
   void analyzeAll(Term term);

@@ -98,7 +98,7 @@ inline int64_t PackedMachine::demand(uint32_t routine) {
 
 bool PackedMachine::advanceLoop(const Instruction &next) {
   int64_t from = registers[next.a], last = registers[next.b];
-  if (from < -Reach || last > Reach || roundsLeft < 0)
+  if (from < -MaxIndex || last > MaxIndex || roundsLeft < 0)
     giveUp();
   if (!isExact)
     return false;
@@ -224,14 +224,14 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
       if (isInside(r[i.b], i.x))
         write(layout.cells[i.y + r[i.b]], r[i.a]);
       break;
-    case Opcode::Open:
+    case Opcode::BeginOutcome:
       openOutcome(i.x);
       if (IsSingle || --outcomesLeft != 0)
         break;
       [[fallthrough]];
     case Opcode::Return:
       // Hosts without machine code have to count the same work.
-      work += !notesBits && code->translations[0].isMade ? done : WorkOfInstruction * done;
+      work += !recordsAccesses && code->translations[0].isMade ? done : WorkOfInstruction * done;
       return r[i.a];
     default:
       runRare(i);
@@ -254,7 +254,7 @@ bool PackedMachine::runOne(MachineFrame *frame, const Instruction *instruction) 
 
 int64_t PackedMachine::run(uint32_t routine) {
   work += WorkOfRoutine;
-  if (const MachineCode &translation = code->translations[notesBits || !code->translations[0].isMade].code;
+  if (const MachineCode &translation = code->translations[recordsAccesses || !code->translations[0].isMade].code;
       !translation.routines.empty())
     return translation.routines[routine](this);
   return runFrom<false>(&code->instructions[code->routines[routine].start]);
@@ -297,7 +297,7 @@ int64_t PackedMachine::nextOfLeaf(const PackedCode::Scan &scan, int64_t from, in
       return from;
   if (scan.form == Form::Shifted)
     return nextCandidate(scan.subject, from + shift, last + shift) - shift;
-  int64_t bound = std::clamp(std::clamp(demand(scan.subject), -2 * Reach, 2 * Reach) - shift, -Reach, Reach);
+  int64_t bound = std::clamp(std::clamp(demand(scan.subject), -2 * MaxIndex, 2 * MaxIndex) - shift, -MaxIndex, MaxIndex);
   if (from > bound)
     return scan.form == Form::AtLeast ? from : last + 1;
   return scan.form == Form::AtMost ? from : bound;
@@ -360,13 +360,13 @@ uint64_t *PackedMachine::runCommands(uint32_t routine, uint64_t *outcomes, size_
   return isExact ? nextOutcome : nullptr;
 }
 
-std::optional<int64_t> PackedMachine::quickly(PackedCode::Root value) {
+std::optional<int64_t> PackedMachine::evaluateFast(PackedCode::Root value) {
   isExact = true;
   int64_t number = demand(value.routine);
   return isExact ? std::optional(number) : std::nullopt;
 }
 
-std::optional<int64_t> PackedMachine::quickly(PackedCode::Root array, int64_t position) {
+std::optional<int64_t> PackedMachine::evaluateFast(PackedCode::Root array, int64_t position) {
   isExact = true;
   registers[code->usages.at(array.term).argument] = position;
   int64_t number = run(array.routine);
@@ -384,7 +384,7 @@ DataValue PackedMachine::variableIn(VariableId variable, const uint64_t *from) {
   return {sort, std::move(elements)};
 }
 
-DataValue PackedMachine::slowly(Term term) {
+DataValue PackedMachine::evaluateExactly(Term term) {
   for (Term part : subtermsOf(term))
     work += WorkOfSlowNumber * (2 + (part->op() == TermOp::Store ? 0 : part->sort().length / 8)); // It copies nothing.
   auto given = [&](VariableId id) {
@@ -404,15 +404,15 @@ bool PackedMachine::holds(PackedCode::Root condition) {
     return true;
   isExact = true;
   bool result = demand(condition.routine) != 0;
-  return isExact ? result : slowly(condition.term).scalar().numerator != 0;
+  return isExact ? result : evaluateExactly(condition.term).scalar().numerator != 0;
 }
 
-void PackedMachine::spell(PackedCode::Root value, SmallVectorImpl<char> &bytes) {
+void PackedMachine::appendKey(PackedCode::Root value, SmallVectorImpl<char> &bytes) {
   isExact = value.term->sort().kind != SortKind::Array;
   int64_t number = isExact ? demand(value.routine) : 0;
   if (!isExact) {
     // Duties are told apart by these bytes, so they must not depend on how a number was computed.
-    DataValue exact = slowly(value.term);
+    DataValue exact = evaluateExactly(value.term);
     if (exact.sort.kind == SortKind::Array || !SmallDomain{INT64_MIN, INT64_MAX}.contains(exact.scalar()))
       return append_range(bytes, "~" + printValue(exact) + ";");
     number = static_cast<int64_t>(exact.scalar().numerator);
@@ -431,7 +431,7 @@ bool PackedMachine::assignQuickly(PackedCode::Root value, uint64_t *after) {
 bool PackedMachine::assign(VariableId variable, PackedCode::Root value, uint64_t *after) {
   if (assignQuickly(value, after))
     return true;
-  DataValue exact = slowly(value.term);
+  DataValue exact = evaluateExactly(value.term);
   isExact = true;
   if (layout.isListed(variable))
     layout.flags[variable].clear(after, touched.data());

@@ -23,7 +23,7 @@ public:
   /// Selects the code, the state and the inputs. They must not change until the next call.
   void load(const PackedCode &source, const uint64_t *before, const int64_t *sent);
   /// Changes the inputs, and keeps the cached results that do not depend on them.
-  void resend(const int64_t *sent) {
+  void replaceInputs(const int64_t *sent) {
     inputs = sent;
     changedAt[0] = ++epoch;
   }
@@ -37,19 +37,19 @@ public:
   /// outcome number `enough`, counted from 1, of which only the head is valid.
   uint64_t *runCommands(uint32_t routine, uint64_t *outcomes, size_t enough);
   /// Appends a key that is equal only for equal values.
-  void spell(PackedCode::Root value, llvm::SmallVectorImpl<char> &bytes);
+  void appendKey(PackedCode::Root value, llvm::SmallVectorImpl<char> &bytes);
   /// Returns the value of a scalar term, or nullopt if the machine cannot compute it in 64 bits.
-  std::optional<int64_t> quickly(PackedCode::Root value);
+  std::optional<int64_t> evaluateFast(PackedCode::Root value);
   /// Like the overload above, for an element, which must be inside its array.
-  std::optional<int64_t> quickly(PackedCode::Root array, int64_t position);
-  DataValue slowly(Term term);
+  std::optional<int64_t> evaluateFast(PackedCode::Root array, int64_t position);
+  DataValue evaluateExactly(Term term);
   DataValue variableIn(VariableId variable, const uint64_t *from);
   /// Returns the least value from `from` to `last` that a scan accepts, or else a greater number. Both must be within
-  /// `Reach`.
+  /// `MaxIndex`.
   int64_t nextCandidate(uint32_t scan, int64_t from, int64_t last);
 
   /// The machine keeps the values of indices between this number and its negative.
-  static constexpr int64_t Reach = int64_t(1) << 60;
+  static constexpr int64_t MaxIndex = int64_t(1) << 60;
   int64_t read(const BitField &field, const uint64_t *from) {
     touched[field.word] |= field.mask;
     return field.get(from);
@@ -60,7 +60,7 @@ public:
   /// compute.
   std::atomic<bool> *isIncomplete = nullptr;
   /// If this is false, `touched` may be incomplete.
-  bool notesBits = true;
+  bool recordsAccesses = true;
   using MachineFrame::work;
 
 private:

@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon {
 
-void MessageReader::spell(SmallVectorImpl<char> &bytes) {
+void MessageReader::appendKey(SmallVectorImpl<char> &bytes) {
   size_t start = bytes.size();
   auto append = [&](size_t, uint64_t, int64_t number) {
     bytes.append(reinterpret_cast<const char *>(&number), reinterpret_cast<const char *>(&number + 1));
@@ -21,7 +21,7 @@ void MessageReader::spell(SmallVectorImpl<char> &bytes) {
   }
   bytes.truncate(start);
   for (PackedCode::Root value : row)
-    machine.spell(value, bytes);
+    machine.appendKey(value, bytes);
 }
 
 std::vector<DataValue> MessageReader::values() {
@@ -41,8 +41,8 @@ std::vector<DataValue> MessageReader::values() {
   }
   for (PackedCode::Root value : row) {
     const Sort &sort = value.term->sort();
-    std::optional<int64_t> number = sort.kind == SortKind::Array ? std::nullopt : machine.quickly(value);
-    message.push_back(number ? DataValue{sort, {Integer(*number)}} : machine.slowly(value.term));
+    std::optional<int64_t> number = sort.kind == SortKind::Array ? std::nullopt : machine.evaluateFast(value);
+    message.push_back(number ? DataValue{sort, {Integer(*number)}} : machine.evaluateExactly(value.term));
   }
   return message;
 }
@@ -84,8 +84,8 @@ bool MessageReader::forEachUsed(DataType type, size_t column, uint64_t position,
 
 std::optional<int64_t> MessageReader::read(size_t value, uint64_t position, Visit visit) {
   std::optional<int64_t> number = row[value].term->sort().kind == SortKind::Array
-                                      ? machine.quickly(row[value], static_cast<int64_t>(position))
-                                      : machine.quickly(row[value]);
+                                      ? machine.evaluateFast(row[value], static_cast<int64_t>(position))
+                                      : machine.evaluateFast(row[value]);
   if (number)
     visit(value, position, *number);
   return number;

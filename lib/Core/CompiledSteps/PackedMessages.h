@@ -18,7 +18,7 @@ public:
       : row(step.message), parts(step.partsInColumns), machine(loaded) {}
 
   /// Appends a key that is equal only for equal messages.
-  void spell(llvm::SmallVectorImpl<char> &bytes);
+  void appendKey(llvm::SmallVectorImpl<char> &bytes);
   /// Returns the values for valueLabel(). A column ends early where the rest would repeat its last element.
   std::vector<DataValue> values();
 

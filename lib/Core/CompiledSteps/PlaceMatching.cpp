@@ -55,7 +55,7 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
     else
       for (uint32_t member : classes.emplace_back(std::move(members)))
         texts[member] = &system.components[member];
-  classesOfOneText = classes.size();
+  sameSourceClassCount = classes.size();
   for (std::vector<uint32_t> &members : make_second_range(byShape))
     if (members.size() > 1)
       for (uint32_t member : classes.emplace_back(std::move(members)))

@@ -45,7 +45,7 @@ public:
   /// Returns the classes of two or more components that seem to be copies of each other.
   llvm::ArrayRef<std::vector<uint32_t>> copies() const { return classes; }
   /// Drops the classes whose members have the same shape, but different source texts.
-  void keepCopiesOfOneText() { classes.resize(classesOfOneText); }
+  void keepSameSourceCopies() { classes.resize(sameSourceClassCount); }
   /// Extends a permutation of some copies to the whole graph, moving as little else as possible. Returns nullopt if the
   /// copies are connected differently.
   std::optional<PlaceMatch> extend(llvm::ArrayRef<uint32_t> threads, llvm::ArrayRef<uint32_t> images);
@@ -72,7 +72,7 @@ private:
   llvm::ArrayRef<StaticStep> steps;
   std::vector<size_t> firstLocation; ///< The node of each component's ERROR, and then the number of nodes.
   std::vector<std::vector<uint32_t>> classes;
-  size_t classesOfOneText = 0; ///< The number of leading classes whose members share a source text.
+  size_t sameSourceClassCount = 0; ///< The number of leading classes whose members share a source text.
   std::vector<KindAndValue> numbers; ///< Sorted.
   std::vector<Link> links;
   Colors plain;

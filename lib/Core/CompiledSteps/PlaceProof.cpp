@@ -143,7 +143,7 @@ bool PlaceProof::keepsVariables(SlotImages images, uint32_t component, Location 
   });
 }
 
-bool PlaceProof::keepsPlaces(const StepSymmetry &symmetry) const {
+bool PlaceProof::preservesLocations(const StepSymmetry &symmetry) const {
   SlotImages images = symmetry.images;
   size_t count = system.components.size(), locations = slots.slotOf(0);
   BitVector hit(images.size());

@@ -14,7 +14,7 @@ public:
 
   /// Returns true if the images permute the states, and preserve violations, valid end states, live variables and
   /// bounds.
-  bool keepsPlaces(const StepSymmetry &symmetry) const;
+  bool preservesLocations(const StepSymmetry &symmetry) const;
   /// Keeps variables from being renamed where they are dead.
   void exemptDead(StepSymmetry &symmetry) const;
   /// Returns the lines of StepSymmetry::description that say what data moves with the threads.

@@ -27,7 +27,7 @@ static std::vector<uint32_t> permutationOfSteps(const StepSymmetry &symmetry) {
   return images;
 }
 
-RealSteps::RealSteps(StepTable &steps, const StepReducers &shared)
+RunReconstructor::RunReconstructor(StepTable &steps, const StepReducers &shared)
     : table(steps), reducers(shared), runner(steps, /*records=*/false) {
   if (!reducers.representatives || needsExpansion(table.system))
     return;
@@ -41,7 +41,7 @@ RealSteps::RealSteps(StepTable &steps, const StepReducers &shared)
 }
 
 /// A symmetry that is applied again and again comes back to the state, mostly at the second time.
-RealSteps::State RealSteps::undo(State state, ArrayRef<uint32_t> symmetries) const {
+RunReconstructor::State RunReconstructor::undo(State state, ArrayRef<uint32_t> symmetries) const {
   if (state.empty())
     return state;
   State image, next = state;
@@ -54,7 +54,7 @@ RealSteps::State RealSteps::undo(State state, ArrayRef<uint32_t> symmetries) con
   return state;
 }
 
-std::vector<RealSteps::State> RealSteps::successorsOf(const PackedStep &step, const State &state) {
+std::vector<RunReconstructor::State> RunReconstructor::successorsOf(const PackedStep &step, const State &state) {
   std::vector<State> successors;
   if (!runner.holds(step, step.guard, nullptr, state.data()))
     return successors;
@@ -72,7 +72,7 @@ std::vector<RealSteps::State> RealSteps::successorsOf(const PackedStep &step, co
 }
 
 /// The state behind each step. Only the first step has a choice, since the others are eager.
-std::vector<RealSteps::State> RealSteps::statesAlong(const StepRunner::Trail &taken, const State &from,
+std::vector<RunReconstructor::State> RunReconstructor::statesAlong(const StepRunner::Trail &taken, const State &from,
                                                      const State &to) {
   for (const State &first : successorsOf(*taken.front(), from)) {
     std::vector<State> states{first};
@@ -88,7 +88,7 @@ std::vector<RealSteps::State> RealSteps::statesAlong(const StepRunner::Trail &ta
   llvm_unreachable("the search has taken these steps");
 }
 
-const PackedStep *RealSteps::stepBetween(const State &from, const State &to) {
+const PackedStep *RunReconstructor::stepBetween(const State &from, const State &to) {
   for (uint32_t component : table.leaders)
     for (uint32_t rule : table.stations[table.stationOf(component, from.data())].rules)
       for (const PackedStep &step : runner.stepsOf(rule, from.data()))
@@ -97,7 +97,7 @@ const PackedStep *RealSteps::stepBetween(const State &from, const State &to) {
   llvm_unreachable("each step has a counterpart under a symmetry");
 }
 
-void RealSteps::append(const StepRunner::Trail &taken, ArrayRef<uint32_t> symmetries, const State &from,
+void RunReconstructor::append(const StepRunner::Trail &taken, ArrayRef<uint32_t> symmetries, const State &from,
                        const State *to, StepRunner::Trail &run) {
   if (applied.empty()) {
     for (const PackedStep *step : taken)

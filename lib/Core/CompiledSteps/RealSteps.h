@@ -9,11 +9,11 @@ namespace tenon {
 
 /// Turns a path between symmetry representatives into a run of the system. If the counterpart of a step depends on the
 /// state, it maps each state back and searches for a step to it, in time quadratic in the length of the run.
-class RealSteps {
+class RunReconstructor {
 public:
   using State = std::vector<uint64_t>;
 
-  RealSteps(StepTable &steps, const StepReducers &shared);
+  RunReconstructor(StepTable &steps, const StepReducers &shared);
 
   /// Appends to `run` the real steps for `taken`, after which the search has applied `symmetries`. Together these lead
   /// from the representative `from` to `to`, or to ERROR if `to` is null.

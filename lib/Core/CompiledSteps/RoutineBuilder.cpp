@@ -39,7 +39,7 @@ uint32_t RoutineBuilder::buildCommands(ArrayRef<Term> common, Term excluded, Arr
   }
   for (const PackedCode::Command &command : commands) {
     Edges disabled = requireAll(command.conditions, true);
-    out.write({.code = Opcode::Open, .x = static_cast<int64_t>(command.head)});
+    out.write({.code = Opcode::BeginOutcome, .x = static_cast<int64_t>(command.head)});
     for (uint32_t word = 0; word < command.cleared.size(); ++word)
       if (command.cleared[word] != 0)
         out.write({.code = Opcode::WriteBits,

@@ -32,15 +32,15 @@ void RowEvaluator::setInputs(ArrayRef<DataValue> values) {
   }
 }
 
-std::optional<int64_t> RowEvaluator::quickly(Term term, ValueRow row) {
+std::optional<int64_t> RowEvaluator::evaluateFast(Term term, ValueRow row) {
   if (!areInputsSmall)
     return std::nullopt;
   PackedCode::Root root = machinery->code.add(term);
   machinery->machine.load(machinery->code, reinterpret_cast<const uint64_t *>(row.data()), inputNumbers.data());
-  return machinery->machine.quickly(root);
+  return machinery->machine.evaluateFast(root);
 }
 
-DataValue RowEvaluator::slowly(Term term, ValueRow row) const {
+DataValue RowEvaluator::evaluateExactly(Term term, ValueRow row) const {
   return tenon::evaluate(term, [&](VariableId id) {
     return id < FirstInput ? machinery->layout.rows.valueOf(id, row) : inputs[id - FirstInput];
   });
@@ -48,14 +48,14 @@ DataValue RowEvaluator::slowly(Term term, ValueRow row) const {
 
 DataValue RowEvaluator::evaluate(Term term, ValueRow row) {
   if (term->sort().kind == SortKind::Array)
-    return slowly(term, row);
+    return evaluateExactly(term, row);
   return {term->sort(), {scalar(term, row)}};
 }
 
 Rational RowEvaluator::scalar(Term term, ValueRow row) {
-  if (std::optional<int64_t> number = quickly(term, row))
+  if (std::optional<int64_t> number = evaluateFast(term, row))
     return DynamicAPInt(*number);
-  return slowly(term, row).scalar();
+  return evaluateExactly(term, row).scalar();
 }
 
 bool RowEvaluator::assign(VariableId variable, Term value, ValueRow row, MutableArrayRef<int64_t> after) {
@@ -78,8 +78,8 @@ bool RowEvaluator::assign(VariableId variable, Term value, ValueRow row, Mutable
 bool RowEvaluator::holds(Term condition, ValueRow row) {
   if (!condition)
     return true;
-  std::optional<int64_t> number = quickly(condition, row);
-  return number ? *number != 0 : slowly(condition, row).scalar().numerator != 0;
+  std::optional<int64_t> number = evaluateFast(condition, row);
+  return number ? *number != 0 : evaluateExactly(condition, row).scalar().numerator != 0;
 }
 
 } // namespace tenon

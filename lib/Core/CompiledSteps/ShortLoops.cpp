@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-Term ShortLoopUnroller::writtenOut(Term binder) {
+Term ShortLoopUnroller::unrolledBinders(Term binder) {
   constexpr uint64_t FewInstances = 32;
   // A scan for the members of a set pays only if there are more than a handful of flags.
   constexpr int64_t FewFlags = 6;
@@ -52,7 +52,7 @@ Term ShortLoopUnroller::unrolled(Term term) {
     return result->freeIndices().empty() ||
            (isTiny(result->operand(0)->range()) && none_of(term->operands(), std::mem_fn(&TermNode::hasBinders)));
   };
-  Term plain = isBinder(result->op()) && mayGo() ? writtenOut(result) : nullptr;
+  Term plain = isBinder(result->op()) && mayGo() ? unrolledBinders(result) : nullptr;
   return results[term] = plain ? plain : result;
 }
 

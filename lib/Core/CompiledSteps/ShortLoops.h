@@ -18,7 +18,7 @@ public:
 private:
   Term unrolled(Term term);
   /// Returns the term with its binders unrolled, or null if one of them is not short.
-  Term writtenOut(Term binder);
+  Term unrolledBinders(Term binder);
 
   const ProgramSystem &system;
   RangeSimplifier ranges{system.variables, *system.terms};

@@ -108,7 +108,7 @@ std::optional<StepSymmetry> SymmetrySubject::imagesUnder(const StateMap &map, Ar
     }
   }
   places.exemptDead(symmetry);
-  return places.keepsPlaces(symmetry) ? std::optional(std::move(symmetry)) : std::nullopt;
+  return places.preservesLocations(symmetry) ? std::optional(std::move(symmetry)) : std::nullopt;
 }
 
 std::string SymmetrySubject::namesOf(ArrayRef<uint32_t> cycle) const {

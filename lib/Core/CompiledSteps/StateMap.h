@@ -38,7 +38,7 @@ struct SymmetrySubject {
   /// differ.
   std::optional<StateMap> mapFor(std::vector<StepSymmetry::Image> images) const;
   /// Returns the images of the slots, using the sites whose unknowns are not 0 in `guess`. Returns nullopt if the map
-  /// fails PlaceProof::keepsPlaces().
+  /// fails PlaceProof::preservesLocations().
   std::optional<StepSymmetry> imagesUnder(const StateMap &map, llvm::ArrayRef<uint32_t> guess) const;
   /// Returns the names of the threads in a cycle of the permutation, as in "A and B" or "A, B, C".
   std::string namesOf(llvm::ArrayRef<uint32_t> cycle) const;

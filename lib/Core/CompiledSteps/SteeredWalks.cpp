@@ -43,7 +43,7 @@ class SteeredWalks::Course {
 public:
   Course(const ProgramSystem &system, bool isDeadlock, uint64_t seed)
       : steps(system, planSteps(system, {}), /*stopsAtViolation=*/true), layout(system), wantsDeadlock(isDeadlock),
-        randomState(scramble(seed)),
+        randomState(splitMix64(seed)),
         focus(fieldsOfFaults(system, layout, isDeadlock)), surveys{Survey{drawView(focus, 0)},
                                                                    Survey{drawView({}, FewestBits)}} {}
 
@@ -58,24 +58,24 @@ private:
 
   /// The walks with one view.
   struct Survey {
-    ViewArchive archive;
+    ProjectionArchive archive;
     size_t tried = 0;                 ///< A walk has begun at each of so many entries.
-    uint64_t walks = 0, lastNews = 0; ///< The second is the number of the last walk that has added an entry.
+    uint64_t walks = 0, lastNewStateStep = 0; ///< The second is the number of the last walk that has added an entry.
 
     bool isOver() const {
       constexpr size_t MaxBytes = size_t(12) << 20, LeastWalks = 256;
-      return archive.bytes() > MaxBytes || walks - lastNews > LeastWalks + archive.size() / 4;
+      return archive.bytes() > MaxBytes || walks - lastNewStateStep > LeastWalks + archive.size() / 4;
     }
   };
 
-  uint64_t draw() { return scramble(randomState += 0x9E3779B97F4A7C15); }
+  uint64_t draw() { return splitMix64(randomState += 0x9E3779B97F4A7C15); }
   size_t below(size_t bound) { return (draw() >> 32) * bound >> 32; }
-  ViewArchive drawView(ArrayRef<BitField> given, unsigned moreBits);
+  ProjectionArchive drawView(ArrayRef<BitField> given, unsigned moreBits);
   size_t chooseStart(Survey &survey);
   uint64_t fingerprintOf(size_t successor);
-  uint32_t linkHere(ViewArchive &archive);
-  void recordFault(const ViewArchive &archive, uint32_t last);
-  bool step(ViewArchive &archive, bool isNew);
+  uint32_t linkHere(ProjectionArchive &archive);
+  void recordFault(const ProjectionArchive &archive, uint32_t last);
+  bool step(ProjectionArchive &archive, bool isNew);
 
   PackedLayout layout;
   bool wantsDeadlock;
@@ -93,7 +93,7 @@ private:
 };
 
 /// Adds random variables and locations to some fields. Of an array that is too large, it takes one element.
-ViewArchive SteeredWalks::Course::drawView(ArrayRef<BitField> given, unsigned moreBits) {
+ProjectionArchive SteeredWalks::Course::drawView(ArrayRef<BitField> given, unsigned moreBits) {
   std::vector<uint64_t> view(layout.words());
   view[layout.hasBegun.word] = layout.hasBegun.mask;
   for (const BitField &field : given)
@@ -109,13 +109,13 @@ ViewArchive SteeredWalks::Course::drawView(ArrayRef<BitField> given, unsigned mo
       view[field.word] |= field.mask;
     }
   }
-  return ViewArchive(view);
+  return ProjectionArchive(view);
 }
 
 /// Half of the walks take the entries in turn, and the others the least visited of a few.
 size_t SteeredWalks::Course::chooseStart(Survey &survey) {
   constexpr unsigned Rivals = 3;
-  ViewArchive &archive = survey.archive;
+  ProjectionArchive &archive = survey.archive;
   if (survey.tried < archive.size() && below(2) == 0)
     return survey.tried++;
   size_t best = below(archive.size());
@@ -131,21 +131,21 @@ uint64_t SteeredWalks::Course::fingerprintOf(size_t successor) {
     return 0;
   uint64_t hash = 0;
   for (uint64_t word : ArrayRef(successors.vector(successor), here.size()))
-    hash = scramble(hash ^ word);
+    hash = splitMix64(hash ^ word);
   return hash | 1;
 }
 
-uint32_t SteeredWalks::Course::linkHere(ViewArchive &archive) {
+uint32_t SteeredWalks::Course::linkHere(ProjectionArchive &archive) {
   for (uint64_t successor : unlinked)
     link = archive.extend(link, successor);
   unlinked.clear();
   return link;
 }
 
-void SteeredWalks::Course::recordFault(const ViewArchive &archive, uint32_t last) {
+void SteeredWalks::Course::recordFault(const ProjectionArchive &archive, uint32_t last) {
   StatePath &path = fault.emplace();
   path.states.emplace_back(layout.words());
-  std::vector<uint64_t> way = archive.wayBack(last);
+  std::vector<uint64_t> way = archive.pathBack(last);
   for (uint64_t fingerprint : reverse(way)) {
     successors.clear();
     generator->expand(path.states.back().data(), successors);
@@ -161,7 +161,7 @@ void SteeredWalks::Course::recordFault(const ViewArchive &archive, uint32_t last
 
 /// Shows successors to the archive, and goes to one of them, a new one if possible. It is false if the walk ends. News
 /// is likely behind a state that is new itself, so that gets all its successors, and any other only a sample.
-bool SteeredWalks::Course::step(ViewArchive &archive, bool isNew) {
+bool SteeredWalks::Course::step(ProjectionArchive &archive, bool isNew) {
   successors.clear();
   if (isNew)
     generator->expand(here.data(), successors);
@@ -213,7 +213,7 @@ Work SteeredWalks::Course::advance(WalkCounts &counts) {
   Survey &survey = surveys[isFocused ? 0 : 1];
   if (survey.isOver())
     survey = {drawView(isFocused ? ArrayRef(focus) : ArrayRef<BitField>(), FewestBits << below(4))};
-  ViewArchive &archive = survey.archive;
+  ProjectionArchive &archive = survey.archive;
   size_t start = chooseStart(survey);
   bool isNew = !std::exchange(archive.entry(start).wasStart, true);
   here.assign(archive.state(start).begin(), archive.state(start).end());
@@ -235,7 +235,7 @@ Work SteeredWalks::Course::advance(WalkCounts &counts) {
     isNew = !novel.empty();
     if (isNew) {
       idle = 0;
-      survey.lastNews = survey.walks;
+      survey.lastNewStateStep = survey.walks;
     }
   }
   counts.depth = std::max<uint64_t>(counts.depth, depth);

@@ -375,7 +375,7 @@ static Term waitsByItself(const ProgramAction &action, const ProgramSystem &syst
   if (!action.guard || !action.choices.empty() || mentionsShared(action.defined, system.variables))
     return terms.boolean(false);
   return terms.andOf({action.defined ? action.defined : terms.boolean(true),
-                      terms.notOf(divideCondition(action.guard, system.variables, terms).own)});
+                      terms.notOf(splitBySharing(action.guard, system.variables, terms).own)});
 }
 
 /// The other transitions of a location must be disabled by their own guards.
@@ -453,7 +453,7 @@ void Planner::reduce() {
   if (passes.persistentSets && mayReorder && reductions->steps.size() <= MaxPersistentSteps)
     reductions->advances = findAdvancingSteps(system, *reductions);
   if (passes.keepsRoles) {
-    addRoles(system, reductions->steps);
+    assignStepRoles(system, reductions->steps);
     reductions->canFail = true; // A thread that never got its turn could be the stuck one.
   }
   reductions->longestList = passes.longestList;
@@ -461,7 +461,7 @@ void Planner::reduce() {
     addSymmetries(system, plan, *reductions, budget);
   if (passes.keepsRoles)
     erase_if(reductions->symmetries,
-             [&](const StepSymmetry &symmetry) { return !keepsKinds(system, *reductions->slots, symmetry); });
+             [&](const StepSymmetry &symmetry) { return !preservesKinds(system, *reductions->slots, symmetry); });
   plan.reduces |= !reductions->symmetries.empty();
   if (reductions->advances || !reductions->symmetries.empty() || !reductions->asymmetries.empty())
     plan.reductions = reductions;

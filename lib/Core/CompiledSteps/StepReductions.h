@@ -69,7 +69,7 @@ struct StepReductions {
 
 /// Translates a plan with StepPlan::copies to the unexpanded system. Returns nullopt if some copy is eager, or if the
 /// copies are faster. Of the result's reductions, only the images of the symmetries apply.
-std::optional<StepPlan> planForLoops(const ProgramSystem &system, StepPlan plan);
+std::optional<StepPlan> planWithoutExpansion(const ProgramSystem &system, StepPlan plan);
 
 /// Returns true if some variable contains a list, a sorted set, an option or a union.
 bool hasVariants(const ProgramSystem &system);
@@ -95,9 +95,9 @@ llvm::BitVector findAdvancingSteps(const ProgramSystem &system, const StepReduct
 void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions, const Budget &budget);
 
 /// Fills StaticStep::roles.
-void addRoles(const ProgramSystem &system, llvm::MutableArrayRef<StaticStep> steps);
+void assignStepRoles(const ProgramSystem &system, llvm::MutableArrayRef<StaticStep> steps);
 /// Returns true if a symmetry maps shared variables, buffers and marked locations to ones of the same kind.
-bool keepsKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry);
+bool preservesKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry);
 
 } // namespace tenon
 

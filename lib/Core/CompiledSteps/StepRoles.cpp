@@ -15,7 +15,7 @@ using namespace llvm;
 
 namespace tenon {
 
-void addRoles(const ProgramSystem &system, MutableArrayRef<StaticStep> steps) {
+void assignStepRoles(const ProgramSystem &system, MutableArrayRef<StaticStep> steps) {
   std::map<std::pair<const char *, std::vector<bool>>, uint32_t> numbers;
   auto roleOf = [&](const ProgramTransition &transition, const SystemStep &step) {
     const ProgramAction &action = transition.action;
@@ -40,7 +40,7 @@ void addRoles(const ProgramSystem &system, MutableArrayRef<StaticStep> steps) {
     }
 }
 
-bool keepsKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry) {
+bool preservesKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry) {
   for (auto [program, image] : zip_first(system.components, symmetry.images)) {
     const Program &other = system.components[image.slot];
     if (program.isBuffer != other.isBuffer || program.isShared != other.isShared || program.process != other.process)

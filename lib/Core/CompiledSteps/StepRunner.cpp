@@ -53,8 +53,8 @@ bool StepRunner::addRows(ArrayRef<PackedStep::Choice> choices, size_t settled, C
   for (int64_t value = machine.nextCandidate(scan, values.low, values.high); value <= values.high;
        value = machine.nextCandidate(scan, value + 1, values.high)) {
     row[settled] = value;
-    machine.resend(sent.data());
-    if (++tries > MaxInputs || std::abs(value) == PackedMachine::Reach || !addRows(choices, settled + 1, rows, tries))
+    machine.replaceInputs(sent.data());
+    if (++tries > MaxInputs || std::abs(value) == PackedMachine::MaxIndex || !addRows(choices, settled + 1, rows, tries))
       return false;
   }
   return true;
@@ -69,7 +69,7 @@ void StepRunner::listChoicesOfLoaded(ArrayRef<PackedStep::Choice> choices, size_
   rows.values.clear();
   rows.count = 0;
   sent.resize(inputs);
-  machine.resend(sent.data());
+  machine.replaceInputs(sent.data());
   if (uint64_t tries = 0; !addRows(choices, 0, rows, tries)) {
     table.isIncomplete = true;
     rows.count = 0;
@@ -107,7 +107,7 @@ StepRunner::Result StepRunner::complete(const PackedStep &step, const uint64_t *
       table.isIncomplete = true;
       return Result::Disabled;
     }
-  if (step.fails || !table.asksWholePlace)
+  if (step.fails || !table.needsAllLocations)
     return step.fails ? Result::Failed : Result::Taken;
   for (const BitField &field : table.layout.locations)
     machine.read(field, after);
@@ -176,7 +176,7 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
   if (!own.copy && own.work > step.code.workOfTranslation())
     own.copy = std::make_unique<PackedCode>(step.code);
   if (own.copy)
-    own.copy->noteRun(std::exchange(own.work, 0), machine.notesBits);
+    own.copy->countRunWork(std::exchange(own.work, 0), machine.recordsAccesses);
 }
 
 /// The step is loaded, and its guard holds.
@@ -188,7 +188,7 @@ void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, cons
   }
   for (uint64_t row = 0; row < chosen.count; ++row)
     for (uint64_t sending = 0; sending < step.inputCount; ++sending) {
-      machine.resend(inputsOf(step, sending, chosen.row(step, row)));
+      machine.replaceInputs(inputsOf(step, sending, chosen.row(step, row)));
       addOutcome(step, action, state, into);
     }
 }
@@ -289,7 +289,7 @@ bool StepRunner::runCommandsWithChoices(const RuleGroup::Part &part, uint32_t ac
   listChoicesOfLoaded(part.choices, part.choices.size(), chosen);
   size_t first = into.steps.size(), length = words + 1;
   for (uint64_t row = 0; row < chosen.count && into.steps.size() < into.enough; ++row) {
-    machine.resend(&chosen.values[row * part.choices.size()]);
+    machine.replaceInputs(&chosen.values[row * part.choices.size()]);
     if (!runCommands(part, action, into)) {
       into.steps.resize(first);
       return false;
@@ -320,7 +320,7 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part 
   Work before = machine.work;
   machine.load(*part.code, state, nullptr);
   bool isExact = part.choices.empty() ? runCommands(part, action, into) : runCommandsWithChoices(part, action, into);
-  part.code->noteRun(machine.work - before, machine.notesBits);
+  part.code->countRunWork(machine.work - before, machine.recordsAccesses);
   if (machine.work - before >= SlowStatements::LeastWork &&
       statementOf(part.rules.front()) == statementOf(part.rules.back()))
     slow.add(statementOf(part.rules.front()), machine.work - before);
@@ -357,7 +357,7 @@ uint32_t StepRunner::collect(RuleGroup &group, const uint64_t *state, Found &int
 
 StepOutcomes StepRunner::run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state,
                              bool needsFootprint) {
-  SaveAndRestore notes(machine.notesBits, needsFootprint);
+  SaveAndRestore notes(machine.recordsAccesses, needsFootprint);
   if (needsFootprint)
     std::fill(machine.touched.begin(), machine.touched.end(), 0);
   StepOutcomes outcomes = finish(begin(eager, state, found) ? collect(group, state, found) : 0, state);

@@ -260,7 +260,7 @@ std::vector<StepSymmetry> ConstantGuesser::run() {
   };
   for (const std::vector<uint32_t> &threads : places.copies())
     permuteClass(places, threads);
-  places.keepCopiesOfOneText(); // The others are too often different to be worth the links.
+  places.keepSameSourceCopies(); // The others are too often different to be worth the links.
   if (isDone())
     return std::move(found);
   usefulWork = circuit.work();

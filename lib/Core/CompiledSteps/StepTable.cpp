@@ -51,7 +51,7 @@ StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtVi
     firstStation.push_back(stations.size());
     stations.resize(stations.size() + field.domain.size());
   }
-  asksWholePlace = failsAtViolation && system.monitor && any_of(system.components, [](const Program &program) {
+  needsAllLocations = failsAtViolation && system.monitor && any_of(system.components, [](const Program &program) {
                      return !all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
                    });
   for (const SystemRule &rule : systemRules.all()) {
@@ -236,14 +236,14 @@ void StepTable::divideGuard(PackedStep &step, bool isInBundle) const {
   if (!late.empty())
     step.filter.term = filter;
   for (const StepInput &input : chosen) {
-    SmallDomain values{-PackedMachine::Reach, PackedMachine::Reach};
+    SmallDomain values{-PackedMachine::MaxIndex, PackedMachine::MaxIndex};
     if (input.low)
       chooseValues(input, [&](SmallDomain domain) { return (values = domain).low; });
     step.choices.push_back({0, values});
   }
 }
 
-SmallVector<Term, 2> conjunctsBeyond(const PackedStep &step, ArrayRef<Term> given) {
+SmallVector<Term, 2> conjunctsExcept(const PackedStep &step, ArrayRef<Term> given) {
   SmallVector<Term, 2> found;
   for (const PackedCode::Root *part : {&step.guard, &step.filter})
     copy_if(conjunctsOf(*part), std::back_inserter(found), [&](Term one) { return !is_contained(given, one); });
@@ -256,7 +256,7 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
   std::vector<SmallVector<Term, 2>> cases;
   Conjuncts otherwise;
   for (const PackedStep *step : make_filter_range(steps, std::mem_fn(&PackedStep::fails))) {
-    cases.push_back(conjunctsBeyond(*step, given));
+    cases.push_back(conjunctsExcept(*step, given));
     // The step that succeeds has the negation of the failure as it was written, and not that of its conjuncts.
     SmallVector<Term, 2> bounds = boundsOfChoices(ArrayRef(step->source.inputs).take_back(step->choices.size()), terms);
     auto isOpen = [&](Term part) {
@@ -299,7 +299,7 @@ void StepTable::compile(PackedStep &step) const {
     return;
   step.bitsOfReader.resize(layout.words());
   for (VariableId id : make_first_range(step.updates))
-    if (isOfReader(system.variables[id], step.source, system))
+    if (isReaderVariable(system.variables[id], step.source, system))
       for (const BitField &field : layout.cellsOf(id))
         step.bitsOfReader[field.word] |= field.mask;
   const ProgramAction &action = transitionAt(system, step.source.movers.front()).action;
@@ -330,7 +330,7 @@ PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBun
     if (!from || (*from)[component] != location)
       step.targets.emplace_back(component, location);
   step.fails = is_contained(ArrayRef(target).take_front(system.components.size()), ErrorLocation) ||
-               (failsAtViolation && !asksWholePlace && isViolation(system, target));
+               (failsAtViolation && !needsAllLocations && isViolation(system, target));
   if (step.fails)
     return step;
   for (auto [component, location] : step.targets) {
@@ -380,7 +380,7 @@ std::vector<PackedStep> &StepTable::preparedSteps(uint32_t number, const uint64_
   return entry->second;
 }
 
-const std::vector<PackedStep> &StepTable::stepsWithoutCode(uint32_t rule, const uint64_t *state) {
+const std::vector<PackedStep> &StepTable::uncompiledStepsOf(uint32_t rule, const uint64_t *state) {
   std::lock_guard guard(lock);
   return preparedSteps(rule, state);
 }

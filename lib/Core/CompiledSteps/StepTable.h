@@ -69,7 +69,7 @@ inline llvm::ArrayRef<Term> conjunctsOf(const PackedCode::Root &condition) {
 }
 
 /// Returns the conjuncts of a step's guard and filter, except the `given` ones.
-llvm::SmallVector<Term, 2> conjunctsBeyond(const PackedStep &step, llvm::ArrayRef<Term> given);
+llvm::SmallVector<Term, 2> conjunctsExcept(const PackedStep &step, llvm::ArrayRef<Term> given);
 
 /// The compiled steps of a system. Threads share one table.
 class StepTable {
@@ -106,7 +106,7 @@ public:
   /// Returns the steps of a rule whose partners are ready in this state. Takes a lock.
   const std::vector<PackedStep> &stepsOf(uint32_t rule, const uint64_t *state);
   /// Like stepsOf(), but does not compile them, for callers that only fuse them.
-  const std::vector<PackedStep> &stepsWithoutCode(uint32_t rule, const uint64_t *state);
+  const std::vector<PackedStep> &uncompiledStepsOf(uint32_t rule, const uint64_t *state);
   /// The condition that at least one of several steps fails.
   struct JointFailure {
     Term condition; ///< Factored, so that it tests the common parts of their guards once.
@@ -126,7 +126,7 @@ public:
   std::vector<Station> stations;
   std::vector<uint32_t> leaders, eagerComponents; ///< The components with rules, and those with eager ones.
   /// True if violations depend on the locations of all components, because some of their locations do not accept.
-  bool asksWholePlace = false;
+  bool needsAllLocations = false;
   /// The work of compiling. Each step counts once, although each thread makes its own code for it.
   Work workOfCompiling = 0;
   std::atomic<bool> isIncomplete = false, hasSeenCut = false;

@@ -515,7 +515,7 @@ std::optional<SymmetryProof::Demand> SymmetryProof::refute(const StateMap &map, 
         if (!CircuitSolver(circuit).solve({circuit.all(asGuessed), demand}))
           return Demand{group.statement, demand};
         if (std::exchange(hasAll, true))
-          return Demand{group.statement, 0, /*isInDoubt=*/true};
+          return Demand{group.statement, 0, /*mayBeSpurious=*/true};
         others = counterparts(group, mapped, hasAll);
       }
     if (circuit.hasGivenUp())

@@ -31,7 +31,7 @@ public:
     llvm::SMRange statement;
     Wire wire;
     /// True if the state may not exist, because it depends on opaque numbers. No guess meets the constraint then.
-    bool isInDoubt = false;
+    bool mayBeSpurious = false;
   };
 
   /// The work limit for all proofs on one circuit.

@@ -11,7 +11,7 @@ namespace tenon {
 
 /// Keeps the shallowest known state for each value of a projection (some bits of a state), and the path to it. The
 /// first entry is the zero vector.
-class ViewArchive {
+class ProjectionArchive {
 public:
   struct Entry {
     uint32_t link = 0, depth = 0;
@@ -19,7 +19,7 @@ public:
     bool wasStart = false; ///< True if a walk has started at the state that is kept now.
   };
 
-  explicit ViewArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), view(words), states(words) {
+  explicit ProjectionArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), view(words), states(words) {
     view.add(bits);
   }
 
@@ -34,7 +34,7 @@ public:
   uint64_t keyOf(const uint64_t *vector) {
     uint64_t key = 0;
     for (uint64_t word : view.keyOf(vector))
-      key = scramble(key ^ word);
+      key = splitMix64(key ^ word);
     return key;
   }
   /// Prefetches what visit() will need for this key.
@@ -69,7 +69,7 @@ public:
   }
 
   /// Returns the fingerprints of the successors along a path, from its end to its start.
-  std::vector<uint64_t> wayBack(uint32_t link) const {
+  std::vector<uint64_t> pathBack(uint32_t link) const {
     std::vector<uint64_t> way;
     for (; link != 0; link = links[link].parent)
       way.push_back(links[link].successor);

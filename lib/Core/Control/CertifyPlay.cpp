@@ -15,7 +15,7 @@ namespace {
 
 class PlayChecker {
 public:
-  PlayChecker(const ControlProblem &problem, const LosingPlay &play)
+  PlayChecker(const ControlProblem &problem, const CounterStrategy &play)
       : problem(problem), positions(play.positions), network(gameNetwork(problem)), interpreter(network),
         known(positions.size()) {}
 
@@ -34,7 +34,7 @@ private:
   /// Where the plant may be, sorted; empty if that includes ERROR.
   using Knowledge = SmallVector<Configuration, 1>;
   using Moves = std::vector<Interpreter::Move>;
-  using Turn = LosingPlay::Turn;
+  using Turn = CounterStrategy::Turn;
 
   SmallVector<Moves, 1> movesOf(const Knowledge &here) const {
     SmallVector<Moves, 1> all;
@@ -80,15 +80,15 @@ private:
       if (!isBlocked && !isControllable(move))
         return problem.disturbances.contains(move.label);
       return move.label == LabelTable::Tau ||
-             any_of(positions[at].moves, [&](const LosingPlay::Move &own) { return own.label == move.label; });
+             any_of(positions[at].moves, [&](const CounterStrategy::Move &own) { return own.label == move.label; });
     });
   }
 
   bool isFaithful(size_t at) {
-    const LosingPlay::Position &position = positions[at];
+    const CounterStrategy::Position &position = positions[at];
     const Knowledge &here = *known[at];
     SmallVector<Moves, 1> offered = movesOf(here);
-    for (const LosingPlay::Move &move : position.moves) {
+    for (const CounterStrategy::Move &move : position.moves) {
       // As many silent steps as there are configurations need a cycle.
       Knowledge next = after(offered, move.label);
       for (size_t steps = move.label == LabelTable::Tau ? here.size() : 1; steps > 1; --steps)
@@ -148,7 +148,7 @@ private:
   }
 
   const ControlProblem &problem;
-  ArrayRef<LosingPlay::Position> positions;
+  ArrayRef<CounterStrategy::Position> positions;
   Network network;
   Interpreter interpreter;
   bool hasTau = any_of(network.components, [](const Component &c) { return c.lts->hasTau(); });
@@ -157,7 +157,7 @@ private:
 
 } // namespace
 
-std::optional<bool> certifyLosingPlay(const ControlProblem &problem, const LosingPlay &play, const Budget &budget) {
+std::optional<bool> certifyCounterStrategy(const ControlProblem &problem, const CounterStrategy &play, const Budget &budget) {
   return play.positions.empty() ? false : PlayChecker(problem, play).run(budget);
 }
 

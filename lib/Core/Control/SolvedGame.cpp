@@ -49,7 +49,7 @@ bool SolvedGame::hasBudget() {
 }
 
 SolvedGame::Objective SolvedGame::objective() const {
-  Objective spoiling, assumed{.isOfAims = true}, whole{.isOfAims = true};
+  Objective spoiling, assumed{.setsAreAims = true}, whole{.setsAreAims = true};
   if (arena.problem.buchi)
     spoiling = {{&aims[Controller].back()}, {Objective()}};
   for (const BitVector &assumption : aims[Environment]) {
@@ -70,7 +70,7 @@ BitVector SolvedGame::regionOf(Player player, const Objective &objective, BitVec
   if (count == 0)
     setRanks(player, region, ++clock);
   for (size_t i = 0, unchanged = 0; unchanged < count && region.any() && hasBudget(); i = (i + 1) % count) {
-    if (objective.isOfAims)
+    if (objective.setsAreAims)
       currentAim[player] = i;
     BitVector targets = *objective.sets[i], avoiding = region;
     targets &= region;
@@ -81,7 +81,7 @@ BitVector SolvedGame::regionOf(Player player, const Objective &objective, BitVec
     attract(other, given, region);
     unchanged = given.any() ? 0 : unchanged + 1;
   }
-  if (objective.isOfAims)
+  if (objective.setsAreAims)
     currentAim[player].reset();
   return region;
 }

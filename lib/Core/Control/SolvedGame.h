@@ -42,7 +42,7 @@ private:
   struct Objective {
     std::vector<const llvm::BitVector *> sets = {};
     std::vector<Objective> otherwise = {};
-    bool isOfAims = false; ///< True if the sets are the player's aims.
+    bool setsAreAims = false; ///< True if the sets are the player's aims.
   };
   /// The time at which a node was found to be won, and the latest such time that its successor may have.
   struct Rank {

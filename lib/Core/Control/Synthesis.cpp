@@ -199,11 +199,11 @@ static void setController(const SolvedGame &game, const Budget &budget, Synthesi
   }
 }
 
-static LosingPlay losingPlayOf(const SolvedGame &game) {
-  using Turn = LosingPlay::Turn;
+static CounterStrategy losingPlayOf(const SolvedGame &game) {
+  using Turn = CounterStrategy::Turn;
   const Arena &arena = game.arena;
   Situations situations(game, SolvedGame::Environment);
-  LosingPlay play;
+  CounterStrategy play;
   while (play.positions.size() < situations.all.size()) {
     Situations::Situation at = situations.all[play.positions.size()];
     auto rank = [&](Arena::Node node) { return game.rank(SolvedGame::Environment, at.aim, node); };

@@ -70,7 +70,7 @@ std::optional<GeneralizedAutomaton> wholeTableau(const LtlPool &pool, LtlId form
       if (!possible || possible->admits(values, support))
         edges = tableau.edges(s, letter, values);
       else if (acceptsStrays)
-        edges->push_back(tableau.edgeToTruth());
+        edges->push_back(tableau.edgeAcceptingAll());
       if (!edges)
         return std::nullopt;
       for (Tableau::Edge edge : *edges)

@@ -119,13 +119,13 @@ std::string LabelSpelling::suggestion(LabelPath path) const {
   return meant.empty() ? "" : ("; did you mean '" + meant + "'?").str();
 }
 
-LabelId LabelSpelling::mostTelling(ArrayRef<LabelId> labels, const LabelTable &table) const {
+LabelId LabelSpelling::bestLabelToReport(ArrayRef<LabelId> labels, const LabelTable &table) const {
   const auto *found = find_if(labels, [&](LabelId label) { return !nearest(table.path(label)).empty(); });
   return found == labels.end() ? labels.front() : *found;
 }
 
-std::vector<LabelSlip> labelSlips(ArrayRef<LabelId> written, const Alphabet &alphabet) {
-  std::vector<LabelSlip> slips;
+std::vector<LabelTypo> labelSlips(ArrayRef<LabelId> written, const Alphabet &alphabet) {
+  std::vector<LabelTypo> slips;
   if (written.size() > MaxLabels || alphabet.size() > MaxLabels)
     return slips;
   LabelSpelling spelling(alphabet);

@@ -50,7 +50,7 @@ LtsRef Network::overRules(LtsRef lts) const {
   }));
 }
 
-LtsRef Network::seenPartOf(const Lts &property) const {
+LtsRef Network::restrictToVisible(const Lts &property) const {
   Alphabet occurring = rules();
   return std::make_shared<const Lts>(mapLabels(property, [&](LabelId rule, llvm::SmallVectorImpl<LabelId> &images) {
     if (occurring.contains(rule) && visible(rule) != LabelTable::Tau)

@@ -70,7 +70,7 @@ void RestRule::require(const Cover &cover) {
   else if (cover.size() == 1)
     allowedStandings[cover.front().first] &= cover.front().second;
   else if (llvm::none_of(cover, [&](auto member) { return allowed(member.first) == member.second; }))
-    openCovers.insert(cover);
+    remainingCovers.insert(cover);
 }
 
 bool RestRule::mayRest(llvm::function_ref<Standing(size_t)> standingOf) const {
@@ -79,7 +79,7 @@ bool RestRule::mayRest(llvm::function_ref<Standing(size_t)> standingOf) const {
   for (size_t leaf = 0; leaf < allowedStandings.size(); ++leaf)
     if (!(allowed(leaf) & standingOf(leaf)))
       return false;
-  return llvm::all_of(openCovers, [&](const Cover &cover) {
+  return llvm::all_of(remainingCovers, [&](const Cover &cover) {
     return llvm::any_of(cover, [&](auto member) { return standingOf(member.first) == member.second; });
   });
 }

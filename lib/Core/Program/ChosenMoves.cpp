@@ -36,7 +36,7 @@ static std::vector<ChosenPart> chosenPartsOf(const ProgramSystem &system, const 
   return parts;
 }
 
-std::optional<ConcreteMove> sameMoveIn(const ProgramSystem &to, const ProgramSystem &from, const ConcreteMove &move) {
+std::optional<ConcreteMove> translateMove(const ProgramSystem &to, const ProgramSystem &from, const ConcreteMove &move) {
   ConcreteMove same{{}, ArrayRef(move.inputs).drop_back(choiceCountOf(from, move.movers))};
   for (const ChosenPart &part : chosenPartsOf(from, move)) {
     ArrayRef<ProgramTransition> all;
@@ -57,7 +57,7 @@ std::optional<ConcreteMove> sameMoveIn(const ProgramSystem &to, const ProgramSys
   return same;
 }
 
-ProgramRun sameRunIn(const ProgramSystem &to, const ProgramSystem &from, ProgramRun run) {
+ProgramRun translateRun(const ProgramSystem &to, const ProgramSystem &from, ProgramRun run) {
   constexpr size_t KeptPlaces = 100;
   if (run.replay.problem || hasChoices(to) == hasChoices(from))
     return run;
@@ -73,7 +73,7 @@ ProgramRun sameRunIn(const ProgramSystem &to, const ProgramSystem &from, Program
     auto [known, isNew] = stepsAt.try_emplace(before.place);
     if (isNew)
       known->second = stepsFrom(to, before.place);
-    std::optional<ConcreteMove> move = sameMoveIn(to, from, moves[i]);
+    std::optional<ConcreteMove> move = translateMove(to, from, moves[i]);
     auto same = find_if(known->second, [&](const SystemStep &step) {
       auto valueOf = [&](VariableId id) {
         return id < FirstInput ? before.values[id]
@@ -96,7 +96,7 @@ ProgramRun sameRunIn(const ProgramSystem &to, const ProgramSystem &from, Program
 /// No search gives a choice this value.
 static constexpr int64_t ValueOfStandIn = INT64_MIN + 1;
 
-bool isStandIn(const ProgramTransition &transition) {
+bool isPlaceholder(const ProgramTransition &transition) {
   return is_contained(transition.chosen, ValueOfStandIn);
 }
 

@@ -137,7 +137,7 @@ void ProgramExpander::expand(MutableArrayRef<ProgramVariable> variables) {
 
 /// Each round goes on from the one before as if its test had held, so that counters stay constants. The first test that
 /// fails then picks the results.
-std::vector<Term> writtenOutLoop(Term loop, TermContext &terms, function_ref<Term(Term)> simplified,
+std::vector<Term> unrollLoop(Term loop, TermContext &terms, function_ref<Term(Term)> simplified,
                                  function_ref<bool()> allowsRound) {
   LoopParts parts(loop);
   std::vector<Term> indices, round;
@@ -195,7 +195,7 @@ std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budge
   system.initially = expander.expanded(system.initially);
   if (expander.failure || (!system.bound && !watchesSteps(system)))
     return expander.failure;
-  std::vector<ProgramVariable> variables = twoRowsOf(system.variables);
+  std::vector<ProgramVariable> variables = doubledVariables(system.variables);
   TermExpander overSteps(variables, *system.terms, budget, options);
   if (system.monitor)
     for (ProgramTransition &transition : system.monitor->program.transitions)
@@ -279,7 +279,7 @@ struct ExpansionCounter {
 ExpansionSize sizeOfExpansion(const ProgramSystem &system) {
   Budget unlimited;
   std::vector<ProgramVariable> both =
-      watchesSteps(system) ? twoRowsOf(system.variables) : std::vector<ProgramVariable>();
+      watchesSteps(system) ? doubledVariables(system.variables) : std::vector<ProgramVariable>();
   ExpansionCounter counter{TermExpander(both.empty() ? system.variables : both, *system.terms, unlimited, {})};
   for (Term condition : {system.bound, system.initially})
     if (condition)

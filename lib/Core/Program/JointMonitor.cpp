@@ -33,7 +33,7 @@ bool onlyWatches(const Monitor &monitor, const ProgramSystem &system) {
          });
 }
 
-bool mayNotice(const Monitor &monitor, const ProgramSystem &system) {
+bool mayBeViolated(const Monitor &monitor, const ProgramSystem &system) {
   const Program &program = monitor.program;
   auto isSeen = [&](LabelId label) { return hasInAlphabet(program, system.visible(label)); };
   return rejectsAt(program, program.initial) ||
@@ -135,7 +135,7 @@ std::optional<Program> MonitorProduct::build(size_t maxTransitions) {
   return std::move(product);
 }
 
-std::optional<ProgramSystem> watchedByAll(ProgramSystem system, ArrayRef<Monitor> monitors, size_t maxTransitions) {
+std::optional<ProgramSystem> withJointMonitor(ProgramSystem system, ArrayRef<Monitor> monitors, size_t maxTransitions) {
   std::optional<Program> product = MonitorProduct(monitors, *system.terms).build(maxTransitions);
   if (!product)
     return std::nullopt;

@@ -9,13 +9,13 @@ using namespace llvm;
 
 namespace tenon {
 
-Term OpenChoices::indexOf(uint32_t component, size_t position, const StepChoice &choice) const {
+Term PendingChoices::indexOf(uint32_t component, size_t position, const StepChoice &choice) const {
   constexpr uint32_t FirstOwnIndex = uint32_t(1) << 31;
   const auto &[least, most] = choice.index->range();
   return system.terms->index(FirstOwnIndex + position * system.components.size() + component, least, most);
 }
 
-const ProgramAction &OpenChoices::actionOf(uint32_t component, const ProgramTransition &transition) {
+const ProgramAction &PendingChoices::actionOf(uint32_t component, const ProgramTransition &transition) {
   if (transition.action.choices.empty())
     return transition.action;
   auto [entry, isNew] = actions.try_emplace(&transition, transition.action);
@@ -36,7 +36,7 @@ static StepInput inputFor(const StepChoice &choice, Term name, ArrayRef<ProgramV
   return fits ? input : StepInput{name, {}, {}};
 }
 
-void OpenChoices::close(SystemStep &step) const {
+void PendingChoices::close(SystemStep &step) const {
   TermContext &terms = *system.terms;
   for (auto mover : step.movers)
     for (auto [position, choice] : enumerate(transitionAt(system, mover).action.general().choices)) {

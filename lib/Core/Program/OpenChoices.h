@@ -14,9 +14,9 @@
 
 namespace tenon {
 
-class OpenChoices {
+class PendingChoices {
 public:
-  explicit OpenChoices(const ProgramSystem &system) : system(system) {}
+  explicit PendingChoices(const ProgramSystem &system) : system(system) {}
 
   /// Returns the action of a transition, with the component's own indices and with the bounds of its choices in its
   /// conditions.

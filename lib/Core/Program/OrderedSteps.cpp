@@ -142,7 +142,7 @@ private:
   const ProgramSystem &system;
   TermContext &terms;
   RangeSimplifier ranges{system.variables, terms};
-  OpenChoices choices{system};
+  PendingChoices choices{system};
   bool outlastsFailures;
   Term isUndelivered = terms.boolean(false); ///< The message or the result is missing.
 };

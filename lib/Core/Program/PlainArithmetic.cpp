@@ -95,7 +95,7 @@ static Term plainCases(Term term, const TermBounds &left, const TermBounds &righ
   return result;
 }
 
-Term withPlainArithmetic(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms) {
+Term withoutWideArithmetic(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms) {
   switch (term->op()) {
   case TermOp::BitNot:
     return terms.subtract(terms.integer(-1), term->operand(0));

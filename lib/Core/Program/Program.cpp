@@ -178,7 +178,7 @@ std::vector<VariableId> ProgramAction::variablesWritten() const {
   return ids;
 }
 
-void PlaceAccess::rewrite(llvm::function_ref<Term(Term)> replacement) {
+void SharedAccess::rewrite(llvm::function_ref<Term(Term)> replacement) {
   condition = replacement(condition);
   offset = replacement(offset);
   for (StepChoice &index : indices) {
@@ -196,7 +196,7 @@ void ProgramAction::rewrite(llvm::function_ref<Term(Term)> replacement) {
     if (cause.value)
       cause.value = replacement(cause.value);
   }
-  for (PlaceAccess &access : accesses)
+  for (SharedAccess &access : accesses)
     access.rewrite(replacement);
   for (ProgramAction &half : halves)
     half.rewrite(replacement);
@@ -262,7 +262,7 @@ std::string tenon::describeAction(const ProgramAction &action, llvm::StringRef t
     return label;
   if (action.isOperation())
     return label + "(" + text.str() + ")";
-  if (action.isCompound && (action.label == LabelTable::Tau || isHandOver(action.message.get())))
+  if (action.isCompound && (action.label == LabelTable::Tau || isRendezvous(action.message.get())))
     return text.empty() ? "atomic" : text.str();
   bool hasText = !text.empty() || action.isCompound;
   switch (action.kind) {

@@ -382,7 +382,7 @@ private:
         other.target[*failing] = ErrorLocation;
       return other;
     };
-    Term stays = unlessKnown(conditionAfter(system.bound, step, system), system.bound, terms);
+    Term stays = withoutKnownConjuncts(conditionAfter(system.bound, step, system), system.bound, terms);
     if (system.cuts != CutSteps::Vanish) {
       SystemStep cut = instead(negated(stays),
                                system.cuts == CutSteps::Stay ? std::nullopt : std::optional(step.movers.front().first));
@@ -394,7 +394,7 @@ private:
     for (auto mover : step.movers)
       if (const ProgramAction &action = actionOf(mover); action.fits) {
         size_t sent = action.kind == ActionKind::Write ? action.sent.size() : 0;
-        Term fits = unlessKnown(given(action.fits, llvm::ArrayRef(step.message).drop_front(sent)), step.guard, terms);
+        Term fits = withoutKnownConjuncts(given(action.fits, llvm::ArrayRef(step.message).drop_front(sent)), step.guard, terms);
         if (!system.monitor || system.monitor->role != Monitor::Role::Target) // A failure reaches no target.
           keepFailure(instead(negated(fits), mover.first));
         step.guard = both(step.guard, fits);
@@ -603,7 +603,7 @@ private:
   const ProgramSystem &system;
   const Place &place;
   TermContext &terms;
-  OpenChoices choices{system};
+  PendingChoices choices{system};
   Term truth, never;
   Term mayMove; ///< Where the monitor lets the components move.
   bool hasBreaches = llvm::any_of(monitorTransitions(), [](const ProgramTransition &t) { return t.breach != nullptr; });
@@ -697,7 +697,7 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
     if (!transition.remark.empty())
       remarks += " (" + transition.remark.str() + ")";
   }
-  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined || isHandOver(action.message.get()))
+  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined || isRendezvous(action.message.get()))
     return {};
   auto [values, result] = messageTextOf(action, message, write);
   std::string text = system.labels->plainText(action.label).str();

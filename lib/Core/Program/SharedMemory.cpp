@@ -22,7 +22,7 @@ bool storesShared(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> v
 std::vector<VariableId> sharedVariablesOf(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> variables) {
   std::vector<VariableId> ids = action.variablesRead();
   llvm::append_range(ids, action.variablesWritten());
-  for (const PlaceAccess &access : action.accesses)
+  for (const SharedAccess &access : action.accesses)
     for (Term term : {access.condition, access.offset})
       for (VariableId id : variablesOf(term))
         if (id < FirstInput)
@@ -31,7 +31,7 @@ std::vector<VariableId> sharedVariablesOf(const ProgramAction &action, llvm::Arr
   return ids;
 }
 
-DividedCondition divideCondition(Term condition, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
+SplitCondition splitBySharing(Term condition, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
   if (!mentionsShared(condition, variables))
     return {condition ? condition : terms.boolean(true), terms.boolean(true)};
   bool isNor = condition->op() == TermOp::Not && condition->operand(0)->op() == TermOp::Or;
@@ -39,7 +39,7 @@ DividedCondition divideCondition(Term condition, llvm::ArrayRef<ProgramVariable>
     return {terms.boolean(true), condition};
   std::vector<Term> own, shared;
   for (Term part : (isNor ? condition->operand(0) : condition)->operands()) {
-    DividedCondition divided = divideCondition(isNor ? terms.notOf(part) : part, variables, terms);
+    SplitCondition divided = splitBySharing(isNor ? terms.notOf(part) : part, variables, terms);
     own.push_back(divided.own);
     shared.push_back(divided.shared);
   }

@@ -46,7 +46,7 @@ std::vector<VariableId> observedVariables(const ProgramSystem &system) {
   return all;
 }
 
-std::vector<ProgramVariable> twoRowsOf(ArrayRef<ProgramVariable> variables) {
+std::vector<ProgramVariable> doubledVariables(ArrayRef<ProgramVariable> variables) {
   std::vector<ProgramVariable> all = variables;
   append_range(all, variables);
   return all;
@@ -104,7 +104,7 @@ static void addConjunctsOf(Term condition, SmallSetVector<Term, 8> &found, TermC
       addConjunctsOf(isNor ? terms.notOf(part) : part, found, terms);
 }
 
-Term unlessKnown(Term condition, Term known, TermContext &terms) {
+Term withoutKnownConjuncts(Term condition, Term known, TermContext &terms) {
   SmallSetVector<Term, 8> wanted, given;
   addConjunctsOf(condition, wanted, terms);
   addConjunctsOf(known, given, terms);

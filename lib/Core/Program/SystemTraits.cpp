@@ -26,7 +26,7 @@ bool hasThreads(const ProgramSystem &system) {
          llvm::any_of(system.components, isFurtherCopy);
 }
 
-uint64_t statesBeforePasses(const ProgramSystem &system) {
+uint64_t statesBeforeReduction(const ProgramSystem &system) {
   bool hasFewValues = llvm::all_of(system.variables, smallDomainOf) || hasThreads(system);
   return hasFewValues && hasCompoundSteps(system) ? 2'000 : 50'000;
 }

@@ -25,8 +25,8 @@ static bool isWideArithmetic(Term term) {
          (isOnBits && (term->sort().kind == SortKind::Int || term->operands().back()->sort() != term->sort()));
 }
 
-Term TermContext::Storage::unique(const Shape &shape) {
-  HashedShape wanted(shape);
+Term TermContext::Storage::unique(const TermKey &shape) {
+  HashedTermKey wanted(shape);
   auto found = terms.find_as(wanted);
   if (found != terms.end())
     return found->term;

@@ -139,7 +139,7 @@ Term TermExpander::ofCopy(Term copy) {
 std::vector<Term> TermExpander::resultsOf(Term loop) {
   Work work = WorkOfInstance * LoopParts(loop).values.size();
   auto plain = [&](Term term) { return goesOn(0) ? ranges.simplified(expanded(term)) : term; };
-  return writtenOutLoop(loop, terms, plain, [&] { return takeInstances(1) && goesOn(work); });
+  return unrollLoop(loop, terms, plain, [&] { return takeInstances(1) && goesOn(work); });
 }
 
 Term TermExpander::rebuilt(Term term) {
@@ -168,7 +168,7 @@ Term TermExpander::rebuilt(Term term) {
     return result;
   // The operands as they were written have the narrower bounds.
   Term plain =
-      withPlainArithmetic(result, ranges.bounds(term->operand(0)), ranges.bounds(term->operands().back()), terms);
+      withoutWideArithmetic(result, ranges.bounds(term->operand(0)), ranges.bounds(term->operands().back()), terms);
   if (!plain)
     fail(ExpansionFailure::Kind::Arithmetic);
   return plain ? plain : result;

@@ -60,7 +60,7 @@ inline bool isToBeExpanded(Term term, const ExpansionOptions &options) {
 
 /// Returns an equivalent term without wide arithmetic, given operands that have none and stay within these bounds.
 /// Returns null if the bounds are too wide.
-Term withPlainArithmetic(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms);
+Term withoutWideArithmetic(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms);
 
 } // namespace tenon
 

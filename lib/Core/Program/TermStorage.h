@@ -17,7 +17,7 @@
 namespace tenon::uniquing {
 
 /// The fields that make two terms equal. They point into a TermNode of the context, or into the stack for a lookup.
-struct Shape {
+struct TermKey {
   TermOp op;
   Sort sort;
   llvm::ArrayRef<Term> operands;
@@ -25,7 +25,7 @@ struct Shape {
   const Rational *constant;
   const IndexRange *range = nullptr;
 
-  static Shape of(Term term) {
+  static TermKey of(Term term) {
     bool isConstant = term->op() == TermOp::Constant;
     return {term->op(),
             term->sort(),
@@ -43,8 +43,8 @@ struct TableEntry {
   uint32_t hash, id;
 };
 
-struct HashedShape {
-  explicit HashedShape(const Shape &given) : shape(given) {
+struct HashedTermKey {
+  explicit HashedTermKey(const TermKey &given) : shape(given) {
     // llvm::hash_combine would take a third of the time that lowering a component takes.
     constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
     uint64_t sum = 0;
@@ -60,19 +60,19 @@ struct HashedShape {
     hash = static_cast<uint32_t>(sum >> 32);
   }
 
-  const Shape &shape;
+  const TermKey &shape;
   uint32_t hash;
 };
 
-struct ShapeInfo {
+struct TermKeyInfo {
   static TableEntry getEmptyKey() { return {llvm::DenseMapInfo<Term>::getEmptyKey(), 0, 0}; }
   static TableEntry getTombstoneKey() { return {llvm::DenseMapInfo<Term>::getTombstoneKey(), 0, 0}; }
-  static unsigned getHashValue(const HashedShape &wanted) { return wanted.hash; }
+  static unsigned getHashValue(const HashedTermKey &wanted) { return wanted.hash; }
   static unsigned getHashValue(const TableEntry &entry) { return entry.hash; }
-  static bool isEqual(const HashedShape &wanted, const TableEntry &entry) {
+  static bool isEqual(const HashedTermKey &wanted, const TableEntry &entry) {
     if (wanted.hash != entry.hash || isEqual(entry, getEmptyKey()) || isEqual(entry, getTombstoneKey()))
       return false;
-    const Shape &shape = wanted.shape, other = Shape::of(entry.term);
+    const TermKey &shape = wanted.shape, other = TermKey::of(entry.term);
     return shape.op == other.op && shape.sort == other.sort && shape.operands == other.operands &&
            shape.variable == other.variable && (!shape.constant || *shape.constant == *other.constant) &&
            (!shape.range || *shape.range == *other.range);
@@ -89,7 +89,7 @@ using TermInstances = llvm::SmallDenseMap<Term, Term, 32>;
 
 class TermContext::Storage {
 public:
-  Term unique(const uniquing::Shape &shape);
+  Term unique(const uniquing::TermKey &shape);
   size_t size() const { return terms.size(); }
   void adopt(std::shared_ptr<const TermContext> from, size_t count);
 
@@ -104,7 +104,7 @@ private:
   llvm::BumpPtrAllocator allocator;
   std::deque<Rational> constants;
   std::forward_list<IndexRange> ranges;
-  llvm::DenseSet<uniquing::TableEntry, uniquing::ShapeInfo> terms;
+  llvm::DenseSet<uniquing::TableEntry, uniquing::TermKeyInfo> terms;
 };
 
 } // namespace tenon

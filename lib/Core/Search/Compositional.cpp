@@ -59,7 +59,7 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
     runner->work += builder.meter.spent() - work;
     runner->states +=
         std::max(builder.totals.states - before.states, (builder.totals.transitions - before.transitions) / 8);
-    bool isStuck = std::exchange(builder.lacksRoom, false) && runner->reducer->groupCount() == left;
+    bool isStuck = std::exchange(builder.exceededStateLimit, false) && runner->reducer->groupCount() == left;
     if (isStuck || (maxStates != 0 && runner->states > maxStates))
       runners.erase(runner);
     if (runners.empty())
@@ -118,7 +118,7 @@ void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, co
   builder.meter.note(work);
   builder.totals.states += found.statistics.states;
   builder.totals.transitions += found.statistics.transitions;
-  builder.lacksRoom |= found.limit == Budget::Limit::Memory && groups <= 2;
+  builder.exceededStateLimit |= found.limit == Budget::Limit::Memory && groups <= 2;
 
   auto refine = [&](const std::optional<SafetySearch::Finding> &rough, RunRefiner::Ending ending,
                     std::optional<SafetySearch::Finding> &finding, bool &isWanted) {

@@ -71,10 +71,10 @@ PairSteps::PairSteps(const CommonAlphabet &common) {
     fates.push_back({a, a, false});
 }
 
-void PairSteps::turnTo(const Group &group) {
+void PairSteps::selectGroup(const Group &group) {
   left = &group.left->lts;
   right = group.right ? &group.right->lts : nullptr;
-  for (const LabelFate &fate : group.fates)
+  for (const LabelMapping &fate : group.fates)
     fates[fate.label] = fate;
 }
 
@@ -115,11 +115,11 @@ public:
   }
 
   /// Returns nullopt if it is larger than the cap, or if the budget runs out.
-  std::optional<Lts> build(Restraint &restraint, const Alphabet &alphabet);
+  std::optional<Lts> build(NeighborConstraint &restraint, const Alphabet &alphabet);
 
   std::vector<std::pair<StateId, StateId>> states;
   size_t transitionCount = 0;
-  bool isRestrained = false, lacksRoom = false;
+  bool isRestrained = false, exceededStateLimit = false;
 
 private:
   StateId numberOf(StateId l, StateId r) {
@@ -133,11 +133,11 @@ private:
     return number;
   }
   bool mayGoOn(size_t looked, size_t taken) {
-    lacksRoom = !meter.budget.allowsStates(states.size());
-    return !lacksRoom && meter.spend(40 + 3 * looked + (table.empty() ? 40 : 12) * taken) &&
+    exceededStateLimit = !meter.budget.allowsStates(states.size());
+    return !exceededStateLimit && meter.spend(40 + 3 * looked + (table.empty() ? 40 : 12) * taken) &&
            states.size() + transitionCount <= cap;
   }
-  bool findPlaces(Restraint &restraint);
+  bool findPlaces(NeighborConstraint &restraint);
 
   const PairSteps &steps;
   size_t cap;
@@ -145,19 +145,19 @@ private:
   size_t width;
   std::vector<StateId> table;
   llvm::DenseMap<uint64_t, StateId> hashed;
-  std::vector<Restraint::Places> places; ///< By state: where the neighbors may be.
+  std::vector<NeighborConstraint::Places> places; ///< By state: where the neighbors may be.
 };
 
 /// A state is expanded again whenever it has got further places.
-bool PairProduct::findPlaces(Restraint &restraint) {
+bool PairProduct::findPlaces(NeighborConstraint &restraint) {
   places = {restraint.initial()};
-  std::vector<Restraint::Places> expandedWith{0};
+  std::vector<NeighborConstraint::Places> expandedWith{0};
   for (std::deque<StateId> queue{0}; !queue.empty(); queue.pop_front()) {
     StateId s = queue.front();
     bool isFirst = std::exchange(expandedWith[s], places[s]) == 0;
     size_t taken = 0;
     size_t looked = steps.expand(states[s].first, states[s].second, [&](Action a, bool, bool, StateId l, StateId r) {
-      Restraint::Places after = restraint.after(expandedWith[s], a);
+      NeighborConstraint::Places after = restraint.after(expandedWith[s], a);
       StateId target = after == 0 ? ErrorState : numberOf(l, r);
       if (target == ErrorState)
         return;
@@ -177,7 +177,7 @@ bool PairProduct::findPlaces(Restraint &restraint) {
   return true;
 }
 
-std::optional<Lts> PairProduct::build(Restraint &restraint, const Alphabet &alphabet) {
+std::optional<Lts> PairProduct::build(NeighborConstraint &restraint, const Alphabet &alphabet) {
   if (!restraint.empty() && !findPlaces(restraint))
     return std::nullopt;
   std::vector<size_t> rowStart{0};
@@ -202,16 +202,16 @@ std::optional<Lts> PairProduct::build(Restraint &restraint, const Alphabet &alph
 } // namespace
 
 bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap) {
-  steps.turnTo(group);
-  Restraint restraint(group, neighbors, common, meter);
+  steps.selectGroup(group);
+  NeighborConstraint restraint(group, neighbors, common, meter);
   PairProduct product(group, steps, cap, meter);
   std::optional<Lts> lts = product.build(restraint, common.alphabet());
   if (group.right) {
     ++statistics.steps;
     totals.states += product.states.size();
     totals.transitions += product.transitionCount;
-    lacksRoom |= product.lacksRoom;
-  } else if (product.lacksRoom) {
+    exceededStateLimit |= product.exceededStateLimit;
+  } else if (product.exceededStateLimit) {
     meter.stop(Budget::Limit::Memory);
   }
   if (!lts)
@@ -230,13 +230,13 @@ bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap)
   return true;
 }
 
-GroupRef GroupBuilder::combine(GroupRef left, GroupRef right, std::vector<LabelFate> fates, const Neighbors &neighbors,
+GroupRef GroupBuilder::combine(GroupRef left, GroupRef right, std::vector<LabelMapping> fates, const Neighbors &neighbors,
                                size_t cap) {
   auto group = std::make_shared<Group>();
   group->left = std::move(left);
   group->right = std::move(right);
   group->fates = std::move(fates);
-  for (const LabelFate &fate : group->fates)
+  for (const LabelMapping &fate : group->fates)
     if (fate.becomes == fate.label)
       group->labels.push_back({fate.label});
   if (!compose(*group, neighbors, cap) || !minimize(*group))
@@ -258,7 +258,7 @@ void GroupBuilder::describe(Group &group) {
       group.hasError |= t.target == ErrorState;
       if (isLabel(t.action)) {
         ++group.labels[positionOf[t.action]].transitions;
-        hashes[positionOf[t.action]] += scattered(pairOf(s, t.target));
+        hashes[positionOf[t.action]] += hashForSums(pairOf(s, t.target));
       }
     }
     group.hasStableState |= isStable(lts.successors(s), common);

@@ -77,7 +77,7 @@ inline uint64_t pairOf(StateId left, StateId right) {
 }
 
 /// Hashes a value, so that a sum of hashes can serve as the hash of a set.
-inline uint64_t scattered(uint64_t value) {
+inline uint64_t hashForSums(uint64_t value) {
   value = (value + 1) * 0x9e3779b97f4a7c15u;
   value = (value ^ value >> 32) * 0xff51afd7ed558ccdu;
   return value ^ value >> 32;
@@ -87,11 +87,11 @@ inline uint64_t scattered(uint64_t value) {
 constexpr Action Blocked = ~Action(0);
 
 /// How a composition relabels one label of its parts.
-struct LabelFate {
+struct LabelMapping {
   Action label;
   Action becomes; ///< The label itself, tau, Blocked, or a label that no other group can distinguish from it.
   bool isShared; ///< True if both parts have the label.
-  friend bool operator==(const LabelFate &, const LabelFate &) = default;
+  friend bool operator==(const LabelMapping &, const LabelMapping &) = default;
 };
 
 /// A component as it is, or one or two groups that have been composed, relabelled and minimized.
@@ -104,7 +104,7 @@ struct Group {
 
   std::optional<uint32_t> component;
   std::shared_ptr<const Group> left, right;
-  std::vector<LabelFate> fates;
+  std::vector<LabelMapping> fates;
   std::vector<Label> labels; ///< Sorted. Includes the end mark if that is shared.
   Lts lts;
   bool hasError = false;
@@ -124,7 +124,7 @@ class PairSteps {
 public:
   explicit PairSteps(const CommonAlphabet &common);
   /// Switches to a group, in time proportional to its labels.
-  void turnTo(const Group &group);
+  void selectGroup(const Group &group);
 
   Action becomes(Action action) const { return fates[action].becomes; }
   /// Calls `emit(action, leftMoves, rightMoves, leftTarget, rightTarget)` with the actions as the parts call them.
@@ -136,11 +136,11 @@ public:
     const Transition *other = rightRow.begin();
     auto rightAloneBelow = [&](Action bound) {
       for (; other != rightRow.end() && other->action < bound; ++other)
-        if (const LabelFate &fate = fates[other->action]; !fate.isShared && fate.becomes != Blocked)
+        if (const LabelMapping &fate = fates[other->action]; !fate.isShared && fate.becomes != Blocked)
           emit(other->action, false, true, l, other->target);
     };
     for (const Transition &t : leftRow) {
-      const LabelFate &fate = fates[t.action];
+      const LabelMapping &fate = fates[t.action];
       if (fate.becomes == Blocked)
         continue;
       rightAloneBelow(t.action);
@@ -156,7 +156,7 @@ public:
 
 private:
   const Lts *left = nullptr, *right = nullptr;
-  std::vector<LabelFate> fates; ///< By action.
+  std::vector<LabelMapping> fates; ///< By action.
 };
 
 /// The other groups that share labels with a group under construction.
@@ -173,14 +173,14 @@ public:
   GroupRef leaf(uint32_t component);
   /// Returns null if the budget runs out, or if the product has more than `cap` states and transitions. `right` may be
   /// null. The `neighbors` restrain the product.
-  GroupRef combine(GroupRef left, GroupRef right, std::vector<LabelFate> fates, const Neighbors &neighbors, size_t cap);
+  GroupRef combine(GroupRef left, GroupRef right, std::vector<LabelMapping> fates, const Neighbors &neighbors, size_t cap);
 
   const CommonAlphabet &common;
   ReductionGoals wants; ///< A goal may be dropped at any time.
   WorkMeter meter;
   CompositionalStatistics statistics;
   SearchStatistics totals;
-  bool lacksRoom = false; ///< True if a product had more states than the budget allows. Another order may still work.
+  bool exceededStateLimit = false; ///< True if a product had more states than the budget allows. Another order may still work.
 
 private:
   /// These three set the group's LTS, and return false at a limit.

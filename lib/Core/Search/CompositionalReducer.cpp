@@ -35,7 +35,7 @@ std::vector<const Group *> CompositionalReducer::groups() const {
 //===----------------------------------------------------------------------===//
 
 static uint64_t effectOn(uint32_t slot, const Group::Label &label) {
-  return scattered(pairOf(slot, label.twin));
+  return hashForSums(pairOf(slot, label.twin));
 }
 
 /// A key of a DenseMap, which keeps the two greatest values for itself.
@@ -47,7 +47,7 @@ bool CompositionalReducer::canHide(Action a) const {
   return a != builder.common.endMark() && !(builder.wants.keepsRuns() && builder.wants.seen[a]);
 }
 
-bool CompositionalReducer::areAlikeOutside(Action a, Action b, uint32_t left, uint32_t right) const {
+bool CompositionalReducer::areEquivalentOutside(Action a, Action b, uint32_t left, uint32_t right) const {
   auto outside = [&](Action action) {
     return llvm::make_filter_range(holders[action], [=](uint32_t slot) { return slot != left && slot != right; });
   };
@@ -59,12 +59,12 @@ bool CompositionalReducer::areAlikeOutside(Action a, Action b, uint32_t left, ui
 
 /// A label that no other group has is hidden. Labels that do the same to each other group become one, so that states
 /// which differ only in who acts, such as which client holds a lock, can be merged.
-std::vector<LabelFate> CompositionalReducer::fatesOf(uint32_t left, uint32_t right) {
+std::vector<LabelMapping> CompositionalReducer::fatesOf(uint32_t left, uint32_t right) {
   llvm::ArrayRef<Group::Label> ofLeft = slots[left].group->labels, ofRight;
   if (right != NoSlot)
     ofRight = slots[right].group->labels;
   builder.meter.spend(200 + 50 * (ofLeft.size() + ofRight.size()));
-  std::vector<LabelFate> fates;
+  std::vector<LabelMapping> fates;
   llvm::SmallDenseMap<uint64_t, Action, 32> firstWithEffect;
   while (!ofLeft.empty() || !ofRight.empty()) {
     Action a = std::min(ofLeft.empty() ? Blocked : ofLeft[0].action, ofRight.empty() ? Blocked : ofRight[0].action);
@@ -83,7 +83,7 @@ std::vector<LabelFate> CompositionalReducer::fatesOf(uint32_t left, uint32_t rig
       becomes = TauAction;
     else if (canHide(a))
       if (Action first = firstWithEffect.try_emplace(keyOf(effect), a).first->second;
-          first != a && areAlikeOutside(first, a, left, right))
+          first != a && areEquivalentOutside(first, a, left, right))
         becomes = first;
     fates.push_back({a, becomes, inside == 2});
   }
@@ -139,7 +139,7 @@ void CompositionalReducer::replace(uint32_t left, uint32_t right, GroupRef group
   leave(left);
   if (right != NoSlot)
     leave(right);
-  for (const LabelFate &fate : group->fates)
+  for (const LabelMapping &fate : group->fates)
     if (fate.becomes != fate.label && fate.becomes != TauAction && fate.becomes != Blocked) {
       block(fate.label);
       ++builder.statistics.joinedLabels;
@@ -256,13 +256,13 @@ void CompositionalReducer::findCandidates() {
 
 /// Those with the most labels in common come first. One that is far larger than the parts would cost more than it
 /// saves.
-Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelFate> fates) {
+Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelMapping> fates) {
   constexpr size_t MostNeighbors = 16;
   double product = double(slots[left].group->size()) * slots[right].group->lts.stateCount();
   if (!strategy.restrains)
     return {};
   llvm::SmallMapVector<uint32_t, size_t, 8> common;
-  for (const LabelFate &fate : fates)
+  for (const LabelMapping &fate : fates)
     if (fate.label != builder.common.endMark())
       for (uint32_t other : llvm::ArrayRef(holders[fate.label]).take_front(ManyHolders))
         if (other != left && other != right &&
@@ -281,7 +281,7 @@ Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm:
 GroupRef CompositionalReducer::attempt(uint32_t left, uint32_t right) {
   if (tooLarge.contains({left, right}))
     return nullptr;
-  std::vector<LabelFate> fates = fatesOf(left, right);
+  std::vector<LabelMapping> fates = fatesOf(left, right);
   std::weak_ptr<const Group> &shared = (*known)[{slots[left].group.get(), slots[right].group.get()}];
   if (GroupRef group = shared.lock(); group && group->fates == fates)
     return group;

@@ -65,8 +65,8 @@ private:
   };
   struct Link;
 
-  std::vector<LabelFate> fatesOf(uint32_t left, uint32_t right);
-  bool areAlikeOutside(Action a, Action b, uint32_t left, uint32_t right) const;
+  std::vector<LabelMapping> fatesOf(uint32_t left, uint32_t right);
+  bool areEquivalentOutside(Action a, Action b, uint32_t left, uint32_t right) const;
   void enter(uint32_t slot, GroupRef group);
   void leave(uint32_t slot);
   void block(Action action);
@@ -77,7 +77,7 @@ private:
   double scoreOf(uint32_t left, uint32_t right, const Link &link) const;
   void addCandidatesWith(uint32_t slot, bool onlyEarlier);
   void findCandidates();
-  Neighbors neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelFate> fates);
+  Neighbors neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelMapping> fates);
   GroupRef attempt(uint32_t left, uint32_t right);
 
   GroupBuilder &builder;

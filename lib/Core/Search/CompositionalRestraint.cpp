@@ -10,11 +10,11 @@
 
 namespace tenon::detail {
 
-Restraint::Restraint(const Group &group, const Neighbors &neighbors, const CommonAlphabet &common, WorkMeter &meter) {
+NeighborConstraint::NeighborConstraint(const Group &group, const Neighbors &neighbors, const CommonAlphabet &common, WorkMeter &meter) {
   if (neighbors.groups.empty())
     return;
   firstAction = group.fates.front().label;
-  for (const LabelFate &fate : group.fates)
+  for (const LabelMapping &fate : group.fates)
     if (fate.label != common.endMark() && fate.becomes != TauAction && fate.becomes != Blocked) {
       effects.emplace_back();
       effectOf.resize(fate.label - firstAction + 1);
@@ -27,7 +27,7 @@ Restraint::Restraint(const Group &group, const Neighbors &neighbors, const Commo
   }
 }
 
-void Restraint::add(const Group &neighbor, const llvm::BitVector &blocked) {
+void NeighborConstraint::add(const Group &neighbor, const llvm::BitVector &blocked) {
   const Lts &lts = neighbor.lts;
   auto effectOn = [&](Action action) {
     uint32_t index = action - firstAction;
@@ -81,7 +81,7 @@ void Restraint::add(const Group &neighbor, const llvm::BitVector &blocked) {
   placeCount += cycles.count();
 }
 
-void Restraint::apply(Effect &effect, Places before) {
+void NeighborConstraint::apply(Effect &effect, Places before) {
   effect.lastBefore = before;
   effect.lastAfter = llvm::all_of(effect.allowing, [&](Places places) { return (places & before) != 0; }) ? 1 : 0;
   if (effect.lastAfter != 0)

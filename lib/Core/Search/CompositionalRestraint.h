@@ -18,13 +18,13 @@ namespace tenon::detail {
 
 /// Small abstractions of the neighbors of a group. In each, the labels that the group lacks are silent, and each silent
 /// cycle is collapsed into one abstract state, a *place*. The neighbors are tracked separately, and not as a product.
-class Restraint {
+class NeighborConstraint {
 public:
   /// Where the neighbors may be, with a bit for each place. It is closed under silent steps, and is never 0.
   using Places = uint64_t;
 
   /// Abstracts the neighbors that restrict something and still fit into the 64 places, in time linear in their sizes.
-  Restraint(const Group &group, const Neighbors &neighbors, const CommonAlphabet &common, WorkMeter &meter);
+  NeighborConstraint(const Group &group, const Neighbors &neighbors, const CommonAlphabet &common, WorkMeter &meter);
 
   bool empty() const { return placeCount == 1; }
   Places initial() const { return start; }

@@ -108,7 +108,7 @@ std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group
 
 /// Hidden steps concern no other group, so they are put just before the next event of this one. The other events get
 /// the labels that the parts have for them, which the other groups can do just as well.
-void RunRefiner::handToParts(const Group &group, llvm::ArrayRef<Node> path) {
+void RunRefiner::distributeToParts(const Group &group, llvm::ArrayRef<Node> path) {
   const std::vector<EventRef> &own = roleOf(&group).events;
   for (size_t i = 1; i < path.size(); ++i) {
     const Node &node = path[i];
@@ -139,12 +139,12 @@ std::optional<SafetySearch::Finding> RunRefiner::refine(Ending ending) {
   for (const Group *group : outermost)
     countRefusals(*group, 1);
   for (const GroupRef &group : llvm::reverse(history)) {
-    steps.turnTo(*group);
+    steps.selectGroup(*group);
     countRefusals(*group, -1);
     std::optional<std::vector<Node>> path = pathOfParts(*group, ending);
     if (!path || !meter.spend(1000 + 60 * group->fates.size() + 100 * path->size()))
       return std::nullopt;
-    handToParts(*group, *path);
+    distributeToParts(*group, *path);
     countRefusals(*group->left, 1);
     if (group->right)
       countRefusals(*group->right, 1);

@@ -59,7 +59,7 @@ private:
   void countRefusals(const Group &group, int change);
   bool isEnd(const Group &group, const Node &node, Ending ending);
   std::optional<std::vector<Node>> pathOfParts(const Group &group, Ending ending);
-  void handToParts(const Group &group, llvm::ArrayRef<Node> path);
+  void distributeToParts(const Group &group, llvm::ArrayRef<Node> path);
 
   const CommonAlphabet &common;
   llvm::ArrayRef<GroupRef> history;

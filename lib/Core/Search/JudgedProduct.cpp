@@ -7,7 +7,7 @@ using namespace llvm;
 namespace tenon::detail {
 
 /// Makes room for all states of the source and of the automaton that are known.
-bool JudgedProduct::fitRecords() {
+bool AutomatonProduct::fitRecords() {
   size_t wanted = std::min(MaxWidth, moves.size() + 1);
   if (numbered.bound() <= capacity && wanted <= width) [[likely]]
     return true;
@@ -26,7 +26,7 @@ bool JudgedProduct::fitRecords() {
   return true;
 }
 
-bool JudgedProduct::expand(StateId state) {
+bool AutomatonProduct::expand(StateId state) {
   if (numbered.size() == 0 || !numbered.expandTargets(state) || !fitRecords())
     return fail(Budget::Limit::Memory);
   uint32_t &head = *recordOf(state);
@@ -35,12 +35,12 @@ bool JudgedProduct::expand(StateId state) {
   return true;
 }
 
-std::optional<JudgedProduct::Pair> JudgedProduct::initial() {
+std::optional<AutomatonProduct::Pair> AutomatonProduct::initial() {
   // There may be a great many initial states, which are to be listed only once.
   limit = numbered.storeRows(1, UINT64_MAX);
   if (limit != Budget::Limit::None)
     return std::nullopt;
-  if (!options.skipsOnlyStart)
+  if (!options.skipsSingleStart)
     return fitRecords() ? std::optional(Pair{0, 0}) : std::nullopt;
   if (!expand(0))
     return std::nullopt;
@@ -48,26 +48,26 @@ std::optional<JudgedProduct::Pair> JudgedProduct::initial() {
   return Pair{row.size() == 1 && row.front().target != ErrorState ? row.front().target : 0, 0};
 }
 
-LLVM_ATTRIBUTE_NOINLINE bool JudgedProduct::learnKind(Action action) {
+LLVM_ATTRIBUTE_NOINLINE bool AutomatonProduct::learnKind(Action action) {
   kinds.resize(std::max<size_t>(kinds.size(), action + 1));
   kinds[action] = judge.kindOf(action);
   return kinds[action] || fail(Budget::Limit::States);
 }
 
-LLVM_ATTRIBUTE_NOINLINE const JudgedProduct::Moves *JudgedProduct::learnMoves(uint32_t from, uint32_t letter,
+LLVM_ATTRIBUTE_NOINLINE const AutomatonProduct::Moves *AutomatonProduct::learnMoves(uint32_t from, uint32_t letter,
                                                                               uint32_t valuation) {
   std::optional<Moves> found = judge.movesOf(from, letter, valuation);
   if (!found) {
     fail(Budget::Limit::States);
     return nullptr;
   }
-  for (const RunJudge::Move &move : *found)
+  for (const RunAutomaton::Move &move : *found)
     moves.resize(std::max<size_t>(moves.size(), move.target + 1));
   Moves &kept = moves[from][uint64_t(letter) << 32 | valuation] = std::move(*found);
   return fitRecords() ? &kept : nullptr;
 }
 
-inline bool JudgedProduct::addEdges(uint32_t from, uint32_t letter, StateId target, Duties open) {
+inline bool AutomatonProduct::addEdges(uint32_t from, uint32_t letter, StateId target, Duties open) {
   uint32_t &head = *recordOf(target);
   if ((head & ~IsExpanded) == 0)
     head |= judge.valuationOf(numbered.vector(target)) + 1;
@@ -76,12 +76,12 @@ inline bool JudgedProduct::addEdges(uint32_t from, uint32_t letter, StateId targ
   const Moves *all = known != moves[from].end() ? &known->second : learnMoves(from, letter, valuation);
   if (!all)
     return false;
-  for (const RunJudge::Move &move : *all)
+  for (const RunAutomaton::Move &move : *all)
     edges.emplace_back() = {{target, move.target}, open | move.open};
   return true;
 }
 
-std::optional<ArrayRef<JudgedProduct::Edge>> JudgedProduct::edgesOf(Pair pair) {
+std::optional<ArrayRef<AutomatonProduct::Edge>> AutomatonProduct::edgesOf(Pair pair) {
   if (!expand(pair.state))
     return std::nullopt;
   Duties due = 0;
@@ -94,7 +94,7 @@ std::optional<ArrayRef<JudgedProduct::Edge>> JudgedProduct::edgesOf(Pair pair) {
   }
   edges.clear();
   for (const Transition &step : numbered.successors()) {
-    const RunJudge::StepKind &kind = *kinds[step.action];
+    const RunAutomaton::StepKind &kind = *kinds[step.action];
     if (step.target == ErrorState)
       reachesError = true;
     else if (!addEdges(pair.automaton, kind.letter, step.target, due & ~kind.served))
@@ -105,7 +105,7 @@ std::optional<ArrayRef<JudgedProduct::Edge>> JudgedProduct::edgesOf(Pair pair) {
   return edges;
 }
 
-StateGraph JudgedProduct::graphAmong(ArrayRef<StateId> members) {
+StateGraph AutomatonProduct::graphAmong(ArrayRef<StateId> members) {
   std::vector<StateId> order{0};
   DenseMap<uint64_t, uint32_t> numbers{{0, 0}};
   for (StateId state : members)

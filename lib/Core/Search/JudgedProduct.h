@@ -11,7 +11,7 @@ namespace tenon::detail {
 
 /// The pairs of a system state and an automaton state. Each system state is stored once, and each pair has a mark for
 /// the search.
-class JudgedProduct {
+class AutomatonProduct {
 public:
   struct Pair {
     StateId state;
@@ -23,7 +23,7 @@ public:
     Duties open;
   };
 
-  JudgedProduct(const NextState &source, RunJudge &judge, const RunSearchOptions &options, const Budget &budget)
+  AutomatonProduct(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options, const Budget &budget)
       : product(source), judge(judge), options(options), budget(budget),
         numbered(product, budget, {.jobs = options.jobs}) {
     numbered.storeActions();
@@ -50,7 +50,7 @@ private:
   /// A record fits into a cache line.
   static constexpr size_t MaxWidth = 16;
   static constexpr uint32_t IsExpanded = uint32_t(1) << 31;
-  using Moves = std::vector<RunJudge::Move>;
+  using Moves = std::vector<RunAutomaton::Move>;
 
   uint32_t *recordOf(StateId state) { return records.as<uint32_t>() + state * width; }
   bool fail(Budget::Limit reached) {
@@ -64,7 +64,7 @@ private:
   bool addEdges(uint32_t from, uint32_t letter, StateId target, Duties open);
 
   Product product;
-  RunJudge &judge;
+  RunAutomaton &judge;
   RunSearchOptions options;
   const Budget &budget;
   NumberedProduct<0> numbered;
@@ -73,7 +73,7 @@ private:
   size_t width = 1, capacity = 0;
   llvm::DenseMap<uint64_t, uint32_t> otherMarks;
   uint64_t expanded = 0;
-  std::vector<std::optional<RunJudge::StepKind>> kinds;  ///< By action.
+  std::vector<std::optional<RunAutomaton::StepKind>> kinds;  ///< By action.
   std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1}; ///< By state of the automaton, and by letter and valuation.
   std::vector<Edge> edges;
 };

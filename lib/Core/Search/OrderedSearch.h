@@ -121,7 +121,7 @@ private:
   };
   using Job = SuccessorJob<Words>;
 
-  void hire();
+  void startWorkers();
   void issue(const Frontier &frontier);
   void compute(Block &block, Job &job);
   void workUntil(const bool &isDone, std::condition_variable &news, Job &job);
@@ -147,7 +147,7 @@ private:
 };
 
 /// Starts the worker threads. No block may be in progress, because the ring grows.
-template <unsigned Words> void OrderedSearch<Words>::hire() {
+template <unsigned Words> void OrderedSearch<Words>::startWorkers() {
   ring.resize(jobs * BlocksForJob);
   // Each thread makes its own copy, which avoids false sharing.
   auto pattern = std::make_shared<const SuccessorFunction<Words>>(caller.successors);
@@ -268,7 +268,7 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
     }
     // A small search is over before threads would have started.
     if (jobs > 1 && ring.size() == 1 && frontier.transitions >= BlocksForJob * BlockSuccessors)
-      hire();
+      startWorkers();
     issue(frontier);
     Block &block = ring[delivered++ % ring.size()];
     if (ring.size() == 1) {

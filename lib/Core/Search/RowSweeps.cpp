@@ -75,7 +75,7 @@ void RowSweeps::clearUnlessAhead(StateTest isAccepting) {
   sweep(Waiting, [](StateId, Row) { return Cleared; });
 }
 
-std::optional<StateId> RowSweeps::findOpen() const {
+std::optional<StateId> RowSweeps::findUndecided() const {
   for (StateId s = 0; s < marks.size(); ++s)
     if (mark(s) == Open && rows.find(s))
       return s;
@@ -115,7 +115,7 @@ bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
   if (stops || rows.reachesError())
     clearPredecessors();
   while (!hasGivenUp) {
-    std::optional<StateId> start = findOpen();
+    std::optional<StateId> start = findUndecided();
     if (!start)
       return true;
     std::vector<StateId> path = walk(*start);
@@ -135,7 +135,7 @@ bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
 bool RowSweeps::excludeAcceptingSets(StateTest isAccepting) {
   clearUnlessAhead(isAccepting);
   clearPredecessors();
-  return !hasGivenUp && !findOpen();
+  return !hasGivenUp && !findUndecided();
 }
 
 /// This is OWCTY (Fisler, Fraer, Kamhi, Vardi, Yang, "Is There a Best Symbolic Cycle-Detection Algorithm?", 2001).
@@ -144,7 +144,7 @@ bool RowSweeps::excludeAcceptingCycles(StateTest isAccepting) {
   clearUnlessBehind(isAccepting);
   for (clearUnlessAhead(isAccepting); sweep(Open, trim) != 0; clearUnlessAhead(isAccepting))
     repeat(Open, trim);
-  return !hasGivenUp && !findOpen();
+  return !hasGivenUp && !findUndecided();
 }
 
 } // namespace tenon::detail

@@ -42,7 +42,7 @@ private:
   void clearUnlessAhead(StateTest isAccepting);
   std::vector<StateId> walk(StateId start) const;
   std::vector<StateId> closure(StateId start);
-  std::optional<StateId> findOpen() const;
+  std::optional<StateId> findUndecided() const;
 
   const StoredRows &rows;
   const Budget &budget;

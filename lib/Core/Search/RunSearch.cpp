@@ -12,14 +12,14 @@ namespace {
 
 class DutySearch {
 public:
-  DutySearch(const NextState &source, RunJudge &judge, const RunSearchOptions &options, const Budget &budget)
+  DutySearch(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options, const Budget &budget)
       : product(source, judge, options, budget), budget(budget) {}
 
   RunSearch run();
 
 private:
-  using Pair = detail::JudgedProduct::Pair;
-  using Edge = detail::JudgedProduct::Edge;
+  using Pair = detail::AutomatonProduct::Pair;
+  using Edge = detail::AutomatonProduct::Edge;
   static constexpr Duties AllDuties = UINT64_MAX;
   /// Any other mark of a visited pair is the size that `active` had once it was put there.
   static constexpr uint32_t Finished = UINT32_MAX;
@@ -43,7 +43,7 @@ private:
   bool extend(std::vector<Edge> &path, function_ref<bool(const Edge &)> isGoal);
   std::vector<StateId> statesOfRun(Pair start);
 
-  detail::JudgedProduct product;
+  detail::AutomatonProduct product;
   const Budget &budget;
   std::vector<Pair> active;
   std::vector<Edge> pending;
@@ -218,7 +218,7 @@ RunSearch DutySearch::run() {
   return result;
 }
 
-RunSearch searchRun(const NextState &source, RunJudge &judge, const RunSearchOptions &options, const Budget &budget) {
+RunSearch searchRun(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options, const Budget &budget) {
   return DutySearch(source, judge, options, budget).run();
 }
 

@@ -402,13 +402,13 @@ WalkSearch searchByWalks(const Network &network, const SafetyOptions &wanted, co
   bool isOpen = !system.goesOn() || awaitsError || awaitsDeadlock;
   for (Work until = options.maxWork; isOpen && system.goesOn();) {
     system.lookFor(awaitsError, awaitsDeadlock);
-    if (!walker.run(until, options.mayTire))
+    if (!walker.run(until, options.stopsWhenStale))
       break;
     bool isError = system.hasFailed();
     (isError ? search.error : search.deadlock) = system.findingOf(walker.path());
     (isError ? awaitsError : awaitsDeadlock) = false;
     isOpen = !wanted.stopAtFirst && (awaitsError || awaitsDeadlock);
-    if (!options.mayTire)
+    if (!options.stopsWhenStale)
       until = std::min(until, 2 * system.work() + WorkPerMillisecond);
   }
   Budget::Limit limit = system.report();

@@ -62,7 +62,7 @@ uint64_t Walkable::pick(uint64_t &choice, uint64_t count) {
     return 0;
   if (choice < RandomChoice)
     return std::exchange(choice, choice / count) % count;
-  choice = scramble(choice) | RandomChoice;
+  choice = splitMix64(choice) | RandomChoice;
   return choice % count;
 }
 

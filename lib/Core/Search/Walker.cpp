@@ -36,7 +36,7 @@ void Walker::drawBias() {
 
 /// Weights differ by orders of magnitude, so that one trait of a rule often outweighs all others.
 int64_t Walker::weightOf(uint64_t trait) const {
-  uint64_t bits = scramble(stretch + trait);
+  uint64_t bits = splitMix64(stretch + trait);
   return (static_cast<int64_t>(bits) >> 32) >> (bits & 7);
 }
 
@@ -135,37 +135,37 @@ bool Walker::walk(size_t length) {
     if (!visits.empty())
       noteRareValues(move.rule);
     if (watchesStates && seen.size() < FewWalkedStates && seen.insert(system.hash() >> 1).second)
-      lastNews = counted.steps + counted.walks;
+      lastNewStateStep = counted.steps + counted.walks;
   }
   return true;
 }
 
-void Walker::moveOutpost(bool beganThere) {
+void Walker::updateRestartPoint(bool beganThere) {
   constexpr size_t FarthestOutpost = size_t(1) << 20;
-  if (rarest.steps == 0 || (!toOutpost.empty() && visits[rarest.slot] > visits[outpost.slot]))
+  if (rarest.steps == 0 || (!pathToRestart.empty() && visits[rarest.slot] > visits[outpost.slot]))
     return;
   if (!beganThere)
-    toOutpost.clear();
-  llvm::append_range(toOutpost, llvm::ArrayRef(taken).take_front(rarest.steps));
+    pathToRestart.clear();
+  llvm::append_range(pathToRestart, llvm::ArrayRef(taken).take_front(rarest.steps));
   system.count(4 * rarest.steps);
   std::swap(outpost, rarest);
-  if (toOutpost.size() > FarthestOutpost)
-    toOutpost.clear();
+  if (pathToRestart.size() > FarthestOutpost)
+    pathToRestart.clear();
 }
 
 bool Walker::isTired() const {
   constexpr uint64_t LeastSteps = 1000, StepsOfState = 100;
   return seen.size() < FewWalkedStates &&
-         counted.steps + counted.walks - lastNews > LeastSteps + StepsOfState * seen.size();
+         counted.steps + counted.walks - lastNewStateStep > LeastSteps + StepsOfState * seen.size();
 }
 
-bool Walker::run(Work until, bool mayTire) {
+bool Walker::run(Work until, bool stopsWhenStale) {
   constexpr uint64_t ShortestWalk = 128, LongestWalk = uint64_t(1) << 20, Slots = uint64_t(1) << 16;
   system.count(Slots - visits.size());
   visits.resize(Slots);
-  watchesStates = mayTire;
-  while (system.work() < until && system.goesOn() && !(mayTire && isTired())) {
-    bool resumes = !toOutpost.empty() && below(2) == 0;
+  watchesStates = stopsWhenStale;
+  while (system.work() < until && system.goesOn() && !(stopsWhenStale && isTired())) {
+    bool resumes = !pathToRestart.empty() && below(2) == 0;
     if (resumes) {
       system.load(outpost.state);
       ++visits[outpost.slot];
@@ -177,13 +177,13 @@ bool Walker::run(Work until, bool mayTire) {
     system.count(100);
     Work before = system.work();
     bool isFault = walk(std::min(ShortestWalk * lubyAt(counted.walks + 1), LongestWalk));
-    counted.depth = std::max<uint64_t>(counted.depth, taken.size() + (resumes ? toOutpost.size() : 0));
+    counted.depth = std::max<uint64_t>(counted.depth, taken.size() + (resumes ? pathToRestart.size() : 0));
     if (isFault) {
       if (resumes)
-        taken.insert(taken.begin(), toOutpost.begin(), toOutpost.end());
+        taken.insert(taken.begin(), pathToRestart.begin(), pathToRestart.end());
       return true;
     }
-    moveOutpost(resumes);
+    updateRestartPoint(resumes);
     if (before / WorkPerMillisecond != system.work() / WorkPerMillisecond)
       system.theBudget().progress({.text = counted.text()});
   }

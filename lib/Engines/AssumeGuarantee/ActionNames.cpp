@@ -22,8 +22,8 @@ static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
   Alphabet shown = network.alphabet();
   for (LabelId rule : network.rules().labels()) {
     const LabelTable &table = *network.table;
-    std::set<std::string> names{spellHidden(table.parts(rule)),
-                                spellHidden(table.parts(table.original(rule).value_or(rule))),
+    std::set<std::string> names{hiddenLabelText(table.parts(rule)),
+                                hiddenLabelText(table.parts(table.original(rule).value_or(rule))),
                                 table.plainText(rule).str()};
     for (const std::string &name : names)
       if (network.labelOf(rule) != LabelTable::Tau || !shown.find(name))
@@ -47,7 +47,7 @@ static LabelParts plainestLabel(Action own, const Lts &assumption, const StringM
   return isPlain ? LabelParts{label.path} : label;
 }
 
-AssumptionReport describeIn(const Network &network, const Lts &assumption, std::string about) {
+AssumptionReport describeAssumptionIn(const Network &network, const Lts &assumption, std::string about) {
   if (network.seenAs.empty())
     return describe(assumption, std::move(about));
   StringMap<SmallVector<LabelId, 1>> rules = rulesByName(network);
@@ -150,7 +150,7 @@ std::string ActionNames::sourceOf(const Lts &assumption, const std::string &name
       return table.intern(known->second.text);
     }
     LabelParts label = plainestLabel(action, assumption, rules);
-    return label.tags.empty() ? table.intern(label) : table.intern(spellHidden(label));
+    return label.tags.empty() ? table.intern(label) : table.intern(hiddenLabelText(label));
   });
   std::string source;
   raw_string_ostream os(source);
@@ -166,7 +166,7 @@ void ActionNames::writeSources(RuleEvidence &result, const VerifyOptions &option
     if (found && options.rule == Rule::Simulation) {
       report.automaton.source += sourceOf(*found, prefix + SimulatingName.str(), /*isProperty=*/false);
     } else if (found) {
-      report = describeIn(network, *found, report.about);
+      report = describeAssumptionIn(network, *found, report.about);
       report.automaton.source = sourceOf(*found, prefix + found->name(), /*isProperty=*/true);
     }
   }

@@ -13,9 +13,9 @@ namespace tenon {
 /// cheaper.
 constexpr uint64_t FirstAllowance = 1 << 18, AllowanceGrowth = 8, LastAllowance = uint64_t(1) << 36;
 
-class AllowedStates : public Budget {
+class StateLimitedBudget : public Budget {
 public:
-  AllowedStates(const Budget &outer, uint64_t allowance) {
+  StateLimitedBudget(const Budget &outer, uint64_t allowance) {
     inherit(outer);
     setMaxStates(std::min(allowance, outer.stateLimit()));
     onProgress = outer.onProgress;

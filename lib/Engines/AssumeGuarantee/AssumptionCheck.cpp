@@ -14,11 +14,11 @@ using namespace llvm;
 
 namespace tenon {
 
-std::optional<TransitionRow> findRowOutside(const Program &program, const Program &other,
+std::optional<TransitionSequence> findUnacceptedTrace(const Program &program, const Program &other,
                                             function_ref<bool(const ProgramAction &, const ProgramAction *)> follows) {
   using Position = std::pair<Location, std::set<Location>>;
   auto accepts = [](const Program &one, Location at) { return at == ErrorLocation || one.locations[at].accepting; };
-  std::vector<std::pair<Position, TransitionRow>> pending{{{program.initial, {other.initial}}, {}}};
+  std::vector<std::pair<Position, TransitionSequence>> pending{{{program.initial, {other.initial}}, {}}};
   std::set<Position> seen{pending.front().first};
   for (size_t i = 0; i < pending.size(); ++i) {
     auto [position, row] = std::move(pending[i]);
@@ -117,7 +117,7 @@ static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide,
   return terms.implies(terms.andOf(known), terms.andOf(claims));
 }
 
-bool doPartnersUseMemory(const ProgramSystem &system) {
+bool doPartnersShareVariables(const ProgramSystem &system) {
   DenseMap<LabelId, const Program *> users;
   for (const Program &program : system.components)
     for (const ProgramTransition &t : program.transitions)
@@ -126,14 +126,14 @@ bool doPartnersUseMemory(const ProgramSystem &system) {
   return false;
 }
 
-std::optional<TransitionRow> findRowNotImplied(const Program &part, const Program &assumption,
+std::optional<TransitionSequence> findUnimpliedTrace(const Program &part, const Program &assumption,
                                                const ProgramSystem &system, const Budget &budget) {
   SmtContext context(*system.terms);
   DenseMap<Term, bool> answers;
-  bool partnersUseMemory = doPartnersUseMemory(system);
+  bool partnersUseMemory = doPartnersShareVariables(system);
   bool argumentsCount = hasStepValues(system);
   auto usesMemory = [&](const ProgramAction &action) { return !sharedVariablesOf(action, part.variables).empty(); };
-  return findRowOutside(part, assumption, [&](const ProgramAction &own, const ProgramAction *their) {
+  return findUnacceptedTrace(part, assumption, [&](const ProgramAction &own, const ProgramAction *their) {
     if (!their)
       return own.label == LabelTable::Tau && own.stores.empty() && !own.defined;
     if (own == *their)

@@ -8,25 +8,25 @@
 
 namespace tenon {
 
-using TransitionRow = std::vector<const ProgramTransition *>;
+using TransitionSequence = std::vector<const ProgramTransition *>;
 
 inline bool isOfferedOperation(const ProgramAction &action) {
   return action.kind == ActionKind::Read && action.isOperation();
 }
 
 /// Returns true if two components access shared variables in steps with the same label.
-bool doPartnersUseMemory(const ProgramSystem &system);
+bool doPartnersShareVariables(const ProgramSystem &system);
 
 /// Returns a shortest sequence of steps that `program` accepts and `other` does not. `follows(a, b)` says whether
 /// action b of `other` can match action a; a null b means that `other` takes no step. Takes time exponential in the
 /// nondeterminism of `other`.
-std::optional<TransitionRow>
-findRowOutside(const Program &program, const Program &other,
+std::optional<TransitionSequence>
+findUnacceptedTrace(const Program &program, const Program &other,
                llvm::function_ref<bool(const ProgramAction &, const ProgramAction *)> follows);
 
-/// Like findRowOutside(), where a step is matched by one with the same effect that is enabled at least as often. Both
+/// Like findUnacceptedTrace(), where a step is matched by one with the same effect that is enabled at least as often. Both
 /// programs use the variables of `part`, which belongs to `system`.
-std::optional<TransitionRow> findRowNotImplied(const Program &part, const Program &assumption,
+std::optional<TransitionSequence> findUnimpliedTrace(const Program &part, const Program &assumption,
                                                const ProgramSystem &system, const Budget &budget);
 
 } // namespace tenon

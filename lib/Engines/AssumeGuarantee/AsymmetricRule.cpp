@@ -107,7 +107,7 @@ Error AsymmetricRule::composeSides() {
   }
   checkedParts = {decomposition.property, whole.front()};
   covered.assign(whole.begin() + 1, whole.end());
-  if (LtsRef watcher = errorWatcher())
+  if (LtsRef watcher = errorMonitor())
     checkedParts.push_back(watcher);
   if (Error error = composeAll("checked", checkedParts, budget).moveInto(checked))
     return error;

@@ -33,7 +33,7 @@ static std::optional<RuleEvidence> findRealViolation(const Question &question, c
                     !addMonitor(*programs, system, question.property, question.observer(), lowering)))
     return std::nullopt;
   programs->reading = question.meaning.reading;
-  ProgramAnswer answer = checkProgram(*programs, {.maxStates = maxStates, .describesFewStates = false}, budget);
+  ProgramAnswer answer = checkProgram(*programs, {.maxStates = maxStates, .wantsSmallInvariant = false}, budget);
   if (!answer.run)
     return std::nullopt;
 
@@ -60,20 +60,20 @@ Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions 
     return Finding{std::move(*near)};
   if (looksFirst && lowering.theDiagnostics().hasErrors())
     return Finding();
-  if (std::string why = isGuessed ? "" : whyNoSides(question.system, lowering); !why.empty())
+  if (std::string why = isGuessed ? "" : whyNotDecomposable(question.system, lowering); !why.empty())
     return createStringError(why);
 
-  Lowered<WatchedSystem> system;
-  if (Error obstacle = watchedSystemOf(question, lowering, options).moveInto(system))
+  Lowered<MonitoredSystem> system;
+  if (Error obstacle = monitoredSystemOf(question, lowering, options).moveInto(system))
     return obstacle;
   if (!system)
     return Finding{system.failure()};
   // If the steps are very many, the reason may only have shown now, and the network is then the system in one piece.
   if (std::string why = isGuessed ? "" : lowering.whyIndivisible(question.system); !why.empty())
     return createStringError(why);
-  Expected<RuleEvidence> result = verifyAnyDivision(*system, question, options, lowering, budget);
+  Expected<RuleEvidence> result = verifyAnyDecomposition(*system, question, options, lowering, budget);
   if (!result)
-    return make_error<UnfitSystem>(toString(result.takeError()));
+    return make_error<UnsuitableSystem>(toString(result.takeError()));
 
   if (isGuessed && (result->verdict == Verdict::Violated || result->unconfirmed)) {
     if (std::optional<RuleEvidence> real = findRealViolation(question, options, 0, lowering, budget))

@@ -91,7 +91,7 @@ public:
       std::optional<Word> wrong = findAcceptedOutside(automaton, *conjecture);
       if (!wrong) {
         Program traces = programOf(*conjecture, alphabet, part);
-        std::optional<TransitionRow> more = findRowOutside(traces, part, isSameAction);
+        std::optional<TransitionSequence> more = findUnacceptedTrace(traces, part, isSameAction);
         if (!more || isEnough(completed(traces))) {
           found = completed(traces);
           break;
@@ -173,7 +173,7 @@ private:
     if (!lowered)
       return lowered.failure();
     for (Program &part : lowered->programs)
-      if (LoweredInPlace copied = writeOut(part, *lowered->terms, lowering); !copied)
+      if (LoweredInPlace copied = expandWithinBudget(part, *lowered->terms, lowering); !copied)
         return copied;
     Lowered<ProgramSystem> joined = joinParts(system, *lowered, lowering);
     if (!joined)
@@ -348,7 +348,7 @@ private:
       return {};
     }
     trial.components = std::move(joined->components);
-    suitToMonitor(trial);
+    adaptToMonitor(trial);
     ProgramCheckOptions how;
     how.jobs = options.jobs;
     how.maxSets = maxSets;
@@ -364,7 +364,7 @@ private:
       if (answer.invariant)
         result.certified = certifyInvariant(trial, how.goal, *answer.invariant, budget);
       if (!result.certified)
-        leaveUnconfirmed(result, Verdict::Holds,
+        markUnconfirmed(result, Verdict::Holds,
                          "was not certified: the queries about the invariant are too hard, or there is no time");
     }
     return answer;
@@ -420,7 +420,7 @@ private:
     result.notes.push_back("assumption about: " + namesOf(done, " || "));
     // The learner should make premise 2 true, but a proof must not rest on that.
     auto breaksAssumption = [&](size_t i) {
-      return findRowOutside(parts.programs[i], assumed.programs[i], isSameAction).has_value();
+      return findUnacceptedTrace(parts.programs[i], assumed.programs[i], isSameAction).has_value();
     };
     if (any_of(done, breaksAssumption) || decide(assumed).verdict != Verdict::Holds) {
       result.assumptions.clear();
@@ -434,7 +434,7 @@ private:
     std::optional<Program> assumption = lowering.program(given, *parts.terms, {});
     if (!assumption)
       return false;
-    if (LoweredInPlace copied = writeOut(*assumption, *parts.terms, lowering); !copied) {
+    if (LoweredInPlace copied = expandWithinBudget(*assumption, *parts.terms, lowering); !copied) {
       refuse(copied.failure().reason);
       return false;
     }
@@ -507,7 +507,7 @@ private:
     bool mayFailUnseen = false;
     for (size_t i : covered) {
       const Program &part = parts.programs[i];
-      if (std::optional<TransitionRow> row = findRowNotImplied(part, assumed.programs[i], whole, budget)) {
+      if (std::optional<TransitionSequence> row = findUnimpliedTrace(part, assumed.programs[i], whole, budget)) {
         std::string steps = join(map_range(*row, [&](const auto *step) { return textOf(*step, part); }), ", ");
         Budget::Limit limit = budget.exceeded();
         if (!row->empty())

@@ -193,7 +193,7 @@ Expected<Decomposition> decompose(const Network &network, ArrayRef<Operand> oper
   Decomposition result;
   result.system = network.name;
   result.propertyName = property.str();
-  result.property = network.seenPartOf(*monitor);
+  result.property = network.restrictToVisible(*monitor);
   result.whole = network;
   result.whole.components.insert(result.whole.components.begin(), {property.str(), result.property});
   Expected<std::vector<Decomposition::Side>> sides = divide(operands, split);

@@ -20,7 +20,7 @@ struct Division {
 } // namespace
 
 /// Whether a component does nothing with others but start and join them. The rest would be the whole system.
-static bool onlyStartsThreads(const Component &part, const WatchedSystem &system) {
+static bool onlyStartsThreads(const Component &part, const MonitoredSystem &system) {
   auto shares = [&](const Lts &other) {
     return any_of(part.lts->alphabet().labels(), [&](LabelId label) { return other.alphabet().contains(label); });
   };
@@ -30,7 +30,7 @@ static bool onlyStartsThreads(const Component &part, const WatchedSystem &system
 }
 
 /// The last copy of each kind of thread, and then each buffer and each group of shared variables.
-static std::vector<const Component *> singleParts(const WatchedSystem &system, const SystemModel &source) {
+static std::vector<const Component *> singleParts(const MonitoredSystem &system, const SystemModel &source) {
   std::vector<const Component *> threads, memories;
   StringSet<> kinds;
   for (size_t i = source.leaves.size(); i-- > 0;) {
@@ -46,7 +46,7 @@ static std::vector<const Component *> singleParts(const WatchedSystem &system, c
   return threads;
 }
 
-static void addDivisions(std::vector<Division> &all, const VerifyOptions &options, const WatchedSystem &system,
+static void addDivisions(std::vector<Division> &all, const VerifyOptions &options, const MonitoredSystem &system,
                          const SystemModel *source, bool mayBeOld) {
   const Network &network = system.network;
   size_t first = all.size();
@@ -83,7 +83,7 @@ static std::vector<Rule> rulesFor(const VerifyOptions &options) {
   return rules;
 }
 
-static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const WatchedSystem &system, StringRef property,
+static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const MonitoredSystem &system, StringRef property,
                                             const Budget &budget) {
   constexpr Work FirstTurn = 400 * WorkPerMillisecond, Growth = 4;
   std::optional<RuleEvidence> undecided;
@@ -117,7 +117,7 @@ static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const Wa
   return std::move(*undecided);
 }
 
-Expected<RuleEvidence> verifyAnyDivision(const WatchedSystem &system, const Question &question,
+Expected<RuleEvidence> verifyAnyDecomposition(const MonitoredSystem &system, const Question &question,
                                          const VerifyOptions &options, Lowering &lowering, const Budget &budget) {
   ActionNames names(system.network, lowering);
   VerifyOptions own = names.withRules(options);

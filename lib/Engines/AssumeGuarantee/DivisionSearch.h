@@ -12,7 +12,7 @@ namespace tenon {
 /// A system of threads has no operands that suggest a decomposition, and the cost of a rule can differ a thousandfold
 /// between two decompositions. So unless the user names one, several alternate under a growing work limit. A file of
 /// assumptions names neither its decomposition nor its rule, so every matching one is tried.
-llvm::Expected<RuleEvidence> verifyAnyDivision(const WatchedSystem &system, const Question &question,
+llvm::Expected<RuleEvidence> verifyAnyDecomposition(const MonitoredSystem &system, const Question &question,
                                                const VerifyOptions &options, Lowering &lowering, const Budget &budget);
 
 } // namespace tenon

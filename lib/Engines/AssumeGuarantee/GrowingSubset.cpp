@@ -73,7 +73,7 @@ void GrowingSubset::addWithReplicas(ArrayRef<uint32_t> components) {
 /// So the member is replaced by the minimal automaton of its words over the other labels, if that is smaller.
 void GrowingSubset::reduce(size_t member, Watched watched, const Budget &budget) {
   Part &part = parts[member];
-  LtsRef source = system.view(inside[member], watched, budget);
+  LtsRef source = system.abstractionOf(inside[member], watched, budget);
   std::vector<LabelId> shown = source->alphabet().labels();
   budget.spend(200 + 20 * shown.size());
   erase_if(shown, [&](LabelId label) { return sharers.lookup(label) < 2; });
@@ -132,7 +132,7 @@ PartsOutcome GrowingSubset::checkDeadlock(bool mayBeWhole, const Budget &budget)
   outside.reserveStates(2);
   outside.add(0, LabelTable::Tau, 1);
   for (uint32_t component : inside)
-    premise.push_back(system.view(component, Watched::Yes, budget));
+    premise.push_back(system.abstractionOf(component, Watched::Yes, budget));
   for (auto [label, count] : sharers)
     if (count < system.holders(label).size())
       outside.add(0, label, 0);
@@ -184,7 +184,7 @@ std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &bud
   }
 
   // Often one refuser is enough, but the rounds must be few.
-  std::vector<uint32_t> wanted = run.refusers(isInside);
+  std::vector<uint32_t> wanted = run.refutingComponents(isInside);
   wanted.resize(std::min(wanted.size(), 1 + inside.size() / 4));
   bool isRefused = !wanted.empty();
   if (!isRefused && run.limit() == Budget::Limit::None)
@@ -192,7 +192,7 @@ std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &bud
   if (run.limit() != Budget::Limit::None)
     return PartsOutcome{.limit = run.limit()};
   if (wanted.empty())
-    return target ? PartsOutcome{.violation = run.trace()} : addMover(run.trace(), budget);
+    return target ? PartsOutcome{.violation = run.trace()} : addEnabledComponent(run.trace(), budget);
   if (isRefused || !system.excludeDeadLabels(run.trace(), budget))
     addWithReplicas(wanted);
   return std::nullopt;
@@ -200,7 +200,7 @@ std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &bud
 
 /// The system has this run, after which the subset cannot move by itself. This adds those who take a step there, if any
 /// do. It prefers a step of the subset that needs few others.
-std::optional<PartsOutcome> GrowingSubset::addMover(const Trace &run, const Budget &budget) {
+std::optional<PartsOutcome> GrowingSubset::addEnabledComponent(const Trace &run, const Budget &budget) {
   Configuration states(system.size(), Lts::initial());
   for (const Step &step : run.steps)
     for (auto [mover, state] : zip(step.movers, step.targets))
@@ -240,8 +240,8 @@ std::optional<PartsOutcome> GrowingSubset::addMover(const Trace &run, const Budg
 
 PartsOutcome GrowingSubset::run(const Budget &budget, bool mayBeWhole) {
   while (true) {
-    if (onRound)
-      onRound();
+    if (onIteration)
+      onIteration();
     PartsOutcome outcome = target ? checkErrors(*target, mayBeWhole, budget) : checkDeadlock(mayBeWhole, budget);
     if (!outcome.violation)
       return outcome;

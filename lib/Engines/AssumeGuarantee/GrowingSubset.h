@@ -27,7 +27,7 @@ public:
   /// Returns the components of the subset, in the order in which they were added.
   llvm::ArrayRef<uint32_t> members() const { return inside; }
   /// A callback that runs before each check.
-  std::function<void()> onRound;
+  std::function<void()> onIteration;
 
 private:
   /// A member of the subset, in the form that the last premise used.
@@ -43,7 +43,7 @@ private:
   PartsOutcome checkErrors(llvm::ArrayRef<uint32_t> watched, bool mayBeWhole, const Budget &budget);
   PartsOutcome checkDeadlock(bool mayBeWhole, const Budget &budget);
   std::optional<PartsOutcome> refine(Trace trace, const Budget &budget);
-  std::optional<PartsOutcome> addMover(const Trace &run, const Budget &budget);
+  std::optional<PartsOutcome> addEnabledComponent(const Trace &run, const Budget &budget);
 
   PartsSystem &system;
   std::optional<uint32_t> target;

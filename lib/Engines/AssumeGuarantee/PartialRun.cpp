@@ -12,7 +12,7 @@ PartialRun::PartialRun(const PartsSystem &parts, Trace steps, DenseSet<LabelId> 
                        const Budget &budget)
     : system(parts), run(std::move(steps)), settled(std::move(labels)), allowsError(mayFail), meter(budget) {}
 
-PartialRun::Way PartialRun::findWay(uint32_t component, bool toError) {
+PartialRun::ComponentPath PartialRun::findPath(uint32_t component, bool toError) {
   const Lts &lts = system.lts(component);
   enum class Use : uint8_t { Free, Settled, Excluded };
   std::vector<Use> uses{Use::Free};
@@ -24,7 +24,7 @@ PartialRun::Way PartialRun::findWay(uint32_t component, bool toError) {
       word.emplace_back(action, index);
   meter.spend(1000 + 20 * (uses.size() + run.size()));
 
-  Way way;
+  ComponentPath way;
   SearchTree<std::pair<StateId, uint32_t>, Transition> tree({Lts::initial(), 0});
   for (size_t node = 0; node < tree.size(); ++node) {
     auto [state, done] = tree[node];
@@ -50,7 +50,7 @@ PartialRun::Way PartialRun::findWay(uint32_t component, bool toError) {
 }
 
 bool PartialRun::join(uint32_t component, bool toError) {
-  std::optional<std::vector<Transition>> way = findWay(component, toError).transitions;
+  std::optional<std::vector<Transition>> way = findPath(component, toError).transitions;
   if (!way)
     return false;
   const Alphabet &alphabet = system.lts(component).alphabet();
@@ -96,11 +96,11 @@ std::vector<uint32_t> PartialRun::involved(std::vector<bool> &isKnown) {
   return found;
 }
 
-std::vector<uint32_t> PartialRun::refusers(const std::vector<bool> &isInside) {
+std::vector<uint32_t> PartialRun::refutingComponents(const std::vector<bool> &isInside) {
   std::vector<bool> isKnown = isInside;
   std::vector<std::tuple<size_t, StateId, uint32_t>> found;
   for (uint32_t component : involved(isKnown))
-    if (Way way = findWay(component, /*toError=*/false); !way.transitions)
+    if (ComponentPath way = findPath(component, /*toError=*/false); !way.transitions)
       found.emplace_back(way.refused, system.lts(component).stateCount(), component);
   llvm::sort(found);
   std::vector<uint32_t> components;

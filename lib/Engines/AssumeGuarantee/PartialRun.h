@@ -26,7 +26,7 @@ public:
   bool join(uint32_t component, bool toError = false);
   /// Returns the components outside the subset that cannot follow the run even if their other labels are unconstrained,
   /// ordered by where they first fail.
-  std::vector<uint32_t> refusers(const std::vector<bool> &isInside);
+  std::vector<uint32_t> refutingComponents(const std::vector<bool> &isInside);
   /// Joins all outside components that the run involves. Returns an empty list on success. Otherwise returns the first
   /// component that cannot join or makes the run too long, and those whose steps involved it.
   std::vector<uint32_t> complete(std::vector<bool> isInside);
@@ -36,11 +36,11 @@ public:
   Budget::Limit limit() const { return meter.limit(); }
 
 private:
-  struct Way {
+  struct ComponentPath {
     std::optional<std::vector<Transition>> transitions;
     size_t refused = 0; ///< If there is no path, the first step of the run that the component cannot take.
   };
-  Way findWay(uint32_t component, bool toError);
+  ComponentPath findPath(uint32_t component, bool toError);
   std::vector<uint32_t> involved(std::vector<bool> &isKnown);
 
   const PartsSystem &system;

@@ -23,7 +23,7 @@ public:
       : task(asked), reporter(outer), system(*asked.network, asked, outer) {
     budget.inherit(outer);
     if (task.maxStates != 0)
-      budget.limitWork(SaturatingMultiply(task.maxStates, WorkOfLimitedState));
+      budget.limitWork(SaturatingMultiply(task.maxStates, WorkPerLimitState));
   }
   Expected<Finding> run(bool isDeadlock);
 
@@ -83,9 +83,9 @@ PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, 
     for (uint32_t component = 0; component < system.size(); ++component)
       sides.push_back({component});
   const std::pair<Work, std::function<PartsOutcome(const Budget &)>> rules[] = {
-      {share / 2, [&](const Budget &turn) { return assumeByModes(system, target, turn); }},
-      {share, [&](const Budget &turn) { return reasonInCircle(system, target, sides, turn); }},
-      {share / 2, [&](const Budget &turn) { return learnAboutRest(system, target, checked, turn); }}};
+      {share / 2, [&](const Budget &turn) { return proveByModularInvariant(system, target, turn); }},
+      {share, [&](const Budget &turn) { return proveByCircularRule(system, target, sides, turn); }},
+      {share / 2, [&](const Budget &turn) { return learnAssumptionOnRest(system, target, checked, turn); }}};
   PartsOutcome open;
   for (const auto &[work, attempt] : rules) {
     Budget turn;
@@ -105,7 +105,7 @@ PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, 
 PartsOutcome PartsSearch::decideTarget(uint32_t target) {
   constexpr Work FirstShare = 32 * WorkPerMillisecond, Growth = 4;
   GrowingSubset subset(system, target);
-  subset.onRound = [&] { showProgress(subset); };
+  subset.onIteration = [&] { showProgress(subset); };
   Work spent = 0, share = FirstShare;
   PartsOutcome ruled{.limit = Budget::Limit::States};
   auto haveRulesHope = [&] { return ruled.limit == Budget::Limit::States && budget.exceeded() == Budget::Limit::None; };
@@ -152,7 +152,7 @@ PartsOutcome PartsSearch::decideErrors() {
 /// whole.
 PartsOutcome PartsSearch::decideDeadlock() {
   GrowingSubset subset(system, std::nullopt);
-  subset.onRound = [&] { showProgress(subset); };
+  subset.onIteration = [&] { showProgress(subset); };
   Budget own;
   own.inherit(budget);
   own.limitWork(100 * WorkPerMillisecond);
@@ -170,7 +170,7 @@ void PartsSearch::report(PartsProof proof, Finding &finding) const {
       finding.components.push_back(system.network.components[component].name);
   for (auto [index, assumption] : enumerate(proof.assumptions)) {
     std::string name = proof.assumptions.size() == 1 ? "Assumption" : "Assumption" + std::to_string(index + 1);
-    finding.assumptions.push_back(describeIn(system.network, assumption.lts->renamed(name), assumption.about));
+    finding.assumptions.push_back(describeAssumptionIn(system.network, assumption.lts->renamed(name), assumption.about));
   }
   if (task.certify)
     finding.certificate = [kept = std::move(proof)](const Budget &limits) { return kept.certify(limits); };
@@ -192,7 +192,7 @@ Expected<Finding> PartsSearch::run(bool isDeadlock) {
   auto &search = std::get<SafetySearch>(finding.found);
   search.limit = outcome.limit;
   search.statistics = system.statistics;
-  finding.isRough = true;
+  finding.needsShortening = true;
   if (outcome.proof) {
     report(std::move(*outcome.proof), finding);
   } else if (outcome.violation && isDeadlock) {
@@ -212,7 +212,7 @@ public:
   PartsEngine()
       : Engine("parts", "prove safety from only the components that matter, or by an assumption", Input::Network) {}
 
-  bool needsParts() const override { return true; }
+  bool needsComponentLts() const override { return true; }
 
   std::string obstacle(const Task &task) const override {
     if (!task.network)

@@ -14,17 +14,17 @@ namespace tenon {
 
 static std::vector<LtsRef> viewsOf(PartsSystem &system, ArrayRef<uint32_t> components, std::optional<uint32_t> watched,
                                    const Budget &budget) {
-  std::vector<LtsRef> views;
+  std::vector<LtsRef> abstractions;
   for (uint32_t component : components)
-    views.push_back(system.view(component, Watched(component == watched), budget));
-  return views;
+    abstractions.push_back(system.abstractionOf(component, Watched(component == watched), budget));
+  return abstractions;
 }
 
 /// It is null at a limit.
-static LtsRef productOfViews(std::vector<LtsRef> views, const Budget &budget) {
-  if (views.size() == 1)
-    return views.front();
-  return expectedToStdOptional(composeAll("side", std::move(views), budget)).value_or(nullptr);
+static LtsRef productOfAbstractions(std::vector<LtsRef> abstractions, const Budget &budget) {
+  if (abstractions.size() == 1)
+    return abstractions.front();
+  return expectedToStdOptional(composeAll("side", std::move(abstractions), budget)).value_or(nullptr);
 }
 
 /// A run of the system into ERROR that does this word, or the beginning of it. A rule has shown that there is one.
@@ -46,7 +46,7 @@ static PartsOutcome violationAlong(PartsSystem &system, const Alphabet &interfac
   return outcome;
 }
 
-PartsOutcome assumeByModes(const PartsSystem &system, uint32_t target, const Budget &budget) {
+PartsOutcome proveByModularInvariant(const PartsSystem &system, uint32_t target, const Budget &budget) {
   ModularInvariant invariant(system, system.lts(target));
   if (!system.lts(target).isDeterministic() || !invariant.compute(budget))
     return {.limit = budget.exceeded()};
@@ -57,7 +57,7 @@ PartsOutcome assumeByModes(const PartsSystem &system, uint32_t target, const Bud
   return {std::move(proof)};
 }
 
-PartsOutcome learnAboutRest(PartsSystem &system, uint32_t target, ArrayRef<uint32_t> checked, const Budget &budget) {
+PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, ArrayRef<uint32_t> checked, const Budget &budget) {
   std::vector<uint32_t> rest;
   for (uint32_t component = 0; component < system.size(); ++component)
     if (!is_contained(checked, component))
@@ -66,7 +66,7 @@ PartsOutcome learnAboutRest(PartsSystem &system, uint32_t target, ArrayRef<uint3
     return {};
   std::vector<LtsRef> first = viewsOf(system, checked, target, budget),
                       covered = viewsOf(system, rest, std::nullopt, budget);
-  LtsRef product = productOfViews(first, budget);
+  LtsRef product = productOfAbstractions(first, budget);
   if (!product)
     return {.limit = budget.causeOfFailure()};
 
@@ -117,7 +117,7 @@ static bool onlyWatches(const PartsSystem &system, uint32_t component) {
 
 /// The target is the property of the rule. If it takes part in the system's behavior, a copy of it that stops in place
 /// of ERROR stays on its side, so that the others can rely on it.
-PartsOutcome reasonInCircle(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
+PartsOutcome proveByCircularRule(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
                             const Budget &budget) {
   if (onlyWatches(system, target))
     for (std::vector<uint32_t> &side : sides)
@@ -125,9 +125,9 @@ PartsOutcome reasonInCircle(PartsSystem &system, uint32_t target, std::vector<st
   erase_if(sides, [](const std::vector<uint32_t> &side) { return side.empty(); });
   std::vector<LtsRef> products;
   for (const std::vector<uint32_t> &side : sides)
-    if (!products.emplace_back(productOfViews(viewsOf(system, side, std::nullopt, budget), budget)))
+    if (!products.emplace_back(productOfAbstractions(viewsOf(system, side, std::nullopt, budget), budget)))
       return {.limit = budget.causeOfFailure()};
-  LtsRef property = system.view(target, Watched::Yes, budget);
+  LtsRef property = system.abstractionOf(target, Watched::Yes, budget);
   CircularResult found = findCircularAssumptions(
       {products, *property}, {.smallest = false, .refineAlphabet = true, .improves = false}, budget);
   if (found.violation)

@@ -14,15 +14,15 @@ namespace tenon {
 
 /// Tries the circular rule with an assumption whose states are those of the target (ModularInvariant.h). This is cheap,
 /// but finds no violation, and gives up if that assumption is too weak or the target is nondeterministic.
-PartsOutcome assumeByModes(const PartsSystem &system, uint32_t target, const Budget &budget);
+PartsOutcome proveByModularInvariant(const PartsSystem &system, uint32_t target, const Budget &budget);
 
 /// Composes the `checked` components, which include the target, and learns an assumption about all others. A
 /// GrowingSubset of the others decides whether they satisfy a conjecture.
-PartsOutcome learnAboutRest(PartsSystem &system, uint32_t target, llvm::ArrayRef<uint32_t> checked,
+PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, llvm::ArrayRef<uint32_t> checked,
                             const Budget &budget);
 
 /// Applies the circular rule with alphabet refinement to `sides`, which must partition the components.
-PartsOutcome reasonInCircle(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
+PartsOutcome proveByCircularRule(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
                             const Budget &budget);
 
 } // namespace tenon

@@ -38,7 +38,7 @@ std::optional<bool> PartsProof::certify(const Budget &budget) const {
 }
 
 PartsSystem::PartsSystem(const Network &whole, const Task &asked, const Budget &budget)
-    : network(whole), task(asked), views(size()), trusted(size()) {
+    : network(whole), task(asked), abstractions(size()), trusted(size()) {
   WorkMeter meter(budget);
   for (uint32_t component = 0; component < size(); ++component) {
     for (LabelId label : lts(component).alphabet().labels())
@@ -75,8 +75,8 @@ LtsRef trimmed(const Lts &lts, Watched watched, const Budget &budget,
                                                           std::move(transitions), std::nullopt, LtsBuilder::Keep::All));
 }
 
-LtsRef PartsSystem::view(uint32_t component, Watched watched, const Budget &budget) {
-  LtsRef &known = views[component][watched == Watched::Yes];
+LtsRef PartsSystem::abstractionOf(uint32_t component, Watched watched, const Budget &budget) {
+  LtsRef &known = abstractions[component][watched == Watched::Yes];
   if (known)
     return known;
   const Lts &own = lts(component);
@@ -87,7 +87,7 @@ LtsRef PartsSystem::view(uint32_t component, Watched watched, const Budget &budg
 
 void PartsSystem::trust(uint32_t component) {
   trusted[component] = true;
-  views[component] = {};
+  abstractions[component] = {};
 }
 
 PartsOutcome PartsSystem::ask(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget) {
@@ -139,7 +139,7 @@ bool PartsSystem::excludeDeadLabels(const Trace &run, const Budget &budget) {
   auto isDead = [&](const Step &step) { return possible->forbids(Lts::initial(), step.visibleLabel); };
   if (excludes || none_of(run.steps, isDead))
     return false;
-  views.assign(size(), {});
+  abstractions.assign(size(), {});
   return excludes = true;
 }
 

@@ -61,12 +61,12 @@ public:
 
   /// Returns the component for use in premises, without the transitions that are known never to be taken. Returns the
   /// same object until more is known.
-  LtsRef view(uint32_t component, Watched watched, const Budget &budget);
+  LtsRef abstractionOf(uint32_t component, Watched watched, const Budget &budget);
   /// Records that the component has been proved not to reach ERROR.
   void trust(uint32_t component);
   bool isTrusted(uint32_t component) const { return trusted[component]; }
 
-  /// If the run contains a label that can never occur, removes all such labels from later results of view(). Returns
+  /// If the run contains a label that can never occur, removes all such labels from later results of abstractionOf(). Returns
   /// true if they were not already excluded.
   bool excludeDeadLabels(const Trace &run, const Budget &budget);
   bool isExcluded(LabelId label) const;
@@ -86,7 +86,7 @@ public:
 
 private:
   llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> holdersOf;
-  std::vector<std::array<LtsRef, 2>> views;
+  std::vector<std::array<LtsRef, 2>> abstractions;
   std::vector<bool> trusted;
   Lts oneMode;
   std::shared_ptr<const ModularInvariant> possible; ///< The invariant with a single mode, computed on first use.

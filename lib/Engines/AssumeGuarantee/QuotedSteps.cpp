@@ -76,7 +76,7 @@ bool QuotedSteps::isPrintable(const ProgramAction &action, bool partnersUseMemor
 }
 
 std::string QuotedSteps::quoteIn(Program &assumption, const ProgramSystem &system) const {
-  bool partnersUseMemory = doPartnersUseMemory(system);
+  bool partnersUseMemory = doPartnersShareVariables(system);
   std::string comments;
   for (auto [action, step] : steps) {
     if (isPrintable(step->action, partnersUseMemory))

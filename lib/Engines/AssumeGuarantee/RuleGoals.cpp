@@ -59,7 +59,7 @@ public:
               prefersAutomata(task) ? proveBySmallAutomata(question, own, lowering, budget) : std::nullopt)
         return std::move(*finding);
       if (hasSinglePart(question.system, lowering.theModel()))
-        return make_error<UnfitSystem>("'" + question.system + "' cannot be divided: it has a single component");
+        return make_error<UnsuitableSystem>("'" + question.system + "' cannot be divided: it has a single component");
       std::optional<RuleEvidence> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }
@@ -109,9 +109,9 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
   if (options.split.items.empty() || model.findObserver(question.property) || !hasPlainProperty(question, model) ||
-      (data && (!whyNotFiniteParts(*data, lowering).empty() || !whyNoSides(question.system, lowering).empty())))
+      (data && (!whyNotFiniteParts(*data, lowering).empty() || !whyNotDecomposable(question.system, lowering).empty())))
     return true;
-  std::optional<WatchedSystem> system = cantFail(watchedSystemOf(question, lowering, options));
+  std::optional<MonitoredSystem> system = cantFail(monitoredSystemOf(question, lowering, options));
   if (!system)
     return !lowering.theDiagnostics().hasErrors();
   Expected<Decomposition> parts =

@@ -65,7 +65,7 @@ LtsRef RuleApplication::withoutError(const LtsRef &side) {
   return std::make_shared<const Lts>(builder.build(side->name()));
 }
 
-LtsRef RuleApplication::errorWatcher() const {
+LtsRef RuleApplication::errorMonitor() const {
   if (errorLabels.empty())
     return nullptr;
   LtsBuilder builder(decomposition.whole.table);
@@ -126,7 +126,7 @@ Expected<LtsRef> RuleApplication::composeAllSides(std::vector<LtsRef> &sides) {
       return composed.takeError();
     sides.push_back(withoutError(*composed));
   }
-  if (LtsRef watcher = errorWatcher())
+  if (LtsRef watcher = errorMonitor())
     return composeAll(decomposition.propertyName, {decomposition.property, watcher}, budget);
   return decomposition.property;
 }
@@ -139,7 +139,7 @@ RuleEvidence RuleApplication::outOfBudget(Error error) {
 
 void RuleApplication::reportUncertified() {
   result.certified.reset();
-  leaveUnconfirmed(result, Verdict::Holds, "was not certified: " + budget.describe(budget.causeOfFailure()));
+  markUnconfirmed(result, Verdict::Holds, "was not certified: " + budget.describe(budget.causeOfFailure()));
 }
 
 void RuleApplication::certifyPremises(std::vector<std::vector<LtsRef>> premises) {
@@ -156,7 +156,7 @@ void RuleApplication::certifyPremises(std::vector<std::vector<LtsRef>> premises)
   }
 }
 
-std::string spellHidden(const LabelParts &label) {
+std::string hiddenLabelText(const LabelParts &label) {
   std::vector<std::string> parts;
   for (auto [i, part] : enumerate(label.path)) {
     parts.push_back(part.text().str());
@@ -192,7 +192,7 @@ AssumptionReport describe(Lts assumption, std::string about) {
   raw_string_ostream source(report.automaton.source);
   const Alphabet &alphabet = assumption.alphabet();
   bool hasHidden = any_of(alphabet.labels(), [&](LabelId label) { return alphabet.table()->isTagged(label); });
-  auto spelled = [&](Action action, LabelTable &table) { return table.intern(spellHidden(alphabet.parts(action))); };
+  auto spelled = [&](Action action, LabelTable &table) { return table.intern(hiddenLabelText(alphabet.parts(action))); };
   // A label that FSP cannot spell leaves the source empty.
   consumeError(
       writeFsp(hasHidden ? withLabels(assumption, spelled) : assumption, assumption.name(), source, {true, true}));
@@ -233,7 +233,7 @@ void RuleApplication::reportViolation(const Alphabet &interface, ArrayRef<Action
   }
   if (!found.error) {
     assert(found.limit != Budget::Limit::None && "a violating word has a run");
-    leaveUnconfirmed(result, Verdict::Violated, "the trace was not found: " + budget.describe(found.limit));
+    markUnconfirmed(result, Verdict::Violated, "the trace was not found: " + budget.describe(found.limit));
     return;
   }
   for (Step &step : found.error->trace.steps)

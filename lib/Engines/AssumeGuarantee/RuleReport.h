@@ -9,7 +9,7 @@ namespace tenon {
 
 /// Returns a spelling of a hidden label that is valid in FSP: `lock._1` for `lock#1`. Systems with operations or
 /// buffers mark hidden labels with their scope in this way.
-std::string spellHidden(const LabelParts &label);
+std::string hiddenLabelText(const LabelParts &label);
 
 /// Returns the assumption with its labels renamed; `rename` must be injective. The result has its own label table,
 /// because other engines may be reading the system's.
@@ -40,7 +40,7 @@ protected:
   /// from one of the property. A side without ERROR is returned unchanged.
   LtsRef withoutError(const LtsRef &side);
   /// Returns a monitor that goes to ERROR on the actions made by withoutError(), or null if there are none.
-  LtsRef errorWatcher() const;
+  LtsRef errorMonitor() const;
   /// Composes the components of a side. A side with threads has many internal steps, so it is minimized, unless the
   /// proof is to be certified.
   llvm::Expected<LtsRef> composedSide(const Decomposition::Side &side) const;
@@ -49,7 +49,7 @@ protected:
   llvm::Error checkGivenSides(llvm::function_ref<const Alphabet &(size_t side)> actionsOf) const;
   /// Returns the actions of a run as user-visible text.
   std::string textOfWord(const Alphabet &alphabet, llvm::ArrayRef<Action> word) const;
-  /// Composes each side without its ERROR, and returns the property composed with errorWatcher().
+  /// Composes each side without its ERROR, and returns the property composed with errorMonitor().
   llvm::Expected<LtsRef> composeAllSides(std::vector<LtsRef> &sides);
 
   /// Returns the evidence to report when a composition has exhausted the budget.

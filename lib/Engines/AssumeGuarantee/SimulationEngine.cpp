@@ -47,8 +47,8 @@ private:
   bool isWholeCheaper();
   bool isLikeOtherRules();
   std::string whyUndivided();
-  Lowered<WatchedSystem> lowerSides();
-  Lowered<WatchedSystem> lowerWhole();
+  Lowered<MonitoredSystem> lowerSides();
+  Lowered<MonitoredSystem> lowerWhole();
   LoweredLts lowerWithMonitor(const Budget &limits);
   void showRunOfPrograms(RuleEvidence &result) const;
 
@@ -106,7 +106,7 @@ bool SimulationTask::isWholeCheaper() {
        allowance *= AllowanceGrowth) {
     if (lowering.hasQuickParts(*data, allowance * WorkOfState))
       return false;
-    if (!lowerWithMonitor(AllowedStates(budget, allowance)).failure().isLimit())
+    if (!lowerWithMonitor(StateLimitedBudget(budget, allowance)).failure().isLimit())
       return true;
   }
   return false;
@@ -130,17 +130,17 @@ bool SimulationTask::isLikeOtherRules() {
 }
 
 /// If this sets `undivided`, its result means nothing.
-Lowered<WatchedSystem> SimulationTask::lowerSides() {
-  Lowered<WatchedSystem> system;
+Lowered<MonitoredSystem> SimulationTask::lowerSides() {
+  Lowered<MonitoredSystem> system;
   if (undivided = whyUndivided(); !undivided.empty())
     return system;
   if (data && needsGuessedRanges(*data, lowering))
     undivided = whyNotFiniteParts(*data, lowering);
-  else if (undivided = whyNoSides(question.system, lowering); !undivided.empty())
+  else if (undivided = whyNotDecomposable(question.system, lowering); !undivided.empty())
     return system;
   else if (isWholeCheaper())
     undivided = LargeParts;
-  else if (Error obstacle = watchedSystemOf(question, lowering, options).moveInto(system))
+  else if (Error obstacle = monitoredSystemOf(question, lowering, options).moveInto(system))
     undivided = toString(std::move(obstacle));
   else if (system && system->network.priority)
     undivided = "it has priority";
@@ -169,10 +169,10 @@ LoweredLts SimulationTask::lowerWithMonitor(const Budget &limits) {
   return std::make_shared<const Lts>(std::move(*whole));
 }
 
-Lowered<WatchedSystem> SimulationTask::lowerWhole() {
+Lowered<MonitoredSystem> SimulationTask::lowerWhole() {
   LoweredLts whole = data && options.allowsEnd
                          ? lowerWithMonitor(budget)
-                         : orFromCompiledSteps(lowering.ltsNamed(question.system), question.system, lowering);
+                         : orExploreWhole(lowering.ltsNamed(question.system), question.system, lowering);
   if (!whole)
     return whole.failure();
   Network network = networkOfOne(std::make_shared<const Lts>(whole->renamed(question.system)));
@@ -184,7 +184,7 @@ Lowered<WatchedSystem> SimulationTask::lowerWhole() {
     if (isTarget(question.property))
       blockFailures(network, *property);
   }
-  return WatchedSystem{network, {{question.system, network.components}}, property};
+  return MonitoredSystem{network, {{question.system, network.components}}, property};
 }
 
 /// The transition system has neither the statements nor the values.
@@ -194,7 +194,7 @@ void SimulationTask::showRunOfPrograms(RuleEvidence &result) const {
   result.certified.reset();
   ProgramAnswer answer = checkProgram(*watched, {}, budget);
   if (!answer.run)
-    return leaveUnconfirmed(result, Verdict::Violated, "the trace was not found: " + answer.reason);
+    return markUnconfirmed(result, Verdict::Violated, "the trace was not found: " + answer.reason);
   result.counterexample = runOf(*watched, *answer.run);
   if (options.certify)
     result.certified = replays(*answer.run, /*isDeadlock=*/false);
@@ -210,10 +210,10 @@ Expected<Finding> SimulationTask::run() {
   }
   if (std::string why = data ? whyUnbounded(*data, lowering) : ""; !why.empty())
     return createStringError(why);
-  Lowered<WatchedSystem> system = lowerSides();
+  Lowered<MonitoredSystem> system = lowerSides();
   if (!undivided.empty()) {
     if (isDividedByUser())
-      return make_error<UnfitSystem>("'" + question.system + "' cannot be divided: " + undivided);
+      return make_error<UnsuitableSystem>("'" + question.system + "' cannot be divided: " + undivided);
     system = lowerWhole();
     options.asksForRun |= options.allowsEnd;
   }
@@ -222,11 +222,11 @@ Expected<Finding> SimulationTask::run() {
   Expected<Decomposition> sides = decompose(system->network, system->operands, question.property, system->monitor,
                                             splitFor(system->operands, options));
   if (!sides)
-    return make_error<UnfitSystem>(toString(sides.takeError()));
+    return make_error<UnsuitableSystem>(toString(sides.takeError()));
   ActionNames names(system->network, lowering);
   Expected<RuleEvidence> result = applySimulationRule(*sides, names.withRules(options), budget);
   if (!result)
-    return make_error<UnfitSystem>(toString(result.takeError()));
+    return make_error<UnsuitableSystem>(toString(result.takeError()));
   names.writeSources(*result, options);
   if (sides->sides.size() < 2)
     result->notes.push_back(oneSideNote(undivided.empty() ? "the split has no other" : undivided));

@@ -160,13 +160,13 @@ bool SimulationRule::composeSides() {
   for (uint64_t allowance = FirstAllowance; allowance <= LastAllowance; allowance *= AllowanceGrowth) {
     auto fits = [&](Side &side) {
       return side.composed ||
-             !errorToBool(composeSide(decomposition, side, AllowedStates(budget, allowance)).moveInto(side.composed));
+             !errorToBool(composeSide(decomposition, side, StateLimitedBudget(budget, allowance)).moveInto(side.composed));
     };
     if (fits(checked) && fits(covered))
       return true;
     if (asksForRun) { // Most of the states may lie behind a violation.
       SafetySearch found = searchSafety(decomposition.whole, {.wantDeadlock = false, .jobs = options.jobs},
-                                        AllowedStates(budget, allowance));
+                                        StateLimitedBudget(budget, allowance));
       if (found.error) {
         reportTrace(*found.error);
         return false;
@@ -350,7 +350,7 @@ void SimulationRule::decideWithFailures() {
     SafetySearch found = searchSafety(decomposition.whole, {.wantDeadlock = false, .jobs = options.jobs}, budget);
     if (found.error)
       return reportTrace(*found.error);
-    return leaveUnconfirmed(result, Verdict::Violated, "the trace was not found: " + budget.describe(found.limit));
+    return markUnconfirmed(result, Verdict::Violated, "the trace was not found: " + budget.describe(found.limit));
   }
   std::vector<LtsRef> both{checked.composed, covered.composed};
   SimulationSearch found =
@@ -410,7 +410,7 @@ Expected<RuleEvidence> SimulationRule::checkGiven() {
 
 bool SimulationRule::decideByLearning(uint64_t allowance) {
   constexpr Work WorkOfState = 100;
-  AllowedStates limits(budget, allowance);
+  StateLimitedBudget limits(budget, allowance);
   limits.limitWork(allowance * WorkOfState);
   TreeSide first = sideOf(checked.minimal), second = sideOf(covered.minimal), third = sideOf(allowed);
   TreeAssumption found = learnTreeAssumption({first, second, third, static_cast<uint32_t>(letters.size())}, limits);
@@ -437,7 +437,7 @@ bool SimulationRule::decideByLearning(uint64_t allowance) {
 
 bool SimulationRule::decideByQuotients(uint64_t allowance) {
   QuotientAssumption found =
-      findQuotientAssumption(checked.minimal, covered.minimal, *allowed, AllowedStates(budget, allowance));
+      findQuotientAssumption(checked.minimal, covered.minimal, *allowed, StateLimitedBudget(budget, allowance));
   *result.equivalenceQueries += found.candidates;
   if (found.premise.limit != Budget::Limit::None)
     return false;

@@ -91,7 +91,7 @@ static std::vector<Operand> operandsOfLeaves(const SystemModel &system, const Ne
   return all;
 }
 
-static Lowered<WatchedSystem> plainSystemOf(StringRef name, Lowering &lowering) {
+static Lowered<MonitoredSystem> plainSystemOf(StringRef name, Lowering &lowering) {
   std::optional<DefinitionRef> system = lowering.theModel().findDefinition(name);
   Lowered<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
   if (!network)
@@ -99,11 +99,11 @@ static Lowered<WatchedSystem> plainSystemOf(StringRef name, Lowering &lowering) 
   Lowered<std::vector<Operand>> operands = operandsOf(lowering, *network, system);
   if (!operands)
     return operands.failure();
-  return WatchedSystem{std::move(*network), std::move(*operands), nullptr};
+  return MonitoredSystem{std::move(*network), std::move(*operands), nullptr};
 }
 
 /// The system with ranges for all integers. If the question has conditions, it also has their probes and their monitor.
-static Expected<Lowered<WatchedSystem>> extendedSystemOf(const Question &question, const SystemModel &system,
+static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &question, const SystemModel &system,
                                                          bool guesses, Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::shared_ptr<const BoundObserver> conditions;
@@ -134,11 +134,11 @@ static Expected<Lowered<WatchedSystem>> extendedSystemOf(const Question &questio
     return problem(obstacle);
   if (!network)
     return network.failure();
-  return WatchedSystem{*network, operandsOfLeaves(system, *network), monitor};
+  return MonitoredSystem{*network, operandsOfLeaves(system, *network), monitor};
 }
 
 /// The result has a monitor only if the question has conditions.
-static Expected<Lowered<WatchedSystem>> partsFor(const Question &question, Lowering &lowering) {
+static Expected<Lowered<MonitoredSystem>> partsFor(const Question &question, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   if (data && needsGuessedRanges(*data, lowering)) {
     // The search for a target leaves out the steps to ERROR, so it would not confirm a guess.
@@ -147,10 +147,10 @@ static Expected<Lowered<WatchedSystem>> partsFor(const Question &question, Lower
     return extendedSystemOf(question, *data, /*guesses=*/true, lowering);
   }
 
-  Lowered<WatchedSystem> plain = plainSystemOf(question.system, lowering);
+  Lowered<MonitoredSystem> plain = plainSystemOf(question.system, lowering);
   if (!plain || !hasConditions(question, lowering.theModel()))
     return plain;
-  Lowered<WatchedSystem> probed;
+  Lowered<MonitoredSystem> probed;
   if (Error obstacle = extendedSystemOf(question, *data, /*guesses=*/false, lowering).moveInto(probed))
     return obstacle;
   if (!probed)
@@ -164,9 +164,9 @@ static Expected<Lowered<WatchedSystem>> partsFor(const Question &question, Lower
   return probed;
 }
 
-Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
+Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, Lowering &lowering,
                                                  const VerifyOptions &options) {
-  Lowered<WatchedSystem> system;
+  Lowered<MonitoredSystem> system;
   if (Error obstacle = partsFor(question, lowering).moveInto(system))
     return obstacle;
   if (!system)
@@ -192,7 +192,7 @@ Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lower
   return system;
 }
 
-std::string whyNoSides(StringRef system, Lowering &lowering) {
+std::string whyNotDecomposable(StringRef system, Lowering &lowering) {
   // Cutting the steps counts as transitions, and the reason only shows while they are cut.
   constexpr uint64_t TransitionsForCutting = 100'000;
   auto isMemory = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->isShared; };

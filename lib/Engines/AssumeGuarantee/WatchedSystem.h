@@ -10,7 +10,7 @@
 
 namespace tenon {
 
-struct WatchedSystem {
+struct MonitoredSystem {
   Network network;
   std::vector<Operand> operands;
   LtsRef monitor;
@@ -30,7 +30,7 @@ LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table);
 
 /// Lowers a question that has a plain property or conditions. An error is an obstacle. If the system
 /// needsGuessedRanges(), its network may have spurious runs to ERROR.
-llvm::Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
+llvm::Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, Lowering &lowering,
                                                        const VerifyOptions &options);
 
 /// The features that the rules support. They observe an invariant through probes. `initially`, `bound` and `old` are
@@ -40,7 +40,7 @@ constexpr FeatureSet FeaturesOfDataRule = FeaturesOfRules | FeatureSet{Feature::
 
 /// Describes the use of shared variables that prevents decomposing a system, or returns an empty string. Does not build
 /// the whole system.
-std::string whyNoSides(llvm::StringRef system, Lowering &lowering);
+std::string whyNotDecomposable(llvm::StringRef system, Lowering &lowering);
 
 } // namespace tenon
 

@@ -54,7 +54,7 @@ private:
 constexpr size_t NoLevel = SIZE_MAX;
 
 /// What the ranks tell each other with each round. They decide by this alone, so that all decide alike.
-struct RankStatus : RankShare {
+struct RankStatus : RankStatistics {
   size_t errorLevel = NoLevel, deadlockLevel = NoLevel; ///< Of the faults that are wanted.
   bool hasSeenError = false, hasSeenDeadlock = false, isIncomplete = false;
   size_t largestBatch = 0; ///< In words.
@@ -67,7 +67,7 @@ struct JointResult {
   Budget::Limit limit = Budget::Limit::None;
   std::optional<StatePath> error, deadlock;
   RankStatus total;
-  std::vector<RankShare> shares;
+  std::vector<RankStatistics> shares;
 };
 
 /// One rank's part in a search. Words is as in Expander.
@@ -463,14 +463,14 @@ JointResult takePart(Ranks &ranks, const Product &product, const CompiledSteps *
 
 JointResult takePart(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options,
                      const Budget &budget) {
-  CompiledSteps steps(system, planWithCopies(system, passes, Budget()), options.wantError);
+  CompiledSteps steps(system, planWithExpansion(system, passes, Budget()), options.wantError);
   return takePart(ranks, Product(steps), &steps, options, budget);
 }
 
-std::optional<SearchOrder> awaitOrder(Ranks &ranks) {
+std::optional<SearchRequest> awaitOrder(Ranks &ranks) {
   std::vector<uint64_t> words;
   ranks.broadcast(words);
-  return words.empty() ? std::nullopt : std::optional(decodeOrder(words));
+  return words.empty() ? std::nullopt : std::optional(decodeRequest(words));
 }
 
 void sendOrder(Ranks &ranks, std::vector<uint64_t> words) {
@@ -481,7 +481,7 @@ void sendOrder(Ranks &ranks, std::vector<uint64_t> words) {
 
 ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
                                             const Budget &budget) {
-  sendOrder(ranks, encodeOrder(network, options));
+  sendOrder(ranks, encodeRequest(network, options));
   Product product(network);
   JointResult found = takePart(ranks, product, nullptr, options, budget);
   return {{product.findingOf(found.error), product.findingOf(found.deadlock), found.limit, found.statistics},
@@ -491,10 +491,10 @@ ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network
 ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes,
                                            const SafetyOptions &options, const Budget &budget) {
   using Status = StateSearch::Status;
-  std::vector<uint64_t> words = encodeOrder(system, passes, options);
+  std::vector<uint64_t> words = encodeRequest(system, passes, options);
   sendOrder(ranks, words);
   // All ranks begin with the very same terms, so that the passes give them the same plan.
-  JointResult found = takePart(ranks, *decodeOrder(words).programs, passes, options, budget);
+  JointResult found = takePart(ranks, *decodeRequest(words).programs, passes, options, budget);
   std::optional<StatePath> &path = found.error ? found.error : found.deadlock;
   Status status = path ? Status::Found : found.limit == Budget::Limit::None ? Status::Exhausted : Status::OutOfBudget;
   return {{status, found.statistics, found.total.hasSeenError, found.total.hasSeenDeadlock, found.total.isIncomplete,
@@ -503,7 +503,7 @@ ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &sy
 }
 
 bool serveSearch(Ranks &ranks, const Budget &budget) {
-  std::optional<SearchOrder> order = awaitOrder(ranks);
+  std::optional<SearchRequest> order = awaitOrder(ranks);
   if (order && order->programs)
     takePart(ranks, *order->programs, order->passes, order->options, budget);
   else if (order)

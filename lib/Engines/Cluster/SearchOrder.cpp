@@ -71,7 +71,7 @@ struct OrderWriter {
       putTerm(*bound ? context.number(Sort::real(), **bound) : nullptr);
   }
   void putAction(const ProgramAction &action, TermContext &context) {
-    put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined, action.isChoosy,
+    put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined, action.blocksOutOfRange,
         action.message != nullptr, action.isOperation());
     for (Term term :
          {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits, action.overwrites})
@@ -204,7 +204,7 @@ struct OrderReader {
   void getAction(ProgramAction &action) {
     action.kind = static_cast<ActionKind>(get());
     action.label = get();
-    for (bool *flag : {&action.isCompound, &action.takesUndefined, &action.isChoosy})
+    for (bool *flag : {&action.isCompound, &action.takesUndefined, &action.blocksOutOfRange})
       *flag = getFlag();
     bool hasMessage = getFlag();
     auto message = std::make_shared<MessageType>(getFlag(), std::vector<DataType>(), std::nullopt);
@@ -312,7 +312,7 @@ struct OrderReader {
 
 } // namespace
 
-std::vector<uint64_t> encodeOrder(const Network &network, const SafetyOptions &options) {
+std::vector<uint64_t> encodeRequest(const Network &network, const SafetyOptions &options) {
   // A new member of Network is an error here, until it is sent, too.
   const auto &[name, table, components, priority, hiding, ltsaEndRule, observer, seenAs] = network;
   OrderWriter out;
@@ -344,7 +344,7 @@ std::vector<uint64_t> encodeOrder(const Network &network, const SafetyOptions &o
   return std::move(out.words);
 }
 
-std::vector<uint64_t> encodeOrder(const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options) {
+std::vector<uint64_t> encodeRequest(const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options) {
   OrderWriter head, body;
   body.putSystem(system);
   std::string text;
@@ -374,7 +374,7 @@ static void readLabel(OrderReader &in) {
   in.table->intern(LabelParts{PathBuffer(parts.begin(), parts.end()), tags});
 }
 
-SearchOrder decodeOrder(llvm::ArrayRef<uint64_t> words) {
+SearchRequest decodeRequest(llvm::ArrayRef<uint64_t> words) {
   OrderReader in{words.data()};
   bool hasPrograms = in.getFlag();
   SafetyOptions options{

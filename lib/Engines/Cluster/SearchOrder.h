@@ -8,7 +8,7 @@
 
 namespace tenon::detail {
 
-struct SearchOrder {
+struct SearchRequest {
   Network network;
   SafetyOptions options;
   std::optional<ProgramSystem> programs = {}; ///< If set, these are searched instead of the network.
@@ -17,10 +17,10 @@ struct SearchOrder {
 
 /// Serializes a request to search a network, without names. Labels and states keep their numbers, so that all ranks
 /// pack a state in the same way.
-std::vector<uint64_t> encodeOrder(const Network &network, const SafetyOptions &options);
+std::vector<uint64_t> encodeRequest(const Network &network, const SafetyOptions &options);
 /// Serializes a request to search programs, without the data that only serves to explain a run.
-std::vector<uint64_t> encodeOrder(const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options);
-SearchOrder decodeOrder(llvm::ArrayRef<uint64_t> words);
+std::vector<uint64_t> encodeRequest(const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options);
+SearchRequest decodeRequest(llvm::ArrayRef<uint64_t> words);
 
 } // namespace tenon::detail
 

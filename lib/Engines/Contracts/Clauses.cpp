@@ -16,13 +16,13 @@ using namespace llvm;
 
 namespace tenon {
 
-LtsRef allowingAnything(const std::shared_ptr<LabelTable> &labels) {
+LtsRef universalProperty(const std::shared_ptr<LabelTable> &labels) {
   LtsBuilder builder(labels);
   builder.addState();
   return std::make_shared<const Lts>(builder.build("Anything"));
 }
 
-ChannelValues valuesAmong(const Alphabet &labels, const Copy &copy) {
+ChannelValues channelValuesAmong(const Alphabet &labels, const Copy &copy) {
   ChannelValues values;
   for (LabelId label : labels.labels())
     if (LabelId channel = copy.channels.channelOf(label);
@@ -50,10 +50,10 @@ static Expected<LoweredLts> formulaAsProperty(StringRef name, const TemporalForm
   return createStringError("'" + name + "' depends on steps that it does not name");
 }
 
-Expected<LoweredLts> watcherOfGoal(StringRef name, const Network &network, Lowering &lowering) {
+Expected<LoweredLts> monitorOfGoal(StringRef name, const Network &network, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (name.empty())
-    return allowingAnything(model.labels);
+    return universalProperty(model.labels);
   LoweredLts property;
   if (std::optional<DefinitionRef> definition = model.findDefinition(name)) {
     property = lowering.property(*definition, lowering.channelsOf(network.name), network.alphabet());
@@ -69,7 +69,7 @@ Expected<LoweredLts> watcherOfGoal(StringRef name, const Network &network, Lower
     return property;
   if (network.priority && !property->isDeterministic())
     return createStringError("the system has priority, and the property is not deterministic");
-  return network.seenPartOf(*network.overRules(property));
+  return network.restrictToVisible(*network.overRules(property));
 }
 
 /// In a formula, the name of a channel is also true of the values that the formula names.
@@ -85,7 +85,7 @@ static LoweredLts formulaOfClause(const Name &name, ArrayRef<Value> arguments, c
     return nullptr;
   std::vector<LabelId> named;
   collectLabels(model, *formula, named);
-  ChannelValues values = valuesAmong({model.labels, named}, copy);
+  ChannelValues values = channelValuesAmong({model.labels, named}, copy);
   auto widen = [&](std::vector<LabelId> &labels) {
     for (LabelId label : std::vector(labels))
       copy_if(values.lookup(label), std::back_inserter(labels),
@@ -245,7 +245,7 @@ Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowe
     Lowered<Component> written = monitorOfClause(clause, env, withNamesOnLinks(copy, lowering.theModel()), lowering);
     if (!written)
       return written.failure();
-    Component protocol = asSeenBy(*written, copy, lowering.theModel());
+    Component protocol = withReaderLabels(*written, copy, lowering.theModel());
     if ((isStrict && !checkOwnActions(protocol, /*isProtocol=*/true, clause.name.range, copy, lowering)) ||
         !checkDirections(protocol, clause.name.range, copy, lowering))
       return std::nullopt;

@@ -22,13 +22,13 @@ Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const
 
 /// Returns the property or safety formula of a goal as a monitor over the rules of the system. An empty name gives a
 /// monitor that observes nothing. An error is an obstacle.
-llvm::Expected<LoweredLts> watcherOfGoal(llvm::StringRef name, const Network &network, Lowering &lowering);
+llvm::Expected<LoweredLts> monitorOfGoal(llvm::StringRef name, const Network &network, Lowering &lowering);
 
 /// Returns the channels of a copy that occur in `labels`, each with those of its values that occur there.
-ChannelValues valuesAmong(const Alphabet &labels, const Copy &copy);
+ChannelValues channelValuesAmong(const Alphabet &labels, const Copy &copy);
 
 /// Returns the property without actions, which allows every run.
-LtsRef allowingAnything(const std::shared_ptr<LabelTable> &labels);
+LtsRef universalProperty(const std::shared_ptr<LabelTable> &labels);
 
 } // namespace tenon
 

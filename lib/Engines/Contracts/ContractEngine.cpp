@@ -33,7 +33,7 @@ const Goal *findContract(const Model &model, StringRef definition, StringRef tit
   return !goals.empty() && goals.front()->contract ? goals.front() : nullptr;
 }
 
-std::vector<Value> ownArgumentsOf(const ContractModel &contract) {
+std::vector<Value> isolatedArgumentsOf(const ContractModel &contract) {
   std::vector<Value> arguments;
   append_range(arguments, map_range(contract.parameters, std::mem_fn(&ParameterModel::defaultValue)));
   return arguments;
@@ -41,8 +41,8 @@ std::vector<Value> ownArgumentsOf(const ContractModel &contract) {
 
 std::vector<DefinitionUse> instancesToCheck(const ContractModel &contract, ArrayRef<DefinitionUse> uses,
                                             const Model &model) {
-  std::vector<DefinitionUse> instances{{"", ownArgumentsOf(contract)}};
-  std::vector<std::vector<Value>> seen{withDefaultArguments(contract.definition.text, ownArgumentsOf(contract), model)};
+  std::vector<DefinitionUse> instances{{"", isolatedArgumentsOf(contract)}};
+  std::vector<std::vector<Value>> seen{withDefaultArguments(contract.definition.text, isolatedArgumentsOf(contract), model)};
   for (const DefinitionUse &use : uses)
     if (!is_contained(seen, use.arguments)) {
       seen.push_back(use.arguments);
@@ -87,7 +87,7 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
   Lowering &lowering = *task.lowering;
   if (!alone)
     return Finding{alone.failure()};
-  Copy copy = onlyCopyOf(contract.definition.text, arguments, *alone, lowering);
+  Copy copy = isolatedCopyOf(contract.definition.text, arguments, *alone, lowering);
   Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, !lowering.memo<MissingActions>().areTolerated);
   if (clauses)
     clauses = clausesInSystem(*clauses, copy, *alone, budget);
@@ -115,7 +115,7 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
   evidence.contracts = std::move(report);
   if (result.violation) {
     Network premise = inductivePremise(copy, *clauses, *alone);
-    evidence.counterexample = runUnder(*clauses, premise, result.violation->trace);
+    evidence.counterexample = premiseRunOf(*clauses, premise, result.violation->trace);
     if (result.violation->culprit >= clauses->guarantees.size())
       evidence.reason = "it reaches ERROR, although no assumption is broken";
     else if (LabelId last = result.violation->trace.steps.back().visibleLabel;
@@ -138,7 +138,7 @@ static Expected<Finding> checkByItself(const ContractModel &contract, ArrayRef<V
   if (!contract.parameters.empty() && is_contained(arguments, open))
     return createStringError("the contract has parameters, and '" + name + "' gets an argument only in the run");
   Lowered<LeafNetwork> alone, disturbed;
-  if (Error obstacle = leafNetworkAlone(name, arguments, lowering).moveInto(alone))
+  if (Error obstacle = isolatedLeafNetwork(name, arguments, lowering).moveInto(alone))
     return obstacle;
   Finding finding = checkOn(alone, contract, arguments, task, budget);
   if (finding.verdict() != Verdict::Holds)
@@ -146,7 +146,7 @@ static Expected<Finding> checkByItself(const ContractModel &contract, ArrayRef<V
   std::vector<ChangedVariable> changed = variablesChangedByOthers(name, alone->system, model);
   if (changed.empty())
     return finding;
-  if (Error obstacle = leafNetworkAlone(name, arguments, lowering, changed).moveInto(disturbed))
+  if (Error obstacle = isolatedLeafNetwork(name, arguments, lowering, changed).moveInto(disturbed))
     return obstacle;
   finding = checkOn(disturbed, contract, arguments, task, budget);
   if (finding.verdict() != Verdict::Violated)
@@ -179,7 +179,7 @@ namespace {
 /// Decides the premises of one argument in turn, until one fails.
 class ContractProof {
 public:
-  ContractProof(const Argument &argument, const Task &task, const Budget &budget)
+  ContractProof(const SystemWithContracts &argument, const Task &task, const Budget &budget)
       : argument(argument), task(task), budget(budget), checker(argument.whole, task) {}
 
   RuleEvidence run() {
@@ -248,8 +248,8 @@ private:
     if (!report.refusing.empty())
       evidence.notes.push_back("a stronger guarantee of " + join(report.refusing, " or ") + " could rule it out");
     else if (report.isReal == false)
-      blameTogether(copiesRefusingTogether(result.violation->trace, premise, argument, *task.engines, budget));
-    if (report.isReal != true && readerHasCommandLine)
+      blameTogether(copiesRefutingTogether(result.violation->trace, premise, argument, *task.engines, budget));
+    if (report.isReal != true && userHasCommandLine)
       evidence.notes.push_back("`tenon verify MODEL --system " + task.question->system + " --property " +
                                (argument.watcher.name.empty() ? "errorfree" : argument.watcher.name) +
                                " --method contracts --emit-contracts FILE` drafts what is missing");
@@ -279,9 +279,9 @@ private:
   }
 
   void tryRun(const Trace &run, const Network &premise, const Clauses &clauses = {}) {
-    Trial trial = tryInSystem(run, premise, argument, *task.engines, budget);
+    ReplayResult trial = replayInSystem(run, premise, argument, *task.engines, budget);
     const std::string &system = task.question->system;
-    report.run = runUnder(clauses, premise, run);
+    report.run = premiseRunOf(clauses, premise, run);
     report.isReal = trial.isReal;
     for (size_t copy : trial.refusing)
       report.refusing.push_back(argument.copies[copy].name);
@@ -301,7 +301,7 @@ private:
     }
   }
 
-  const Argument &argument;
+  const SystemWithContracts &argument;
   const Task &task;
   const Budget &budget;
   ContractChecker checker;
@@ -341,9 +341,9 @@ public:
     if (question.aim == Goal::Kind::Contract)
       return checkAllCopies(*findContract(task.lowering->theModel(), question.system, question.property)->contract,
                             task, budget);
-    Lowered<Argument> argument;
+    Lowered<SystemWithContracts> argument;
     bool isStrict = !task.lowering->memo<MissingActions>().areTolerated;
-    if (Error obstacle = argumentFor(question, *task.lowering, isStrict).moveInto(argument))
+    if (Error obstacle = systemWithContractsFor(question, *task.lowering, isStrict).moveInto(argument))
       return obstacle;
     if (!argument)
       return Finding{argument.failure()};

@@ -32,7 +32,7 @@ static MapVector<LabelId, const ChannelModel *> writtenLabels(const SystemLeaf &
   for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes)) {
     const ChannelModel &channel = lowering.theModel().channels[number];
     written[channel.label] = &channel;
-    for (const LongerLabel &value : longerLabels(channel.label, leaf, labels))
+    for (const ExtendedLabel &value : extendedLabelsOf(channel.label, leaf, labels))
       written.insert({labels.extended(channel.label, value.parts), nullptr});
   }
   return written;
@@ -150,7 +150,7 @@ static Expected<Lowered<LeafNetwork>> withRuleNames(SystemModel system, Lowered<
   LeafNetwork whole;
   whole.system = std::move(system);
   whole.network = std::move(*network);
-  whole.names = onlyCopyOf("", {}, whole, lowering).names;
+  whole.names = isolatedCopyOf("", {}, whole, lowering).names;
   for (const auto &[rule, names] : whole.names)
     for (const RuleName &name : names) {
       auto fails = [rule = rule](const Component &part) { return onlyFailsWith(*part.lts, rule); };
@@ -232,11 +232,11 @@ static std::optional<LabelId> openToEnvironment(ProgramSystem &system, const Cha
   return std::nullopt;
 }
 
-Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<Value> arguments, Lowering &lowering,
+Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(StringRef definition, ArrayRef<Value> arguments, Lowering &lowering,
                                                 ArrayRef<ChangedVariable> changed) {
   const Model &model = lowering.theModel();
   std::optional<SystemModel> system =
-      flattenAlone(definition, arguments, model, lowering.theEvaluator(), asLoweringDoes(lowering));
+      flattenIsolated(definition, arguments, model, lowering.theEvaluator(), asLoweringDoes(lowering));
   if (!system)
     return LoweringFailure();
   Lowered<Network> network;
@@ -272,7 +272,7 @@ Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<V
 // Copies
 //===----------------------------------------------------------------------===//
 
-Copy onlyCopyOf(StringRef definition, ArrayRef<Value> arguments, const LeafNetwork &alone, Lowering &lowering) {
+Copy isolatedCopyOf(StringRef definition, ArrayRef<Value> arguments, const LeafNetwork &alone, Lowering &lowering) {
   Copy copy(*alone.network.table);
   copy.name = alone.system.name;
   copy.isAll = true;
@@ -301,7 +301,7 @@ static Error adoptImplicit(uint32_t number, MutableArrayRef<Copy> copies, const 
       continue;
     for (auto [other, leaf] : enumerate(system.leaves))
       if (usesIt(leaf) && !is_contained(copy.leaves, other))
-        return make_error<UnfitSystem>(
+        return make_error<UnsuitableSystem>(
             "the contract of '" + copy.border.definition + "' cannot stand for " + copy.name +
             ", which shares the variable '" + implicit.definition + "' with " + leaf.name +
             "; contracts speak of actions, messages and calls, so give one to a composition of all its users");

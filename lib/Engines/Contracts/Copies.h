@@ -61,15 +61,15 @@ struct Copy {
 /// Lowers the system with this name, which may be DEFAULT. An error is an obstacle.
 llvm::Expected<Lowered<LeafNetwork>> leafNetworkOf(llvm::StringRef system, Lowering &lowering);
 /// Lowers a definition in isolation. The environment may store any value in the `changed` shared variables.
-llvm::Expected<Lowered<LeafNetwork>> leafNetworkAlone(llvm::StringRef definition, llvm::ArrayRef<Value> arguments,
+llvm::Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(llvm::StringRef definition, llvm::ArrayRef<Value> arguments,
                                                       Lowering &lowering, llvm::ArrayRef<ChangedVariable> changed = {});
 
 /// Returns the outermost copies of these definitions in the system, or inside the copy `within` if that is given. Fails
-/// with UnfitSystem if a copy shares a variable with other parts.
+/// with UnsuitableSystem if a copy shares a variable with other parts.
 llvm::Expected<std::vector<Copy>> copiesOf(const llvm::StringSet<> &definitions, const LeafNetwork &whole,
                                            Lowering &lowering, const Copy *within = nullptr);
 /// Returns the copy that spans the whole network of a definition in isolation.
-Copy onlyCopyOf(llvm::StringRef definition, llvm::ArrayRef<Value> arguments, const LeafNetwork &alone,
+Copy isolatedCopyOf(llvm::StringRef definition, llvm::ArrayRef<Value> arguments, const LeafNetwork &alone,
                 Lowering &lowering);
 
 /// Returns true if a leaf is a buffer or provides shared variables, and so has no definition.

@@ -40,7 +40,7 @@ std::string unusedName(const Twine &wanted, const Model &model, StringSet<> &tak
   }
 }
 
-Lts withoutIdleLabels(const Lts &lts, function_ref<bool(LabelId)> kept) {
+Lts withoutSelfLoopLabels(const Lts &lts, function_ref<bool(LabelId)> kept) {
   return mapLabels(lts, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
     auto stays = [&](StateId s) {
       ArrayRef<Transition> next = lts.successors(s, *lts.alphabet().find(label));
@@ -164,7 +164,7 @@ public:
       auto hasMore = [&](const DraftedContract &one) { return assumptions.size() < one.assumptions.size(); };
       while (any_of(draft.second, hasMore))
         assumptions.push_back(family(draft.first + "_Needs", draft.second, [&](const DraftedContract &one) {
-          return hasMore(one) ? one.assumptions[assumptions.size()] : allowingAnything(model.labels);
+          return hasMore(one) ? one.assumptions[assumptions.size()] : universalProperty(model.labels);
         }));
       contracts += join_items("", "contract ", draft.first, parameters(draft.second.front()),
                               behind(" follows ", join(protocols.followed.lookup(draft.first), ", ")),
@@ -191,7 +191,7 @@ private:
     std::string arguments = instance ? listed(*instance, "", ", ") : "";
     auto [known, isNew] = names.try_emplace(text + arguments);
     if (isNew) {
-      bool isTrivial = text == propertyText(*allowingAnything(model.labels), Unnamed);
+      bool isTrivial = text == propertyText(*universalProperty(model.labels), Unnamed);
       known->second = unusedName(isTrivial ? "Anything" : wanted.str(), model, taken);
       auto [front, rest] = StringRef(text).split(Unnamed);
       properties += join_items("", front, known->second, instance ? parameters(*instance) : "",

@@ -36,7 +36,7 @@ std::string argumentText(const Value &value, const LabelTable &labels);
 /// Returns `wanted`, with a number appended if the model or `taken` already has that name. Adds the result to `taken`.
 std::string unusedName(const llvm::Twine &wanted, const Model &model, llvm::StringSet<> &taken);
 /// Removes the labels that are self-loops in every state of a deterministic LTS, except for those that are `kept`.
-Lts withoutIdleLabels(const Lts &lts, llvm::function_ref<bool(LabelId)> kept = {});
+Lts withoutSelfLoopLabels(const Lts &lts, llvm::function_ref<bool(LabelId)> kept = {});
 
 } // namespace tenon
 

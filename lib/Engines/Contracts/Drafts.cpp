@@ -18,7 +18,7 @@ namespace {
 
 class Drafter {
 public:
-  Drafter(Argument given, const EngineTable &engines, Lowering &lowering, function_ref<bool(StringRef)> proves)
+  Drafter(SystemWithContracts given, const EngineTable &engines, Lowering &lowering, function_ref<bool(StringRef)> proves)
       : argument(std::move(given)), engines(engines), lowering(lowering), budget(lowering.theBudget()), proves(proves) {
   }
 
@@ -123,7 +123,7 @@ private:
       PremiseResult result = decidePremise(premise, {.aim = SafetyAim(), .engines = &engines}, share);
       if (!result.violation)
         return opened;
-      std::vector<size_t> more = copiesRefusing(result.violation->trace, premise, argument, engines, budget);
+      std::vector<size_t> more = copiesRefuting(result.violation->trace, premise, argument, engines, budget);
       if (more.empty())
         return neededBy({});
       // A contract is about a definition, so all its copies get the stronger one.
@@ -250,12 +250,12 @@ private:
     PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
     for (size_t copy : opened)
       claims.ofCopies[copy] =
-          allowingOnly(networkLike(argument.whole.network, argument.copies[copy].componentsIn(argument.whole)).rules(),
+          allowingOnly(networkWithRulesOf(argument.whole.network, argument.copies[copy].componentsIn(argument.whole)).rules(),
                        [&](LabelId rule) { return outer.contains(rule) || users[rule] > 1; });
     return claims;
   }
 
-  Argument argument;
+  SystemWithContracts argument;
   const EngineTable &engines;
   Lowering &lowering;
   const Budget &budget;
@@ -266,8 +266,8 @@ private:
 } // namespace
 
 std::string draftProtocols(const Question &question, const EngineTable &engines, Lowering &lowering) {
-  Lowered<Argument> argument;
-  if (errorToBool(argumentFor(question, lowering).moveInto(argument)) || !argument || !argument->obligations.empty())
+  Lowered<SystemWithContracts> argument;
+  if (errorToBool(systemWithContractsFor(question, lowering).moveInto(argument)) || !argument || !argument->obligations.empty())
     return "";
   return Drafter(std::move(*argument), engines, lowering, nullptr).byLinks();
 }
@@ -278,8 +278,8 @@ Expected<DraftedText> draftContracts(const Question &question, const Answer &ans
   const Engine &engine = *engines.findMethod(ContractsMethod)->engine;
   if (std::string obstacle = engine.objection(task); !obstacle.empty())
     return problem(engine.refusal(createStringError(obstacle)));
-  Lowered<Argument> argument;
-  if (Error obstacle = argumentFor(question, lowering).moveInto(argument))
+  Lowered<SystemWithContracts> argument;
+  if (Error obstacle = systemWithContractsFor(question, lowering).moveInto(argument))
     return problem(engine.refusal(std::move(obstacle)));
   if (!argument)
     return problem(argument.failure().isLimit() ? argument.failure().reason : "the goal or a contract has an error");

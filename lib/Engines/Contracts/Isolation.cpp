@@ -20,7 +20,7 @@ namespace tenon {
 static LtsRef conjunctionOf(std::vector<Component> clauses, const ChannelValues &values, Lowering &lowering) {
   for (Component &clause : clauses)
     clause.lts = std::make_shared<const Lts>(withValues(*clause.lts, values));
-  return clauses.empty() ? allowingAnything(lowering.theModel().labels)
+  return clauses.empty() ? universalProperty(lowering.theModel().labels)
                          : composedIfSmall(std::move(clauses), lowering.theBudget());
 }
 
@@ -52,11 +52,11 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
   const Model &model = lowering.theModel();
   StringRef name = contract.definition.text;
   Lowered<LeafNetwork> alone;
-  if (Error obstacle = leafNetworkAlone(name, arguments, lowering).moveInto(alone))
+  if (Error obstacle = isolatedLeafNetwork(name, arguments, lowering).moveInto(alone))
     return obstacle;
   if (!alone)
     return problem(alone.failure().reason);
-  Copy copy = onlyCopyOf(name, arguments, *alone, lowering);
+  Copy copy = isolatedCopyOf(name, arguments, *alone, lowering);
   Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, /*isStrict=*/false);
   if (!clauses)
     return problem(clauses.failure().isLimit() ? clauses.failure().reason : "the contract has an error");
@@ -64,7 +64,7 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
   for (const Component &clause : concat<Component>(clauses->assumptions, clauses->guarantees))
     append_range(named, clause.lts->alphabet().labels());
   Alphabet labels(model.labels, std::move(named));
-  ChannelValues values = valuesAmong(labels, copy);
+  ChannelValues values = channelValuesAmong(labels, copy);
   LtsRef assumed = conjunctionOf(clauses->assumptions, values, lowering),
          guaranteed = conjunctionOf(clauses->guarantees, values, lowering);
   if (!assumed || !guaranteed)
@@ -74,7 +74,7 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
   if (!environment)
     return environment.takeError();
   // A value that a process leaves out would be taken for its channel.
-  Lts world = withoutIdleLabels(*environment, [&](LabelId label) {
+  Lts world = withoutSelfLoopLabels(*environment, [&](LabelId label) {
     return any_of(values, [&](const auto &channel) { return is_contained(channel.second, label); });
   });
 

@@ -35,7 +35,7 @@ enum class GuaranteeDetail { Nothing, ActionsOfGoal, Channels, Values };
 
 class LinkDrafter {
 public:
-  LinkDrafter(Argument given, ArrayRef<InstanceAlone> instances, const Task &task, const Budget &budget)
+  LinkDrafter(SystemWithContracts given, ArrayRef<InstanceAlone> instances, const Task &task, const Budget &budget)
       : argument(std::move(given)), goal(argument.watcher), labels(*argument.whole.network.table), task(task),
         budget(budget) {
     for (const InstanceAlone &instance : instances)
@@ -122,7 +122,7 @@ private:
   }
 
   PremiseResult conclude(bool withGoal) {
-    argument.watcher.lts = withGoal ? goal.lts : allowingAnything(argument.whole.network.table);
+    argument.watcher.lts = withGoal ? goal.lts : universalProperty(argument.whole.network.table);
     argument.obligations.clear();
     for (const Part &part : parts)
       for (size_t copy : part.alone->copies) {
@@ -201,7 +201,7 @@ private:
     const InstanceAlone &alone = *part.alone;
     DenseMap<LabelId, LabelId> letters = lettersOf(alone, detail);
     if (letters.empty())
-      return allowingAnything(alone.network.network.table);
+      return universalProperty(alone.network.network.table);
     std::optional<Clauses> clauses = clausesFor(part, alone.itself, alone.network);
     LtsRef product =
         clauses ? composedIfSmall(inductivePremise(alone.itself, *clauses, alone.network).components, budget) : nullptr;
@@ -229,7 +229,7 @@ private:
       LabelId channel = alone.itself.channels.channelOf(label);
       return channel != label && seen->alphabet().contains(channel);
     };
-    return std::make_shared<const Lts>(withoutIdleLabels(lenient.build("guarantee"), refinesChannel));
+    return std::make_shared<const Lts>(withoutSelfLoopLabels(lenient.build("guarantee"), refinesChannel));
   }
 
   bool provesGoal(GuaranteeDetail detail) {
@@ -278,7 +278,7 @@ private:
     return protocols->followed.empty() ? "" : writeDrafts(drafts, model, *protocols);
   }
 
-  Argument argument;
+  SystemWithContracts argument;
   Component goal;
   LabelTable &labels;
   const Task &task;
@@ -290,7 +290,7 @@ private:
 } // namespace
 
 /// There are none if one of them cannot be lowered alone.
-static std::vector<InstanceAlone> instancesAlone(const Argument &argument, Lowering &lowering) {
+static std::vector<InstanceAlone> instancesAlone(const SystemWithContracts &argument, Lowering &lowering) {
   std::vector<std::vector<LinkEnd>> ends = linkEndsOf(argument.copies, argument.whole);
   std::vector<InstanceAlone> instances;
   StringMap<size_t> positions;
@@ -300,9 +300,9 @@ static std::vector<InstanceAlone> instancesAlone(const Argument &argument, Lower
         instanceName(border.definition, border.arguments, *lowering.theModel().labels), instances.size());
     if (isNew) {
       Lowered<LeafNetwork> alone;
-      if (errorToBool(leafNetworkAlone(border.definition, border.arguments, lowering).moveInto(alone)) || !alone)
+      if (errorToBool(isolatedLeafNetwork(border.definition, border.arguments, lowering).moveInto(alone)) || !alone)
         return {};
-      Copy itself = onlyCopyOf(border.definition, border.arguments, *alone, lowering);
+      Copy itself = isolatedCopyOf(border.definition, border.arguments, *alone, lowering);
       instances.push_back({{}, std::move(*alone), std::move(itself), {}});
     }
     InstanceAlone &instance = instances[known->second];
@@ -317,7 +317,7 @@ static std::vector<InstanceAlone> instancesAlone(const Argument &argument, Lower
   return instances;
 }
 
-std::string draftLinks(const Argument &argument, const EngineTable &engines, Lowering &lowering) {
+std::string draftLinks(const SystemWithContracts &argument, const EngineTable &engines, Lowering &lowering) {
   constexpr Work LeastWork = 1'500 * WorkPerMillisecond, WorkPerCopy = 50 * WorkPerMillisecond, FullAttempts = 3;
   Work workOfAttempt = std::max<Work>(LeastWork, WorkPerCopy * argument.copies.size());
   constexpr BalanceLimits Balances[] = {{8, false}, {64, false}, {32, true}};

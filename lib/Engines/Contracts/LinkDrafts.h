@@ -14,7 +14,7 @@ namespace tenon {
 /// the protocol is weakened to allow that run, until all premises hold or a part reaches ERROR. So no two parts are
 /// composed. If the goal needs more, each definition also guarantees its behavior under its protocols. Finally, the
 /// facts that the proof does not need are dropped.
-std::string draftLinks(const Argument &argument, const EngineTable &engines, Lowering &lowering);
+std::string draftLinks(const SystemWithContracts &argument, const EngineTable &engines, Lowering &lowering);
 
 } // namespace tenon
 

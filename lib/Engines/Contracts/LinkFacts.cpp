@@ -15,7 +15,7 @@ static MessageShape shapeOfMessage(LabelPath values) {
 
 static bool isWithin(const MessageSpans &spans, LabelPath values) {
   auto found = spans.find(shapeOfMessage(values));
-  return found != spans.end() && llvm::equal(found->second, values, [](NumberSpan span, const PathPart &part) {
+  return found != spans.end() && llvm::equal(found->second, values, [](NumberInterval span, const PathPart &part) {
            return span.has(part.number().value_or(0));
          });
 }
@@ -91,11 +91,11 @@ LinkFacts::State LinkFacts::initial() const {
   return state;
 }
 
-LinkFacts::Fault LinkFacts::faultAgainst(const LinkFact &fact, int64_t kept, const LinkMessage &message) const {
+LinkFacts::Fault LinkFacts::violationOf(const LinkFact &fact, int64_t kept, const LinkMessage &message) const {
   if (!isConcerned(fact, message))
     return Fault::None;
   const LinkFact::Field &field = fieldFor(fact, message);
-  size_t resultPlace = channels[message.channel].resultPlace();
+  size_t resultPosition = channels[message.channel].resultPosition();
   std::optional<int64_t> number = numberAt(field, message);
   auto isKept = [&] {
     switch (fact.kind) {
@@ -107,18 +107,18 @@ LinkFacts::Fault LinkFacts::faultAgainst(const LinkFact &fact, int64_t kept, con
       return fact.start && number == kept && fact.span.has(kept);
     default:
       return kept < std::ssize(fact.next) &&
-             fact.next[kept].contains({message.channel, shapeOfMessage(message.values.take_front(resultPlace))});
+             fact.next[kept].contains({message.channel, shapeOfMessage(message.values.take_front(resultPosition))});
     }
   };
-  return number && isKept() ? Fault::None : field.place >= resultPlace ? Fault::Result : Fault::Sent;
+  return number && isKept() ? Fault::None : field.place >= resultPosition ? Fault::Result : Fault::Sent;
 }
 
 LinkFacts::Fault LinkFacts::step(State &state, const LinkMessage &message) const {
   const LinkChannel &channel = channels[message.channel];
-  LabelPath sent = message.values.take_front(channel.resultPlace());
+  LabelPath sent = message.values.take_front(channel.resultPosition());
   bool isWrongResult = false;
   for (auto [fact, kept] : zip(facts, state)) {
-    Fault fault = faultAgainst(fact, kept, message);
+    Fault fault = violationOf(fact, kept, message);
     if (fault == Fault::Sent)
       return fault;
     isWrongResult |= fault == Fault::Result;
@@ -166,7 +166,7 @@ void LinkFacts::weaken(LinkFact &fact, ArrayRef<LinkMessage> run, int64_t kept) 
       fact.next.emplace_back();
     }
     fact.next[kept].emplace(message.channel,
-                            shapeOfMessage(message.values.take_front(channels[message.channel].resultPlace())));
+                            shapeOfMessage(message.values.take_front(channels[message.channel].resultPosition())));
   }
 }
 
@@ -179,14 +179,14 @@ bool LinkFacts::allow(ArrayRef<LinkMessage> run) {
   if (fault == Fault::None)
     return false;
   for (auto [fact, kept] : zip(facts, state))
-    if (faultAgainst(fact, kept, run.back()) == fault)
+    if (violationOf(fact, kept, run.back()) == fault)
       weaken(fact, run, kept);
   LinkChannel &channel = channels[run.back().channel];
   if (channel.sent.empty())
     channel.rank = count_if(channels, [](const LinkChannel &other) { return !other.sent.empty(); });
-  LabelPath sent = run.back().values.take_front(channel.resultPlace());
+  LabelPath sent = run.back().values.take_front(channel.resultPosition());
   widenSpans(channel.sent, sent);
-  if (fault == Fault::Result || channel.resultPlace() == SIZE_MAX)
+  if (fault == Fault::Result || channel.resultPosition() == SIZE_MAX)
     widenSpans(channel.results, run.back().values.drop_front(sent.size()));
   return true;
 }

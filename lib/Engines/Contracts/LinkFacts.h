@@ -16,7 +16,7 @@ struct LinkMessage {
   bool hasFailed = false; ///< True for a failed call, which has arguments but no result.
 };
 
-struct NumberSpan {
+struct NumberInterval {
   int64_t low = 0, high = 0;
 
   bool has(int64_t value) const { return low <= value && value <= high; }
@@ -27,7 +27,7 @@ struct NumberSpan {
 /// The symbolic parts of a message's label, with an empty string in place of each number.
 using MessageShape = std::vector<llvm::StringRef>;
 /// For each shape that occurs, the range of the numbers at each position.
-using MessageSpans = std::map<MessageShape, std::vector<NumberSpan>>;
+using MessageSpans = std::map<MessageShape, std::vector<NumberInterval>>;
 /// The index of a channel, and the shape of a message on it.
 using LinkEvent = std::pair<size_t, MessageShape>;
 
@@ -37,7 +37,7 @@ struct LinkChannel {
   size_t rank = SIZE_MAX; ///< The channel's position in the order of first use.
 
   /// Returns the position in a message at which its result starts, or SIZE_MAX if there is no result.
-  size_t resultPlace() const {
+  size_t resultPosition() const {
     return declared->isOperation() && declared->message->result ? declared->message->argumentScalars : SIZE_MAX;
   }
 };
@@ -61,7 +61,7 @@ struct LinkFact {
   };
   Kind kind = Kind::Phases;
   Field first = {}, second = {};
-  NumberSpan span = {};
+  NumberInterval span = {};
   std::optional<int64_t> start = {};
   bool wraps = false, isDropped = false;
   /// The events that may come first (index 0), and after each of `events`. Only `events` include their results.
@@ -99,7 +99,7 @@ public:
   std::vector<LinkFact> facts;
 
 private:
-  Fault faultAgainst(const LinkFact &fact, int64_t kept, const LinkMessage &message) const;
+  Fault violationOf(const LinkFact &fact, int64_t kept, const LinkMessage &message) const;
   void weaken(LinkFact &fact, llvm::ArrayRef<LinkMessage> run, int64_t kept) const;
 
   BalanceLimits limits;

@@ -15,9 +15,9 @@ namespace tenon {
 using GapFillings = std::vector<std::string>;
 
 /// The result is empty if there is a word among them.
-static std::vector<int64_t> asNumbers(const GapFillings &fillings) {
+static std::vector<int64_t> asNumbers(const GapFillings &gapValues) {
   std::vector<int64_t> numbers;
-  for (StringRef filling : fillings)
+  for (StringRef filling : gapValues)
     if (filling.getAsInteger(10, numbers.emplace_back()))
       return {};
   return numbers;
@@ -90,9 +90,9 @@ struct LinkFamily {
   std::vector<size_t> parameters; ///< The gaps whose fillings are the arguments.
 
   GapFillings fillingsAt(size_t gap) const {
-    GapFillings fillings;
-    append_range(fillings, map_range(members, [&](const LinkPattern *member) { return member->fillings[gap]; }));
-    return fillings;
+    GapFillings gapValues;
+    append_range(gapValues, map_range(members, [&](const LinkPattern *member) { return member->gapValues[gap]; }));
+    return gapValues;
   }
 
   /// It adds a parameter if none tells what stands in the gap.
@@ -107,7 +107,7 @@ struct LinkFamily {
   std::string textAt(size_t gap) {
     auto kind = static_cast<LinkPattern::Gap>(members.front()->pieces[gap].back());
     bool isFixed = all_equal(fillingsAt(gap));
-    std::string text = isFixed ? members.front()->fillings[gap] : expressionAt(gap);
+    std::string text = isFixed ? members.front()->gapValues[gap] : expressionAt(gap);
     if (kind == LinkPattern::Gap::Number)
       return all_of(text, isAlnum) ? text : "(" + text + ")";
     if (!isFixed || PathPart(text).isNumber())
@@ -118,11 +118,11 @@ struct LinkFamily {
   std::string define() {
     const LinkPattern &first = *members.front();
     std::string body;
-    for (size_t gap = 0; gap < first.fillings.size(); ++gap)
+    for (size_t gap = 0; gap < first.gapValues.size(); ++gap)
       body += StringRef(first.pieces[gap]).drop_back().str() + textAt(gap);
     std::vector<std::string> defaults;
     for (auto [position, gap] : enumerate(parameters))
-      defaults.push_back(parameterName(position) + "=" + asArgument(first.fillings[gap]));
+      defaults.push_back(parameterName(position) + "=" + asArgument(first.gapValues[gap]));
     return formatv("property {0} = {1}\n", with(defaults),
                    withAllReplaced(body + first.pieces.back(), LinkPattern::Name, name));
   }
@@ -158,7 +158,7 @@ std::optional<DraftedProtocols> writeProtocols(const LinkedDefinitions &definiti
       for (size_t gap : family.parameters) {
         GapFillings wanted;
         for (const LinkedInstance &instance : instances)
-          wanted.push_back(instance.links[number].fillings[gap]);
+          wanted.push_back(instance.links[number].gapValues[gap]);
         arguments.push_back(argumentOver(instances, wanted, *model.labels));
       }
       drafted.followed[definition].push_back(family.with(arguments));

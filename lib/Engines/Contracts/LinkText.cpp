@@ -19,7 +19,7 @@ static std::string gapWith(LinkPattern::Gap gap, StringRef filling) {
 static std::string gapWith(int64_t number) {
   return gapWith(LinkPattern::Gap::Number, std::to_string(number));
 }
-static std::string gapWith(NumberSpan span) {
+static std::string gapWith(NumberInterval span) {
   return gapWith(span.low) + ".." + gapWith(span.high);
 }
 
@@ -70,14 +70,14 @@ private:
   struct Index {
     const LinkFact *fact;
     std::string name;
-    NumberSpan span;
+    NumberInterval span;
     int64_t start = 0;
     LinkPhases turns = {};
   };
   /// What one event does. `checks` are the conditions that need its values.
   struct Branch {
     LinkEvent event, sent;
-    std::vector<NumberSpan> spans;
+    std::vector<NumberInterval> spans;
     std::vector<std::string> guards = {}, checks = {};
     std::map<size_t, std::string> fixed = {}, bound = {}; ///< The variables at some places of the message.
     std::string updates = {};
@@ -145,7 +145,7 @@ private:
     DynamicAPInt count(0);
     for (const Branch &branch : eventsOn(channel)) {
       DynamicAPInt own(1);
-      for (NumberSpan span : branch.spans)
+      for (NumberInterval span : branch.spans)
         own *= span.size();
       count += own;
     }
@@ -221,7 +221,7 @@ private:
   static std::string valuesOf(const Branch &branch) {
     std::string text;
     for (auto [place, word] : enumerate(branch.event.second))
-      if (NumberSpan span = branch.spans[place]; !word.empty())
+      if (NumberInterval span = branch.spans[place]; !word.empty())
         text += "." + word.str();
       else if (branch.fixed.contains(place))
         text += "[" + branch.fixed.at(place) + "]";
@@ -284,7 +284,7 @@ LinkPattern patternOf(const LinkFacts &link, ArrayRef<LabelPath> channelNames) {
   StringRef(text).split(parts, GapMark, /*MaxSplit=*/-1, /*KeepEmpty=*/false);
   LinkPattern pattern;
   for (auto [position, part] : enumerate(parts))
-    (position % 2 == 0 ? pattern.pieces : pattern.fillings).push_back(part.str());
+    (position % 2 == 0 ? pattern.pieces : pattern.gapValues).push_back(part.str());
   return pattern;
 }
 

@@ -14,7 +14,7 @@ struct LinkPattern {
 
   /// The text after the first `=`, split at the gaps. Each piece but the last ends with the Gap that follows it.
   std::vector<std::string> pieces;
-  std::vector<std::string> fillings;
+  std::vector<std::string> gapValues;
 };
 
 /// Returns the pattern of a link's facts. Phases become local processes, and each other fact becomes an index of them.

@@ -57,11 +57,11 @@ namespace {
 /// Drafts the contract of one definition with one list of arguments.
 class InstanceDrafter {
 public:
-  InstanceDrafter(ArrayRef<size_t> copies, const LeafNetwork &alone, const PartClaims &claims, const Argument &argument,
+  InstanceDrafter(ArrayRef<size_t> copies, const LeafNetwork &alone, const PartClaims &claims, const SystemWithContracts &argument,
                   const EngineTable &engines, Lowering &lowering)
       : copies(copies), alone(alone), claims(claims), argument(argument),
         budget(lowering.theBudget()), task{.aim = SafetyAim(), .lowering = &lowering, .engines = &engines},
-        itself(onlyCopyOf(border().definition, border().arguments, alone, lowering)) {}
+        itself(isolatedCopyOf(border().definition, border().arguments, alone, lowering)) {}
 
   std::optional<DraftedContract> run(bool exact) {
     std::optional<DraftedContract> claimed = exact ? std::nullopt : commonClaim();
@@ -80,7 +80,7 @@ private:
 
   LtsRef smallest(const Lts &lts) const {
     std::optional<Lts> minimal = projectedLts(lts, lts.alphabet(), ProjectionWork, budget);
-    return minimal ? std::make_shared<const Lts>(withoutIdleLabels(*minimal)) : nullptr;
+    return minimal ? std::make_shared<const Lts>(withoutSelfLoopLabels(*minimal)) : nullptr;
   }
 
   bool holds(const DraftedContract &draft) const {
@@ -98,7 +98,7 @@ private:
   std::optional<DraftedContract> claimAbout(size_t number) const {
     auto local = [&](const LtsRef &claim) {
       return claim ? smallest(withOwnNames(*claim, argument.copies[number], argument.whole))
-                   : allowingAnything(alone.network.table);
+                   : universalProperty(alone.network.table);
     };
     DraftedContract draft{border().arguments, local(claims.ofCopies[number]), {}};
     if (holds(draft))
@@ -169,7 +169,7 @@ private:
   ArrayRef<size_t> copies;
   const LeafNetwork &alone;
   const PartClaims &claims;
-  const Argument &argument;
+  const SystemWithContracts &argument;
   const Budget &budget;
   Task task;
   Copy itself;
@@ -177,7 +177,7 @@ private:
 
 } // namespace
 
-DraftedContracts localize(const PartClaims &claims, bool exact, const Argument &argument, const EngineTable &engines,
+DraftedContracts localize(const PartClaims &claims, bool exact, const SystemWithContracts &argument, const EngineTable &engines,
                           Lowering &lowering) {
   MapVector<std::string, std::vector<size_t>, StringMap<unsigned>> instances;
   StringSet<> claimed, failed;
@@ -193,7 +193,7 @@ DraftedContracts localize(const PartClaims &claims, bool exact, const Argument &
     if (!claimed.contains(border.definition) || failed.contains(border.definition))
       continue;
     Lowered<LeafNetwork> alone;
-    consumeError(leafNetworkAlone(border.definition, border.arguments, lowering).moveInto(alone));
+    consumeError(isolatedLeafNetwork(border.definition, border.arguments, lowering).moveInto(alone));
     if (auto draft =
             alone ? InstanceDrafter(copies, *alone, claims, argument, engines, lowering).run(exact) : std::nullopt)
       drafts[border.definition].push_back(std::move(*draft));

@@ -32,7 +32,7 @@ ContractChecker::Outcome ContractChecker::proveFrom(ArrayRef<Copy> parts, ArrayR
   DenseSet<uint32_t> replaced;
   for (const Copy &part : parts)
     replaced.insert(part.leaves.begin(), part.leaves.end());
-  std::vector<Component> subject = standInsFor(parts, obligations, whole);
+  std::vector<Component> subject = contractAbstractions(parts, obligations, whole);
   for (uint32_t leaf : copy.leaves)
     if (!replaced.contains(leaf))
       subject.push_back(whole.network.components[leaf]);

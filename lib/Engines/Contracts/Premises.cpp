@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-Network networkLike(const Network &other, std::vector<Component> components) {
+Network networkWithRulesOf(const Network &other, std::vector<Component> components) {
   Network network{other.name, other.table, std::move(components), std::nullopt, other.hiding};
   for (Component &component : network.components) {
     component.rest = nullptr;
@@ -43,14 +43,14 @@ Lowered<std::vector<Obligation>> obligationsOf(ArrayRef<Copy> copies, const Leaf
   return obligations;
 }
 
-Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowering, bool isStrict) {
+Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &question, Lowering &lowering, bool isStrict) {
   Lowered<LeafNetwork> whole;
   if (Error obstacle = leafNetworkOf(question.system, lowering).moveInto(whole))
     return obstacle;
   if (!whole)
     return whole.failure();
   LoweredLts watcher;
-  if (Error obstacle = watcherOfGoal(question.property, whole->network, lowering).moveInto(watcher))
+  if (Error obstacle = monitorOfGoal(question.property, whole->network, lowering).moveInto(watcher))
     return obstacle;
   if (!watcher)
     return watcher.failure();
@@ -61,7 +61,7 @@ Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowe
       namesMissingValue(*lowering.lts(*property), whole->system, model))
     if (Lowered<ProgramSystem> programs = lowerPrograms(question, lowering); !programs)
       return programs.failure();
-  Argument argument{std::move(*whole), {question.property, watcher}, {}, {}};
+  SystemWithContracts argument{std::move(*whole), {question.property, watcher}, {}, {}};
   StringSet<> definitions;
   for (const Goal &goal : model.goals)
     if (goal.contract)
@@ -72,10 +72,10 @@ Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowe
   if (!obligations)
     return obligations.failure();
   argument.obligations = std::move(*obligations);
-  return Lowered<Argument>(std::move(argument));
+  return Lowered<SystemWithContracts>(std::move(argument));
 }
 
-Network Argument::watched() const {
+Network SystemWithContracts::watched() const {
   Network network = whole.network;
   network.components.insert(network.components.begin(), watcher);
   return network;
@@ -116,11 +116,11 @@ Network withoutUnrelated(Network network) {
     related.insert(group.begin(), group.end());
   for (auto [number, component] : enumerate(network.components))
     if (!related.contains(number))
-      component = {component.name, allowingAnything(network.table)};
+      component = {component.name, universalProperty(network.table)};
   return network;
 }
 
-std::vector<Component> standInsFor(ArrayRef<Copy> copies, ArrayRef<Obligation> obligations, const LeafNetwork &whole) {
+std::vector<Component> contractAbstractions(ArrayRef<Copy> copies, ArrayRef<Obligation> obligations, const LeafNetwork &whole) {
   std::vector<Component> parts;
   std::set<std::vector<uint32_t>> guaranteed;
   for (const Obligation &obligation : obligations)
@@ -130,7 +130,7 @@ std::vector<Component> standInsFor(ArrayRef<Copy> copies, ArrayRef<Obligation> o
     for (const Component &assumption : obligation.clauses.assumptions)
       parts.push_back(
           {copies[obligation.copy].name + " assumes " + assumption.name,
-           guaranteed.contains(contentsOf(*assumption.lts)) ? allowingAnything(whole.network.table) : assumption.lts});
+           guaranteed.contains(contentsOf(*assumption.lts)) ? universalProperty(whole.network.table) : assumption.lts});
   for (const Obligation &obligation : obligations)
     for (const Component &guarantee : obligation.clauses.guarantees)
       parts.push_back({copies[obligation.copy].name + " guarantees " + guarantee.name,
@@ -138,7 +138,7 @@ std::vector<Component> standInsFor(ArrayRef<Copy> copies, ArrayRef<Obligation> o
   return parts;
 }
 
-Network Argument::conclusion(ArrayRef<size_t> opened) const {
+Network SystemWithContracts::conclusion(ArrayRef<size_t> opened) const {
   if (copies.empty())
     return watched();
   // A message that fails is an ERROR of the part that fails, and so needs no watching.
@@ -147,7 +147,7 @@ Network Argument::conclusion(ArrayRef<size_t> opened) const {
       images.push_back(rule);
   };
   std::vector<Component> parts{{watcher.name, std::make_shared<const Lts>(mapLabels(*watcher.lts, unlessFailure))}};
-  append_range(parts, standInsFor(copies, obligations, whole));
+  append_range(parts, contractAbstractions(copies, obligations, whole));
   DenseSet<uint32_t> replaced;
   for (auto [number, copy] : enumerate(copies))
     if (!is_contained(opened, number))
@@ -155,7 +155,7 @@ Network Argument::conclusion(ArrayRef<size_t> opened) const {
   for (auto [number, component] : enumerate(whole.network.components))
     if (!replaced.contains(number))
       parts.push_back(component);
-  return networkLike(whole.network, std::move(parts));
+  return networkWithRulesOf(whole.network, std::move(parts));
 }
 
 //===----------------------------------------------------------------------===//
@@ -215,7 +215,7 @@ Network inductivePremise(std::vector<Component> subject, const Clauses &clauses,
           }));
     parts.push_back(std::move(component));
   }
-  Network premise = networkLike(whole.network, std::move(parts));
+  Network premise = networkWithRulesOf(whole.network, std::move(parts));
   for (const auto &[rule, twins] : lastSteps)
     for (LabelId last : twins)
       premise.seenAs[last] = whole.network.labelOf(rule);
@@ -313,7 +313,7 @@ PremiseResult decidePremiseInGroups(const Network &premise, const Task &like, co
   for (const std::vector<unsigned> &group : groups) {
     std::vector<Component> members;
     append_range(members, map_range(group, [&](unsigned number) { return premise.components[number]; }));
-    PremiseResult result = decidePremiseOnce(networkLike(premise, std::move(members)), like, budget);
+    PremiseResult result = decidePremiseOnce(networkWithRulesOf(premise, std::move(members)), like, budget);
     if (result.violation) {
       result.violation->culprit = group[*result.violation->culprit];
       for (Step &step : result.violation->trace.steps)

@@ -32,11 +32,11 @@ Lowered<std::vector<Obligation>> obligationsOf(llvm::ArrayRef<Copy> copies, cons
 
 /// Returns the automata that replace copies which satisfy their contracts: first the assumptions, as monitors, and then
 /// the guarantees, which block what they forbid.
-std::vector<Component> standInsFor(llvm::ArrayRef<Copy> copies, llvm::ArrayRef<Obligation> obligations,
+std::vector<Component> contractAbstractions(llvm::ArrayRef<Copy> copies, llvm::ArrayRef<Obligation> obligations,
                                    const LeafNetwork &whole);
 
 /// A system and its goal, with the contracts that apply to it.
-struct Argument {
+struct SystemWithContracts {
   LeafNetwork whole;
   Component watcher; ///< The monitor for the goal's property.
   std::vector<Copy> copies;
@@ -49,9 +49,9 @@ struct Argument {
   Network conclusion(llvm::ArrayRef<size_t> opened = {}) const;
 };
 
-/// Lowers the system of a question and applies the contracts of the model. An error is an obstacle or an UnfitSystem.
+/// Lowers the system of a question and applies the contracts of the model. An error is an obstacle or an UnsuitableSystem.
 /// `isStrict` is passed to clausesOf().
-llvm::Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowering, bool isStrict = true);
+llvm::Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &question, Lowering &lowering, bool isStrict = true);
 
 /// Returns a network that reaches ERROR if the copy violates a guarantee although all earlier steps satisfied the
 /// assumptions, or reaches ERROR although all steps did. Its first components are the guarantees, then the assumptions.
@@ -69,7 +69,7 @@ void forEachError(const Lts &lts, llvm::function_ref<void(StateId, LabelId)> vis
 Network withoutUnrelated(Network network);
 
 /// Returns a network of these components with the rules of `other`, but without its priority.
-Network networkLike(const Network &other, std::vector<Component> components);
+Network networkWithRulesOf(const Network &other, std::vector<Component> components);
 
 /// The engines' verdict on a premise.
 struct PremiseResult {

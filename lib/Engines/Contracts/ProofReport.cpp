@@ -63,7 +63,7 @@ void addReliances(ContractReport &report, ArrayRef<Copy> copies, ArrayRef<Obliga
     }
 }
 
-Run runUnder(const Clauses &clauses, const Network &premise, Trace trace) {
+Run premiseRunOf(const Clauses &clauses, const Network &premise, Trace trace) {
   size_t first = clauses.guarantees.size();
   for (Step &step : trace.steps)
     for (ptrdiff_t i = std::ssize(step.movers); i-- > 0;)

@@ -21,7 +21,7 @@ void addReliances(ContractReport &report, llvm::ArrayRef<Copy> copies, llvm::Arr
                   const LeafNetwork &whole);
 
 /// Converts a trace of the inductive premise with these clauses into a Run that names each protocol only once.
-Run runUnder(const Clauses &clauses, const Network &premise, Trace trace);
+Run premiseRunOf(const Clauses &clauses, const Network &premise, Trace trace);
 
 } // namespace tenon
 

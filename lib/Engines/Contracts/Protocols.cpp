@@ -20,7 +20,7 @@ LabelId nameOnLink(LabelId channel, const Copy &copy, const Model &model) {
   return copy.actions.contains(input) ? channel : input;
 }
 
-Component asSeenBy(Component protocol, const Copy &copy, const Model &model) {
+Component withReaderLabels(Component protocol, const Copy &copy, const Model &model) {
   LabelTable &labels = *model.labels;
   const Alphabet &named = protocol.lts->alphabet();
   DenseMap<LabelId, LabelId> own;

@@ -11,7 +11,7 @@ namespace tenon {
 LabelId nameOnLink(LabelId channel, const Copy &copy, const Model &model);
 
 /// Relabels a protocol that mentions a buffered channel `c` with the labels that the buffer's reader has.
-Component asSeenBy(Component protocol, const Copy &copy, const Model &model);
+Component withReaderLabels(Component protocol, const Copy &copy, const Model &model);
 
 /// Reports each action of a protocol for which it is unclear whether the copy sends or receives it.
 bool checkDirections(const Component &protocol, llvm::SMRange place, const Copy &copy, Lowering &lowering);

@@ -34,7 +34,7 @@ static PremiseResult searchGuided(Network network, const Trace &run, const Alpha
   Budget share;
   share.inherit(budget);
   share.limitWork(WorkOfTrial);
-  return decidePremise(networkLike(network, network.components), {.aim = SafetyAim(), .engines = &engines}, share);
+  return decidePremise(networkWithRulesOf(network, network.components), {.aim = SafetyAim(), .engines = &engines}, share);
 }
 
 /// Takes the guide out of a run, and also the steps that its last one does not depend on.
@@ -55,19 +55,19 @@ static Trace withoutGuide(Trace trace, const Network &network) {
   return trace;
 }
 
-std::vector<size_t> copiesRefusing(const Trace &run, const Network &premise, const Argument &argument,
+std::vector<size_t> copiesRefuting(const Trace &run, const Network &premise, const SystemWithContracts &argument,
                                    const EngineTable &engines, const Budget &budget) {
   Alphabet rules = premise.rules();
   std::vector<size_t> refusing;
   for (auto [number, copy] : enumerate(argument.copies)) {
-    Network own = networkLike(argument.whole.network, copy.componentsIn(argument.whole));
+    Network own = networkWithRulesOf(argument.whole.network, copy.componentsIn(argument.whole));
     if (searchGuided(own, run, rules, AfterRun::Fail, engines, budget).verdict == Verdict::Holds)
       refusing.push_back(number);
   }
   return refusing;
 }
 
-std::vector<size_t> copiesRefusingTogether(const Trace &run, const Network &premise, const Argument &argument,
+std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &premise, const SystemWithContracts &argument,
                                            const EngineTable &engines, const Budget &budget) {
   Budget share;
   share.inherit(budget);
@@ -84,11 +84,11 @@ std::vector<size_t> copiesRefusingTogether(const Trace &run, const Network &prem
   return needed;
 }
 
-Trial tryInSystem(const Trace &run, const Network &premise, const Argument &argument, const EngineTable &engines,
+ReplayResult replayInSystem(const Trace &run, const Network &premise, const SystemWithContracts &argument, const EngineTable &engines,
                   const Budget &budget) {
   if (argument.copies.empty() && canReplayTo(argument.watched(), run, ReplayOutcome::Error))
     return {true, {}, run};
-  Trial trial{false, copiesRefusing(run, premise, argument, engines, budget), {}};
+  ReplayResult trial{false, copiesRefuting(run, premise, argument, engines, budget), {}};
   if (!trial.refusing.empty())
     return trial;
   Network whole = argument.watched();

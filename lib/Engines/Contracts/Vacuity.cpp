@@ -23,10 +23,10 @@ std::string whyVacuous(const Copy &copy, const Clauses &clauses, const LeafNetwo
                        const Budget &budget) {
   std::vector<LabelId> rules, labels;
   for (auto [number, guarantee] : enumerate(clauses.guarantees)) {
-    auto allowed = labelsDoneBy(*guarantee.lts, /*isProperty=*/true);
+    auto allowed = transitionLabelsOf(*guarantee.lts, /*isProperty=*/true);
     // One half of a protocol lets pass what only the other half forbids.
     auto assumed =
-        number < clauses.followed ? labelsDoneBy(*clauses.assumptions[number].lts, /*isProperty=*/true) : allowed;
+        number < clauses.followed ? transitionLabelsOf(*clauses.assumptions[number].lts, /*isProperty=*/true) : allowed;
     DenseSet<LabelId> both(assumed.begin(), assumed.end());
     copy_if(allowed, std::back_inserter(rules), [&](LabelId rule) { return both.contains(rule); });
   }

@@ -35,7 +35,7 @@ static Expected<Finding> safetyByCounting(const Network &network, SafetyAim aim,
                                           const Budget &budget) {
   Work patience = patienceFor(network, task);
   Work most =
-      task.maxStates == 0 ? patience : std::min(patience, SaturatingMultiply(task.maxStates, WorkOfLimitedState));
+      task.maxStates == 0 ? patience : std::min(patience, SaturatingMultiply(task.maxStates, WorkPerLimitState));
   Budget own;
   own.inherit(budget);
   own.limitWork(most);
@@ -83,7 +83,7 @@ public:
   CountingEngine()
       : Engine("counting", "solve equations over how often each action happens; this only proves", Input::Network) {}
 
-  bool needsParts() const override { return true; }
+  bool needsComponentLts() const override { return true; }
 
   std::string obstacle(const Task &task) const override {
     if (!task.network)

@@ -134,7 +134,7 @@ Term StateEquation::isIn(uint32_t leaf, ArrayRef<ZoneId> zones) {
   return terms.notOf(inAnyOf(others));
 }
 
-Term StateEquation::standsAs(uint32_t leaf, unsigned standings) {
+Term StateEquation::hasRestStanding(uint32_t leaf, unsigned standings) {
   std::vector<ZoneId> zones;
   for (ZoneId zone = net.leaves[leaf].firstZone; zone < net.leaves[leaf].endZone; ++zone)
     if (net.zones[zone].standing & standings)
@@ -152,11 +152,11 @@ Term StateEquation::isEnabled(ArrayRef<uint32_t> roles) {
 Term StateEquation::mayRest() {
   std::vector<Term> conditions{terms.boolean(net.rest.isPossible())};
   for (uint32_t leaf = 0; leaf < net.leaves.size(); ++leaf)
-    conditions.push_back(standsAs(leaf, net.rest.allowed(leaf)));
+    conditions.push_back(hasRestStanding(leaf, net.rest.allowed(leaf)));
   for (const RestRule::Cover &cover : net.rest.covers()) {
     std::vector<Term> members;
     for (auto [leaf, standing] : cover)
-      members.push_back(standsAs(leaf, standing));
+      members.push_back(hasRestStanding(leaf, standing));
     conditions.push_back(terms.orOf(members));
   }
   return terms.andOf(conditions);

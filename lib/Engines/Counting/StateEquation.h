@@ -37,7 +37,7 @@ private:
   void addLeaf(const ZoneNet::Leaf &leaf);
   Term inAnyOf(llvm::ArrayRef<ZoneId> zones);
   Term isIn(uint32_t leaf, llvm::ArrayRef<ZoneId> zones);
-  Term standsAs(uint32_t leaf, unsigned standings);
+  Term hasRestStanding(uint32_t leaf, unsigned standings);
   Term isEnabled(llvm::ArrayRef<uint32_t> roles);
   Term mayRest();
   Term isDeadlock();

@@ -13,7 +13,7 @@ TrapFinder::TrapFinder(const ZoneNet &net, WorkMeter &meter)
     for (auto [source, target] : net.roles[role].moves)
       arrivals[target].push_back({role, source});
   for (const std::vector<uint32_t> &roles : net.rules)
-    keepers.push_back(roles.size());
+    closedRoleCounts.push_back(roles.size());
 }
 
 void TrapFinder::remove(ZoneId zone) {
@@ -42,9 +42,9 @@ bool TrapFinder::shrinkToTrap() {
     meter.count(20 + 10 * arrivals[zone].size());
     for (auto [role, source] : arrivals[zone]) {
       uint32_t rule = net.roles[role].rule;
-      if (exits[role]++ == 0 && --keepers[rule] == 0)
+      if (exits[role]++ == 0 && --closedRoleCounts[rule] == 0)
         removeSourcesOf(rule);
-      else if (keepers[rule] == 0)
+      else if (closedRoleCounts[rule] == 0)
         remove(source);
     }
   }
@@ -56,7 +56,7 @@ void TrapFinder::restore(size_t count) {
   for (; followed > count; --followed)
     for (Arrival arrival : arrivals[removed[followed - 1]])
       if (--exits[arrival.role] == 0)
-        ++keepers[net.roles[arrival.role].rule];
+        ++closedRoleCounts[net.roles[arrival.role].rule];
   for (; removed.size() > count; removed.pop_back()) {
     isRemoved[removed.back()] = false;
     initialZones += isInitial(removed.back());

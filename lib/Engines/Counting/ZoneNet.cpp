@@ -20,7 +20,7 @@ public:
       : net(net), lts(lts), options(options), meter(meter), number(net.leaves.size()), leaf(net.leaves.emplace_back()) {
   }
 
-  void addRoles(DenseMap<LabelId, uint32_t> &ruleOf);
+  void assignStepRoles(DenseMap<LabelId, uint32_t> &ruleOf);
   /// These return false if the net gets too large, or the meter stops.
   bool addZones();
   bool addMoves();
@@ -47,7 +47,7 @@ private:
 
 } // namespace
 
-void LeafDivider::addRoles(DenseMap<LabelId, uint32_t> &ruleOf) {
+void LeafDivider::assignStepRoles(DenseMap<LabelId, uint32_t> &ruleOf) {
   leaf.firstRole = net.roles.size();
   for (Action action = TauAction; action <= lts.alphabet().size(); ++action) {
     uint32_t rule = net.rules.size();
@@ -150,7 +150,7 @@ std::optional<ZoneNet> divideIntoZones(const Network &network, ZoneOptions optio
   DenseMap<LabelId, uint32_t> ruleOf;
   for (const Component &component : network.components) {
     LeafDivider divider(net, *component.lts, options, meter);
-    divider.addRoles(ruleOf);
+    divider.assignStepRoles(ruleOf);
     if (!divider.addZones() || !divider.addMoves())
       return std::nullopt;
   }

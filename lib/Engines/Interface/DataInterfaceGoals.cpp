@@ -39,7 +39,7 @@ public:
 
   std::optional<InterfaceEvidence> find();
 
-  // As in JudgedInterface.
+  // As in InterfaceResult.
   LtsRef judged;
   LetterByCondition byCondition;
 
@@ -93,7 +93,7 @@ LoweredInPlace DataInterfaceTask::lower() {
   system = std::move(part->system);
   outside = std::move(part->outside);
   result.notes = std::move(part->notes);
-  return writeOut(*system, lowering, {.arithmetic = true});
+  return expandWithinBudget(*system, lowering, {.arithmetic = true});
 }
 
 //===----------------------------------------------------------------------===//
@@ -302,9 +302,9 @@ AutomatonReport DataInterfaceTask::write(const LetterAutomaton &automaton, const
     return report;
   }
   std::optional<Lts> lts = isPlain ? asLts(automaton, system->labels, report.alphabet)
-                                   : overValueLabels(automaton, uses, view.program(), system->labels);
+                                   : expandValueLabels(automaton, uses, view.program(), system->labels);
   if (!lts) {
-    if (Error problem = messageEnvironment(automaton, uses, name, model, *system->terms).moveInto(report.source))
+    if (Error problem = environmentSource(automaton, uses, name, model, *system->terms).moveInto(report.source))
       report.source =
           "// There is no source: " + toString(std::move(problem)) + ".\n" + listing(automaton, report.alphabet);
     return report;
@@ -502,11 +502,11 @@ std::optional<InterfaceEvidence> findDataInterface(Lowering &lowering, const Int
   return DataInterfaceTask(lowering, question, options).find();
 }
 
-std::optional<JudgedInterface> findByPredicates(Lowering &lowering, const InterfaceQuestion &question,
+std::optional<InterfaceResult> findByPredicates(Lowering &lowering, const InterfaceQuestion &question,
                                                 const InterfaceOptions &options) {
   DataInterfaceTask task(lowering, question, options);
   std::optional<InterfaceEvidence> found = task.find();
-  return found ? std::optional(JudgedInterface{std::move(*found), task.judged, task.byCondition}) : std::nullopt;
+  return found ? std::optional(InterfaceResult{std::move(*found), task.judged, task.byCondition}) : std::nullopt;
 }
 
 } // namespace tenon

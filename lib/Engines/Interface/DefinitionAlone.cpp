@@ -26,7 +26,7 @@ bool hasPropertyNames(const SystemModel &system, const InterfaceQuestion &questi
   return !observer || bindObserver(*observer, system, model, unheard);
 }
 
-bool DefinitionAlone::canBeAsked(ConstraintReading reading) const {
+bool IsolatedDefinition::isQuestionApplicable(ConstraintReading reading) const {
   if (!alone || !alone->leaves.front().component->needsArguments.empty() ||
       !hasPropertyNames(*alone, question, lowering))
     return false;
@@ -34,12 +34,12 @@ bool DefinitionAlone::canBeAsked(ConstraintReading reading) const {
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
   return hasNamesOfThreads() && hasRestrictionsOfThreads() &&
-         whyConditionsAreOpen(*alone, question.observer, shared, model).empty() &&
-         (describeWholeStep(*alone, question.propertyName(model), model, /*restricts=*/false).empty() ||
+         whyConditionsDependOnOthers(*alone, question.observer, shared, model).empty() &&
+         (describeIndivisibleStep(*alone, question.propertyName(model), model, /*restricts=*/false).empty() ||
           whyNotFaultless(lowering, question, reading).empty());
 }
 
-std::vector<Neighborhood> DefinitionAlone::copies() const {
+std::vector<Neighborhood> IsolatedDefinition::copies() const {
   std::vector<Neighborhood> places;
   for (ComponentCopy &copy : occurrencesIn(whole, alone->name, model))
     places.push_back({&whole, std::move(copy)});
@@ -61,7 +61,7 @@ static bool hasOneOf(ArrayRef<LabelId> actions, const SystemModel &system, Lower
 
 /// Each name of the property must mean the same in the system as in the definition by itself. The exception is that a
 /// property may speak of each thread as its code does, if it has no action of the system that would contradict this.
-bool DefinitionAlone::hasNamesOfThreads() const {
+bool IsolatedDefinition::hasNamesOfThreads() const {
   WatchedNames names(*alone, lowering, question);
   const SystemLeaf &thread = alone->leaves.front();
   auto isThread = [&](const SystemLeaf *leaf) { return leaf == &thread; };
@@ -69,13 +69,13 @@ bool DefinitionAlone::hasNamesOfThreads() const {
     return is_contained(thread.component->alphabet, action) && !hasOneOf(names.actions(), whole, lowering);
   };
   return all_of(copies(), [&](const Neighborhood &place) {
-    return names.gainedIn(place).empty() && all_of(names.lostIn(place), isAsInCode) &&
-           all_of(names.renamedIn(place), isThread);
+    return names.actionsGainedIn(place).empty() && all_of(names.namesLostIn(place), isAsInCode) &&
+           all_of(names.leavesRenamedIn(place), isThread);
   });
 }
 
 /// A `bound` or `initially` takes runs from the definition, so it must restrict the same variables in the system.
-bool DefinitionAlone::hasRestrictionsOfThreads() const {
+bool IsolatedDefinition::hasRestrictionsOfThreads() const {
   auto keepsNamesOfDescendants = [&](const Neighborhood &place) {
     return all_of(alone->leaves, [&](const SystemLeaf &general) {
       const SystemLeaf *leaf = counterpartOf(general, *alone, place);
@@ -88,7 +88,7 @@ bool DefinitionAlone::hasRestrictionsOfThreads() const {
   });
 }
 
-bool DefinitionAlone::hasOtherConstants() const {
+bool IsolatedDefinition::hasOtherConstants() const {
   Value open = Value::ofLabel(model.labels->intern(OpenArgument), *model.labels);
   return any_of(threads.leaves, [&](uint32_t leaf) {
     for (auto [general, passed] :
@@ -99,7 +99,7 @@ bool DefinitionAlone::hasOtherConstants() const {
   });
 }
 
-bool DefinitionAlone::hasOtherArguments() const {
+bool IsolatedDefinition::hasOtherArguments() const {
   return any_of(threads.leaves, [&](uint32_t leaf) {
     const ComponentModel &thread = *whole.leaves[leaf].component;
     return thread.arguments != alone->leaves.front().component->arguments ||
@@ -107,7 +107,7 @@ bool DefinitionAlone::hasOtherArguments() const {
   });
 }
 
-bool DefinitionAlone::gainsFromSystem() const {
+bool IsolatedDefinition::isConstrainedBySystem() const {
   // Any environment could write each value of a list or a set, of which the real threads make few.
   OutsideUses uses = outsideUsesOf(*alone, model);
   bool sharesWholeValues = any_of(threads.first().component->shared, [&](const VariableModel &column) {
@@ -116,12 +116,12 @@ bool DefinitionAlone::gainsFromSystem() const {
   return sharesWholeValues || hasOtherArguments() || !whyInfinite(*alone).empty();
 }
 
-NamesAlone DefinitionAlone::namesOf(uint32_t thread) const {
+IsolatedNames IsolatedDefinition::namesOf(uint32_t thread) const {
   Neighborhood place{&whole, ComponentCopy()};
   for (BitVector family = familyOf(thread, whole); unsigned member : family.set_bits())
     place.copy.leaves.insert(&whole.leaves[member]);
   LabelTable &labels = *model.labels;
-  NamesAlone names;
+  IsolatedNames names;
   for (const SystemLeaf &general : alone->leaves)
     if (const SystemLeaf *started = counterpartOf(general, *alone, place))
       for (LabelId label : labelsOf(*started, lowering))

@@ -13,14 +13,14 @@ namespace tenon {
 /// Returns true if the system has every name that the question's property refers to.
 bool hasPropertyNames(const SystemModel &system, const InterfaceQuestion &question, Lowering &lowering);
 
-/// Compares spawned threads with their definition in isolation. Only canBeAsked() may search states.
-class DefinitionAlone {
+/// Compares spawned threads with their definition in isolation. Only isQuestionApplicable() may search states.
+class IsolatedDefinition {
 public:
-  DefinitionAlone(const SpawnedThreads &threads, Lowering &lowering, const InterfaceQuestion &question)
+  IsolatedDefinition(const SpawnedThreads &threads, Lowering &lowering, const InterfaceQuestion &question)
       : threads(threads), lowering(lowering), question(question) {}
 
   /// Returns true if the property means the same for the definition as for the threads. All other members require this.
-  bool canBeAsked(ConstraintReading reading) const;
+  bool isQuestionApplicable(ConstraintReading reading) const;
   const SystemModel &system() const { return *alone; }
 
   /// Returns true if a thread has a non-default constant, so that the definition lacks some of its runs.
@@ -28,9 +28,9 @@ public:
   /// Returns true if the system passes a non-default argument, so that the definition may have runs that no thread has.
   bool hasOtherArguments() const;
   /// Returns true if the system constrains the data more than their types do.
-  bool gainsFromSystem() const;
+  bool isConstrainedBySystem() const;
   /// Maps the system's names of a thread's actions to the definition's. `thread` is the index of a leaf.
-  NamesAlone namesOf(uint32_t thread) const;
+  IsolatedNames namesOf(uint32_t thread) const;
 
 private:
   std::vector<Neighborhood> copies() const;

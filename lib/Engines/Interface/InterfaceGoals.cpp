@@ -48,7 +48,7 @@ public:
         options(options), thread(thread) {}
 
   /// Checks the given interface, or finds one if that is null.
-  std::optional<JudgedInterface> judge(const Lts *given);
+  std::optional<InterfaceResult> judge(const Lts *given);
 
 private:
   std::optional<InterfaceEvidence> find();
@@ -198,7 +198,7 @@ bool InterfaceTask::isAbsentValue(LabelId label) const {
     return !system->alphabet().contains(label);
   std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
   return suffix && suffix->isWhole() && !system->alphabet().contains(label) &&
-         channels.overValues(suffix->name, system->alphabet()).front() != suffix->name;
+         channels.expandChannels(suffix->name, system->alphabet()).front() != suffix->name;
 }
 
 /// As in a property, the name of a channel or operation stands for those of its messages that are not named themselves.
@@ -209,7 +209,7 @@ Lts InterfaceTask::overSystemLabels(const Lts &given) const {
   images[TauAction].push_back(LabelTable::Tau);
   for (Action action = 1; action <= given.alphabet().size(); ++action) {
     LabelId label = model.labels->intern(given.alphabet().parts(action));
-    for (LabelId image : channels.overValues(label, system->alphabet()))
+    for (LabelId image : channels.expandChannels(label, system->alphabet()))
       if (image == label ? !isAbsentValue(label) : !given.alphabet().find(model.labels->text(image))) {
         images[action].push_back(image);
         builder.addLabel(image);
@@ -243,7 +243,7 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
   if (!visible)
     return visible.failure();
   if (options.alphabet.empty()) // An operation never happens by itself.
-    for (LabelId label : channels.overValues(openOperationsOf(lowering, question), component->alphabet()))
+    for (LabelId label : channels.expandChannels(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
         visible->push_back(label);
   if (LabelId skip = model.labels->intern(SkipLetter); is_contained(outside, skip))
@@ -430,9 +430,9 @@ std::optional<InterfaceEvidence> InterfaceTask::check(Lts given) {
   return std::move(result);
 }
 
-std::optional<JudgedInterface> InterfaceTask::judge(const Lts *given) {
+std::optional<InterfaceResult> InterfaceTask::judge(const Lts *given) {
   std::optional<InterfaceEvidence> found = given ? check(*given) : find();
-  return found ? std::optional(JudgedInterface{std::move(*found), judged}) : std::nullopt;
+  return found ? std::optional(InterfaceResult{std::move(*found), judged}) : std::nullopt;
 }
 
 void InterfaceTask::certifyGiven(const Lts &interface, const WordSearch &allowed, const WordSearch &forbidden) {
@@ -498,7 +498,7 @@ static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQ
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
-  return whyConditionsAreOpen(data, question.observer, shared, model);
+  return whyConditionsDependOnOthers(data, question.observer, shared, model);
 }
 
 /// An interface allows a clearing that its subject never does, like any action that the subject refuses.
@@ -532,7 +532,7 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
   if (std::string obstacle = data ? whyPropertyNeedsSystem(*data, lowering, question) : ""; !obstacle.empty())
     return declinedInterface(std::move(obstacle));
   bool restricts = found->report->outcome != InterfaceReport::Outcome::All;
-  if (std::string step = data ? describeWholeStep(*data, question.propertyName(model), model, restricts) : "";
+  if (std::string step = data ? describeIndivisibleStep(*data, question.propertyName(model), model, restricts) : "";
       !step.empty()) {
     if (std::string doubt = whyNotFaultless(lowering, question, reading); !doubt.empty())
       return declinedInterface(step + "; " + doubt);
@@ -540,7 +540,7 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
         "it may not cover all that another component does in one step, but a search has shown that " + data->name +
         " fails in no system of the file");
   }
-  Lowered<JoinedNames> joined = joinedNames(lowering, question);
+  Lowered<UncoveredNames> joined = findUncoveredNames(lowering, question);
   if (!joined && !joined.failure().isLimit())
     return std::nullopt;
   std::string name = question.componentName(model).str();
@@ -562,21 +562,21 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
 }
 
 static std::string whyNoInterface(const InterfaceQuestion &question, const Model &model) {
-  if (const SystemModel *data = model.findSystem(question.componentName(model)); data && looksIntoBuffers(*data))
+  if (const SystemModel *data = model.findSystem(question.componentName(model)); data && peeksIntoBuffers(*data))
     return data->name + " looks into a buffer, and an interface cannot say how the environment changes that";
   return whyDeclined(featuresOf(question, model), FeaturesOfInterfaces);
 }
 
-std::optional<JudgedInterface> judgeOpenThread(const OpenThread &thread, Lowering &lowering,
+std::optional<InterfaceResult> analyzeOpenThread(const OpenThread &thread, Lowering &lowering,
                                                const InterfaceQuestion &question, const InterfaceOptions &options,
                                                const Lts *given) {
   return InterfaceTask(lowering, question, options, &thread).judge(given);
 }
 
 /// Compares an interface with the one that predicates find, if that has all its actions and no conditions on values.
-static std::optional<JudgedInterface> checkByPredicates(Lowering &lowering, const InterfaceQuestion &question,
+static std::optional<InterfaceResult> checkByPredicates(Lowering &lowering, const InterfaceQuestion &question,
                                                         const Lts &given, const InterfaceOptions &options) {
-  std::optional<JudgedInterface> found = findByPredicates(lowering, question, options);
+  std::optional<InterfaceResult> found = findByPredicates(lowering, question, options);
   if (!found || found->evidence.verdict != Verdict::Holds || found->evidence.certified == false || found->byCondition)
     return std::nullopt;
   // With ERROR for all that it forbids, the interface has the same legal words as the component.
@@ -588,26 +588,26 @@ static std::optional<JudgedInterface> checkByPredicates(Lowering &lowering, cons
   legal.visible = legal.lts->alphabet().labels();
   legal.internal = found->evidence.report->internal;
   legal.notes = found->evidence.notes;
-  return judgeOpenThread(legal, lowering, question, options, &given);
+  return analyzeOpenThread(legal, lowering, question, options, &given);
 }
 
-static std::optional<JudgedInterface> judgeByFittingMethod(Lowering &lowering, const InterfaceQuestion &question,
+static std::optional<InterfaceResult> judgeByFittingMethod(Lowering &lowering, const InterfaceQuestion &question,
                                                            const InterfaceOptions &options, const Lts *given) {
   if (!given && needsPredicates(lowering, question, options))
     return findByPredicates(lowering, question, options);
   const SystemModel *data = lowering.theModel().findSystem(question.componentName(lowering.theModel()));
   if (given && data && !whyInfinite(*data).empty() && needsPredicates(lowering, question, options) &&
       (!outsideUsesOf(*data, lowering.theModel()).empty() || !whyUnbounded(*data, lowering).empty()))
-    if (std::optional<JudgedInterface> checked = checkByPredicates(lowering, question, *given, options))
+    if (std::optional<InterfaceResult> checked = checkByPredicates(lowering, question, *given, options))
       return checked;
   return InterfaceTask(lowering, question, options).judge(given);
 }
 
-std::optional<JudgedInterface> judgeDefinition(Lowering &lowering, const InterfaceQuestion &question,
+std::optional<InterfaceResult> analyzeDefinition(Lowering &lowering, const InterfaceQuestion &question,
                                                const InterfaceOptions &options, const Lts *given) {
   if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
-    return JudgedInterface{declinedInterface(std::move(why))};
-  std::optional<JudgedInterface> judged = judgeByFittingMethod(lowering, question, options, given);
+    return InterfaceResult{declinedInterface(std::move(why))};
+  std::optional<InterfaceResult> judged = judgeByFittingMethod(lowering, question, options, given);
   std::optional<InterfaceEvidence> found =
       judged ? unlessOthersJoinIn(std::move(judged->evidence), lowering, question, options.reading) : std::nullopt;
   if (!found)
@@ -616,7 +616,7 @@ std::optional<JudgedInterface> judgeDefinition(Lowering &lowering, const Interfa
   return judged;
 }
 
-void mindOtherConstants(InterfaceEvidence &found, StringRef definition, Lowering &lowering) {
+void weakenForOtherConstants(InterfaceEvidence &found, StringRef definition, Lowering &lowering) {
   const Model &model = lowering.theModel();
   Value open = Value::ofLabel(model.labels->intern(OpenArgument), *model.labels);
   std::vector<Value> defaults = withDefaultArguments(definition, {}, model);
@@ -640,14 +640,14 @@ void mindOtherConstants(InterfaceEvidence &found, StringRef definition, Lowering
 /// A system can do more than any environment, since it may also give the definition other constants or conditions.
 static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const InterfaceQuestion &question,
                                                       const InterfaceOptions &options, const Lts *given) {
-  std::optional<JudgedInterface> judged = judgeDefinition(lowering, question, options, given);
+  std::optional<InterfaceResult> judged = analyzeDefinition(lowering, question, options, given);
   if (!judged)
     return std::nullopt;
   InterfaceEvidence &found = judged->evidence;
   if (!found.report || !found.report->safe)
     return std::move(found);
   const Model &model = lowering.theModel();
-  mindOtherConstants(found, question.componentName(model), lowering);
+  weakenForOtherConstants(found, question.componentName(model), lowering);
   bool restricts = found.report->outcome != InterfaceReport::Outcome::All;
   for (const std::string &system : systemsWithFailure(lowering, question, options.reading)) {
     found.notes.push_back("it fails in " + system + ", which " + (restricts ? "breaks the interface or " : "") +

@@ -213,7 +213,7 @@ static std::vector<Neighborhood> placesOf(const SystemModel &subject, const Syst
   return places;
 }
 
-static Lowered<JoinedNames> joinedInModel(const InterfaceQuestion &question, const SystemModel &subject,
+static Lowered<UncoveredNames> joinedInModel(const InterfaceQuestion &question, const SystemModel &subject,
                                           Lowering &lowering) {
   const Model &model = lowering.theModel();
   const ChannelNames &names = lowering.channelsOf(subject.name);
@@ -230,7 +230,7 @@ static Lowered<JoinedNames> joinedInModel(const InterfaceQuestion &question, con
   for (LabelId label : *ofProperty)
     watched[names.channelOf(label)].hasProperty = true;
 
-  JoinedNames result;
+  UncoveredNames result;
   SystemModel file = leavesOfFile(model);
   for (const Neighborhood &place : placesOf(subject, file, model))
     for (auto [own, found] : {std::pair(&*alone, &result.inSubject), {&watched, &result.inProperty}}) {
@@ -243,13 +243,13 @@ static Lowered<JoinedNames> joinedInModel(const InterfaceQuestion &question, con
   return result;
 }
 
-Lowered<JoinedNames> joinedNames(Lowering &lowering, const InterfaceQuestion &question) {
+Lowered<UncoveredNames> findUncoveredNames(Lowering &lowering, const InterfaceQuestion &question) {
   const Model &model = lowering.theModel();
   if (const SystemModel *data = model.findSystem(question.componentName(model)))
     return joinedInModel(question, *data, lowering);
   // Processes have no ends and clear nothing, so only the steps of a component can get past them.
   if (all_of(model.components, [](const ComponentModel &component) { return component.steps.empty(); }))
-    return JoinedNames();
+    return UncoveredNames();
   std::optional<SystemModel> processes =
       flattenToProcesses(question.componentName(model), model, lowering.theEvaluator());
   if (!processes)

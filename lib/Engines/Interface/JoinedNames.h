@@ -14,7 +14,7 @@
 namespace tenon {
 
 /// Channels, operations or actions that the model uses in a way that no environment can.
-struct JoinedNames {
+struct UncoveredNames {
   std::optional<LabelId> inSubject; ///< A name that gives the subject steps which it lacks in isolation.
   std::optional<LabelId> inProperty; ///< A name that the property observes without the subject taking part.
 };
@@ -24,7 +24,7 @@ struct JoinedNames {
 ///
 /// Lowers the processes whose alphabets it needs, and fails if that fails. Each instance of the subject takes time
 /// linear in the size of the enclosing system, times the number of the subject's buffers.
-Lowered<JoinedNames> joinedNames(Lowering &lowering, const InterfaceQuestion &question);
+Lowered<UncoveredNames> findUncoveredNames(Lowering &lowering, const InterfaceQuestion &question);
 
 } // namespace tenon
 

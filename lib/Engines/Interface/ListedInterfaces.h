@@ -12,9 +12,9 @@ namespace tenon {
 
 /// Weakens a verdict about a definition's default constants if a system in the file passes other constants: the reason
 /// mentions this, and Holds becomes Unknown.
-void mindOtherConstants(InterfaceEvidence &found, llvm::StringRef definition, Lowering &lowering);
+void weakenForOtherConstants(InterfaceEvidence &found, llvm::StringRef definition, Lowering &lowering);
 
-struct JudgedInterface {
+struct InterfaceResult {
   InterfaceEvidence evidence;
   /// The found or given interface in the form that Interface.h expects, or null if there is none.
   LtsRef automaton = {};
@@ -22,16 +22,16 @@ struct JudgedInterface {
 };
 
 /// Implements checkInterface(), or findInterface() if `given` is null.
-std::optional<JudgedInterface> judgeDefinition(Lowering &lowering, const InterfaceQuestion &question,
+std::optional<InterfaceResult> analyzeDefinition(Lowering &lowering, const InterfaceQuestion &question,
                                                const InterfaceOptions &options, const Lts *given);
 
-/// Like judgeDefinition(), but for a thread.
-std::optional<JudgedInterface> judgeOpenThread(const OpenThread &thread, Lowering &lowering,
+/// Like analyzeDefinition(), but for a thread.
+std::optional<InterfaceResult> analyzeOpenThread(const OpenThread &thread, Lowering &lowering,
                                                const InterfaceQuestion &question, const InterfaceOptions &options,
                                                const Lts *given);
 
 /// Implements findDataInterface().
-std::optional<JudgedInterface> findByPredicates(Lowering &lowering, const InterfaceQuestion &question,
+std::optional<InterfaceResult> findByPredicates(Lowering &lowering, const InterfaceQuestion &question,
                                                 const InterfaceOptions &options);
 
 } // namespace tenon

@@ -58,7 +58,7 @@ std::vector<ProgramVariable> fieldsOf(StringRef label, const MessageType &messag
   return fields;
 }
 
-std::optional<Lts> overValueLabels(const LetterAutomaton &automaton, ArrayRef<LabelUse> uses,
+std::optional<Lts> expandValueLabels(const LetterAutomaton &automaton, ArrayRef<LabelUse> uses,
                                    const OpenProgram &program, const std::shared_ptr<LabelTable> &labels) {
   LtsBuilder builder(labels);
   builder.reserveStates(static_cast<StateId>(automaton.stateCount()));
@@ -202,7 +202,7 @@ static const char *whyNoPartner(const LabelUse &use, const Model &model) {
   return hasArray || (use.message->result && use.message->result->isArray()) ? "carries an array" : nullptr;
 }
 
-Expected<std::string> messageEnvironment(const LetterAutomaton &automaton, ArrayRef<LabelUse> uses,
+Expected<std::string> environmentSource(const LetterAutomaton &automaton, ArrayRef<LabelUse> uses,
                                          const std::string &name, const Model &model, TermContext &terms) {
   MessageEnvironment source{automaton, name, terms};
   for (auto [number, use] : enumerate(uses)) {

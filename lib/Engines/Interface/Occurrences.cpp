@@ -21,7 +21,7 @@ bool isBufferLeaf(const SystemLeaf &leaf) {
 std::vector<LabelId> namesOfChannel(LabelId name, const ChannelModel &channel, const SystemLeaf &leaf,
                                     LabelTable &labels) {
   std::vector<LabelId> names = labelsInSystem(name, leaf, labels);
-  for (const LongerLabel &longer : longerLabels(name, leaf, labels))
+  for (const ExtendedLabel &longer : extendedLabelsOf(name, leaf, labels))
     if (channel.valuesNamed(longer.parts))
       append_range(names, labelsInSystem(labels.extended(name, longer.parts), leaf, labels));
   return names;

@@ -132,7 +132,7 @@ LoweredInPlace PartLowering::addForeignActions() {
            });
   };
   std::vector<LabelId> watched = system->monitor->program.events;
-  if (noticesSkips(*system) && isOfSystem(watched.emplace_back(model.labels->intern(SkipLetter))))
+  if (observesStuttering(*system) && isOfSystem(watched.emplace_back(model.labels->intern(SkipLetter))))
     return LoweringFailure{Budget::Limit::States, ("'" + SkipLetter + "' would name two kinds of steps").str()};
   llvm::sort(watched);
   for (LabelId label : watched) {

@@ -21,7 +21,7 @@ namespace {
 
 class ThreadExplorer {
 public:
-  ThreadExplorer(const SystemSurvey &survey, const ThreadAmongOthers &open, uint32_t thread,
+  ThreadExplorer(const SystemSurvey &survey, const ThreadWithEnvironment &open, uint32_t thread,
                  ArrayRef<std::string> prefixes, uint64_t most, const Budget &budget)
       : survey(survey), open(open), thread(thread), prefixes(prefixes), most(most), budget(budget) {}
   void watchWideNumbers();
@@ -51,7 +51,7 @@ private:
   std::optional<Run> findOwnFailure();
 
   const SystemSurvey &survey;
-  const ThreadAmongOthers &open;
+  const ThreadWithEnvironment &open;
   uint32_t thread;
   ArrayRef<std::string> prefixes;
   uint64_t most;
@@ -306,7 +306,7 @@ std::optional<Run> ThreadExplorer::findOwnFailure() {
 void ThreadExplorer::chooseLetters(std::vector<LabelId> &internal) {
   using Kind = ThreadLetter::Kind;
   for (const ThreadLetter &letter : open.letters) {
-    if (letter.isListedBy(prefixes, *system.labels) && letter.label != LabelTable::Tau) {
+    if (letter.matchesPrefixes(prefixes, *system.labels) && letter.label != LabelTable::Tau) {
       visible.insert(letter.label);
       if (letter.kind == Kind::Start)
         result.starts.push_back(letter.label);
@@ -365,7 +365,7 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
 
 Lowered<OpenThread> openThread(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread,
                                ArrayRef<std::string> prefixes, const Budget &budget) {
-  Lowered<ThreadAmongOthers> open = amongOthers(survey, whole, thread);
+  Lowered<ThreadWithEnvironment> open = threadWithEnvironment(survey, whole, thread);
   if (!open)
     return open.failure();
   // A thread may bound its integers by itself, however far beyond the values of its system.

@@ -18,7 +18,7 @@ class LetterCollector {
 public:
   LetterCollector(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread)
       : survey(survey), whole(whole), thread(thread) {}
-  Lowered<ThreadAmongOthers> run();
+  Lowered<ThreadWithEnvironment> run();
 
 private:
   using Accesses = std::map<uint32_t, CellAccess>;
@@ -34,7 +34,7 @@ private:
   void findOwnParts();
   void findUsedCells();
   std::string whyEntangled() const;
-  Accesses accessesOfOthers(const TakenStep &step) const;
+  Accesses accessesOfOthers(const ObservedStep &step) const;
   std::string withAccesses(std::string name, const Accesses &accesses) const;
   std::vector<LabelId> partsOf(StringRef action, const Accesses &accesses) const;
   std::optional<ProgramAction> replayed(const ProgramAction &partner, ArrayRef<DataValue> message,
@@ -54,11 +54,11 @@ private:
   TermContext &terms = *system.terms;
   LabelTable &labels = *system.labels;
   ArrayRef<StateCell> cells = survey.cells.all();
-  ThreadAmongOthers result{system};
+  ThreadWithEnvironment result{system};
   BitVector &isOwn = result.isOwn;
   std::set<LabelId> ownRules;
   BitVector isUsed, isWritten; ///< By cell.
-  bool needsSkips = noticesSkips(system);
+  bool needsSkips = observesStuttering(system);
   std::map<std::tuple<std::string, LabelId, ActionKind, Accesses>, Draft> drafts;
 };
 
@@ -69,7 +69,7 @@ bool hasListedPrefix(LabelId label, ArrayRef<std::string> prefixes, const LabelT
          any_of(prefixes, [&](StringRef prefix) { return startsWith(labels.path(label), readPath(prefix)); });
 }
 
-bool ThreadLetter::isListedBy(ArrayRef<std::string> prefixes, const LabelTable &labels) const {
+bool ThreadLetter::matchesPrefixes(ArrayRef<std::string> prefixes, const LabelTable &labels) const {
   auto isListed = [&](LabelId part) { return hasListedPrefix(part, prefixes, labels); };
   return kind == Kind::Start || kind == Kind::Skip || isListed(label) || any_of(parts, isListed);
 }
@@ -82,7 +82,7 @@ BitVector familyOf(uint32_t thread, const SystemModel &whole) {
 }
 
 bool isEverStarted(const SystemSurvey &survey, uint32_t thread) {
-  return any_of(survey.steps, [&](const TakenStep &step) { return step.movers.front().first == thread; });
+  return any_of(survey.steps, [&](const ObservedStep &step) { return step.movers.front().first == thread; });
 }
 
 //===----------------------------------------------------------------------===//
@@ -157,7 +157,7 @@ std::string LetterCollector::whyEntangled() const {
 
 /// Partners without halves have no variable in common that one of them writes, so the variables tell whose access it
 /// is.
-LetterCollector::Accesses LetterCollector::accessesOfOthers(const TakenStep &step) const {
+LetterCollector::Accesses LetterCollector::accessesOfOthers(const ObservedStep &step) const {
   std::vector<VariableId> theirs;
   for (auto mover : step.movers)
     if (const ProgramAction &action = transitionAt(system, mover).action; !isOwn[mover.first]) {
@@ -258,7 +258,7 @@ ProgramAction LetterCollector::shownToMonitor(const ProgramAction &first, ArrayR
 }
 
 void LetterCollector::addDraft(uint32_t stepNumber) {
-  const TakenStep &step = survey.steps[stepNumber];
+  const ObservedStep &step = survey.steps[stepNumber];
   auto isOwnMove = [&](std::pair<uint32_t, uint32_t> mover) { return isOwn.test(mover.first); };
   const ProgramAction &first = transitionAt(system, step.movers.front()).action;
   const auto *other = find_if_not(step.movers, isOwnMove);
@@ -368,7 +368,7 @@ std::vector<ProgramAction> LetterCollector::openPartners() {
       else
         senders.insert(&transition.action);
     }
-  for (const TakenStep &step : survey.steps)
+  for (const ObservedStep &step : survey.steps)
     for (auto mover : step.movers)
       if (const ProgramAction &action = transitionAt(system, mover).action; senders.contains(&action))
         add(action, step.message);
@@ -410,7 +410,7 @@ Program LetterCollector::replaceOthers() {
   return others;
 }
 
-Lowered<ThreadAmongOthers> LetterCollector::run() {
+Lowered<ThreadWithEnvironment> LetterCollector::run() {
   using Kind = ThreadLetter::Kind;
   findOwnParts();
   if (std::string why = whyEntangled(); !why.empty())
@@ -451,7 +451,7 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
   return std::move(result);
 }
 
-Lowered<ThreadAmongOthers> amongOthers(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread) {
+Lowered<ThreadWithEnvironment> threadWithEnvironment(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread) {
   return LetterCollector(survey, whole, thread).run();
 }
 

@@ -36,13 +36,13 @@ struct ThreadLetter {
 
   /// Returns true if the alphabet given by these prefixes contains the letter: one of its parts matches a prefix, or it
   /// is a Start or a Skip.
-  bool isListedBy(llvm::ArrayRef<std::string> prefixes, const LabelTable &labels) const;
+  bool matchesPrefixes(llvm::ArrayRef<std::string> prefixes, const LabelTable &labels) const;
 };
 
 /// Returns true if the label has one of these prefixes, or `prefixes` is empty.
 bool hasListedPrefix(LabelId label, llvm::ArrayRef<std::string> prefixes, const LabelTable &labels);
 
-struct ThreadAmongOthers {
+struct ThreadWithEnvironment {
   /// The system without the steps of the other threads. An extra last component has a self-loop for each letter, and
   /// then one for each open partner.
   ProgramSystem system;
@@ -60,7 +60,7 @@ bool isEverStarted(const SystemSurvey &survey, uint32_t thread);
 
 /// Builds the environment of a thread, in time linear in the steps of the survey. Fails with Limit::States if some step
 /// cannot be split between the thread and the others.
-Lowered<ThreadAmongOthers> amongOthers(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread);
+Lowered<ThreadWithEnvironment> threadWithEnvironment(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread);
 
 } // namespace tenon
 

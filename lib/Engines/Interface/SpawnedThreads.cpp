@@ -30,7 +30,7 @@ std::optional<SpawnedThreads> findSpawnedThreads(const Model &model, StringRef n
       continue;
     SpawnedThreads threads{whole};
     for (auto [number, leaf] : enumerate(whole->leaves))
-      if (leaf.parent && (leaf.definition == name || withDots(leaf.name) == withDots(name.str())))
+      if (leaf.parent && (leaf.definition == name || nameToLabelText(leaf.name) == nameToLabelText(name.str())))
         threads.leaves.push_back(number);
     if (threads.leaves.empty())
       continue;

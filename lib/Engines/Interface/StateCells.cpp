@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string withDots(std::string name) {
+std::string nameToLabelText(std::string name) {
   std::erase(name, ']');
   std::ranges::replace(name, '[', '.');
   return name;
@@ -85,7 +85,7 @@ StateCells::StateCells(const ProgramSystem &system) : layout(system.variables) {
     const ProgramVariable &column = system.variables[id];
     for (size_t element = 0; !declared.find(id) && element < layout.size(id); ++element)
       add({column.linksThreads ? StateCell::Kind::Link : StateCell::Kind::Value,
-           withDots(column.name) + (layout.size(id) > 1 ? "." + std::to_string(element) : ""),
+           nameToLabelText(column.name) + (layout.size(id) > 1 ? "." + std::to_string(element) : ""),
            column.item.isScalar() ? column.item : DataType::boolean(),
            {{id, element}}});
   }
@@ -101,7 +101,7 @@ void StateCells::addCells(const DeclaredVariable &variable, const ProgramSystem 
     ArrayRef<VariableElement> scalars = ArrayRef(homes).slice(cell.offset, cell.type.scalarCount());
     const ProgramVariable &column = system.variables[scalars.front().first];
     std::string owner = column.isShared ? "" : system.components[column.component].name + ".";
-    std::string name = withDots(owner + variable.root + cell.path);
+    std::string name = nameToLabelText(owner + variable.root + cell.path);
     if (!cell.type.isSet()) {
       add({column.written->isMutex ? Kind::Mutex : Kind::Value, name, cell.type, scalars});
       continue;

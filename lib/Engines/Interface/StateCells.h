@@ -58,7 +58,7 @@ private:
 };
 
 /// Converts a name like `Worker[1].x` to the label `Worker.1.x`.
-std::string withDots(std::string name);
+std::string nameToLabelText(std::string name);
 
 } // namespace tenon
 

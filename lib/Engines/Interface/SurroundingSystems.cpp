@@ -31,7 +31,7 @@ static MapVector<const SystemModel *, BitVector> systemsAround(StringRef definit
 static Lowered<SystemSurvey> surveyOf(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question,
                                       ConstraintReading reading) {
   Lowered<ProgramSystem> system =
-      lowerBesideProperty(whole, question.componentName(lowering.theModel()), lowering, question, reading);
+      lowerWithPropertyMonitor(whole, question.componentName(lowering.theModel()), lowering, question, reading);
   if (!system)
     return system.failure();
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
@@ -44,13 +44,13 @@ static std::string whyUnwatched(const SystemModel &whole, Lowering &lowering, co
   WatchedNames names(alone, lowering, question);
   for (ComponentCopy &copy : occurrencesIn(whole, alone.name, model)) {
     Neighborhood place{&whole, std::move(copy)};
-    std::vector<LabelId> unseen = names.lostIn(place);
+    std::vector<LabelId> unseen = names.namesLostIn(place);
     copy_if(names.actions(), std::back_inserter(unseen), [&](LabelId action) {
       return !names.isOwn(action) && labelsInSystem(action, place.copy.outside, *model.labels) != std::vector{action};
     });
     if (!unseen.empty())
       return whole.name + " hides or renames '" + model.labels->text(unseen.front()).str() + "'";
-    if (std::vector<const SystemLeaf *> renamed = names.renamedIn(place); !renamed.empty())
+    if (std::vector<const SystemLeaf *> renamed = names.leavesRenamedIn(place); !renamed.empty())
       return whole.name + " has " + renamed.front()->name + " under another name";
   }
   return whyPropertyIsRenamed(whole, lowering, question);

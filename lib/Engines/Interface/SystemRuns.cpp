@@ -7,7 +7,7 @@ using namespace llvm;
 namespace tenon {
 
 /// Gives the letters for a step. Its ThreadLetter is null if the step is the thread's own, or does not concern it.
-using WordOfStep = function_ref<std::vector<LabelId>(const TakenStep &, const ThreadLetter *)>;
+using WordOfStep = function_ref<std::vector<LabelId>(const ObservedStep &, const ThreadLetter *)>;
 
 bool failsInSystem(const SystemSurvey &survey, const BitVector &isOwn) {
   return survey.failing.back() || survey.failing.anyCommon(isOwn);
@@ -15,7 +15,7 @@ bool failsInSystem(const SystemSurvey &survey, const BitVector &isOwn) {
 
 /// A step that the prefixes leave out has no word.
 static std::vector<std::optional<std::vector<LabelId>>> wordsOfSteps(const SystemSurvey &survey,
-                                                                     const ThreadAmongOthers &thread,
+                                                                     const ThreadWithEnvironment &thread,
                                                                      ArrayRef<std::string> prefixes,
                                                                      WordOfStep wordOf) {
   std::vector<const ThreadLetter *> letters(survey.steps.size());
@@ -25,13 +25,13 @@ static std::vector<std::optional<std::vector<LabelId>>> wordsOfSteps(const Syste
   std::vector<std::optional<std::vector<LabelId>>> words;
   for (auto [step, letter] : zip(survey.steps, letters)) {
     bool isLeftOut =
-        letter && letter->kind == ThreadLetter::Kind::Access && !letter->isListedBy(prefixes, *survey.system.labels);
+        letter && letter->kind == ThreadLetter::Kind::Access && !letter->matchesPrefixes(prefixes, *survey.system.labels);
     words.push_back(isLeftOut ? std::nullopt : std::optional(wordOf(step, letter)));
   }
   return words;
 }
 
-static LtsRef runsOverWords(const SystemSurvey &survey, const ThreadAmongOthers &thread, ArrayRef<std::string> prefixes,
+static LtsRef runsOverWords(const SystemSurvey &survey, const ThreadWithEnvironment &thread, ArrayRef<std::string> prefixes,
                             ArrayRef<LabelId> letters, WordOfStep wordOf) {
   std::vector<std::optional<std::vector<LabelId>>> words = wordsOfSteps(survey, thread, prefixes, wordOf);
   LtsBuilder builder(survey.system.labels);
@@ -58,9 +58,9 @@ static LtsRef runsOverWords(const SystemSurvey &survey, const ThreadAmongOthers 
   return std::make_shared<const Lts>(builder.build("runs", LtsBuilder::Keep::Reachable, start));
 }
 
-LtsRef runsOverLetters(const SystemSurvey &survey, const ThreadAmongOthers &thread, ArrayRef<std::string> prefixes,
+LtsRef runsOverLetters(const SystemSurvey &survey, const ThreadWithEnvironment &thread, ArrayRef<std::string> prefixes,
                        ArrayRef<LabelId> letters) {
-  auto wordOf = [&](const TakenStep &step, const ThreadLetter *letter) -> std::vector<LabelId> {
+  auto wordOf = [&](const ObservedStep &step, const ThreadLetter *letter) -> std::vector<LabelId> {
     if (letter)
       return {letter->label};
     const ProgramAction &action = transitionAt(survey.system, step.movers.front()).action;
@@ -81,10 +81,10 @@ static LabelId letterFor(LabelPath path, size_t length, ArrayRef<Rational> value
   return byCondition ? byCondition(path.take_front(length), values) : LabelTable::Tau;
 }
 
-LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadAmongOthers &thread, ArrayRef<std::string> prefixes,
-                        const NamesAlone &names, const Alphabet &alphabet, const LetterByCondition &byCondition) {
+LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadWithEnvironment &thread, ArrayRef<std::string> prefixes,
+                        const IsolatedNames &names, const Alphabet &alphabet, const LetterByCondition &byCondition) {
   const LabelTable &labels = *survey.system.labels;
-  auto actionAlone = [&](const TakenStep &step) {
+  auto actionAlone = [&](const ObservedStep &step) {
     LabelId rule = labels.plain(transitionAt(survey.system, step.movers.front()).action.label);
     bool isOwn = any_of(make_first_range(step.movers), [&](uint32_t mover) { return thread.isOwn[mover]; });
     // The definition takes part in each of its actions, so a step of the others is none of these.
@@ -103,7 +103,7 @@ LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadAmongOthers &thr
       values.emplace_back(DynamicAPInt(*number));
     return letterFor(path, path.size() - values.size(), values, alphabet, byCondition);
   };
-  auto wordOf = [&](const TakenStep &step, const ThreadLetter *letter) {
+  auto wordOf = [&](const ObservedStep &step, const ThreadLetter *letter) {
     std::vector<LabelId> word{actionAlone(step)};
     for (LabelId access : letter ? ArrayRef(letter->accesses) : ArrayRef<LabelId>())
       word.push_back(accessAlone(labels.path(access)));

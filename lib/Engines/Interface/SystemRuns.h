@@ -18,11 +18,11 @@ namespace tenon {
 bool failsInSystem(const SystemSurvey &survey, const llvm::BitVector &isOwn);
 
 /// Returns the surveyed runs over the visible letters of a thread.
-LtsRef runsOverLetters(const SystemSurvey &survey, const ThreadAmongOthers &thread,
+LtsRef runsOverLetters(const SystemSurvey &survey, const ThreadWithEnvironment &thread,
                        llvm::ArrayRef<std::string> prefixes, llvm::ArrayRef<LabelId> letters);
 
 /// Maps the system's name of each action or channel of a thread to its name in the isolated definition.
-using NamesAlone = std::map<LabelId, LabelId>;
+using IsolatedNames = std::map<LabelId, LabelId>;
 
 /// A callback that returns the letter whose condition these values of a channel or access satisfy, or tau if none does.
 using LetterByCondition = std::function<LabelId(LabelPath name, llvm::ArrayRef<Rational> values)>;
@@ -30,8 +30,8 @@ using LetterByCondition = std::function<LabelId(LabelPath name, llvm::ArrayRef<R
 /// Returns the surveyed runs over the alphabet of an interface of the thread's definition. Such an interface also sees
 /// the thread's own actions, and sees a step with several accesses as a sequence of them. `byCondition` is empty if no
 /// letter has a condition.
-LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadAmongOthers &thread,
-                        llvm::ArrayRef<std::string> prefixes, const NamesAlone &names, const Alphabet &alphabet,
+LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadWithEnvironment &thread,
+                        llvm::ArrayRef<std::string> prefixes, const IsolatedNames &names, const Alphabet &alphabet,
                         const LetterByCondition &byCondition);
 
 } // namespace tenon

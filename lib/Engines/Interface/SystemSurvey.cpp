@@ -18,7 +18,7 @@ uint64_t stateLimitOfThreads(const Budget &budget) {
   return budget.stateLimit() == UINT64_MAX ? ByDefault : budget.stateLimit();
 }
 
-LabelId SystemSurvey::actionOf(const TakenStep &step) const {
+LabelId SystemSurvey::actionOf(const ObservedStep &step) const {
   const ProgramAction &first = transitionAt(system, step.movers.front()).action;
   Delivery delivery = step.message.size() >= first.sent.size() + first.inputs.size() ? Delivery::Whole
                       : step.message.size() >= first.sent.size()                     ? Delivery::Failed
@@ -169,7 +169,7 @@ uint32_t SystemSurveyor::record(const FiniteStates::Successor &next, ValueRow ro
   if (!isNew)
     return entry->second;
 
-  TakenStep step{next.step.movers};
+  ObservedStep step{next.step.movers};
   erase_if(step.movers, [&](auto mover) { return mover.first == system.components.size(); });
   for (Term part : next.message)
     step.message.push_back(states.evaluator().evaluate(part, row));

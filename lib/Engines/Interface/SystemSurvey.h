@@ -10,7 +10,7 @@
 namespace tenon {
 
 /// A step that occurs in some run, with its concrete values.
-struct TakenStep {
+struct ObservedStep {
   /// The moving components as in SystemStep, without the monitor.
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2> movers;
   std::vector<DataValue> message = {};
@@ -24,7 +24,7 @@ struct TakenStep {
 struct SystemSurvey {
   ProgramSystem system;
   StateCells cells{system};
-  std::vector<TakenStep> steps = {};
+  std::vector<ObservedStep> steps = {};
   std::map<VariableId, SmallDomain> ranges = {}; ///< The observed range of each number with a large domain.
   llvm::BitVector failing = {}; ///< The components that reach ERROR. The last bit is for the monitor.
 
@@ -40,7 +40,7 @@ struct SystemSurvey {
   std::optional<LoweringFailure> gap = {};
 
   /// Returns the system's label for the action of a step, including the values of its message.
-  LabelId actionOf(const TakenStep &step) const;
+  LabelId actionOf(const ObservedStep &step) const;
 };
 
 /// Returns the maximum number of states that are enumerated for the interface of a thread.

@@ -41,13 +41,13 @@ public:
   Results run();
 
 private:
-  std::optional<JudgedInterface> byDefinition(Lowering &within);
-  std::optional<JudgedInterface> byDefinitionQuietly(bool mayDiverge);
+  std::optional<InterfaceResult> byDefinition(Lowering &within);
+  std::optional<InterfaceResult> byDefinitionQuietly(bool mayDiverge);
   Lowered<SystemSurvey> surveyBriefly();
   std::vector<uint32_t> failingCopies(const SystemSurvey &survey) const;
-  bool mayAllowFailure(const JudgedInterface &general, const SystemSurvey &survey, uint32_t copy) const;
-  bool stands(const JudgedInterface &general, const Lowered<SystemSurvey> &survey) const;
-  Results labelled(JudgedInterface general, const Lowered<SystemSurvey> &survey, const Twine &cause = "") const;
+  bool mayAllowFailure(const InterfaceResult &general, const SystemSurvey &survey, uint32_t copy) const;
+  bool stands(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const;
+  Results labelled(InterfaceResult general, const Lowered<SystemSurvey> &survey, const Twine &cause = "") const;
   Results unknown(const LoweringFailure &failure, const Lowered<SystemSurvey> &survey) const;
   bool needsSystem(const Lowered<SystemSurvey> &survey);
   Results fromSystem(bool mayFallBack);
@@ -61,7 +61,7 @@ private:
   const Budget &budget = lowering.theBudget();
   const std::string &definition = threads.first().definition;
   const SystemModel &whole = *threads.system;
-  DefinitionAlone alone{threads, lowering, question};
+  IsolatedDefinition alone{threads, lowering, question};
 };
 
 } // namespace
@@ -70,18 +70,18 @@ static bool hasVerdict(ArrayRef<ThreadInterface> results, Verdict verdict) {
   return any_of(results, [&](const ThreadInterface &one) { return one.evidence.verdict == verdict; });
 }
 
-std::optional<JudgedInterface> ThreadInterfaceTask::byDefinition(Lowering &within) {
+std::optional<InterfaceResult> ThreadInterfaceTask::byDefinition(Lowering &within) {
   LtsRef interface = given ? given(interfaceNameOf(definition)) : nullptr;
   if (given && !interface)
     return std::nullopt;
   InterfaceOptions how = options;
   if (outsideUsesOf(alone.system(), model).empty() && !whyUnbounded(alone.system(), within).empty())
     how.method = InterfaceOptions::Method::MayMust;
-  return judgeDefinition(within, question, how, interface.get());
+  return analyzeDefinition(within, question, how, interface.get());
 }
 
 /// The search for predicates need not end where a number grows. It gets a time, since a solver does not count its work.
-std::optional<JudgedInterface> ThreadInterfaceTask::byDefinitionQuietly(bool mayDiverge) {
+std::optional<InterfaceResult> ThreadInterfaceTask::byDefinitionQuietly(bool mayDiverge) {
   constexpr double SecondsForPredicates = 5;
   QuietLowering quiet(lowering);
   quiet.lowering.memo<FaultlessQuestions>() = lowering.memo<FaultlessQuestions>();
@@ -107,9 +107,9 @@ std::vector<uint32_t> ThreadInterfaceTask::failingCopies(const SystemSurvey &sur
 }
 
 /// Whether the interface may allow a run of the system in which this copy fails.
-bool ThreadInterfaceTask::mayAllowFailure(const JudgedInterface &general, const SystemSurvey &survey,
+bool ThreadInterfaceTask::mayAllowFailure(const InterfaceResult &general, const SystemSurvey &survey,
                                           uint32_t copy) const {
-  Lowered<ThreadAmongOthers> thread = amongOthers(survey, whole, copy);
+  Lowered<ThreadWithEnvironment> thread = threadWithEnvironment(survey, whole, copy);
   if (!thread || !general.automaton)
     return true;
   LtsRef runs = runsOverAccesses(survey, *thread, options.alphabet, alone.namesOf(copy), general.automaton->alphabet(),
@@ -128,7 +128,7 @@ static bool hasCompoundLetter(const Alphabet &alphabet, const OutsideUses &uses)
 }
 
 /// Whether the answer for the definition may be given where the system spawns it.
-bool ThreadInterfaceTask::stands(const JudgedInterface &general, const Lowered<SystemSurvey> &survey) const {
+bool ThreadInterfaceTask::stands(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const {
   const InterfaceEvidence &found = general.evidence;
   // The run to ERROR may need an argument that is never passed.
   if (!given && found.verdict == Verdict::Violated)
@@ -141,11 +141,11 @@ bool ThreadInterfaceTask::stands(const JudgedInterface &general, const Lowered<S
 }
 
 /// An answer for the definition says that it is not one for the threads.
-ThreadInterfaceTask::Results ThreadInterfaceTask::labelled(JudgedInterface general, const Lowered<SystemSurvey> &survey,
+ThreadInterfaceTask::Results ThreadInterfaceTask::labelled(InterfaceResult general, const Lowered<SystemSurvey> &survey,
                                                            const Twine &cause) const {
   InterfaceEvidence &found = general.evidence;
   if (alone.hasOtherConstants())
-    mindOtherConstants(found, definition, lowering);
+    weakenForOtherConstants(found, definition, lowering);
   found.notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
   if (found.verdict == Verdict::Holds && survey && !failingCopies(*survey).empty())
     found.notes.push_back("it fails in " + whole.name + optionAdvice("; --system asks about its threads there"));
@@ -175,7 +175,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
   if (!mayFallBack || isFinal || (!all && !all.failure().hasTooManyStates()))
     return all ? std::move(*all) : unknown(all.failure(), survey);
   if (!all) {
-    std::optional<JudgedInterface> general = byDefinition(lowering);
+    std::optional<InterfaceResult> general = byDefinition(lowering);
     if (!general)
       return {};
     return stands(*general, survey) ? labelled(std::move(*general), survey, ", because " + all.failure().reason)
@@ -186,7 +186,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
   bool mayHold = hasVerdict(*all, Verdict::Violated)
                      ? !alone.hasOtherConstants()
                      : hasVerdict(*all, Verdict::Unknown) && (given || !whyInfinite(alone.system()).empty());
-  std::optional<JudgedInterface> general = mayHold ? byDefinitionQuietly(isConfined || given) : std::nullopt;
+  std::optional<InterfaceResult> general = mayHold ? byDefinitionQuietly(isConfined || given) : std::nullopt;
   Verdict verdict = general ? general->evidence.verdict : Verdict::Unknown;
   if (verdict != Verdict::Unknown && verdict != asOneAnswer(*all).verdict && stands(*general, survey))
     return labelled(std::move(*general), survey);
@@ -195,20 +195,20 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
 
 /// Whether the definition by itself has no interface that stands.
 bool ThreadInterfaceTask::needsSystem(const Lowered<SystemSurvey> &survey) {
-  std::optional<JudgedInterface> general = byDefinitionQuietly(/*mayDiverge=*/true);
+  std::optional<InterfaceResult> general = byDefinitionQuietly(/*mayDiverge=*/true);
   return general && (general->evidence.verdict != Verdict::Holds || !stands(*general, survey));
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
-  if (threads.isChosen || !alone.canBeAsked(options.reading))
+  if (threads.isChosen || !alone.isQuestionApplicable(options.reading))
     return fromSystem(/*mayFallBack=*/false);
-  if (options.method == InterfaceOptions::Method::MayMust ? alone.hasOtherConstants() : alone.gainsFromSystem())
+  if (options.method == InterfaceOptions::Method::MayMust ? alone.hasOtherConstants() : alone.isConstrainedBySystem())
     return fromSystem(/*mayFallBack=*/true);
   Lowered<SystemSurvey> survey = surveyBriefly();
   // A given interface is about the same subject as the one that would be found.
   if (given && survey && ThreadInterfaceTask(threads, lowering, question, options, {}).needsSystem(survey))
     return fromSystem(/*mayFallBack=*/true);
-  std::optional<JudgedInterface> general = byDefinition(lowering);
+  std::optional<InterfaceResult> general = byDefinition(lowering);
   if (!general)
     return {};
   if (!stands(*general, survey))

@@ -98,7 +98,7 @@ static std::optional<LabelId> findUnknownAction(const ProgramSystem &system, con
   return std::nullopt;
 }
 
-Lowered<ProgramSystem> lowerBesideProperty(const SystemModel &whole, StringRef definition, Lowering &lowering,
+Lowered<ProgramSystem> lowerWithPropertyMonitor(const SystemModel &whole, StringRef definition, Lowering &lowering,
                                            const InterfaceQuestion &question, ConstraintReading reading) {
   const Model &model = lowering.theModel();
   const Budget &budget = lowering.theBudget();
@@ -131,7 +131,7 @@ Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &
                                        const InterfaceQuestion &question, ConstraintReading reading) {
   const Model &model = lowering.theModel();
   const SystemModel &whole = *threads.system;
-  Lowered<ProgramSystem> system = lowerBesideProperty(whole, threads.first().definition, lowering, question, reading);
+  Lowered<ProgramSystem> system = lowerWithPropertyMonitor(whole, threads.first().definition, lowering, question, reading);
   if (!system)
     return system.failure();
   if (std::optional<LabelId> action = system->monitor ? findUnknownAction(*system, whole, model) : std::nullopt)
@@ -164,7 +164,7 @@ Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
   auto isComposedCopy = [&](const SystemLeaf &leaf) { return !leaf.parent && leaf.definition == definition; };
   if (any_of(whole.leaves, isComposedCopy))
     return notInSystem(whole.name + " also has a " + definition + " that is not spawned");
-  if (looksIntoBuffers(whole))
+  if (peeksIntoBuffers(whole))
     return notInSystem(whole.name + " looks into a buffer");
   if (std::string why = whyPropertyIsRenamed(whole, lowering, question); !why.empty())
     return notInSystem(why);
@@ -205,7 +205,7 @@ Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
 std::string ThreadJudge::whyForeign(const OpenThread &thread, const Lts &interface) const {
   for (Action action : interface.alphabet().actions()) {
     LabelId label = model.labels->intern(interface.alphabet().parts(action));
-    if (!all_of(lowering.channelsOf(definition).overValues(label, thread.lts->alphabet()),
+    if (!all_of(lowering.channelsOf(definition).expandChannels(label, thread.lts->alphabet()),
                 [&](LabelId message) { return is_contained(thread.visible, message); }))
       return "'" + model.labels->text(label).str() + "' is no step of the other threads that concerns " + thread.name;
   }
@@ -269,9 +269,9 @@ void ThreadJudge::refuteEachStart(InterfaceEvidence &found, const OpenThread &th
       for (StateId state : seq(interface.stateCount()))
         starting.addAction(state, letter, started);
   Lts withStarts = starting.build(interface.name());
-  std::optional<JudgedInterface> failed = judgeOpenThread(thread, lowering, question, options, &withStarts);
+  std::optional<InterfaceResult> failed = analyzeOpenThread(thread, lowering, question, options, &withStarts);
   // A learned interface may forbid more than it has to.
-  std::optional<JudgedInterface> weakest = judgeOpenThread(thread, lowering, question, options, &interface);
+  std::optional<InterfaceResult> weakest = analyzeOpenThread(thread, lowering, question, options, &interface);
   if (!failed || !failed->evidence.counterexample || !weakest || weakest->evidence.verdict != Verdict::Holds ||
       budget.exceeded() != Budget::Limit::None)
     return withdraw(found, "no interface was found that lets " + thread.name + " start");
@@ -291,7 +291,7 @@ std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, co
   if (!interface && !options.certify)
     limits.limitWork(SaturatingMultiply(stateLimitOfThreads(budget), WorkPerState / threads.leaves.size() + 1));
   Lowering limited = lowering.sibling(limits);
-  std::optional<JudgedInterface> judged = judgeOpenThread(thread, limited, question, options, interface);
+  std::optional<InterfaceResult> judged = analyzeOpenThread(thread, limited, question, options, interface);
   if (!judged)
     return std::nullopt;
   InterfaceEvidence found = std::move(judged->evidence);

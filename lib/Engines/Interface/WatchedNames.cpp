@@ -74,7 +74,7 @@ static std::vector<std::pair<LabelId, LabelId>> namesAtAllLevels(const SystemLea
     };
     followLabel(label, leaf, labels, note);
     if (lowering.theModel().findChannel(label))
-      for (const LongerLabel &message : longerLabels(label, leaf, labels))
+      for (const ExtendedLabel &message : extendedLabelsOf(label, leaf, labels))
         followLabel(labels.extended(label, message.parts), leaf, labels, note);
   }
   return names;
@@ -122,7 +122,7 @@ bool WatchedNames::meetsCopyAsPart(LabelId action, const Neighborhood &place) co
   return false;
 }
 
-std::vector<LabelId> WatchedNames::gainedIn(const Neighborhood &place) const {
+std::vector<LabelId> WatchedNames::actionsGainedIn(const Neighborhood &place) const {
   if (watched.empty())
     return {};
   std::vector<LabelId> given = namesGivenTo(place), gained;
@@ -132,7 +132,7 @@ std::vector<LabelId> WatchedNames::gainedIn(const Neighborhood &place) const {
   return gained;
 }
 
-std::vector<LabelId> WatchedNames::lostIn(const Neighborhood &place) const {
+std::vector<LabelId> WatchedNames::namesLostIn(const Neighborhood &place) const {
   std::vector<LabelId> lost;
   for (const SystemLeaf &general : alone.leaves) {
     const SystemLeaf *leaf = counterpartOf(general, alone, place);
@@ -145,7 +145,7 @@ std::vector<LabelId> WatchedNames::lostIn(const Neighborhood &place) const {
   return lost;
 }
 
-std::vector<const SystemLeaf *> WatchedNames::renamedIn(const Neighborhood &place) const {
+std::vector<const SystemLeaf *> WatchedNames::leavesRenamedIn(const Neighborhood &place) const {
   StringSet<> read = namesReadBy(question.propertyName(model), model);
   std::vector<const SystemLeaf *> renamed;
   for (const SystemLeaf &general : alone.leaves) {
@@ -168,10 +168,10 @@ std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering,
   std::vector<std::pair<const SystemModel *, LabelId>> taken;
   DenseSet<const SystemModel *> withPlainCopy;
   for (const Neighborhood &place : neighborhoodsOf(alone.name, model)) {
-    std::vector<LabelId> gained = names.gainedIn(place);
+    std::vector<LabelId> gained = names.actionsGainedIn(place);
     if (auto action = find_if_not(gained, isOwn); action != gained.end())
       taken.emplace_back(place.whole, *action);
-    else if (names.namesGivenTo(place).empty() && names.lostIn(place).empty())
+    else if (names.namesGivenTo(place).empty() && names.namesLostIn(place).empty())
       withPlainCopy.insert(place.whole);
   }
   for (auto [whole, action] : taken)

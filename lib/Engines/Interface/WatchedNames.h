@@ -40,12 +40,12 @@ public:
   /// definition.
   std::vector<LabelId> namesGivenTo(const Neighborhood &place) const;
   /// Returns the property's actions that can refer to something in the instance that they do not refer to in isolation.
-  std::vector<LabelId> gainedIn(const Neighborhood &place) const;
+  std::vector<LabelId> actionsGainedIn(const Neighborhood &place) const;
   /// Returns the observed names of the isolated definition that the instance hides, or also exposes under other names.
-  std::vector<LabelId> lostIn(const Neighborhood &place) const;
+  std::vector<LabelId> namesLostIn(const Neighborhood &place) const;
   /// Returns the leaves of the isolated definition whose variables the property may read, and that are renamed in the
   /// instance.
-  std::vector<const SystemLeaf *> renamedIn(const Neighborhood &place) const;
+  std::vector<const SystemLeaf *> leavesRenamedIn(const Neighborhood &place) const;
 
 private:
   bool meetsCopyAsPart(LabelId action, const Neighborhood &place) const;

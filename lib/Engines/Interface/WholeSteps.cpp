@@ -18,7 +18,7 @@ using namespace llvm;
 
 namespace tenon {
 
-bool noticesSkips(const ProgramSystem &system) {
+bool observesStuttering(const ProgramSystem &system) {
   return watchesSteps(system) && any_of(system.monitor->program.transitions, [&](const ProgramTransition &test) {
            return test.breach && conditionAfter(test.breach, SystemStep(), system) != system.terms->boolean(false);
          });
@@ -265,7 +265,7 @@ std::string WholeStepFinder::findSeenBy(const Watcher &watcher) const {
   return "";
 }
 
-std::string describeWholeStep(const SystemModel &part, StringRef property, const Model &model, bool restricts) {
+std::string describeIndivisibleStep(const SystemModel &part, StringRef property, const Model &model, bool restricts) {
   WholeStepFinder finder(part, model);
   std::string step = finder.findWithinStep(restricts);
   for (const Watcher &watcher : watchersOf(part, property, model))

@@ -7,15 +7,15 @@ using namespace llvm;
 
 namespace tenon {
 
-Amount amountOf(const Rational &number, Cases &cases) {
+LinearValue linearValueOf(const Rational &number, Cases &cases) {
   if (std::optional<int64_t> small = trackedNumber(number))
     return {*small};
-  return cases.fresh(number.numerator > 0 ? AmountBounds{.low = LargestTracked}
-                                          : AmountBounds{.high = -LargestTracked});
+  return cases.fresh(number.numerator > 0 ? ValueBounds{.low = LargestTracked}
+                                          : ValueBounds{.high = -LargestTracked});
 }
 
 /// Makes a constant of an amount that has few values, with a case for each.
-static Amount pinnedIfNarrow(const Amount &amount, Cases &cases) {
+static LinearValue pinnedIfNarrow(const LinearValue &amount, Cases &cases) {
   constexpr int64_t FewValues = 256;
   auto [low, high] = cases.boundsOf(amount);
   if (high - low >= FewValues || std::abs(low) > LargestTracked)
@@ -23,29 +23,29 @@ static Amount pinnedIfNarrow(const Amount &amount, Cases &cases) {
   return {cases.clampedDifference(amount, {}, low, high)};
 }
 
-static Amount guessedWithin(const Amount &low, const Amount &high, Cases &cases) {
-  Amount result = cases.fresh();
+static LinearValue guessedWithin(const LinearValue &low, const LinearValue &high, Cases &cases) {
+  LinearValue result = cases.fresh();
   cases.assumeAtMost(low, result);
   cases.assumeAtMost(result, high);
-  cases.hasGuessed = true;
+  cases.hasApproximated = true;
   return result;
 }
 
 /// The quotient or remainder for a >= 0 and b > 0. It is exact while the quotient is below 2, as it is for the
 /// neighbors in a ring, and if the divisor divides all multiples.
-static Amount naturalDivision(TermOp op, const Amount &a, const Amount &b, Cases &cases) {
+static LinearValue naturalDivision(TermOp op, const LinearValue &a, const LinearValue &b, Cases &cases) {
   bool wantsRest = op == TermOp::Remainder;
-  if (b.isConstant() && all_of(a.multiples(), [&](Amount::Multiple one) { return one.factor % b.constant == 0; })) {
-    Amount quotient = a;
+  if (b.isConstant() && all_of(a.multiples(), [&](LinearValue::Multiple one) { return one.factor % b.constant == 0; })) {
+    LinearValue quotient = a;
     quotient.constant = divideFloorSigned(a.constant, b.constant);
-    for (Amount::Multiple &multiple : quotient.row)
+    for (LinearValue::Multiple &multiple : quotient.row)
       multiple.factor = static_cast<int16_t>(multiple.factor / b.constant);
-    return wantsRest ? Amount{a.constant - quotient.constant * b.constant} : quotient;
+    return wantsRest ? LinearValue{a.constant - quotient.constant * b.constant} : quotient;
   }
-  Amount rest = a;
+  LinearValue rest = a;
   for (int64_t quotient : {0, 1}) {
     if (!cases.isAtMost(b, rest))
-      return wantsRest ? rest : Amount{quotient};
+      return wantsRest ? rest : LinearValue{quotient};
     rest = cases.combine(rest, b, -1);
   }
   if (wantsRest)
@@ -53,9 +53,9 @@ static Amount naturalDivision(TermOp op, const Amount &a, const Amount &b, Cases
   return cases.isAtMost(b, {1}) ? a : guessedWithin({2}, a.plus(-2), cases);
 }
 
-static std::optional<Amount> applyToConstants(TermOp op, const Sort &result, ArrayRef<Amount> operands, Cases &cases) {
+static std::optional<LinearValue> applyToConstants(TermOp op, const Sort &result, ArrayRef<LinearValue> operands, Cases &cases) {
   SmallVector<Rational, 2> numbers;
-  for (const Amount &operand : operands) {
+  for (const LinearValue &operand : operands) {
     if (!operand.isConstant())
       return std::nullopt;
     numbers.emplace_back(DynamicAPInt(operand.constant));
@@ -63,25 +63,25 @@ static std::optional<Amount> applyToConstants(TermOp op, const Sort &result, Arr
   SmallVector<const Rational *, 2> pointers(make_pointer_range(numbers));
   if (!isComputable(op, result, pointers))
     return std::nullopt;
-  return amountOf(applyScalar(op, result, pointers), cases);
+  return linearValueOf(applyScalar(op, result, pointers), cases);
 }
 
-Amount applyToAmounts(TermOp op, const Sort &result, ArrayRef<Amount> operands, Cases &cases) {
+LinearValue applyToLinearValues(TermOp op, const Sort &result, ArrayRef<LinearValue> operands, Cases &cases) {
   bool isInteger = result.kind == SortKind::Int;
   if (op == TermOp::BitsToInt)
     return operands.front();
   if (isInteger && (op == TermOp::Add || op == TermOp::Negate)) {
-    Amount sum;
-    for (const Amount &operand : operands)
+    LinearValue sum;
+    for (const LinearValue &operand : operands)
       sum = cases.combine(sum, operand, op == TermOp::Add ? 1 : -1);
     return sum;
   }
-  SmallVector<Amount, 2> pinned;
-  for (const Amount &operand : operands)
+  SmallVector<LinearValue, 2> pinned;
+  for (const LinearValue &operand : operands)
     pinned.push_back(pinnedIfNarrow(operand, cases));
-  if (std::optional<Amount> value = applyToConstants(op, result, pinned, cases))
+  if (std::optional<LinearValue> value = applyToConstants(op, result, pinned, cases))
     return *value;
-  const Amount &a = pinned.front(), &b = pinned.back();
+  const LinearValue &a = pinned.front(), &b = pinned.back();
   if (isInteger && op == TermOp::Multiply && (a.isConstant() || b.isConstant()))
     return a.isConstant() ? cases.combine({}, b, a.constant) : cases.combine({}, a, b.constant);
   if ((op == TermOp::Divide || op == TermOp::Remainder) && cases.isAtMost({}, a) && cases.isAtMost({1}, b))
@@ -89,10 +89,10 @@ Amount applyToAmounts(TermOp op, const Sort &result, ArrayRef<Amount> operands, 
   // Wider numbers are not tracked either, and are slow to compute.
   constexpr unsigned WidestQuick = 62;
   if (!isInteger)
-    return guessedWithin({}, amountOf(powerOfTwo(std::min<unsigned>(result.width, WidestQuick)) - 1, cases), cases);
+    return guessedWithin({}, linearValueOf(powerOfTwo(std::min<unsigned>(result.width, WidestQuick)) - 1, cases), cases);
   if (op == TermOp::BitAnd && b.isConstant() && b.constant >= 0)
     return guessedWithin({}, b, cases);
-  cases.hasGuessed = true;
+  cases.hasApproximated = true;
   return cases.fresh();
 }
 

@@ -10,11 +10,11 @@
 namespace tenon {
 
 /// Converts a number of any magnitude to a linear expression.
-Amount amountOf(const Rational &number, Cases &cases);
+LinearValue linearValueOf(const Rational &number, Cases &cases);
 
 /// The symbolic counterpart of applyScalar(), for an operator whose result is an Int or Bits. If the operation is
-/// nonlinear, returns a fresh symbol and sets Cases::hasGuessed.
-Amount applyToAmounts(TermOp op, const Sort &result, llvm::ArrayRef<Amount> operands, Cases &cases);
+/// nonlinear, returns a fresh symbol and sets Cases::hasApproximated.
+LinearValue applyToLinearValues(TermOp op, const Sort &result, llvm::ArrayRef<LinearValue> operands, Cases &cases);
 
 } // namespace tenon
 

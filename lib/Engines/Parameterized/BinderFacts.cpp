@@ -39,14 +39,14 @@ public:
   }
 
   void addWitness() override {
-    if (!state.isSolvedAsTrue(hasAny) || std::exchange(hasWitness, true))
+    if (!state.isTrueInSolution(hasAny) || std::exchange(hasWitness, true))
       return;
     state.assume(terms.implies(hasAny, terms.andOf({qualifies(picked), terms.equal(result, at(parts.body, picked))})));
   }
 
 private:
   void addInstance(Term index) override {
-    if (is_contained(instances, index) || (isExists && state.isSolvedAsTrue(hasAny)))
+    if (is_contained(instances, index) || (isExists && state.isTrueInSolution(hasAny)))
       return;
     instances.push_back(index);
     Term outcome = terms.andOf({hasAny, isNoBetter(index)});
@@ -124,7 +124,7 @@ private:
     Term length = terms.subtract(terms.add(high, terms.integer(1)), low);
     return terms.subtract(terms.ifThenElse(terms.less(high, low), terms.integer(0), length), named.count);
   }
-  void boundRest() { state.assume(named.boundsRest(rest(), unnamed(), least, most)); }
+  void boundRest() { state.assume(named.isPossibleRemainder(rest(), unnamed(), least, most)); }
 
   void widenBy(Term value) {
     if (value->op() == TermOp::IfThenElse) {

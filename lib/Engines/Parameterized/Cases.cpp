@@ -10,11 +10,11 @@ using namespace llvm;
 namespace tenon {
 
 /// `a + factor * b`, unless that has too many multiples or too large numbers.
-static std::optional<Amount> combined(const Amount &a, const Amount &b, int64_t factor) {
+static std::optional<LinearValue> combined(const LinearValue &a, const LinearValue &b, int64_t factor) {
   constexpr int64_t LargestFactor = 1024;
   if (std::abs(factor) > LargestFactor)
     return std::nullopt;
-  Amount sum{a.constant + factor * b.constant};
+  LinearValue sum{a.constant + factor * b.constant};
   for (uint32_t i = 0, j = 0; i < a.count || j < b.count;) {
     bool takesA = j == b.count || (i < a.count && a.row[i].symbol <= b.row[j].symbol);
     bool takesB = i == a.count || (j < b.count && b.row[j].symbol <= a.row[i].symbol);
@@ -22,7 +22,7 @@ static std::optional<Amount> combined(const Amount &a, const Amount &b, int64_t 
     int64_t multiple = (takesA ? a.row[i++].factor : 0) + (takesB ? factor * b.row[j++].factor : 0);
     if (multiple == 0)
       continue;
-    if (sum.count == Amount::MaxMultiples || std::abs(multiple) > LargestFactor)
+    if (sum.count == LinearValue::MaxMultiples || std::abs(multiple) > LargestFactor)
       return std::nullopt;
     sum.row[sum.count++] = {symbol, static_cast<int16_t>(multiple)};
   }
@@ -39,11 +39,11 @@ struct ScaledDifference {
 
 } // namespace
 
-static std::optional<ScaledDifference> asDifference(ArrayRef<Amount::Multiple> multiples) {
+static std::optional<ScaledDifference> asDifference(ArrayRef<LinearValue::Multiple> multiples) {
   if (multiples.size() > 2 || (multiples.size() == 2 && multiples[0].factor != -multiples[1].factor))
     return std::nullopt;
   ScaledDifference difference;
-  for (Amount::Multiple multiple : multiples) {
+  for (LinearValue::Multiple multiple : multiples) {
     (multiple.factor > 0 ? difference.plus : difference.minus) = multiple.symbol;
     difference.factor = std::abs(multiple.factor);
   }
@@ -51,7 +51,7 @@ static std::optional<ScaledDifference> asDifference(ArrayRef<Amount::Multiple> m
 }
 
 /// The bounds of `sum + difference`.
-static AmountBounds withDifference(AmountBounds sum, ScaledDifference difference, const Zone &zone) {
+static ValueBounds withDifference(ValueBounds sum, ScaledDifference difference, const Zone &zone) {
   auto add = [&](int64_t bound, int64_t more) {
     return bound == Zone::Unbounded || std::abs(more) > LargestTracked ? Zone::Unbounded
                                                                        : bound + difference.factor * more;
@@ -93,7 +93,7 @@ int64_t Cases::choose(int64_t count) {
   return choices[depth++].taken;
 }
 
-Amount Cases::fresh(AmountBounds within) {
+LinearValue Cases::fresh(ValueBounds within) {
   if (within.low == within.high)
     return {within.low};
   Zone::Symbol symbol = zone.add();
@@ -102,25 +102,25 @@ Amount Cases::fresh(AmountBounds within) {
     zone.limit(symbol, Zone::Zero, within.high);
   if (std::abs(within.low) <= LargestTracked)
     zone.limit(Zone::Zero, symbol, -within.low);
-  return Amount::of(symbol);
+  return LinearValue::of(symbol);
 }
 
-Amount Cases::combine(const Amount &a, const Amount &b, int64_t factor) {
-  if (std::optional<Amount> sum = combined(a, b, factor))
+LinearValue Cases::combine(const LinearValue &a, const LinearValue &b, int64_t factor) {
+  if (std::optional<LinearValue> sum = combined(a, b, factor))
     return *sum;
-  hasGuessed = true;
+  hasApproximated = true;
   return fresh();
 }
 
-Amount Cases::simplify(const Amount &amount) {
+LinearValue Cases::simplify(const LinearValue &amount) {
   if (amount.isSimple())
     return amount;
-  if (Amount shorter = withoutAliases(amount); shorter.isSimple())
+  if (LinearValue shorter = withoutAliases(amount); shorter.isSimple())
     return shorter;
-  Amount result = fresh(boundsOf(amount));
-  for (Amount::Multiple multiple : amount.multiples()) {
-    Amount other = Amount::of(multiple.symbol);
-    AmountBounds distance = boundsOfDifference(amount, other);
+  LinearValue result = fresh(boundsOf(amount));
+  for (LinearValue::Multiple multiple : amount.multiples()) {
+    LinearValue other = LinearValue::of(multiple.symbol);
+    ValueBounds distance = boundsOfDifference(amount, other);
     if (distance.high != Zone::Unbounded)
       assumeAtMost(result, other.plus(distance.high));
     if (distance.low != -Zone::Unbounded)
@@ -130,56 +130,56 @@ Amount Cases::simplify(const Amount &amount) {
 }
 
 /// Replaces each symbol that has a fixed distance from an earlier one.
-Amount Cases::withoutAliases(const Amount &amount) const {
-  std::optional<Amount> sum = Amount{amount.constant};
-  for (Amount::Multiple multiple : amount.multiples()) {
+LinearValue Cases::withoutAliases(const LinearValue &amount) const {
+  std::optional<LinearValue> sum = LinearValue{amount.constant};
+  for (LinearValue::Multiple multiple : amount.multiples()) {
     Zone::Symbol root = Zone::Zero;
     while (zone.most(multiple.symbol, root) != -zone.most(root, multiple.symbol))
       ++root;
-    Amount value = (root == Zone::Zero ? Amount() : Amount::of(root)).plus(zone.most(multiple.symbol, root));
+    LinearValue value = (root == Zone::Zero ? LinearValue() : LinearValue::of(root)).plus(zone.most(multiple.symbol, root));
     sum = sum ? combined(*sum, value, multiple.factor) : std::nullopt;
   }
   return sum.value_or(amount);
 }
 
-AmountBounds Cases::boundsOf(const Amount &amount) const {
-  Amount shorter = asDifference(amount.multiples()) ? amount : withoutAliases(amount);
-  AmountBounds sum{shorter.constant, shorter.constant};
+ValueBounds Cases::boundsOf(const LinearValue &amount) const {
+  LinearValue shorter = asDifference(amount.multiples()) ? amount : withoutAliases(amount);
+  ValueBounds sum{shorter.constant, shorter.constant};
   if (std::optional<ScaledDifference> difference = asDifference(shorter.multiples()))
     return withDifference(sum, *difference, zone);
   // Each positive multiple is paired with negative ones as far as they go, which bounds `x - 2 * N` by `x - N`.
-  AmountBounds apart = sum;
-  for (Amount::Multiple multiple : shorter.multiples())
+  ValueBounds apart = sum;
+  for (LinearValue::Multiple multiple : shorter.multiples())
     apart = withDifference(apart, *asDifference(multiple), zone);
-  for (Amount::Multiple &plus : shorter.row)
-    for (Amount::Multiple &minus : shorter.row)
+  for (LinearValue::Multiple &plus : shorter.row)
+    for (LinearValue::Multiple &minus : shorter.row)
       if (int16_t common = std::min<int16_t>(plus.factor, -minus.factor); common > 0) {
         sum = withDifference(sum, {plus.symbol, minus.symbol, common}, zone);
         plus.factor -= common;
         minus.factor += common;
       }
-  for (Amount::Multiple multiple : shorter.multiples())
+  for (LinearValue::Multiple multiple : shorter.multiples())
     if (multiple.factor != 0)
       sum = withDifference(sum, *asDifference(multiple), zone);
   return {std::max(sum.low, apart.low), std::min(sum.high, apart.high)};
 }
 
-AmountBounds Cases::boundsOfDifference(const Amount &a, const Amount &b) const {
+ValueBounds Cases::boundsOfDifference(const LinearValue &a, const LinearValue &b) const {
   int64_t distance = a.constant - b.constant;
   if (a.isSimple() && b.isSimple())
     return withDifference({distance, distance}, {a.row[0].symbol, b.row[0].symbol}, zone);
-  std::optional<Amount> difference = combined(a, b, -1);
-  return difference ? boundsOf(*difference) : AmountBounds();
+  std::optional<LinearValue> difference = combined(a, b, -1);
+  return difference ? boundsOf(*difference) : ValueBounds();
 }
 
-bool Cases::isAtMost(const Amount &a, const Amount &b) {
+bool Cases::isAtMost(const LinearValue &a, const LinearValue &b) {
   return clampedDifference(a, b, 0, 1) == 0;
 }
 
-int64_t Cases::clampedDifference(const Amount &a, const Amount &b, int64_t low, int64_t high) {
+int64_t Cases::clampedDifference(const LinearValue &a, const LinearValue &b, int64_t low, int64_t high) {
   if (a.isConstant() && b.isConstant())
     return std::clamp(a.constant - b.constant, low, high);
-  AmountBounds bounds = boundsOfDifference(a, b);
+  ValueBounds bounds = boundsOfDifference(a, b);
   int64_t least = std::clamp(bounds.low, low, high), most = std::clamp(bounds.high, low, high);
   if (least == most)
     return least;
@@ -188,29 +188,29 @@ int64_t Cases::clampedDifference(const Amount &a, const Amount &b, int64_t low, 
   return value;
 }
 
-void Cases::assumeClamped(const Amount &a, const Amount &b, int64_t value, int64_t low, int64_t high) {
+void Cases::assumeClamped(const LinearValue &a, const LinearValue &b, int64_t value, int64_t low, int64_t high) {
   if (value < high)
     assumeAtMost(a, b.plus(value));
   if (value > low)
     assumeAtMost(b.plus(value), a);
 }
 
-void Cases::assumeAtMost(const Amount &a, const Amount &b) {
+void Cases::assumeAtMost(const LinearValue &a, const LinearValue &b) {
   if (a.isSimple() && b.isSimple())
     over |= !zone.limit(a.row[0].symbol, b.row[0].symbol, b.constant - a.constant);
-  else if (std::optional<Amount> difference = combined(a, b, -1))
+  else if (std::optional<LinearValue> difference = combined(a, b, -1))
     assumeNotPositive(withoutAliases(*difference));
   else
-    hasGuessed = true;
+    hasApproximated = true;
 }
 
-void Cases::assumeNotPositive(const Amount &amount) {
+void Cases::assumeNotPositive(const LinearValue &amount) {
   if (std::optional<ScaledDifference> difference = asDifference(amount.multiples()))
     over |= !zone.limit(difference->plus, difference->minus, divideFloorSigned(-amount.constant, difference->factor));
   else if (boundsOf(amount).low > 0)
     over = true;
   else
-    hasGuessed = true;
+    hasApproximated = true;
 }
 
 } // namespace tenon

@@ -19,7 +19,7 @@
 namespace tenon {
 
 /// A linear expression: a constant plus a few multiples of symbols, in ascending order of the symbols.
-struct Amount {
+struct LinearValue {
   struct Multiple {
     uint16_t symbol = 0;
     int16_t factor = 0;
@@ -31,17 +31,17 @@ struct Amount {
   uint32_t count = 0;
   std::array<Multiple, MaxMultiples> row = {};
 
-  static Amount of(Zone::Symbol symbol) { return {0, 1, {Multiple{static_cast<uint16_t>(symbol), 1}}}; }
+  static LinearValue of(Zone::Symbol symbol) { return {0, 1, {Multiple{static_cast<uint16_t>(symbol), 1}}}; }
   bool isConstant() const { return count == 0; }
   /// Returns true if this is a constant, or a symbol plus a constant.
   bool isSimple() const { return count == 0 || (count == 1 && row[0].factor == 1); }
   llvm::ArrayRef<Multiple> multiples() const { return {row.data(), count}; }
-  Amount plus(int64_t more) const { return {constant + more, count, row}; }
-  friend bool operator==(const Amount &, const Amount &) = default;
+  LinearValue plus(int64_t more) const { return {constant + more, count, row}; }
+  friend bool operator==(const LinearValue &, const LinearValue &) = default;
 };
 
 /// An interval. A missing bound is Zone::Unbounded or its negation.
-struct AmountBounds {
+struct ValueBounds {
   int64_t low = -Zone::Unbounded, high = Zone::Unbounded;
 };
 
@@ -50,7 +50,7 @@ public:
   /// Removes all symbols and constraints.
   void reset();
   /// Makes the current constraints the starting point of each case.
-  void fixStart() { start = zone; }
+  void saveStart() { start = zone; }
   /// Begins the first case of a computation.
   void first();
   /// Begins the next case, or returns false if there is none. The computation must be deterministic: the same answers
@@ -64,28 +64,28 @@ public:
   /// Splits into one case for each number below `count`, and returns that of the current case.
   int64_t choose(int64_t count);
   /// Returns a fresh integer of which only the bounds are known.
-  Amount fresh(AmountBounds within = {});
+  LinearValue fresh(ValueBounds within = {});
   /// Returns `a + factor * b`.
-  Amount combine(const Amount &a, const Amount &b, int64_t factor);
+  LinearValue combine(const LinearValue &a, const LinearValue &b, int64_t factor);
   /// Returns an equal value for which isSimple() holds.
-  Amount simplify(const Amount &amount);
-  AmountBounds boundsOf(const Amount &amount) const;
+  LinearValue simplify(const LinearValue &amount);
+  ValueBounds boundsOf(const LinearValue &amount) const;
 
-  bool isAtMost(const Amount &a, const Amount &b);
-  bool isEqual(const Amount &a, const Amount &b) { return a == b || (isAtMost(a, b) && isAtMost(b, a)); }
+  bool isAtMost(const LinearValue &a, const LinearValue &b);
+  bool isEqual(const LinearValue &a, const LinearValue &b) { return a == b || (isAtMost(a, b) && isAtMost(b, a)); }
   /// Returns a - b, clamped to the range from `low` to `high`.
-  int64_t clampedDifference(const Amount &a, const Amount &b, int64_t low, int64_t high);
+  int64_t clampedDifference(const LinearValue &a, const LinearValue &b, int64_t low, int64_t high);
   /// These two add a constraint, and drop the case if it cannot hold.
-  void assumeAtMost(const Amount &a, const Amount &b);
-  void assumeEqual(const Amount &a, const Amount &b) {
+  void assumeAtMost(const LinearValue &a, const LinearValue &b);
+  void assumeEqual(const LinearValue &a, const LinearValue &b) {
     assumeAtMost(a, b);
     assumeAtMost(b, a);
   }
   /// Assumes that clampedDifference() has this value.
-  void assumeClamped(const Amount &a, const Amount &b, int64_t value, int64_t low, int64_t high);
+  void assumeClamped(const LinearValue &a, const LinearValue &b, int64_t value, int64_t low, int64_t high);
 
   /// Set whenever a result is less precise than its operands would allow. The caller clears it.
-  bool hasGuessed = false;
+  bool hasApproximated = false;
   uint64_t splits = 0; ///< The number of questions that had several possible answers.
 
 private:
@@ -93,9 +93,9 @@ private:
     int64_t taken, count;
   };
 
-  AmountBounds boundsOfDifference(const Amount &a, const Amount &b) const;
-  Amount withoutAliases(const Amount &amount) const;
-  void assumeNotPositive(const Amount &amount);
+  ValueBounds boundsOfDifference(const LinearValue &a, const LinearValue &b) const;
+  LinearValue withoutAliases(const LinearValue &amount) const;
+  void assumeNotPositive(const LinearValue &amount);
 
   Zone start, zone;
   std::vector<Choice> choices;

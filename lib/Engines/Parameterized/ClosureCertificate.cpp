@@ -81,7 +81,7 @@ public:
 private:
   /// The terms of the questions, which leave those of the system as they are.
   struct Scratch {
-    explicit Scratch(const FamilySystem &system) : terms(system.open->programs.terms, system.terms().size()) {}
+    explicit Scratch(const FamilySystem &system) : terms(system.parametric->programs.terms, system.terms().size()) {}
     TermContext terms;
     SmtContext context{terms};
   };
@@ -170,7 +170,7 @@ private:
 } // namespace
 
 std::optional<bool> certifyClosure(const ViewInvariant &invariant, const Budget &budget) {
-  if (!invariant.hasAllParts())
+  if (!invariant.isDownwardClosed())
     return false;
   return hasSolver() ? ClosureCertifier(invariant, budget).run() : std::nullopt;
 }

@@ -26,7 +26,7 @@ public:
     fields.load(source, state);
     bool hasAll = true;
     for (unsigned size = 0; size <= invariant.proof.members; ++size)
-      forEachChoiceOf(size, members.size(), [&](ArrayRef<unsigned> choice) { hasAll &= hasViewOf(choice); });
+      forEachCombination(size, members.size(), [&](ArrayRef<unsigned> choice) { hasAll &= hasViewOf(choice); });
     return hasAll;
   }
 
@@ -70,14 +70,14 @@ private:
 } // namespace
 
 /// The invariant whose violation an open system has, or the property that it has beside the parts of the system.
-static const ast::Definition *propertyOfOpenSystem(const OpenSystem &open, const SystemModel &parts,
+static const ast::Definition *propertyOfOpenSystem(const ParametricSystem &parametric, const SystemModel &parts,
                                                    const Model &model) {
-  const char *place = open.violationRange.Start.getPointer();
+  const char *place = parametric.violationRange.Start.getPointer();
   for (const ast::Definition *definition : model.source.definitions)
     if (isa<ast::InvariantDefinition>(definition) && std::less_equal()(definition->range.Start.getPointer(), place) &&
         std::less()(place, definition->range.End.getPointer()))
       return definition;
-  for (const Program &program : open.programs.components) {
+  for (const Program &program : parametric.programs.components) {
     const ProcessModel *process = model.findProcess(program.name);
     if (process && process->modifiers.property &&
         !is_contained(map_range(parts.leaves, std::mem_fn(&SystemLeaf::definition)), program.name))
@@ -126,7 +126,7 @@ std::optional<bool> certifyCover(const ViewInvariant &invariant, const Model &mo
   const SystemModel &sized = resized->hasData(system.name) ? *resized->findSystem(system.name) : *parts;
   Lowering lowering(*resized, diagnostics, budget, language);
   std::unique_ptr<reference::System> source;
-  reference::SystemOptions options{.property = propertyOfOpenSystem(*system.open, *parts, *resized)};
+  reference::SystemOptions options{.property = propertyOfOpenSystem(*system.parametric, *parts, *resized)};
   if (errorToBool(interpret(sized, lowering, options).moveInto(source)))
     return std::nullopt;
   StateCover cover(invariant, sized, size);

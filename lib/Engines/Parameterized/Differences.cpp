@@ -135,7 +135,7 @@ private:
 
 } // namespace
 
-ViewShape shapeFor(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members) {
+ViewShape viewShapeFor(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members) {
   return ShapeBuilder(system, classified, members).run();
 }
 

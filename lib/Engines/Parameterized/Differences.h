@@ -10,7 +10,7 @@ namespace tenon {
 
 /// Returns the shape for views with this many members. The windows grow with that number, so a later attempt also
 /// distinguishes more values. `system` is the system of `classified`, possibly with ledgers added.
-ViewShape shapeFor(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members);
+ViewShape viewShapeFor(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members);
 
 } // namespace tenon
 

@@ -21,25 +21,25 @@ static std::vector<std::string> variableNamesIn(ArrayRef<Term> terms, const Fami
   return names;
 }
 
-SizeObstacle doubtAbout(const ViewOutcome &outcome, const ClassifiedSystem &classified) {
+SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &classified) {
   const FamilySystem &system = classified.system;
   if (!outcome.alarm)
-    return {system.open->programs.variables[system.fields[outcome.unboundedField].variable].range,
+    return {system.parametric->programs.variables[system.fields[outcome.unboundedField].variable].range,
             "the proof cannot show that a variable stays within its range"};
   const FamilyRule &alarm = *outcome.alarm;
-  if (!outcome.guessedRules.empty()) {
-    const FamilyRule *guessed = is_contained(outcome.guessedRules, &alarm) ? &alarm : outcome.guessedRules.front();
+  if (!outcome.approximatedRules.empty()) {
+    const FamilyRule *guessed = is_contained(outcome.approximatedRules, &alarm) ? &alarm : outcome.approximatedRules.front();
     return {guessed->range, "the proof cannot follow the arithmetic on a number that has no fixed bound"};
   }
   auto isInexact = [&](FieldId field) {
     const NumberClass &all = classified.classOf(field);
     return !hasFewValues(system.fields[field]) && (all.families.empty() || all.hasCounter);
   };
-  if (std::vector<std::string> names = variableNamesIn(outcome.openComparisons, system, isInexact); !names.empty())
-    return {alarm.range, "the proof knows " + listInWords(names) + " too roughly to rule out a failure"};
+  if (std::vector<std::string> names = variableNamesIn(outcome.undecidedComparisons, system, isInexact); !names.empty())
+    return {alarm.range, "the proof knows " + joinAsProse(names) + " too roughly to rule out a failure"};
   std::vector<std::string> names = variableNamesIn(alarm.guard, system, [](FieldId) { return true; });
   return {alarm.range, "the proof looks at a few threads at a time, and " +
-                           (names.empty() ? "cannot" : "learns too little about " + listInWords(names) + " to") +
+                           (names.empty() ? "cannot" : "learns too little about " + joinAsProse(names) + " to") +
                            " rule out a failure"};
 }
 

@@ -10,7 +10,7 @@ namespace tenon {
 
 /// Returns the likeliest cause of an alarm. In order of preference: approximated arithmetic, a number that a test
 /// needed more precisely than the views track it, or the variables of the failing rule.
-SizeObstacle doubtAbout(const ViewOutcome &outcome, const ClassifiedSystem &classified);
+SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &classified);
 
 } // namespace tenon
 

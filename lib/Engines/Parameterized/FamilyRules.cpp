@@ -42,8 +42,8 @@ namespace {
 class FamilyBuilder {
 public:
   /// With a `room` of 0, lists have fields for their whole capacity.
-  FamilyBuilder(std::shared_ptr<const OpenSystem> given, unsigned room, const Budget &budget)
-      : system{.constant = {}, .name = {}, .open = std::move(given)}, room(room), meter(budget) {}
+  FamilyBuilder(std::shared_ptr<const ParametricSystem> given, unsigned room, const Budget &budget)
+      : system{.constant = {}, .name = {}, .parametric = std::move(given)}, room(room), meter(budget) {}
 
   /// There is no result if some list may start with more members than there is room for.
   std::optional<std::variant<FamilySystem, SizeObstacle>> run() {
@@ -86,7 +86,7 @@ private:
   bool isSecond(uint32_t component) const { return owners[component] && owners[component]->second == 1; }
 
   void addFamilies() {
-    for (const OpenSystem::Family &family : open.families) {
+    for (const ParametricSystem::Family &family : parametric.families) {
       FamilyId number = system.add(MemberFamily{family.name, family.firstNumber, family.surplus});
       for (auto [first, second] : zip_equal(family.components[0], family.components[1])) {
         owners[first] = {number, 0};
@@ -120,8 +120,8 @@ private:
   void addVariables() {
     std::vector<std::vector<VariableId>> owned(programs.components.size());
     for (auto [id, variable] : enumerate(programs.variables)) {
-      bool isSize = open.size == terms.variable(id, variable.sort);
-      bool isSelector = is_contained(map_range(open.selectors, std::mem_fn(&OpenSystem::Selector::array)), id);
+      bool isSize = parametric.size == terms.variable(id, variable.sort);
+      bool isSelector = is_contained(map_range(parametric.selectors, std::mem_fn(&ParametricSystem::Selector::array)), id);
       if (isSize || isSelector || homes[id].first != NoField)
         continue;
       owned[variable.component].push_back(id);
@@ -133,9 +133,9 @@ private:
         homes[copy] = homes[original];
         homes[copy].owner = owners[second];
       }
-    for (const OpenSystem::Selector &selector : open.selectors) {
-      FieldHome &home = homes[selector.array] = homes[selector.variable];
-      home.isOpen = true;
+    for (const ParametricSystem::Selector &selector : parametric.selectors) {
+      VariableFields &home = homes[selector.array] = homes[selector.variable];
+      home.isParametric = true;
       home.owner.reset();
     }
   }
@@ -144,13 +144,13 @@ private:
     // A step that indexes an array gets a case for each element.
     constexpr uint32_t MaxElements = 1024;
     const ProgramVariable &variable = variables[id];
-    auto array = find_if(open.arrays, [&](const OpenSystem::Array &one) { return one.variable == id; });
-    FieldHome &home = homes[id];
+    auto array = find_if(parametric.arrays, [&](const ParametricSystem::Array &one) { return one.variable == id; });
+    VariableFields &home = homes[id];
     home.first = static_cast<FieldId>(system.fields.size());
-    home.isOpen = array != open.arrays.end();
-    home.width = home.isOpen ? array->width : scalarCountOf(variable.sort);
+    home.isParametric = array != parametric.arrays.end();
+    home.width = home.isParametric ? array->width : scalarCountOf(variable.sort);
     home.owner = owners[variable.component];
-    assert(!(home.isOpen && home.owner) && "an open array belongs to no member");
+    assert(!(home.isParametric && home.owner) && "an open array belongs to no member");
     BitVector spare = spareElementsOf(variable, room);
     spare.resize(home.width);
     home.kept.clear();
@@ -166,9 +166,9 @@ private:
       system.add(Field{.sort = type.sort,
                        .low = type.low,
                        .high = type.high,
-                       .isColumn = home.isOpen || home.owner,
+                       .isColumn = home.isParametric || home.owner,
                        .family = home.owner ? home.owner->first : NoFamily,
-                       .arraySurplus = home.isOpen ? std::optional(array->surplus) : std::nullopt,
+                       .arraySurplus = home.isParametric ? std::optional(array->surplus) : std::nullopt,
                        .variable = id,
                        .element = element});
   }
@@ -198,7 +198,7 @@ private:
       if (!hasFields || (!isShortenedLength(id) && home.kept.size() == home.width))
         continue;
       // No rule tests the lengths in an array that has an element for each thread.
-      if (!variable.initial || home.isOpen)
+      if (!variable.initial || home.isParametric)
         return false;
       FieldTerms translator(system, homes, variables);
       for (uint32_t element = 0; element < home.width; ++element) {
@@ -230,8 +230,8 @@ private:
   }
 
   void addLiveness() {
-    std::vector<Term> watching = open.mayMove;
-    watching.push_back(open.violation);
+    std::vector<Term> watching = parametric.mayMove;
+    watching.push_back(parametric.violation);
     std::set<FieldId> watched;
     for (Term term : watching)
       for (VariableId id : term ? variablesOf(term) : std::vector<VariableId>())
@@ -325,14 +325,14 @@ private:
         if (step.target[component] != place[component])
           addUpdate(rule, location, position, terms.integer(step.target[component]));
       }
-      if (!open.mayMove.empty() && open.mayMove[component])
-        conditions.push_back(translator.scalarOf(open.mayMove[component]));
+      if (!parametric.mayMove.empty() && parametric.mayMove[component])
+        conditions.push_back(translator.scalarOf(parametric.mayMove[component]));
     }
     conditions.push_back(translator.scalarOf(step.guard));
     rule.guard = terms.andOf(conditions);
     std::vector<Term> overflows;
     for (const SystemStep::Update &update : step.updates) {
-      const FieldHome &home = homes[update.variable];
+      const VariableFields &home = homes[update.variable];
       for (uint32_t part = 0; part < home.kept.size() && goesOn(WorkOfSource * home.kept.size()); ++part) {
         Term value = translator.partOf(update.value, home, home.kept[part]);
         addUpdate(rule, home.first + part, home.owner ? translator.positions.at(*home.owner) : nullptr, value);
@@ -383,11 +383,11 @@ private:
   }
 
   void addViolation() {
-    if (!open.violation)
+    if (!parametric.violation)
       return;
     FieldTerms translator(system, homes, variables);
-    keep({.guard = translator.scalarOf(open.violation), .fails = true, .range = open.violationRange});
-    refuse(open.violationRange, translator.problem);
+    keep({.guard = translator.scalarOf(parametric.violation), .fails = true, .range = parametric.violationRange});
+    refuse(parametric.violationRange, translator.problem);
   }
 
   void dropWhatNoGuardReads() {
@@ -420,13 +420,13 @@ private:
   FamilySystem system;
   const unsigned room;
   WorkMeter meter;
-  const OpenSystem &open = *system.open;
-  const ProgramSystem &programs = open.programs;
+  const ParametricSystem &parametric = *system.parametric;
+  const ProgramSystem &programs = parametric.programs;
   const std::vector<ProgramVariable> variables =
       room == 0 ? programs.variables : withShortLists(programs.variables, room);
   TermContext &terms = *programs.terms;
   size_t termsPaid = terms.size();
-  std::vector<FieldHome> homes{programs.variables.size()};
+  std::vector<VariableFields> homes{programs.variables.size()};
   std::vector<std::optional<Representative>> owners{programs.components.size()};
   std::vector<FieldId> locations = std::vector(programs.components.size(), NoField);
   std::vector<std::pair<uint32_t, uint32_t>> twins; ///< The same component in the two representatives.
@@ -436,10 +436,10 @@ private:
 
 } // namespace
 
-std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const OpenSystem> &open, ListRoom &room,
+std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric, ListRoom &room,
                                                         const Budget &budget) {
-  for (;; room.growTowards(greatestCapacityOf(open->programs)))
-    if (auto made = FamilyBuilder(open, room.ofStates().items, budget).run())
+  for (;; room.growTowards(greatestCapacityOf(parametric->programs)))
+    if (auto made = FamilyBuilder(parametric, room.ofStates().items, budget).run())
       return std::move(*made);
 }
 

@@ -134,10 +134,10 @@ Rational FamilyState::solved(Term term) const {
   return value ? value->scalar() : Rational();
 }
 
-StatePoints FamilyState::solvedMembers() const {
+StatePoints FamilyState::membersInSolution() const {
   std::map<std::pair<FamilyId, DynamicAPInt>, const StatePoint *> sorted;
   for (const StatePoint &point : points)
-    if (isSolvedAsTrue(isMember(point)))
+    if (isTrueInSolution(isMember(point)))
       sorted.try_emplace({point.family, solved(point.position).numerator}, &point);
   StatePoints members;
   append_range(members, make_second_range(sorted));
@@ -160,7 +160,7 @@ Term DistinctSum::add(Term index, Term exists, Term summand) {
   return counts;
 }
 
-Term DistinctSum::boundsRest(Term rest, Term others, std::optional<int64_t> low, std::optional<int64_t> high) const {
+Term DistinctSum::isPossibleRemainder(Term rest, Term others, std::optional<int64_t> low, std::optional<int64_t> high) const {
   TermContext &terms = state.terms;
   return terms.andOf(
       {low ? terms.lessEqual(terms.multiply(terms.integer(*low), others), rest) : terms.boolean(true),

@@ -70,9 +70,9 @@ public:
 
   /// These evaluate a term in the solution of the last check, which only guides the choice of further facts.
   Rational solved(Term term) const;
-  bool isSolvedAsTrue(Term condition) const { return solved(condition).numerator != 0; }
+  bool isTrueInSolution(Term condition) const { return solved(condition).numerator != 0; }
   /// Returns the first point of each member that has one in the solution, sorted by family and position.
-  StatePoints solvedMembers() const;
+  StatePoints membersInSolution() const;
 
   const FamilySystem &system;
   TermContext &terms;
@@ -99,7 +99,7 @@ struct DistinctSum {
   /// Adds a summand, and returns the condition under which it counts. Equal indices must agree on `exists`.
   Term add(Term index, Term exists, Term summand);
   /// Returns the condition that `rest` can be the sum of `others` summands that lie within the bounds.
-  Term boundsRest(Term rest, Term others, std::optional<int64_t> low, std::optional<int64_t> high) const;
+  Term isPossibleRemainder(Term rest, Term others, std::optional<int64_t> low, std::optional<int64_t> high) const;
 
   const FamilyState &state;
   Term total, count;

@@ -58,11 +58,11 @@ void FamilyStep::addInputs(unsigned leader) {
 Term FamilyStep::ground(Term term) {
   if (Term known = grounded.lookup(term))
     return known;
-  Term result = groundAnew(term);
+  Term result = groundUncached(term);
   return grounded[term] = result;
 }
 
-Term FamilyStep::groundAnew(Term term) {
+Term FamilyStep::groundUncached(Term term) {
   assert(term->freeIndices().empty() && "each index has got a value");
   TermOp op = term->op();
   if (op == TermOp::Constant || (op == TermOp::Variable && term->variable() >= FamilyState::FirstSymbol))
@@ -129,7 +129,7 @@ std::optional<bool> FamilyStep::isImpossible(bool hasInvariant, const Budget &bu
     SmtAnswer answer = state.check(budget);
     if (answer != SmtAnswer::Satisfiable)
       return answer == SmtAnswer::Unsatisfiable ? std::optional(true) : std::nullopt;
-    refine(state.solvedMembers(), hasInvariant);
+    refine(state.membersInSolution(), hasInvariant);
     if (!state.hasNewFacts())
       return budget.exceeded() == Budget::Limit::None ? std::optional(false) : std::nullopt;
   }

@@ -33,7 +33,7 @@ public:
 
 private:
   void addInputs(unsigned leader);
-  Term groundAnew(Term term);
+  Term groundUncached(Term term);
   void refine(const StatePoints &solved, bool hasInvariant);
 
   const ViewProof &proof;

@@ -49,12 +49,12 @@ struct Field {
   /// unconstrained.
   FamilyId family = NoFamily;
   int64_t offset = 0;
-  std::optional<int64_t> arraySurplus = {}; ///< If the column comes from an OpenSystem::Array, that array's `surplus`.
+  std::optional<int64_t> arraySurplus = {}; ///< If the column comes from an ParametricSystem::Array, that array's `surplus`.
 
   /// The location field of the thread that owns this field, if any. Views drop the field wherever it is not live.
   FieldId location = NoField;
   llvm::BitVector isLiveAt = {};
-  bool mayLag = false; ///< True if its thread postpones a step that changes the field (LocalSteps.h).
+  bool mayBePostponed = false; ///< True if its thread postpones a step that changes the field (LocalSteps.h).
 
   /// The program variable and element that a Data field stands for. In a column, `element` counts within one member.
   VariableId variable = 0;
@@ -108,17 +108,17 @@ struct FamilySystem {
   static constexpr FieldId SizeField = 0;
 
   std::string constant, name; ///< The source names of N and of the system.
-  std::shared_ptr<const OpenSystem> open = {};
+  std::shared_ptr<const ParametricSystem> parametric = {};
   std::vector<MemberFamily> families = {};
   std::vector<Field> fields = {};
   std::vector<FamilyRule> rules = {};
   std::vector<Ledger> ledgers = {};
   /// The steps that threads postpone, as (location field, location before, location after).
-  std::set<std::tuple<FieldId, Location, Location>> lags = {};
+  std::set<std::tuple<FieldId, Location, Location>> postponedSteps = {};
   Term each = nullptr; ///< The Index term that ranges over the elements of a column.
   Term initially = nullptr; ///< The initial condition. It mentions only N and fields without an initial value.
 
-  TermContext &terms() const { return *open->programs.terms; }
+  TermContext &terms() const { return *parametric->programs.terms; }
   Term scalar(FieldId field) const { return terms().variable(field, fields[field].sort); }
   /// Returns the term for an element of a column. The length in the column's sort is meaningless.
   Term element(FieldId column, Term index) const {
@@ -147,7 +147,7 @@ struct FamilySystem {
 /// Generalizes the steps of the representative members to rules for arbitrary members. The columns of arrays have no
 /// family yet; see FieldClasses.h. Takes time linear in the steps, times the elements of the fixed-size arrays that
 /// they use. Lists get fields only for as many elements as `room` allows, which grows until their initial values fit.
-std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const OpenSystem> &open, ListRoom &room,
+std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric, ListRoom &room,
                                                         const Budget &budget);
 
 /// The largest number that the prover computes with, so that sums and small multiples cannot overflow.

@@ -13,7 +13,7 @@ namespace tenon {
 const ProgramVariable *declarationOf(FieldId field, const FamilySystem &system) {
   if (field == NoField || system.fields[field].role != Field::Role::Data)
     return nullptr;
-  const ProgramVariable &variable = system.open->programs.variables[system.fields[field].variable];
+  const ProgramVariable &variable = system.parametric->programs.variables[system.fields[field].variable];
   return variable.written && !variable.isScratch && !variable.linksThreads ? &variable : nullptr;
 }
 
@@ -36,7 +36,7 @@ std::string fieldName(FieldId field, const FamilySystem &system) {
   return "`" + variable->written->root + path + "`";
 }
 
-std::string listInWords(ArrayRef<std::string> parts, StringRef word) {
+std::string joinAsProse(ArrayRef<std::string> parts, StringRef word) {
   if (parts.size() < 2)
     return join(parts, "");
   return join(parts.drop_back(), ", ") + " " + word.str() + " " + parts.back();

@@ -15,7 +15,7 @@ const ProgramVariable *declarationOf(FieldId field, const FamilySystem &system);
 std::string fieldName(FieldId field, const FamilySystem &system);
 
 /// Joins the parts as "a", "a and b" or "a, b and c".
-std::string listInWords(llvm::ArrayRef<std::string> parts, llvm::StringRef word = "and");
+std::string joinAsProse(llvm::ArrayRef<std::string> parts, llvm::StringRef word = "and");
 
 } // namespace tenon
 

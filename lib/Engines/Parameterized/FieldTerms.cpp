@@ -23,10 +23,10 @@ Term FieldTerms::scalarOf(Term term) {
   return known[{term, nullptr}] = result;
 }
 
-Term FieldTerms::partOf(Term value, const FieldHome &home, uint32_t element) {
+Term FieldTerms::partOf(Term value, const VariableFields &home, uint32_t element) {
   if (value->sort().kind != SortKind::Array)
     return scalarOf(value);
-  Term start = home.isOpen ? terms.multiply(terms.integer(home.width), system.each) : terms.integer(0);
+  Term start = home.isParametric ? terms.multiply(terms.integer(home.width), system.each) : terms.integer(0);
   Term held = elementOf(value, terms.add(start, terms.integer(element)));
   const Field &field = system.fields[home.first];
   if (!field.arraySurplus || !value->hasBinders())
@@ -38,12 +38,12 @@ Term FieldTerms::partOf(Term value, const FieldHome &home, uint32_t element) {
 }
 
 Term FieldTerms::translate(Term term) {
-  if (term == system.open->size)
+  if (term == system.parametric->size)
     return system.scalar(FamilySystem::SizeField);
   if (term->sort().kind == SortKind::Real)
     return refuse(term->sort(), "a step computes with `real` numbers");
   if (term->op() == TermOp::Result)
-    return scalarOf(writtenOut(term));
+    return scalarOf(unrolled(term));
   if (term->op() == TermOp::Variable)
     return fieldOf(term, 0);
   if (term->op() == TermOp::Select)
@@ -59,14 +59,14 @@ Term FieldTerms::translate(Term term) {
 }
 
 /// A loop over a list gets only the rounds for which the list has room.
-Term FieldTerms::writtenOut(Term result) {
+Term FieldTerms::unrolled(Term result) {
   constexpr int MaxRounds = 128;
   Term loop = result->operand(0);
   if (!loops.contains(loop)) {
     RangeSimplifier ranges(variables, terms);
     int rounds = 0;
     auto simplified = [&](Term term) { return term->sort() == Sort::boolean() ? ranges.simplified(term) : term; };
-    loops[loop] = writtenOutLoop(loop, terms, simplified, [&] { return ++rounds <= MaxRounds; });
+    loops[loop] = unrollLoop(loop, terms, simplified, [&] { return ++rounds <= MaxRounds; });
     if (rounds > MaxRounds)
       refuse(Sort::boolean(), "a loop within one step has more than " + std::to_string(MaxRounds) + " rounds");
   }
@@ -76,7 +76,7 @@ Term FieldTerms::writtenOut(Term result) {
 Term FieldTerms::fieldOf(Term variable, uint32_t part) {
   if (variable->variable() >= FirstInput)
     return inputs[variable->variable() - FirstInput][part];
-  const FieldHome &home = homes[variable->variable()];
+  const VariableFields &home = homes[variable->variable()];
   const Field &field = system.fields[home.first + part];
   if (!home.owner)
     return system.scalar(home.first + part);
@@ -96,8 +96,8 @@ Term FieldTerms::elementOf(Term array, Term index) {
 Term FieldTerms::translateElement(Term array, Term index) {
   switch (array->op()) {
   case TermOp::Variable:
-    if (isOpen(array))
-      return openElement(homes[array->variable()], index);
+    if (isParametric(array))
+      return parametricElement(homes[array->variable()], index);
     if (array->variable() >= FirstInput)
       return oneOf(index, array->sort().length, [&](uint32_t part) { return fieldOf(array, part); });
     return oneOf(index, homes[array->variable()], [&](uint32_t part) { return fieldOf(array, part); });
@@ -119,7 +119,7 @@ Term FieldTerms::translateElement(Term array, Term index) {
                             elementOf(parts.array, index));
   }
   default:
-    return elementOf(writtenOut(array), index);
+    return elementOf(unrolled(array), index);
   }
 }
 
@@ -135,7 +135,7 @@ Term FieldTerms::oneOf(Term index, uint32_t count, function_ref<Term(uint32_t)> 
 }
 
 /// The function gets the position of a field among those of the variable.
-Term FieldTerms::oneOf(Term index, const FieldHome &home, function_ref<Term(uint32_t)> valueOfPart) {
+Term FieldTerms::oneOf(Term index, const VariableFields &home, function_ref<Term(uint32_t)> valueOfPart) {
   if (home.kept.size() == home.width)
     return oneOf(index, home.width, valueOfPart);
   Term result = home.padding;
@@ -145,7 +145,7 @@ Term FieldTerms::oneOf(Term index, const FieldHome &home, function_ref<Term(uint
 }
 
 /// The multiples of the width are taken out of the index first, so that a position shows as one.
-Term FieldTerms::openElement(const FieldHome &home, Term index) {
+Term FieldTerms::parametricElement(const VariableFields &home, Term index) {
   LinearForm whole = linearForm(index), row;
   Rational width = integral(home.width);
   row.constant = floorOf(whole.constant / width);
@@ -163,24 +163,24 @@ Term FieldTerms::openElement(const FieldHome &home, Term index) {
   return oneOf(column, home, [&](uint32_t part) { return system.element(home.first + part, at); });
 }
 
-bool FieldTerms::isOpen(Term array) {
+bool FieldTerms::isParametric(Term array) {
   switch (array->op()) {
   case TermOp::Variable:
-    return array->variable() < FirstInput && homes[array->variable()].isOpen;
+    return array->variable() < FirstInput && homes[array->variable()].isParametric;
   case TermOp::Store:
   case TermOp::Copy:
-    return isOpen(array->operand(0));
+    return isParametric(array->operand(0));
   case TermOp::IfThenElse:
-    return isOpen(array->operand(1)) || isOpen(array->operand(2));
+    return isParametric(array->operand(1)) || isParametric(array->operand(2));
   case TermOp::Result:
-    return isOpen(writtenOut(array));
+    return isParametric(unrolled(array));
   default:
     return false;
   }
 }
 
 Term FieldTerms::equalArrays(Term a, Term b) {
-  if (isOpen(a) || isOpen(b))
+  if (isParametric(a) || isParametric(b))
     return refuse(Sort::boolean(), "a step compares whole arrays that have an element for each thread");
   std::vector<Term> parts;
   for (int64_t i = 0; i < static_cast<int64_t>(a->sort().length); ++i)

@@ -13,11 +13,11 @@ namespace tenon {
 using Representative = std::pair<FamilyId, unsigned>;
 
 /// The fields that hold the elements of a program variable.
-struct FieldHome {
+struct VariableFields {
   FieldId first = NoField;
   uint32_t width = 1; ///< The number of elements, in total or per member.
   /// True for an array whose length depends on N. Its element i is element i / width of column i % width.
-  bool isOpen = false;
+  bool isParametric = false;
   /// The member that owns the variable, if any. Its fields are then columns, read at this member.
   std::optional<Representative> owner = {};
   /// The elements that have fields, which are consecutive. The others are unused list slots, and hold `padding`.
@@ -29,12 +29,12 @@ struct FieldHome {
 class FieldTerms {
 public:
   /// `variables` are the program variables, with the ranges of their fields.
-  FieldTerms(const FamilySystem &system, llvm::ArrayRef<FieldHome> homes, llvm::ArrayRef<ProgramVariable> variables)
+  FieldTerms(const FamilySystem &system, llvm::ArrayRef<VariableFields> homes, llvm::ArrayRef<ProgramVariable> variables)
       : system(system), terms(system.terms()), homes(homes), variables(variables) {}
 
   Term scalarOf(Term term);
   /// Returns the value of the field for one element of a variable, given the value of the whole variable.
-  Term partOf(Term value, const FieldHome &home, uint32_t element);
+  Term partOf(Term value, const VariableFields &home, uint32_t element);
 
   std::map<Representative, Term> positions;
   std::vector<std::vector<Term>> inputs; ///< The elements of each input of the step.
@@ -45,18 +45,18 @@ private:
   Term elementOf(Term array, Term index);
   Term translateElement(Term array, Term index);
   Term fieldOf(Term variable, uint32_t part);
-  Term openElement(const FieldHome &home, Term index);
+  Term parametricElement(const VariableFields &home, Term index);
   Term oneOf(Term index, uint32_t count, llvm::function_ref<Term(uint32_t)> valueAt);
-  Term oneOf(Term index, const FieldHome &home, llvm::function_ref<Term(uint32_t)> valueOfPart);
+  Term oneOf(Term index, const VariableFields &home, llvm::function_ref<Term(uint32_t)> valueOfPart);
   Term equalArrays(Term a, Term b);
   Term binder(Term term);
-  Term writtenOut(Term result);
-  bool isOpen(Term array);
+  Term unrolled(Term result);
+  bool isParametric(Term array);
   Term refuse(const Sort &sort, llvm::StringRef why);
 
   const FamilySystem &system;
   TermContext &terms;
-  llvm::ArrayRef<FieldHome> homes;
+  llvm::ArrayRef<VariableFields> homes;
   llvm::ArrayRef<ProgramVariable> variables;
   llvm::DenseMap<std::pair<Term, Term>, Term> known; ///< A cache, keyed by the term and, for an array, the index.
   llvm::DenseMap<Term, std::vector<Term>> loops; ///< The results of the loops that have been unrolled.

@@ -89,7 +89,7 @@ private:
       return field.isColumn ? "its number" : system.constant;
     std::string name = fieldName(number, system);
     if (name.empty() || field.location != NoField)
-      return name.empty() || !field.isColumn || field.mayLag ? "" : "its " + name;
+      return name.empty() || !field.isColumn || field.mayBePostponed ? "" : "its " + name;
     return field.isColumn ? "its element of " + name : name;
   }
 
@@ -102,7 +102,7 @@ public:
   ThreadGrounds(const ViewProof &proof, FieldId location, const SourceMgr &sources)
       : proof(proof), thread(location), family(proof.system.fields[location].family),
         name(proof.system.families[family].name),
-        program(proof.system.open->programs.components[proof.system.fields[location].component]), sources(sources),
+        program(proof.system.parametric->programs.components[proof.system.fields[location].component]), sources(sources),
         anywhere(blankStop()) {
     ArrayRef<FieldDifference> row = proof.shape.ofMember[family];
     codeOfLocation = find_if(row, [&](const FieldDifference &one) { return one.left.field == location; }) - row.begin();
@@ -134,14 +134,14 @@ public:
           keys = keys == section ? Keys() : keys;
         }
       sentences.push_back("at most one " + name + " is " + placeText(section) +
-                          (facts.empty() ? "" : ", and then " + listInWords(facts)));
+                          (facts.empty() ? "" : ", and then " + joinAsProse(facts)));
     }
     std::map<Keys, Facts> factsByStops;
     for (const auto &[fact, keys] : stopsByFact)
       if (!keys.empty())
         factsByStops[keys].push_back(fact);
     for (const auto &[keys, facts] : factsByStops)
-      sentences.push_back("while any " + name + " is " + placeText(keys) + ", " + listInWords(facts));
+      sentences.push_back("while any " + name + " is " + placeText(keys) + ", " + joinAsProse(facts));
   }
 
 private:
@@ -165,7 +165,7 @@ private:
     if (SMRange range = next.front().range; range.isValid() && sources.FindBufferContainingLoc(range.Start))
       return {sources.FindLineNumber(range.Start), sourceText(range)};
     return {0, "about to do `" +
-                   proof.system.open->programs.labels->path(next.front().action.label).back().text().str() + "`"};
+                   proof.system.parametric->programs.labels->path(next.front().action.label).back().text().str() + "`"};
   }
 
   /// A member of a view may be at its location, or behind any steps that it has put off.
@@ -175,7 +175,7 @@ private:
     reached.insert(rest);
     for (size_t next = 0; isNew && next < reached.size(); ++next) {
       entry->second.insert(findKey(reached[next]));
-      for (auto [field, from, to] : proof.system.lags)
+      for (auto [field, from, to] : proof.system.postponedSteps)
         if (field == thread && from == reached[next])
           reached.insert(to);
     }
@@ -233,7 +233,7 @@ private:
       std::string last = std::to_string(line->first);
       parts.push_back(first == last ? "in line " + first : formatv("in lines {0} to {1}", first, last).str());
     }
-    return listInWords(parts, "or");
+    return joinAsProse(parts, "or");
   }
 
   const ViewProof &proof;
@@ -265,10 +265,10 @@ static std::string ledgerText(const Ledger &ledger, const ViewProof &proof) {
         parts.push_back(formatv("the share of each {0} is between {1} and {2}", proof.system.families[family].name,
                                 codes.low, codes.high));
   }
-  return fieldName(ledger.counter, proof.system) + " is a counter, in which " + listInWords(parts);
+  return fieldName(ledger.counter, proof.system) + " is a counter, in which " + joinAsProse(parts);
 }
 
-std::vector<std::string> groundsOf(const ViewProof &proof, const SourceMgr &sources) {
+std::vector<std::string> explainProof(const ViewProof &proof, const SourceMgr &sources) {
   const FamilySystem &system = proof.system;
   SeenCodes seen(proof.shape.shared), possible(proof.shape.shared);
   for (const ViewCodes &view : proof.views)
@@ -281,7 +281,7 @@ std::vector<std::string> groundsOf(const ViewProof &proof, const SourceMgr &sour
       formatv("the views are for {0} from {1} on, and smaller sizes are searched", system.constant, proof.leastSize)};
   if (std::vector<std::string> facts = FactWriter(system).factsOf(seen, possible);
       !facts.empty() && !proof.views.empty())
-    sentences.push_back("in every state, " + listInWords(facts));
+    sentences.push_back("in every state, " + joinAsProse(facts));
   for (const Ledger &ledger : system.ledgers)
     if (!fieldName(ledger.counter, system).empty())
       sentences.push_back(ledgerText(ledger, proof));

@@ -71,23 +71,23 @@ void InvariantFacts::assumeView(const StatePoints &points) {
   state.assume(terms.implies(areSortedMembers, isView(points)));
 }
 
-bool InvariantFacts::isSolvedAsView(const StatePoints &members) const {
+bool InvariantFacts::isViewInSolution(const StatePoints &members) const {
   const ViewTable &table = tableOf(members);
   SmallVector<ViewCode> row;
   for (const PlacedDifference &difference : table.differences) {
     Code code = codeOf(difference, members, {});
-    row.push_back(state.isSolvedAsTrue(code.isLive) ? difference.codeOf(state.solved(code.difference)) : DeadCode);
+    row.push_back(state.isTrueInSolution(code.isLive) ? difference.codeOf(state.solved(code.difference)) : DeadCode);
   }
   return table.rows.contains(row);
 }
 
 void InvariantFacts::refineViews(const StatePoints &members) {
   for (unsigned size = 0; size <= invariant.proof.members && !state.hasNewFacts(); ++size)
-    forEachChoiceOf(size, members.size(), [&](ArrayRef<unsigned> choice) {
+    forEachCombination(size, members.size(), [&](ArrayRef<unsigned> choice) {
       StatePoints chosen;
       for (unsigned place : choice)
         chosen.push_back(members[place]);
-      if (!state.hasNewFacts() && !isSolvedAsView(chosen))
+      if (!state.hasNewFacts() && !isViewInSolution(chosen))
         assumeView(chosen);
     });
 }
@@ -104,7 +104,7 @@ Term InvariantFacts::totalOf(FieldId share) {
       terms.andOf({state.isWithin(state.countOf(family), std::nullopt, 0), state.isWithin(rest, 0, 0)})};
   for (const ShareRange &range : invariant.shareRanges.at(share))
     cases.push_back(
-        terms.andOf({isRowOf(range.sharedRows, {}, {}), named.boundsRest(rest, others, range.low, range.high)}));
+        terms.andOf({isRowOf(range.sharedRows, {}, {}), named.isPossibleRemainder(rest, others, range.low, range.high)}));
   state.assume(terms.orOf(cases));
   return terms.add(named.total, rest);
 }

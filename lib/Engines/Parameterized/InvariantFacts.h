@@ -35,7 +35,7 @@ private:
   const ViewTable &tableOf(const StatePoints &members) const;
   Code codeOf(const PlacedDifference &difference, const StatePoints &members, Reader read) const;
   Term isRowOf(const CodeDiagram &rows, const StatePoints &members, Reader read) const;
-  bool isSolvedAsView(const StatePoints &members) const;
+  bool isViewInSolution(const StatePoints &members) const;
   Term totalOf(FieldId share);
 
   const ViewInvariant &invariant;

@@ -69,9 +69,9 @@ private:
   /// The new rules come last, and are looked at too, since a second mover may be at the same location.
   void putOff(const FamilyRule &local) {
     const FamilyRule::Start &step = local.starts.front();
-    system.lags.insert({step.location, step.at, step.to});
+    system.postponedSteps.insert({step.location, step.at, step.to});
     for (const FamilyRule::Update &update : local.updates)
-      system.fields[update.field].mayLag = true;
+      system.fields[update.field].mayBePostponed = true;
     for (const Entry &next : entries)
       for (auto [number, start] : enumerate(next.rule.starts)) {
         if (start.location != step.location || start.at != step.to)
@@ -133,7 +133,7 @@ private:
 
 } // namespace
 
-FamilySystem withLocalStepsJoined(FamilySystem system) {
+FamilySystem mergeLocalSteps(FamilySystem system) {
   LocalStepJoiner(system).run();
   return system;
 }

@@ -14,8 +14,8 @@
 namespace tenon {
 
 /// Merges local steps into the rules that can follow them. The result has the same failures, and the same values in all
-/// fields except those marked with Field::mayLag. Takes time quadratic in the rules.
-FamilySystem withLocalStepsJoined(FamilySystem system);
+/// fields except those marked with Field::mayBePostponed. Takes time quadratic in the rules.
+FamilySystem mergeLocalSteps(FamilySystem system);
 
 } // namespace tenon
 

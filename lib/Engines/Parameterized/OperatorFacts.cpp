@@ -49,7 +49,7 @@ void OperatorFacts::assumeWithSolved(Term term, Term result, size_t first, size_
   }
   cases.push_back(terms.equal(result, terms.make(term->op(), operands, term->sort())));
   // A number that is too long to be computed makes the solver give up.
-  if (Term fact = terms.orOf(cases); fact->hasWideArithmetic() || !state.isSolvedAsTrue(fact))
+  if (Term fact = terms.orOf(cases); fact->hasWideArithmetic() || !state.isTrueInSolution(fact))
     state.assume(fact);
 }
 

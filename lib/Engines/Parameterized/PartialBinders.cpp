@@ -18,21 +18,21 @@ public:
         low(owner.valueOf(parts.low)), high(owner.valueOf(parts.high)) {}
 
   /// Any index within the bounds.
-  Amount witness() {
-    Amount index = cases.fresh();
+  LinearValue witness() {
+    LinearValue index = cases.fresh();
     cases.assumeAtMost(low, index);
     cases.assumeAtMost(index, high);
     return index;
   }
 
   /// The indices within the bounds that stand for members.
-  SmallVector<Amount, 4> ofMembers(bool onlyMet) {
-    SmallVector<Amount, 4> found;
+  SmallVector<LinearValue, 4> ofMembers(bool onlyMet) {
+    SmallVector<LinearValue, 4> found;
     for (auto [family, offset] : anchors)
       for (unsigned member = 0; member < owner.state.size(); ++member) {
         if (owner.state.familyOf(member) != family || (onlyMet && !owner.state.hasMet(member)))
           continue;
-        Amount index = owner.state.positionOf(member).plus(offset);
+        LinearValue index = owner.state.positionOf(member).plus(offset);
         if (cases.isAtMost(low, index) && cases.isAtMost(index, high))
           found.push_back(index);
       }
@@ -40,27 +40,27 @@ public:
   }
 
   /// Lets a function assume what holds for all indices.
-  void forAll(function_ref<void(const Amount &)> assumeAt) {
+  void forAll(function_ref<void(const LinearValue &)> assumeAt) {
     SaveAndRestore quiet(owner.mayRequest, false);
-    for (const Amount &index : ofMembers(/*onlyMet=*/false))
+    for (const LinearValue &index : ofMembers(/*onlyMet=*/false))
       assumeAt(index);
   }
 
-  void assume(Term condition, const Amount &index, bool outcome) {
+  void assume(Term condition, const LinearValue &index, bool outcome) {
     owner.indices.emplace_back(parts.index, index);
     owner.assume(condition, outcome);
     owner.indices.pop_back();
   }
 
-  bool passes(const Amount &index) { return cases.isAtMost({1}, owner.valueAt(parts.filter, parts.index, index)); }
-  Amount body(const Amount &index) { return owner.valueAt(parts.body, parts.index, index); }
-  Amount summand(const Amount &index) { return passes(index) ? body(index) : Amount(); }
+  bool passes(const LinearValue &index) { return cases.isAtMost({1}, owner.valueAt(parts.filter, parts.index, index)); }
+  LinearValue body(const LinearValue &index) { return owner.valueAt(parts.body, parts.index, index); }
+  LinearValue summand(const LinearValue &index) { return passes(index) ? body(index) : LinearValue(); }
 
   PartialEvaluator &owner;
   Cases &cases;
   const BinderParts parts;
   const ArrayRef<Anchor> anchors;
-  const Amount low, high;
+  const LinearValue low, high;
 };
 
 /// The columns that a binder reads by its index tell which members it is about.
@@ -77,7 +77,7 @@ ArrayRef<PartialEvaluator::Anchor> PartialEvaluator::anchorsOf(Term binder) {
   return entry->second;
 }
 
-void PartialEvaluator::findCountsOfAll() {
+void PartialEvaluator::findSumsComparedWithN() {
   Term size = system.scalar(FamilySystem::SizeField);
   auto lookInto = [&](Term whole) {
     for (Term part : whole->hasBinders() ? subtermsOf(whole) : std::vector<Term>()) {
@@ -87,7 +87,7 @@ void PartialEvaluator::findCountsOfAll() {
       form.add(linearForm(part->operand(1)), integral(-1));
       for (const auto &[id, multiple] : form.parts)
         if (multiple.first->op() == TermOp::Sum && form.parts.contains(size->id()))
-          countsOfAll.insert(id);
+          sumsComparedWithN.insert(id);
     }
   };
   for (const FamilyRule &rule : system.rules) {
@@ -97,7 +97,7 @@ void PartialEvaluator::findCountsOfAll() {
   }
 }
 
-Amount PartialEvaluator::binder(Term term) {
+LinearValue PartialEvaluator::binder(Term term) {
   if (term->op() != TermOp::Exists)
     return term->op() == TermOp::Sum ? sum(term) : extreme(term);
   bool outcome = cases.choose(2);
@@ -108,29 +108,29 @@ Amount PartialEvaluator::binder(Term term) {
 void PartialEvaluator::assumeExists(Term term, bool outcome) {
   Instances all(*this, term);
   if (outcome) {
-    Amount index = all.witness();
+    LinearValue index = all.witness();
     all.assume(all.parts.filter, index, true);
     return all.assume(all.parts.body, index, true);
   }
-  all.forAll([&](const Amount &index) {
+  all.forAll([&](const LinearValue &index) {
     if (all.passes(index))
       all.assume(all.parts.body, index, false);
   });
 }
 
 /// A Minimum, a Maximum or a First.
-Amount PartialEvaluator::extreme(Term term) {
+LinearValue PartialEvaluator::extreme(Term term) {
   Instances all(*this, term);
   if (cases.choose(2) == 0) {
     if (isConstant(all.parts.filter)) // It is true, or the term would have been folded.
       cases.assumeAtMost(all.high.plus(1), all.low);
-    all.forAll([&](const Amount &index) { all.assume(all.parts.filter, index, false); });
-    return all.parts.otherwise ? valueOf(all.parts.otherwise) : Amount();
+    all.forAll([&](const LinearValue &index) { all.assume(all.parts.filter, index, false); });
+    return all.parts.otherwise ? valueOf(all.parts.otherwise) : LinearValue();
   }
-  Amount best = all.witness();
+  LinearValue best = all.witness();
   all.assume(all.parts.filter, best, true);
-  Amount value = all.body(best);
-  all.forAll([&](const Amount &index) {
+  LinearValue value = all.body(best);
+  all.forAll([&](const LinearValue &index) {
     if (!all.passes(index))
       return;
     if (term->op() == TermOp::First)
@@ -144,9 +144,9 @@ Amount PartialEvaluator::extreme(Term term) {
 }
 
 /// Bounds that hold for a summand in every state, and that include 0.
-static AmountBounds boundsOfSummand(Term term, const FamilySystem &system) {
+static ValueBounds boundsOfSummand(Term term, const FamilySystem &system) {
   if (term->op() == TermOp::IfThenElse) {
-    AmountBounds a = boundsOfSummand(term->operand(1), system), b = boundsOfSummand(term->operand(2), system);
+    ValueBounds a = boundsOfSummand(term->operand(1), system), b = boundsOfSummand(term->operand(2), system);
     return {std::min(a.low, b.low), std::max(a.high, b.high)};
   }
   std::optional<int64_t> low, high;
@@ -156,47 +156,47 @@ static AmountBounds boundsOfSummand(Term term, const FamilySystem &system) {
     low = system.fields[term->operand(0)->variable()].low;
     high = system.fields[term->operand(0)->variable()].high;
   }
-  return low ? AmountBounds{std::min<int64_t>(*low, 0), std::max<int64_t>(*high, 0)} : AmountBounds();
+  return low ? ValueBounds{std::min<int64_t>(*low, 0), std::max<int64_t>(*high, 0)} : ValueBounds();
 }
 
 /// It adds up the members that it has met. Either all other summands have the usual value, or one that has not is added
 /// too, and so on. The usual value is 0, and in turn 1 if the sum is compared with N.
-Amount PartialEvaluator::sum(Term term) {
+LinearValue PartialEvaluator::sum(Term term) {
   Instances all(*this, term);
   if (!cases.isAtMost(all.low, all.high))
     return {};
-  Amount total, others = cases.combine(all.high, all.low, -1).plus(1);
-  SmallVector<Amount, 8> counted;
-  auto isCounted = [&](const Amount &index) {
-    return any_of(counted, [&](const Amount &earlier) { return cases.isEqual(index, earlier); });
+  LinearValue total, others = cases.combine(all.high, all.low, -1).plus(1);
+  SmallVector<LinearValue, 8> counted;
+  auto isCounted = [&](const LinearValue &index) {
+    return any_of(counted, [&](const LinearValue &earlier) { return cases.isEqual(index, earlier); });
   };
-  auto count = [&](const Amount &index) {
-    Amount summand = all.summand(index);
+  auto count = [&](const LinearValue &index) {
+    LinearValue summand = all.summand(index);
     counted.push_back(index);
     total = cases.combine(total, summand, 1);
     others = others.plus(-1);
     return summand;
   };
-  for (const Amount &index : all.ofMembers(/*onlyMet=*/mayRequest))
+  for (const LinearValue &index : all.ofMembers(/*onlyMet=*/mayRequest))
     if (!isCounted(index))
       count(index);
 
-  for (unsigned round = 0, rounds = mayRequest ? state.roomForGuests() : 0; round < rounds; ++round) {
-    int64_t usual = countsOfAll.contains(term->id()) && round % 2 == 0;
+  for (unsigned round = 0, rounds = mayRequest ? state.remainingGuests() : 0; round < rounds; ++round) {
+    int64_t usual = sumsComparedWithN.contains(term->id()) && round % 2 == 0;
     if (cases.choose(2) == 0) {
-      all.forAll([&](const Amount &index) {
+      all.forAll([&](const LinearValue &index) {
         if (!isCounted(index))
           cases.assumeEqual(all.summand(index), {usual});
       });
       return cases.combine(total, others, usual);
     }
-    Amount index = all.witness();
+    LinearValue index = all.witness();
     if (isCounted(index) || cases.isEqual(count(index), {usual}))
       cases.drop();
   }
 
   auto [low, high] = boundsOfSummand(all.parts.body, system);
-  Amount rest = cases.fresh();
+  LinearValue rest = cases.fresh();
   if (low != -Zone::Unbounded)
     cases.assumeAtMost(cases.combine({}, others, low), rest);
   if (high != Zone::Unbounded)

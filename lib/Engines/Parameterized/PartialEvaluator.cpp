@@ -10,10 +10,10 @@ namespace tenon {
 
 PartialEvaluator::PartialEvaluator(const FamilySystem &system, PartialState &state)
     : system(system), state(state), cases(state.cases), memos(system.terms().size()) {
-  findCountsOfAll();
+  findSumsComparedWithN();
 }
 
-Amount PartialEvaluator::valueOf(Term term) {
+LinearValue PartialEvaluator::valueOf(Term term) {
   assert(term->id() < memos.size() && "all terms are made before their evaluator");
   Memo &memo = memos[term->id()];
   if (memo.caseNumber >= caseNumber)
@@ -21,7 +21,7 @@ Amount PartialEvaluator::valueOf(Term term) {
   if (cases.isOver())
     return {};
   ++evaluations;
-  Amount value = compute(term);
+  LinearValue value = compute(term);
   // A value that was found without requests is not kept, or a later use would leave out its own.
   if (mayRequest && term->freeIndices().empty()) {
     memo.caseNumber = isConstant(term) && value.isConstant() ? UINT64_MAX : caseNumber;
@@ -30,17 +30,17 @@ Amount PartialEvaluator::valueOf(Term term) {
   return value;
 }
 
-Amount PartialEvaluator::valueAt(Term term, Term index, const Amount &value) {
+LinearValue PartialEvaluator::valueAt(Term term, Term index, const LinearValue &value) {
   indices.emplace_back(index, value);
-  Amount result = valueOf(term);
+  LinearValue result = valueOf(term);
   indices.pop_back();
   return result;
 }
 
-Amount PartialEvaluator::compute(Term term) {
+LinearValue PartialEvaluator::compute(Term term) {
   switch (term->op()) {
   case TermOp::Constant:
-    return amountOf(term->constant(), cases);
+    return linearValueOf(term->constant(), cases);
   case TermOp::Variable:
     return term->variable() >= FirstInput ? inputs[term->variable() - FirstInput] : state.valueOf(term->variable(), 0);
   case TermOp::Index: {
@@ -67,20 +67,20 @@ Amount PartialEvaluator::compute(Term term) {
   }
   if (isBinder(term->op()))
     return binder(term);
-  SmallVector<Amount, 3> operands;
+  SmallVector<LinearValue, 3> operands;
   for (Term operand : term->operands())
     operands.push_back(valueOf(operand));
-  return applyToAmounts(term->op(), term->sort(), operands, cases);
+  return applyToLinearValues(term->op(), term->sort(), operands, cases);
 }
 
 bool PartialEvaluator::compare(Term comparison) {
-  Amount a = valueOf(comparison->operand(0));
-  Amount b = valueOf(comparison->operand(1));
+  LinearValue a = valueOf(comparison->operand(0));
+  LinearValue b = valueOf(comparison->operand(1));
   uint64_t splits = cases.splits;
   bool outcome = comparison->op() == TermOp::Equal ? cases.isEqual(a, b)
                                                    : cases.isAtMost(a.plus(comparison->op() == TermOp::Less), b);
-  if (cases.splits != splits && !state.isForecast && !std::exchange(memos[comparison->id()].isOpen, true))
-    openComparisons.push_back(comparison);
+  if (cases.splits != splits && !state.isForecast && !std::exchange(memos[comparison->id()].isUndecided, true))
+    undecidedComparisons.push_back(comparison);
   return outcome;
 }
 

@@ -24,15 +24,15 @@ public:
     inputs.clear();
   }
   /// Evaluates a term. A Boolean is 0 or 1.
-  Amount valueOf(Term term);
-  Amount valueAt(Term term, Term index, const Amount &value);
+  LinearValue valueOf(Term term);
+  LinearValue valueAt(Term term, Term index, const LinearValue &value);
   /// Drops the case unless the condition has this outcome.
   void assume(Term condition, bool outcome);
 
-  llvm::SmallVector<Amount, 4> inputs;
+  llvm::SmallVector<LinearValue, 4> inputs;
   uint64_t evaluations = 0;
   /// The comparisons that had both outcomes in one configuration, in order of discovery.
-  std::vector<Term> openComparisons;
+  std::vector<Term> undecidedComparisons;
 
 private:
   /// A family and an offset. An index stands for a member of the family if it equals the member's position plus the
@@ -40,32 +40,32 @@ private:
   using Anchor = std::pair<FamilyId, int64_t>;
   struct Memo {
     uint64_t caseNumber = 0; ///< The last case in which the value is valid.
-    Amount value;
-    bool isOpen = false;
+    LinearValue value;
+    bool isUndecided = false;
   };
   class Instances;
 
   bool holds(Term condition) { return cases.isAtMost({1}, valueOf(condition)); }
-  Amount compute(Term term);
+  LinearValue compute(Term term);
   bool compare(Term comparison);
 
   // PartialBinders.cpp
-  Amount binder(Term term);
+  LinearValue binder(Term term);
   void assumeExists(Term term, bool outcome);
-  Amount extreme(Term term);
-  Amount sum(Term term);
+  LinearValue extreme(Term term);
+  LinearValue sum(Term term);
   llvm::ArrayRef<Anchor> anchorsOf(Term binder);
-  void findCountsOfAll();
+  void findSumsComparedWithN();
 
   const FamilySystem &system;
   PartialState &state;
   Cases &cases;
   uint64_t caseNumber = 0;
   std::vector<Memo> memos; ///< Indexed by term ID.
-  llvm::SmallVector<std::pair<Term, Amount>, 4> indices;
+  llvm::SmallVector<std::pair<Term, LinearValue>, 4> indices;
   bool mayRequest = true;
   std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< Keyed by binder.
-  std::set<uint32_t> countsOfAll;                           ///< The sums that are compared with N.
+  std::set<uint32_t> sumsComparedWithN;                           ///< The sums that are compared with N.
 };
 
 } // namespace tenon

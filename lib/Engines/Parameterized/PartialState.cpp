@@ -29,17 +29,17 @@ bool PartialState::load(const ViewCodes &given, const Guests &invited, const Sha
     if (all_of(ledger.shares, [&](FieldId share) { return shares.contains(share); }))
       loadLedger(ledger, shares);
   loaded = filled.size();
-  cases.fixStart();
+  cases.saveStart();
   return !cases.isOver();
 }
 
 void PartialState::loadMembers() {
   for (unsigned member = 0; member < size(); ++member) {
     FamilyId family = familyOf(member);
-    Amount position = cases.fresh();
+    LinearValue position = cases.fresh();
     set(slotOf(system.families[family].position, member), position);
     bool isFirst = member == 0 || familyOf(member - 1) != family;
-    cases.assumeAtMost(isFirst ? Amount() : positionOf(member - 1).plus(1), position);
+    cases.assumeAtMost(isFirst ? LinearValue() : positionOf(member - 1).plus(1), position);
     if (member + 1 == size() || familyOf(member + 1) != family)
       cases.assumeAtMost(position.plus(1), countOf(family));
   }
@@ -51,8 +51,8 @@ void PartialState::loadRow(ArrayRef<FieldDifference> differences, ArrayRef<ViewC
     const auto &[left, right, low, high] = differences[i];
     if (row[i] == DeadCode)
       continue;
-    Amount subtracted = right.field == NoField ? Amount() : valueOf(right.field, right.isOfLater ? later : earlier);
-    unsigned member = left.isOfLater ? later : earlier;
+    LinearValue subtracted = right.field == NoField ? LinearValue() : valueOf(right.field, right.isOfLaterMember ? later : earlier);
+    unsigned member = left.isOfLaterMember ? later : earlier;
     if (size_t slot = slotOf(left.field, member); !hasValue[slot] && low < row[i] && row[i] < high)
       set(slot, subtracted.plus(row[i]));
     else
@@ -63,9 +63,9 @@ void PartialState::loadRow(ArrayRef<FieldDifference> differences, ArrayRef<ViewC
 /// What the base and the members leave of the counter is the sum of the shares of all others. A zone cannot hold
 /// multiples of N, so it also gets the weaker bounds that have only the shares of one sign.
 void PartialState::loadLedger(const Ledger &ledger, const ShareBounds &shares) {
-  Amount known = valueOf(ledger.base, 0), least, most, losses, gains;
+  LinearValue known = valueOf(ledger.base, 0), least, most, losses, gains;
   for (FieldId share : ledger.shares) {
-    Amount others = countOf(system.fields[share].family);
+    LinearValue others = countOf(system.fields[share].family);
     for (unsigned member = 0; member < size(); ++member)
       if (familyOf(member) == system.fields[share].family) {
         known = cases.combine(known, valueOf(share, member), 1);
@@ -77,10 +77,10 @@ void PartialState::loadLedger(const Ledger &ledger, const ShareBounds &shares) {
     losses = cases.combine(losses, others, std::min<int64_t>(low, 0));
     gains = cases.combine(gains, others, std::max<int64_t>(high, 0));
   }
-  Amount counter = valueOf(ledger.counter, 0);
-  for (const Amount &bound : {losses, least})
+  LinearValue counter = valueOf(ledger.counter, 0);
+  for (const LinearValue &bound : {losses, least})
     cases.assumeAtMost(cases.combine(known, bound, 1), counter);
-  for (const Amount &bound : {gains, most})
+  for (const LinearValue &bound : {gains, most})
     cases.assumeAtMost(counter, cases.combine(known, bound, 1));
 }
 
@@ -90,31 +90,31 @@ void PartialState::beginCase() {
   met = 0;
 }
 
-void PartialState::set(size_t slot, const Amount &value) {
+void PartialState::set(size_t slot, const LinearValue &value) {
   values[slot] = value;
   hasValue[slot] = true;
   filled.push_back(slot);
 }
 
-Amount PartialState::anyValueOf(FieldId field) {
+LinearValue PartialState::anyValueOf(FieldId field) {
   const Field &type = system.fields[field];
-  return cases.fresh(type.low ? AmountBounds{*type.low, *type.high} : AmountBounds());
+  return cases.fresh(type.low ? ValueBounds{*type.low, *type.high} : ValueBounds());
 }
 
-Amount PartialState::valueOf(FieldId field, unsigned member) {
+LinearValue PartialState::valueOf(FieldId field, unsigned member) {
   size_t slot = slotOf(field, member);
   if (!hasValue[slot])
     set(slot, anyValueOf(field));
   return values[slot];
 }
 
-Amount PartialState::elementOf(FieldId column, const Amount &index, bool mayRequest) {
+LinearValue PartialState::elementOf(FieldId column, const LinearValue &index, bool mayRequest) {
   FamilyId family = system.fields[column].family;
-  Amount position = index.plus(-system.fields[column].offset);
+  LinearValue position = index.plus(-system.fields[column].offset);
   for (unsigned member = 0; member < size(); ++member)
     if (familyOf(member) == family && (!mayRequest || hasMet(member)) && cases.isEqual(position, positionOf(member)))
       return valueOf(column, member);
-  if (!mayRequest || roomForGuests() == 0 || (isForecast && hasMetAll()) || !cases.isAtMost({}, position) ||
+  if (!mayRequest || remainingGuests() == 0 || (isForecast && hasMetAll()) || !cases.isAtMost({}, position) ||
       cases.isAtMost(countOf(family), position))
     return anyValueOf(column);
   std::optional<unsigned> guest = request(family);

@@ -21,7 +21,7 @@ namespace tenon {
 using Guests = llvm::SmallVector<uint8_t, 4>;
 
 /// For each share field, the least and greatest share that a member can have, given some shared codes.
-using ShareBounds = std::map<FieldId, AmountBounds>;
+using ShareBounds = std::map<FieldId, ValueBounds>;
 
 class PartialState {
 public:
@@ -36,23 +36,23 @@ public:
 
   unsigned size() const { return codes.families.size(); }
   FamilyId familyOf(unsigned member) const { return codes.families[member]; }
-  const Amount &positionOf(unsigned member) const {
+  const LinearValue &positionOf(unsigned member) const {
     return values[slotOf(system.families[familyOf(member)].position, member)];
   }
   /// Returns the index of a field's value. `member` matters only for a column, and must then belong to its family.
   size_t slotOf(FieldId field, unsigned member) const {
     return (system.fields[field].isColumn ? member : 0) * system.fields.size() + field;
   }
-  Amount valueOf(FieldId field, unsigned member);
-  bool isKnownToHave(size_t slot, const Amount &value) const { return hasValue[slot] && values[slot] == value; }
+  LinearValue valueOf(FieldId field, unsigned member);
+  bool isKnownToHave(size_t slot, const LinearValue &value) const { return hasValue[slot] && values[slot] == value; }
   /// Returns an element of a column. If it belongs to no member so far, requests a guest, provided that `mayRequest` is
   /// set and there is room for one. Otherwise the value is arbitrary.
-  Amount elementOf(FieldId column, const Amount &index, bool mayRequest);
+  LinearValue elementOf(FieldId column, const LinearValue &index, bool mayRequest);
 
   /// Returns true if a member belongs to the view, or is a guest that has already been requested in this case.
   bool hasMet(unsigned member) const { return !llvm::is_contained(llvm::drop_begin(guests, met), member); }
   bool hasMetAll() const { return met == guests.size(); }
-  unsigned roomForGuests() const { return maxGuests - std::min(met, maxGuests); }
+  unsigned remainingGuests() const { return maxGuests - std::min(met, maxGuests); }
   /// Returns the next guest. If there is none, records the request and drops the case.
   std::optional<unsigned> request(FamilyId family);
 
@@ -68,15 +68,15 @@ private:
   void loadRow(llvm::ArrayRef<FieldDifference> differences, llvm::ArrayRef<ViewCode> row, unsigned earlier,
                unsigned later);
   void loadLedger(const Ledger &ledger, const ShareBounds &shares);
-  void set(size_t slot, const Amount &value);
-  Amount anyValueOf(FieldId field);
-  Amount countOf(FamilyId family) const {
+  void set(size_t slot, const LinearValue &value);
+  LinearValue anyValueOf(FieldId field);
+  LinearValue countOf(FamilyId family) const {
     return values[FamilySystem::SizeField].plus(system.families[family].surplus);
   }
 
   const ViewProof &proof;
   const FamilySystem &system;
-  std::vector<Amount> values; ///< Indexed by slotOf().
+  std::vector<LinearValue> values; ///< Indexed by slotOf().
   std::vector<uint8_t> hasValue;
   std::vector<size_t> filled; ///< The slots that have a value, starting with those that load() set.
   size_t loaded = 0;

@@ -18,9 +18,9 @@ namespace tenon {
 
 using Classification = std::variant<std::shared_ptr<const ClassifiedSystem>, SizeObstacle>;
 
-static Classification classifiedRulesOf(const std::shared_ptr<const OpenSystem> &open, StringRef constant,
+static Classification classifiedRulesOf(const std::shared_ptr<const ParametricSystem> &parametric, StringRef constant,
                                         StringRef name, ListRoom &room, const Budget &budget) {
-  std::variant<FamilySystem, SizeObstacle> made = familySystemOf(open, room, budget);
+  std::variant<FamilySystem, SizeObstacle> made = familySystemOf(parametric, room, budget);
   if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
     return *obstacle;
   FamilySystem &rules = std::get<FamilySystem>(made);
@@ -35,11 +35,11 @@ static Classification classifiedRulesOf(const std::shared_ptr<const OpenSystem> 
 std::variant<SizeProver, SizeObstacle> SizeProver::make(const Model &model, const SourceMgr &sources,
                                                         StringRef constant, StringRef system, StringRef property,
                                                         const Budget &budget) {
-  std::variant<OpenSystem, SizeObstacle> open = lowerOpenSystem(model, sources, constant, system, property, budget);
-  if (const auto *obstacle = std::get_if<SizeObstacle>(&open))
+  std::variant<ParametricSystem, SizeObstacle> parametric = lowerParametricSystem(model, sources, constant, system, property, budget);
+  if (const auto *obstacle = std::get_if<SizeObstacle>(&parametric))
     return *obstacle;
   ListRoom room;
-  Classification made = classifiedRulesOf(std::make_shared<const OpenSystem>(std::get<OpenSystem>(std::move(open))),
+  Classification made = classifiedRulesOf(std::make_shared<const ParametricSystem>(std::get<ParametricSystem>(std::move(parametric))),
                                           constant, system, room, budget);
   if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
     return *obstacle;
@@ -51,7 +51,7 @@ static bool outgrowsRoom(const ViewOutcome &outcome, const FamilySystem &system)
     return outcome.alarm->outgrowsRoom;
   const Field &field = system.fields[outcome.unboundedField];
   return field.role == Field::Role::Data && field.high &&
-         *field.high < capacityOfColumn(system.open->programs.variables[field.variable]);
+         *field.high < capacityOfColumn(system.parametric->programs.variables[field.variable]);
 }
 
 /// Fills the result, and says whether its alarm is only that a list may get too long for its fields.
@@ -67,8 +67,8 @@ static bool searchForProof(const ClassifiedSystem &system, unsigned members, Siz
   // Shares that keep growing say nothing of their counter, so the search begins again without them.
   for (;;) {
     auto proof = std::make_shared<ViewProof>(
-        ViewProof{withLocalStepsJoined(withLedgers(system, counters)), {}, members, result.leastSize});
-    proof->shape = shapeFor(proof->system, system, members);
+        ViewProof{mergeLocalSteps(withLedgers(system, counters)), {}, members, result.leastSize});
+    proof->shape = viewShapeFor(proof->system, system, members);
     ViewOutcome outcome = searchViews(*proof, budget);
     result.views = outcome.views;
     result.steps += outcome.steps;
@@ -77,10 +77,10 @@ static bool searchForProof(const ClassifiedSystem &system, unsigned members, Siz
       result.proof = proof;
     } else if (outcome.alarm || outcome.unboundedField != NoField) {
       result.outcome = SizeAttempt::Outcome::Alarm;
-      result.doubt = doubtAbout(outcome, system);
+      result.doubt = explainAlarm(outcome, system);
       return outgrowsRoom(outcome, proof->system);
-    } else if (outcome.strayCounter != NoField) {
-      llvm::erase(counters, outcome.strayCounter);
+    } else if (outcome.unboundedCounter != NoField) {
+      llvm::erase(counters, outcome.unboundedCounter);
       continue;
     }
     return false;
@@ -91,11 +91,11 @@ static bool searchForProof(const ClassifiedSystem &system, unsigned members, Siz
 SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budget &budget) const {
   assert(members > 0 && "a view has a member");
   const FamilySystem &first = system->system;
-  SizeAttempt result{.leastSize = std::max(leastSize, first.open->leastSize)};
-  ListRoom room(firstRoom);
+  SizeAttempt result{.leastSize = std::max(leastSize, first.parametric->leastSize)};
+  ListRoom room(initialListRoom);
   for (Classification made = system; searchForProof(*std::get<0>(made), members, result, budget);) {
-    room.growTowards(greatestCapacityOf(first.open->programs));
-    made = classifiedRulesOf(first.open, first.constant, first.name, room, budget);
+    room.growTowards(greatestCapacityOf(first.parametric->programs));
+    made = classifiedRulesOf(first.parametric, first.constant, first.name, room, budget);
     const auto *obstacle = std::get_if<SizeObstacle>(&made);
     if (obstacle && budget.exceeded() == Budget::Limit::None) {
       result.doubt = *obstacle;
@@ -109,7 +109,7 @@ SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budge
 }
 
 std::vector<std::string> SizeProver::explain(const ViewProof &proof) const {
-  return groundsOf(proof, *sources);
+  return explainProof(proof, *sources);
 }
 
 std::optional<bool> SizeProver::certify(const ViewProof &proof, const Budget &budget) const {

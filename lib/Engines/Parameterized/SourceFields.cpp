@@ -45,19 +45,19 @@ static uint32_t memberNumberOf(VariableId id, ArrayRef<ProgramVariable> variable
 SourceFields::SourceFields(const FamilySystem &system, const SystemModel &sized, int64_t size)
     : system(system), size(size) {
   for (auto [number, field] : enumerate(system.fields))
-    if (field.role == Field::Role::Data && field.matters && !field.mayLag)
+    if (field.role == Field::Role::Data && field.matters && !field.mayBePostponed)
       addSlotsOf(number, sized);
 }
 
 void SourceFields::addSlotsOf(FieldId number, const SystemModel &sized) {
   const Field &field = system.fields[number];
-  const ProgramSystem &programs = system.open->programs;
+  const ProgramSystem &programs = system.parametric->programs;
   const ProgramVariable &variable = programs.variables[field.variable];
   if (!hasValuesOfSource(variable))
     return;
   auto array =
-      find_if(system.open->arrays, [&](const OpenSystem::Array &one) { return one.variable == field.variable; });
-  bool isArray = array != system.open->arrays.end(), isShared = programs.components[variable.component].isShared;
+      find_if(system.parametric->arrays, [&](const ParametricSystem::Array &one) { return one.variable == field.variable; });
+  bool isArray = array != system.parametric->arrays.end(), isShared = programs.components[variable.component].isShared;
   std::vector<uint32_t> leaves = leavesOfComponent(variable.component, programs, sized);
   if (!isShared && std::ssize(leaves) != (isArray ? 1 : countOf(field.family)))
     return;

@@ -8,11 +8,11 @@ using namespace llvm;
 
 namespace tenon {
 
-void forEachChoiceOf(unsigned size, unsigned count, function_ref<void(ArrayRef<unsigned>)> visit) {
+void forEachCombination(unsigned size, unsigned count, function_ref<void(ArrayRef<unsigned>)> visit) {
   if (size == 0)
     return visit({});
   for (unsigned last = size - 1; last < count; ++last)
-    forEachChoiceOf(size - 1, last, [&](ArrayRef<unsigned> front) {
+    forEachCombination(size - 1, last, [&](ArrayRef<unsigned> front) {
       SmallVector<unsigned, 4> choice(front);
       choice.push_back(last);
       visit(choice);
@@ -28,7 +28,7 @@ static std::vector<PlacedDifference> placedDifferencesOf(const ViewShape &shape,
   std::vector<PlacedDifference> placed;
   auto place = [&](ArrayRef<FieldDifference> differences, unsigned earlier, unsigned later) {
     for (const FieldDifference &one : differences)
-      placed.push_back({one, one.left.isOfLater ? later : earlier, one.right.isOfLater ? later : earlier});
+      placed.push_back({one, one.left.isOfLaterMember ? later : earlier, one.right.isOfLaterMember ? later : earlier});
   };
   place(shape.shared, 0, 0);
   for (unsigned later = 0; later < families.size(); ++later) {
@@ -100,12 +100,12 @@ ViewInvariant::ViewInvariant(const ViewProof &proof) : proof(proof) {
       shareRanges[share] = rangesOfShare(share, proof);
 }
 
-bool ViewInvariant::hasAllParts() const {
+bool ViewInvariant::isDownwardClosed() const {
   bool hasAll = true;
   for (const ViewCodes &view : proof.views) {
     if (view.families.empty())
       continue;
-    forEachChoiceOf(view.families.size() - 1, view.families.size(), [&](ArrayRef<unsigned> members) {
+    forEachCombination(view.families.size() - 1, view.families.size(), [&](ArrayRef<unsigned> members) {
       FamilyTuple families;
       for (unsigned member : members)
         families.push_back(view.families[member]);

@@ -34,7 +34,7 @@ struct ViewInvariant {
   explicit ViewInvariant(const ViewProof &proof);
 
   /// Returns true if the views are closed under removing a member.
-  bool hasAllParts() const;
+  bool isDownwardClosed() const;
 
   const ViewProof &proof;
   std::map<FamilyTuple, ViewTable> tables; ///< A table for each tuple of at most ViewProof::members families.
@@ -43,7 +43,7 @@ struct ViewInvariant {
 };
 
 /// Calls `visit` for each ascending sequence of `size` numbers below `count`.
-void forEachChoiceOf(unsigned size, unsigned count, llvm::function_ref<void(llvm::ArrayRef<unsigned>)> visit);
+void forEachCombination(unsigned size, unsigned count, llvm::function_ref<void(llvm::ArrayRef<unsigned>)> visit);
 
 } // namespace tenon
 

@@ -25,7 +25,7 @@ struct FieldDifference {
   struct Operand {
     FieldId field = NoField; ///< NoField stands for zero.
     /// True if a column is read at the later of two members, rather than the earlier or only one.
-    bool isOfLater = false;
+    bool isOfLaterMember = false;
   };
   Operand left, right;
   ViewCode low = 0, high = 0;

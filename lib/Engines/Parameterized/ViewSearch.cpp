@@ -71,8 +71,8 @@ public:
     outcome.unboundedField = steps.unboundedField;
     outcome.views = store->size();
     outcome.steps = steps.steps;
-    outcome.guessedRules = steps.guessedRules;
-    outcome.openComparisons = steps.openComparisons();
+    outcome.approximatedRules = steps.approximatedRules;
+    outcome.undecidedComparisons = steps.undecidedComparisons();
     for (ViewId view = 0; outcome.isClosed && view < store->size(); ++view)
       proof.views.push_back(store->codesOf((*store)[view]));
     proof.store = store;
@@ -112,7 +112,7 @@ private:
   };
 
   bool goesOn() const {
-    return !meter.isStopped() && !outcome.alarm && outcome.strayCounter == NoField && steps.unboundedField == NoField;
+    return !meter.isStopped() && !outcome.alarm && outcome.unboundedCounter == NoField && steps.unboundedField == NoField;
   }
 
   void addInitialViews(SmallVectorImpl<FamilyId> &families) {
@@ -175,8 +175,8 @@ private:
         if (!is_contained(ledger.shares, difference.left.field) || difference.right.field != NoField)
           continue;
         if (code == difference.low || code == difference.high || drifts(group, view, number))
-          outcome.strayCounter = ledger.counter;
-        AmountBounds &bounds = group.shares.try_emplace(difference.left.field, AmountBounds{code, code}).first->second;
+          outcome.unboundedCounter = ledger.counter;
+        ValueBounds &bounds = group.shares.try_emplace(difference.left.field, ValueBounds{code, code}).first->second;
         group.hasNewShares |= code < bounds.low || code > bounds.high;
         bounds = {std::min<int64_t>(bounds.low, code), std::max<int64_t>(bounds.high, code)};
       }
@@ -239,16 +239,16 @@ private:
       return any_of(rulesFor(invitation, guest), [&](const FamilyRule *rule) {
         auto key = keyOf(invitation, guest, rule);
         auto known = std::ranges::lower_bound(invitation.byGuest, key, {}, &GuestForecast::key);
-        return known == invitation.byGuest.end() || known->key != key || known->forecast.isOpen ||
+        return known == invitation.byGuest.end() || known->key != key || known->forecast.isIncomplete ||
                !known->forecast.missing.empty();
       });
     };
-    auto isOpen = [&] { return goesOn() && !invitation.forecast.isFulfilledBy(*store); };
+    auto isIncomplete = [&] { return goesOn() && !invitation.forecast.isCoveredBy(*store); };
     auto visit = [&](const ViewStore::Guest &guest, const Configuration &whole) {
       receive(group, invitation, guest, whole);
-      return isOpen();
+      return isIncomplete();
     };
-    if (ViewId since = std::exchange(invitation.since, store->size()); isOpen())
+    if (ViewId since = std::exchange(invitation.since, store->size()); isIncomplete())
       meter.count(WorkOfCandidate * store->forEachExtension(invitation.configuration, since, isWanted, visit));
     meter.spend(WorkOfCandidate);
   }
@@ -267,7 +267,7 @@ private:
             steps.enter(invitation.configuration.with(guest.place, std::get<0>(key)), guests, group.shares);
         known = invitation.byGuest.insert(known, {key, isPossible ? steps.forecast(move) : Forecast()});
       }
-      if (!known->forecast.isFulfilledBy(*store))
+      if (!known->forecast.isCoveredBy(*store))
         moves.push_back(move);
     }
     if (!moves.empty())
@@ -282,7 +282,7 @@ private:
       if (steps.take(move) && move.rule->fails)
         outcome.alarm = move.rule;
       SmallVector<FamilyId, 2> requests(steps.requests());
-      if (Forecast forecast = requests.empty() ? Forecast() : steps.forecast(move); !forecast.isFulfilledBy(*store))
+      if (Forecast forecast = requests.empty() ? Forecast() : steps.forecast(move); !forecast.isCoveredBy(*store))
         for (FamilyId family : requests)
           group.invitations.push_back({configuration, guests, family, move, forecast});
     }

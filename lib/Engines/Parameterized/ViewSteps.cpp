@@ -66,14 +66,14 @@ bool ViewSteps::enter(const Configuration &configuration, const Guests &guests, 
 
 void ViewSteps::forEachCase(const ViewMove &move, function_ref<bool()> visit) {
   state.requests.clear();
-  cases.hasGuessed = false;
+  cases.hasApproximated = false;
   cases.first();
   do {
     state.beginCase();
     evaluator.beginCase();
     chooseMovers(move);
     for (const FamilyRule::Input &input : drop_begin(move.rule->inputs, move.rule->movers.size()))
-      evaluator.inputs.push_back(cases.fresh(input.low ? AmountBounds{*input.low, *input.high} : AmountBounds()));
+      evaluator.inputs.push_back(cases.fresh(input.low ? ValueBounds{*input.low, *input.high} : ValueBounds()));
     evaluator.assume(move.rule->guard, true);
     if (!cases.isOver() && !visit())
       break;
@@ -139,8 +139,8 @@ bool ViewSteps::take(const ViewMove &move) {
     keep(after);
     return !move.rule->fails;
   });
-  if (cases.hasGuessed && !is_contained(guessedRules, move.rule))
-    guessedRules.push_back(move.rule);
+  if (cases.hasApproximated && !is_contained(approximatedRules, move.rule))
+    approximatedRules.push_back(move.rule);
   return isPossible;
 }
 
@@ -152,10 +152,10 @@ Forecast ViewSteps::forecast(const ViewMove &move) {
   forEachResult(move, [&](const Configuration &after) {
     if (!store.contains(after))
       result.missing.push_back(after);
-    result.isOpen = move.rule->fails || outOfBounds != NoField || result.missing.size() > MostMissing;
-    return !result.isOpen;
+    result.isIncomplete = move.rule->fails || outOfBounds != NoField || result.missing.size() > MostMissing;
+    return !result.isIncomplete;
   });
-  return result.isOpen || !state.requests.empty() ? Forecast{true} : result;
+  return result.isIncomplete || !state.requests.empty() ? Forecast{true} : result;
 }
 
 void ViewSteps::applyUpdates(const FamilyRule &rule) {
@@ -175,7 +175,7 @@ void ViewSteps::applyUpdates(const FamilyRule &rule) {
 
 void ViewSteps::applyUpdate(const FamilyRule::Update &update, unsigned member) {
   const Field &field = system.fields[update.field];
-  Amount value = field.isColumn
+  LinearValue value = field.isColumn
                      ? evaluator.valueAt(update.value, system.each, state.positionOf(member).plus(field.offset))
                      : evaluator.valueOf(update.value);
   size_t slot = state.slotOf(update.field, member);
@@ -186,7 +186,7 @@ void ViewSteps::applyUpdate(const FamilyRule::Update &update, unsigned member) {
   changes.emplace_back(slot, cases.simplify(value));
 }
 
-const Amount *ViewSteps::changeOf(FieldId field, unsigned member) const {
+const LinearValue *ViewSteps::changeOf(FieldId field, unsigned member) const {
   if (field == NoField)
     return nullptr;
   size_t slot = state.slotOf(field, member);
@@ -196,16 +196,16 @@ const Amount *ViewSteps::changeOf(FieldId field, unsigned member) const {
   return nullptr;
 }
 
-Amount ViewSteps::valueAfter(FieldId field, unsigned member) {
-  if (const Amount *value = changeOf(field, member))
+LinearValue ViewSteps::valueAfter(FieldId field, unsigned member) {
+  if (const LinearValue *value = changeOf(field, member))
     return *value;
-  return field == NoField ? Amount() : state.valueOf(field, member);
+  return field == NoField ? LinearValue() : state.valueOf(field, member);
 }
 
 bool ViewSteps::isLiveAfter(FieldId field, unsigned member) {
   if (field == NoField || system.fields[field].location == NoField)
     return true;
-  Amount location = valueAfter(system.fields[field].location, member);
+  LinearValue location = valueAfter(system.fields[field].location, member);
   assert(location.isConstant() && "a view has each location exactly");
   return system.fields[field].isLiveAt[location.constant];
 }
@@ -217,11 +217,11 @@ bool ViewSteps::recode(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode>
   meter.count(WorkOfCode * row.size());
   for (size_t i = 0; i < row.size() && !cases.isOver(); ++i) {
     const auto &[left, right, low, high] = differences[i];
-    unsigned ofLeft = left.isOfLater ? later : earlier, ofRight = right.isOfLater ? later : earlier;
+    unsigned ofLeft = left.isOfLaterMember ? later : earlier, ofRight = right.isOfLaterMember ? later : earlier;
     if (!isLiveAfter(left.field, ofLeft) || !isLiveAfter(right.field, ofRight)) {
       row[i] = DeadCode;
     } else if (row[i] == DeadCode || changeOf(left.field, ofLeft) || changeOf(right.field, ofRight)) {
-      Amount minuend = valueAfter(left.field, ofLeft);
+      LinearValue minuend = valueAfter(left.field, ofLeft);
       row[i] = static_cast<ViewCode>(cases.clampedDifference(minuend, valueAfter(right.field, ofRight), low, high));
     }
   }

@@ -19,13 +19,13 @@ struct ViewMove {
 /// An over-approximation of the views that a move can produce with any further guests. The move can be skipped once all
 /// of them are known.
 struct Forecast {
-  bool isOpen = false; ///< True if the move may also fail, or produce other views.
+  bool isIncomplete = false; ///< True if the move may also fail, or produce other views.
   std::vector<Configuration> missing = {};
 
-  bool isFulfilledBy(const ViewStore &store) {
+  bool isCoveredBy(const ViewStore &store) {
     while (!missing.empty() && store.contains(missing.back()))
       missing.pop_back();
-    return !isOpen && missing.empty();
+    return !isIncomplete && missing.empty();
   }
 };
 
@@ -56,8 +56,8 @@ public:
   /// A field that a step may have taken out of its bounds. No state has such a view, so the runs after it would be
   /// lost.
   FieldId unboundedField = NoField;
-  std::vector<const FamilyRule *> guessedRules; ///< The rules whose arithmetic was approximated.
-  llvm::ArrayRef<Term> openComparisons() const { return evaluator.openComparisons; }
+  std::vector<const FamilyRule *> approximatedRules; ///< The rules whose arithmetic was approximated.
+  llvm::ArrayRef<Term> undecidedComparisons() const { return evaluator.undecidedComparisons; }
 
 private:
   /// Calls `visit` in each case in which the guard holds, until it returns false.
@@ -68,8 +68,8 @@ private:
   std::optional<unsigned> choosePartner(FamilyId family, llvm::ArrayRef<unsigned> movers);
   void applyUpdates(const FamilyRule &rule);
   void applyUpdate(const FamilyRule::Update &update, unsigned member);
-  const Amount *changeOf(FieldId field, unsigned member) const;
-  Amount valueAfter(FieldId field, unsigned member);
+  const LinearValue *changeOf(FieldId field, unsigned member) const;
+  LinearValue valueAfter(FieldId field, unsigned member);
   bool isLiveAfter(FieldId field, unsigned member);
   bool recode(llvm::ArrayRef<FieldDifference> differences, llvm::ArrayRef<ViewCode> before, unsigned earlier,
               unsigned later);
@@ -87,7 +87,7 @@ private:
 
   Configuration view{0}; ///< The current configuration without its guests.
   llvm::SmallVector<unsigned, 4> own; ///< The indices of the members of `view` in the configuration.
-  llvm::SmallVector<std::pair<size_t, Amount>, 8> changes; ///< Pairs of a slot and its new value.
+  llvm::SmallVector<std::pair<size_t, LinearValue>, 8> changes; ///< Pairs of a slot and its new value.
   FieldId outOfBounds = NoField; ///< A field whose new value in the current case is out of bounds.
   std::vector<ViewCode> row;                               ///< The result of recode().
 };

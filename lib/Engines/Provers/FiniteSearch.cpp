@@ -26,7 +26,7 @@ static bool hasLargeLoops(const ProgramSystem &system) {
 }
 
 FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Budget &limits)
-    : system(source), options(std::move(wanted)), opening(statesBeforePasses(system)),
+    : system(source), options(std::move(wanted)), opening(statesBeforeReduction(system)),
       room(options.shared ? 0 : FirstListLength) {
   if (!options.wantError && system.monitor)
     options.passes = {};
@@ -35,7 +35,7 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
     options.passes = {.dropUnused = options.passes.dropUnused};
   options.passes.narrowFields = true;
   // A search that is too short for copies is also too short for a proof of symmetry on loops.
-  options.passes.symmetry &= options.makesCopies || options.shared || !needsExpansion(system);
+  options.passes.symmetry &= options.mayUnrollLoops || options.shared || !needsExpansion(system);
   if (options.notesBound && system.bound && system.cuts == CutSteps::Vanish && !options.shared)
     withCuts.emplace(system).cuts = CutSteps::Stay;
 
@@ -110,7 +110,7 @@ void FiniteSearch::openPlain() {
 }
 
 /// This is no part of the search's share in planInTurns(), where the planning has a head start for it.
-void FiniteSearch::payForCompiling(Stage &stage) {
+void FiniteSearch::chargeCompilation(Stage &stage) {
   Activity activity("compiling");
   budget.spend(stage.steps.takeWorkOfCompiling());
 }
@@ -118,9 +118,9 @@ void FiniteSearch::payForCompiling(Stage &stage) {
 /// A stage begins again if a list may have outgrown its room, or the proof of symmetry.
 void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
   stage->advance(transitions);
-  payForCompiling(*stage);
+  chargeCompilation(*stage);
   hasSeenCut |= stage->steps.hasSeenCut();
-  if (!room.growsFor(stage->steps))
+  if (!room.growIfOutgrown(stage->steps))
     return;
   if (!stage->plan.limitsLists)
     return open(stage, stage->searched, std::move(stage->plan), stage->how);
@@ -131,8 +131,8 @@ void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
 
 /// Each stage compiles the steps anew, which takes longer than the opening if they are very large.
 bool FiniteSearch::isOpeningOver() const {
-  return counts.states > opening || (options.hasHadGlance && hasCompoundSteps(system)) ||
-         (options.isAsked && hasLargeLoops(system));
+  return counts.states > opening || (options.isKnownNotTiny && hasCompoundSteps(system)) ||
+         (options.isUserQuestion && hasLargeLoops(system));
 }
 
 std::optional<bool> FiniteSearch::meetsBound() const {
@@ -155,7 +155,7 @@ std::vector<std::string> FiniteSearch::changedForMonitor() const {
   return names;
 }
 
-bool FiniteSearch::isDescribable() const {
+bool FiniteSearch::isSmallForInvariant() const {
   constexpr uint64_t FewNumbers = 512, FewInAll = 50'000;
   uint64_t numbers = RowLayout(system.variables).offset(system.variables.size());
   return counts.states <= opening && !isReduced() && (numbers <= FewNumbers || numbers * counts.states <= FewInAll);
@@ -205,7 +205,7 @@ static double workOfPlanningAtLimit(const Budget &budget, double bitsOfSymmetry)
 
 /// Fits the states and a proof of symmetry to the lengths that lists really get, if their capacity is much greater.
 void FiniteSearch::guessLongestList() {
-  if (!room.lacksGuessFor(system))
+  if (!room.needsLengthGuess(system))
     return;
   if (!plain && !large)
     openPlain();
@@ -219,15 +219,15 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
   constexpr Work LongProof = 300 * WorkPerMillisecond, WorkOfPlace = 2000;
   constexpr double BitsOfEvenShare = 6, LeastShare = 0.2, GreatestShare = 8;
   double bits = options.passes.symmetry ? bitsOfSymmetry(searched) : 0;
-  bool makesCopies = needsCopies(searched, options.passes);
+  bool mayUnrollLoops = needsCopies(searched, options.passes);
   double share =
-      std::clamp(std::pow(bits / BitsOfEvenShare, 2), makesCopies && !searched.bound ? 1 : LeastShare, GreatestShare);
+      std::clamp(std::pow(bits / BitsOfEvenShare, 2), mayUnrollLoops && !searched.bound ? 1 : LeastShare, GreatestShare);
 
   // The search would have to compile the steps for its turns, and again for the plan.
   Work headStart = 100 * WorkPerMillisecond + workOfCompiling(searched);
   Work planned = 0, before = searchWork;
   // A proof that is cut short is all in vain. So one that will be long begins only after as much of the search.
-  Work expected = bits == 0 || makesCopies ? 0 : workOfProof(searched);
+  Work expected = bits == 0 || mayUnrollLoops ? 0 : workOfProof(searched);
   if (expected <= LongProof)
     expected = 0;
   // A proof also looks at each place of a list, whereas the search pays only for those in use.
@@ -254,21 +254,21 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
     return isNeeded =
                planned <= headStart || searchInterim(searched, before + Work(double(planned - headStart) / share));
   };
-  StepPlan plan = planWithCopies(searched, options.passes, planning);
+  StepPlan plan = planWithExpansion(searched, options.passes, planning);
   if (options.onSymmetry)
-    options.onSymmetry(isNeeded ? statesMergedBy(plan) : 1);
+    options.onSymmetry(isNeeded ? estimateOrbitSize(plan) : 1);
   return isNeeded ? std::optional(std::move(plan)) : std::nullopt;
 }
 
 void FiniteSearch::endOpening() {
   const ProgramSystem &searched = systemToSearch();
   // Whoever asks for the passes gets them, or hears why not, even if the search would end sooner without them.
-  bool plansAlone = options.shared || (!options.opens && options.makesCopies);
+  bool plansAlone = options.shared || (!options.opens && options.mayUnrollLoops);
   // The walks need compiled steps, and large ones are not compiled just for that.
-  if (plansAlone || (options.makesCopies && (plain || !hasLargeLoops(searched))))
+  if (plansAlone || (options.mayUnrollLoops && (plain || !hasLargeLoops(searched))))
     guessLongestList();
-  std::optional<StepPlan> plan = plansAlone            ? planWithCopies(searched, options.passes, budget)
-                                 : options.makesCopies ? planInTurns(searched)
+  std::optional<StepPlan> plan = plansAlone            ? planWithExpansion(searched, options.passes, budget)
+                                 : options.mayUnrollLoops ? planInTurns(searched)
                                                        : planSteps(searched, options.passes, budget);
   if (plan) {
     failedProofs = asymmetriesOf(*plan);
@@ -326,7 +326,7 @@ bool FiniteSearch::isFaultless() const {
 /// The search for a shortest run has no symmetry. It gets only a short try if that alone may put its end out of reach.
 uint64_t FiniteSearch::statesForShortestRun() const {
   constexpr uint64_t Usual = uint64_t(1) << 20, Short = Usual / 16;
-  double merged = double(counts.states) * (statesMergedBy(large->plan) - 1);
+  double merged = double(counts.states) * (estimateOrbitSize(large->plan) - 1);
   return (merged > double(Usual) ? Short : Usual) + counts.states;
 }
 
@@ -342,9 +342,9 @@ std::optional<ProgramRun> FiniteSearch::run(const Task &task) {
   std::optional<ProgramRun> found = runOf(*large);
   isShortening = true;
   // The verdict is known, so this work earns the other engines no more turns.
-  if (task.afterTurns && !task.hasRivals) {
+  if (task.shorteningBudget && !task.hasRivals) {
     uint64_t limit = budget.stateLimit();
-    budget.inherit(*task.afterTurns);
+    budget.inherit(*task.shorteningBudget);
     if (limit != UINT64_MAX)
       budget.setMaxStates(limit);
   }

@@ -27,11 +27,11 @@ public:
     unsigned jobs = 1;
     StepPasses passes = StepPasses::all();
     bool opens = true; ///< If false, the opening phase is skipped.
-    SharedStepsSearch shared = {}; ///< If set, runs the search after the opening.
-    bool makesCopies = true; ///< True if the passes may unroll loops, as a shared search always does.
-    bool hasHadGlance = false; ///< True if an earlier search has shown that the system is not tiny.
+    DistributedSearch shared = {}; ///< If set, runs the search after the opening.
+    bool mayUnrollLoops = true; ///< True if the passes may unroll loops, as a shared search always does.
+    bool isKnownNotTiny = false; ///< True if an earlier search has shown that the system is not tiny.
     bool notesBound = false; ///< True if the caller needs meetsBound().
-    bool isAsked = false; ///< True for the user's own question. An auxiliary one usually ends within a few states.
+    bool isUserQuestion = false; ///< True for the user's own question. An auxiliary one usually ends within a few states.
     std::function<void(double)> onSymmetry = {}; ///< As in Task.
   };
 
@@ -48,7 +48,7 @@ public:
 
   /// Returns true if there are few enough states to write an invariant. For more, that would take far longer than the
   /// search.
-  bool isDescribable() const;
+  bool isSmallForInvariant() const;
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
   bool isReduced() const { return large && large->steps.reduces(); }
@@ -92,7 +92,7 @@ private:
   const ProgramSystem &systemToSearch() const { return withCuts && !hasSeenCut ? *withCuts : system; }
   void open(std::optional<Stage> &stage, const ProgramSystem &searched, StepPlan plan, SafetyOptions how);
   void openPlain();
-  void payForCompiling(Stage &stage);
+  void chargeCompilation(Stage &stage);
   void advance(std::optional<Stage> &stage, uint64_t transitions);
   bool isOpeningOver() const;
   void guessLongestList();

@@ -14,7 +14,7 @@ ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const
     task.startWorker = Worker::start;
   ProgramCheckOptions options{.wantInvariant = certifies};
   SolverProofs proofs(task, options, budget);
-  if (!proofs.hasAllPlaces())
+  if (!proofs.isGraphComplete())
     return {};
   ProgramAnswer answer = proofs.analyzeIntervals();
   if (answer.verdict == Verdict::Holds || proofs.placeCount() > MostPlaces)

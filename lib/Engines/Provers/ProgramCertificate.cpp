@@ -240,7 +240,7 @@ std::vector<std::string> showInvariant(const ProgramSystem &system, const Progra
     std::vector<std::string> conditions;
     for (Lemma lemma : entry.lemmas) {
       if (printedSize(lemma.condition, MaxLemmaSize) < MaxLemmaSize)
-        lemma.condition = withoutBookkeeping(lemma.condition, system);
+        lemma.condition = withoutAuxiliaries(lemma.condition, system);
       if (lemma.condition != system.terms->boolean(true))
         conditions.push_back(describeLemma(lemma, system, [&](VariableId id) { return shownColumn(system, id); }));
     }

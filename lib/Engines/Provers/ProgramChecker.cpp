@@ -95,7 +95,7 @@ ProgramAnswer checkProgram(const ProgramSystem &system, const ProgramCheckOption
     return own;
   };
   EngineTable table;
-  addProverRows(table, {optionsOf, findingWithAnswer});
+  addProverEngines(table, {optionsOf, findingWithAnswer});
   bool isDeadlock = options.goal == ReachabilityGoal::Deadlock;
   Task task{.aim = SafetyAim{!isDeadlock, isDeadlock},
             .programs = &system,

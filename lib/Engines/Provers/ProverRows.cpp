@@ -87,16 +87,16 @@ static void proveByStates(ProgramAnswer &answer, const FiniteSearch &search, con
   constexpr Work WorkOfDescribedState = 5000;
   bool needsInvariant = options.wantInvariant && !options.certifiesStates;
   if (needsInvariant && !hasSolver())
-    return leaveUnconfirmed(answer, Verdict::Holds, needsSolver("the certificate"));
+    return markUnconfirmed(answer, Verdict::Holds, needsSolver("the certificate"));
   std::optional<ProgramInvariant> invariant;
   if (needsInvariant ? budget.spend(WorkOfDescribedState * search.stateCount()) == Budget::Limit::None
-                     : options.describesFewStates && search.isDescribable())
+                     : options.wantsSmallInvariant && search.isSmallForInvariant())
     invariant = invariantOfStates(system, budget);
   if (needsInvariant && (!invariant || certifyInvariant(system, options.goal, *invariant, budget) != true))
     return;
   answer.verdict = Verdict::Holds;
   answer.invariant = std::move(invariant);
-  answer.hasFewStates = search.isDescribable();
+  answer.hasFewStates = search.isSmallForInvariant();
   answer.isFaultless = search.isFaultless();
 }
 
@@ -174,10 +174,10 @@ static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options
   answer.limit = Budget::Limit::States;
   if (selects(options, ProgramEngine::Search))
     answer = proofs.searchSets();
-  if (!proofs.hasAllPlaces())
+  if (!proofs.isGraphComplete())
     answer.notes.push_back("proofs: none was tried, because there are more than " +
                            std::to_string(proofs.placeCount()) + " places");
-  if (answer.engine || options.maxSets == 0 || !proofs.hasAllPlaces())
+  if (answer.engine || options.maxSets == 0 || !proofs.isGraphComplete())
     return answer;
   ProgramAnswer proof = selects(options, ProgramEngine::Intervals) ? proofs.analyzeIntervals() : ProgramAnswer();
   if (!proof.engine)
@@ -193,7 +193,7 @@ namespace {
 
 class ProverRow : public Engine {
 public:
-  ProverRow(ProgramEngine engine, ProverCaller caller, StringRef name = "", StringRef summary = "")
+  ProverRow(ProgramEngine engine, ProverAdapter caller, StringRef name = "", StringRef summary = "")
       : Engine(name, summary, Input::Programs), engine(engine), caller(std::move(caller)) {}
 
   StringRef title() const override { return programEngineName(engine); }
@@ -210,7 +210,7 @@ public:
 protected:
   Expected<Finding> conclude(const ProgramAnswer &answer, const Task &task, const Budget &budget) const {
     if (answer.run && !replays(*answer.run, caller.optionsOf(task).goal == ReachabilityGoal::Deadlock))
-      return wrongTrace();
+      return replayError();
     Finding finding = caller.findingOf(answer, task, budget);
     if (finding.verdict() != Verdict::Unknown)
       return finding;
@@ -222,13 +222,13 @@ protected:
   }
 
   ProgramEngine engine;
-  ProverCaller caller;
+  ProverAdapter caller;
 };
 
 /// It begins if the data is finite, and is otherwise a rival.
 class SingleStatesRow : public ProverRow {
 public:
-  explicit SingleStatesRow(ProverCaller given) : ProverRow(ProgramEngine::States, std::move(given)) {}
+  explicit SingleStatesRow(ProverAdapter given) : ProverRow(ProgramEngine::States, std::move(given)) {}
 
   std::string obstacle(const Task &task) const override {
     if (task.maxStates != 0 || task.maxSets != 0)
@@ -264,7 +264,7 @@ public:
 
 class AnyDataRow : public ProverRow {
 public:
-  explicit AnyDataRow(ProverCaller given)
+  explicit AnyDataRow(ProverAdapter given)
       : ProverRow(ProgramEngine::Search, std::move(given), "symbolic",
                   "reason about the data of components, which may be unbounded") {}
 
@@ -276,7 +276,7 @@ public:
 
 class SolverRow : public ProverRow {
 public:
-  SolverRow(ProgramEngine which, ProverCaller given, bool quantifiers)
+  SolverRow(ProgramEngine which, ProverAdapter given, bool quantifiers)
       : ProverRow(which, std::move(given)), quantifiers(quantifiers) {}
 
   StringRef title() const override { return quantifiers ? "spacer with quantifiers" : ProverRow::title(); }
@@ -292,7 +292,7 @@ public:
       return problem(proofs.obstacle()->describe(nullptr, budget));
     if (engine == ProgramEngine::Search)
       return conclude(proofs.searchSets(), task, budget);
-    if (!proofs.hasAllPlaces())
+    if (!proofs.isGraphComplete())
       return problem("the system has too many places");
     budget.progress({.text = "no answer yet"});
     if (engine != ProgramEngine::Intervals)
@@ -310,7 +310,7 @@ private:
 
 } // namespace
 
-void addProverRows(EngineTable &table, const ProverCaller &caller) {
+void addProverEngines(EngineTable &table, const ProverAdapter &caller) {
   auto addSolver = [&](ProgramEngine engine, const Engine *follows = nullptr, bool quantifiers = false) {
     table.add(std::make_unique<SolverRow>(engine, caller, quantifiers), Turn{.suits = suitsSolver, .follows = follows});
     return table.schedule().turns.back().engine;

@@ -9,13 +9,13 @@
 namespace tenon {
 
 /// Adapts the engines to their caller, which wants either evidence for a report or the raw answer.
-struct ProverCaller {
+struct ProverAdapter {
   std::function<ProgramCheckOptions(const Task &)> optionsOf;
   std::function<Finding(const ProgramAnswer &, const Task &, const Budget &)> findingOf;
   bool hasSearchOfStates = false; ///< True if the table already has the explicit search for finite data.
 };
 
-void addProverRows(EngineTable &table, const ProverCaller &caller);
+void addProverEngines(EngineTable &table, const ProverAdapter &caller);
 
 /// Returns the obstacle to report when an engine needs programs with finite data.
 std::string whyNotFinite(const Task &task);

@@ -63,7 +63,7 @@ std::any SolverProofs::handover() const {
 
 EngineAnswer SolverProofs::apart(function_ref<EngineAnswer(const Budget &, bool)> work) {
   constexpr Work WorkOfStart = 10 * WorkPerMillisecond;
-  std::string bytes = runApart(task, budget, [&](const Budget &limits, bool isInWorker) {
+  std::string bytes = runInWorker(task, budget, [&](const Budget &limits, bool isInWorker) {
     EngineAnswer found;
     if (limits.spend(WorkOfStart) == Budget::Limit::None)
       found = work(limits, isInWorker);
@@ -96,14 +96,14 @@ ProgramInvariant SolverProofs::invariantOf(const EngineAnswer &found) const {
 
 void SolverProofs::addRun(ProgramAnswer &answer, ArrayRef<uint32_t> trace) const {
   if (std::optional<ProgramRun> run = canonicalRun(graph->theSystem(), options.goal, trace, budget)) {
-    answer.run = sameRunIn(system, graph->theSystem(), std::move(*run));
+    answer.run = translateRun(system, graph->theSystem(), std::move(*run));
     answer.verdict = Verdict::Violated;
   } else if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
     // The graph may have left out a step, so a deadlock is only real once its run is confirmed.
     if (options.goal == ReachabilityGoal::Deadlock)
       answer.reason = budget.describe(limit);
     else
-      leaveUnconfirmed(answer, Verdict::Violated, "values of a run were not found: " + budget.describe(limit));
+      markUnconfirmed(answer, Verdict::Violated, "values of a run were not found: " + budget.describe(limit));
   } else {
     answer.reason = "a run that violates exists, but Z3 does not find rational values for it";
   }
@@ -125,7 +125,7 @@ ProgramAnswer SolverProofs::answerOf(ProgramEngine engine, const EngineAnswer &f
       invariant = invariantOf(found);
     // An invariant that is to be checked later has to pass: engines forget, and cannot write all that they know.
     if (!options.wantInvariant ||
-        (invariant && certifyInvariant(system, options.goal, *invariant, budgetOfCertificate(task, budget)) == true)) {
+        (invariant && certifyInvariant(system, options.goal, *invariant, certificationBudget(task, budget)) == true)) {
       answer.verdict = Verdict::Holds;
       answer.engine = engine;
       answer.invariant = std::move(invariant);
@@ -137,7 +137,7 @@ ProgramAnswer SolverProofs::answerOf(ProgramEngine engine, const EngineAnswer &f
   answer.limit = limit == Budget::Limit::None ? Budget::Limit::States : limit;
   answer.reason = limit == Budget::Limit::None ? "no engine could decide it" : budget.describe(limit);
   if (found.verdict == Verdict::Violated) {
-    leaveUnconfirmed(answer, Verdict::Violated, "a shortest run was not found");
+    markUnconfirmed(answer, Verdict::Violated, "a shortest run was not found");
     ending = "no proof, and no run to show";
   }
   if (found.limit == Budget::Limit::None && !ending.empty())

@@ -14,11 +14,11 @@ namespace tenon {
 
 /// Returns the budget for certifying a proof. An engine without rivals uses the lowering's, so that the other engines
 /// get no turns meanwhile.
-inline const Budget &budgetOfCertificate(const Task &task, const Budget &own) {
+inline const Budget &certificationBudget(const Task &task, const Budget &own) {
   return task.lowering && !task.hasRivals ? task.lowering->theBudget() : own;
 }
 
-/// Builds the graph of control states of a task's programs, and runs engines on it, each by runApart().
+/// Builds the graph of control states of a task's programs, and runs engines on it, each by runInWorker().
 class SolverProofs {
 public:
   /// Starts from the facts that were handed over with the task. The arguments must outlive this object.
@@ -27,7 +27,7 @@ public:
   /// Returns the reason why the solver cannot accept the system, if any. No engine may be called in that case.
   const std::optional<ExpansionFailure> &obstacle() const { return failure; }
   /// Returns true if the graph is complete, which all engines but searchSets() need.
-  bool hasAllPlaces() const { return graph && graph->isComplete(); }
+  bool isGraphComplete() const { return graph && graph->isComplete(); }
   size_t placeCount() const { return graph->size(); }
 
   ProgramAnswer searchSets();

@@ -27,7 +27,7 @@ static void certify(ProgramEvidence &result, const ProgramSystem &system, Reacha
   if (result.certified)
     return;
   Budget::Limit limit = budget.exceeded();
-  leaveUnconfirmed(result, Verdict::Holds,
+  markUnconfirmed(result, Verdict::Holds,
                    "was not certified: " + (limit != Budget::Limit::None
                                                 ? budget.describe(limit)
                                                 : "the queries about the invariant are too hard"));
@@ -67,7 +67,7 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
     result.counterexample = runOf(system, *answer.run, task.detail);
   if (task.certify)
     certify(result, system, goalOf(task), answer,
-            answer.engine == ProgramEngine::States ? budget : budgetOfCertificate(task, budget));
+            answer.engine == ProgramEngine::States ? budget : certificationBudget(task, budget));
   Budget::Limit limit = result.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
   return {.found = std::move(result), .limit = limit, .isFaultless = answer.isFaultless};
 }
@@ -104,7 +104,7 @@ public:
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
                          visitsAll && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
-                         !task.wantsPasses, options.sharedSteps, !isGlance, task.hasHadGlance, task.notesBound,
+                         !task.wantsPasses, options.sharedSteps, !isGlance, task.isKnownNotTiny, task.notesBound,
                          task.question && task.maxStates == 0, task.onSymmetry},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
@@ -132,12 +132,12 @@ public:
         answer.reason = remarkOnMissingRun(budget.describe(limit));
     }
     if (hasWrongTrace(answer, task))
-      return wrongTrace();
+      return replayError();
     if (status == FiniteSearch::Status::Exhausted) {
       answer.verdict = Verdict::Holds;
       answer.reachesError = search.reachesError();
       answer.isFaultless = search.isFaultless();
-      answer.hasFewStates = search.isDescribable();
+      answer.hasFewStates = search.isSmallForInvariant();
       if (answer.hasFewStates && task.showsInvariant)
         answer.invariant = invariantOfStates(*task.programs, budget);
     } else if (status == FiniteSearch::Status::Violated && (answer.run || mayLackRun)) {
@@ -175,12 +175,12 @@ void addEnginesForData(EngineTable &table, Reductions reductions) {
                             .wantInvariant = task.certify,
                             .certifiesStates = task.certify && hasFewInputs(*task.programs),
                             .passes = passesOf(reductions),
-                            .describesFewStates = task.showsInvariant};
+                            .wantsSmallInvariant = task.showsInvariant};
     if (task.maxSets != 0)
       how.engines = {/*States=*/true, /*Search=*/true};
     return how;
   };
-  addProverRows(table, {optionsOf, findingOf, /*hasSearchOfStates=*/true});
+  addProverEngines(table, {optionsOf, findingOf, /*hasSearchOfStates=*/true});
 }
 
 } // namespace tenon

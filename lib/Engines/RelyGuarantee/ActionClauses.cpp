@@ -21,7 +21,7 @@ ActionClauses::ActionClauses(SystemLeaf &leaf, Program &program, ArrayRef<const 
   for (const ChannelModel &step : leaf.component ? ArrayRef(leaf.component->steps) : ArrayRef<ChannelModel>())
     if (step.message)
       channels.add(step.label, step);
-  for (const Goal *contract : make_filter_range(contracts, speaksOfActions))
+  for (const Goal *contract : make_filter_range(contracts, mentionsActions))
     addClauses(*contract);
   if (!clauses.empty())
     addVariables();
@@ -140,11 +140,11 @@ std::vector<DataType> ActionClauses::typesSentBy(const ProgramAction &action) co
 DataType ActionClauses::withRange(DataType type) const {
   if (type.isArray())
     return DataType::array(withRange(type.element()), type.size());
-  DynamicAPInt size = powerOfTwo(context.cells.digitsOfInt);
+  DynamicAPInt size = powerOfTwo(context.cells.intBits);
   return type.is(DataType::Kind::Int) ? DataType::range(-size, size - 1) : type;
 }
 
-void ActionClauses::watchProgram() {
+void ActionClauses::instrumentProgram() {
   for (ProgramTransition &transition : program.transitions) {
     ProgramAction &action = transition.action;
     if (action.label == LabelTable::Tau)
@@ -187,7 +187,7 @@ ProgramAction ActionClauses::anyActionLike(const ProgramAction &action) {
   any.label = action.label;
   any.message = action.message;
   any.inputs = action.inputs;
-  any.isChoosy = action.isChoosy;
+  any.blocksOutOfRange = action.blocksOutOfRange;
   any.storable = action.storable;
   any.isCompound = true;
   any.sent = chooseValues(typesSentBy(action), any);
@@ -199,7 +199,7 @@ ProgramAction ActionClauses::anyActionLike(const ProgramAction &action) {
   return any;
 }
 
-void ActionClauses::addStandIn() {
+void ActionClauses::addAbstractLocation() {
   std::vector<ProgramAction> actions;
   for (const ProgramTransition &transition : program.transitions)
     if (transition.action.label != LabelTable::Tau)
@@ -211,7 +211,7 @@ void ActionClauses::addStandIn() {
     leaveOut(action, addStores(action).guarantee, terms);
     // By itself, the part gets only what it can store. So any other value may make it fail.
     for (const StepInput &input : action.inputs) {
-      Term &condition = action.isChoosy ? action.guardAfter : action.definedAfter;
+      Term &condition = action.blocksOutOfRange ? action.guardAfter : action.definedAfter;
       condition = terms.andOf({condition ? condition : terms.boolean(true), input.admits(terms, input.name)});
     }
     program.transitions.push_back({anywhere, action, anywhere, {}, {}});

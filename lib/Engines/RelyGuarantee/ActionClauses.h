@@ -13,7 +13,7 @@
 namespace tenon::rely {
 
 struct ActionClause {
-  bool isAssumed, isHalfOfProtocol;
+  bool isAssumed, isFromProtocol;
   const Goal *contract;
   Component automaton;
   VariableId variable = 0; ///< The variable for the automaton's state, numbered within its leaf.
@@ -30,9 +30,9 @@ public:
 
   llvm::ArrayRef<ActionClause> all() const { return clauses; }
   /// Instruments the program to update the variables. Removes the steps that violate only assumptions.
-  void watchProgram();
+  void instrumentProgram();
   /// Appends a location at which the program can perform all actions with all values that satisfy the guarantees.
-  void addStandIn();
+  void addAbstractLocation();
 
 private:
   struct Breaks {

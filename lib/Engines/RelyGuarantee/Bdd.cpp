@@ -175,7 +175,7 @@ bool BddTable::meets(Id a, Id b) {
                             meets(branch(a, top, true), branch(b, top, true)));
 }
 
-BddTable::Id BddTable::forget(Id bits, Id a, Id b) {
+BddTable::Id BddTable::andExists(Id bits, Id a, Id b) {
   if (a == 0 || b == 0 || (a == 1 && b == 1))
     return a != 0 && b != 0;
   Level top = std::min(nodes[a].level, nodes[b].level);
@@ -183,16 +183,16 @@ BddTable::Id BddTable::forget(Id bits, Id a, Id b) {
     bits = nodes[bits].high;
   if (bits <= 1)
     return choose(a, b, 0);
-  Call call{Operation::Forget, bits, a, b};
+  Call call{Operation::AndExists, bits, a, b};
   if (const Result &known = resultOf(call); known.call == call)
     return known.node;
   if (!spend(WorkOfCall))
     return 0;
   bool isForgotten = nodes[bits].level == top;
-  Id low = forget(bits, branch(a, top, false), branch(b, top, false));
+  Id low = andExists(bits, branch(a, top, false), branch(b, top, false));
   if (isForgotten && low == 1)
     return remember(call, 1);
-  Id high = forget(bits, branch(a, top, true), branch(b, top, true));
+  Id high = andExists(bits, branch(a, top, true), branch(b, top, true));
   return remember(call, isForgotten ? choose(low, 1, high) : make(top, low, high));
 }
 
@@ -248,11 +248,11 @@ Bdd Bdd::choose(const Bdd &then, const Bdd &otherwise) const {
   return table->finish(table->choose(node, then.node, otherwise.node));
 }
 
-Bdd Bdd::forget(const Bdd &bits, const Bdd &other) const {
-  return bits.table ? bits.table->finish(bits.table->forget(bits.node, node, other.node)) : *this & other;
+Bdd Bdd::andExists(const Bdd &bits, const Bdd &other) const {
+  return bits.table ? bits.table->finish(bits.table->andExists(bits.node, node, other.node)) : *this & other;
 }
 
-Bdd Bdd::simplifiedWithin(const Bdd &care) const {
+Bdd Bdd::restrictTo(const Bdd &care) const {
   return table ? table->finish(table->simplify(node, care.node)) : *this;
 }
 

@@ -51,10 +51,10 @@ public:
   Bdd iff(const Bdd &other) const { return choose(other, ~other); }
   Bdd without(const Bdd &other) const { return other.choose(of(false), *this); }
   /// Returns the conjunction of this and `other`, with the bits of the cube `bits` existentially quantified.
-  Bdd forget(const Bdd &bits, const Bdd &other = of(true)) const;
+  Bdd andExists(const Bdd &bits, const Bdd &other = of(true)) const;
   /// Returns a function that equals this one where `care` holds, and is usually smaller. This is the operator
   /// "restrict" of Coudert and Madre ("A unified framework for the formal verification of sequential circuits", 1990).
-  Bdd simplifiedWithin(const Bdd &care) const;
+  Bdd restrictTo(const Bdd &care) const;
   /// Returns this function with all its bits moved to `row`. It must not depend on both rows of a bit.
   Bdd in(Row row) const;
   /// Returns the number of satisfying assignments over `bits` bits, which must include all that it depends on.
@@ -106,7 +106,7 @@ private:
     Id low, high;
     bool operator==(const Node &) const = default;
   };
-  enum class Operation : uint32_t { None, Choose, Meets, Forget, Simplify, Shift };
+  enum class Operation : uint32_t { None, Choose, Meets, AndExists, Simplify, Shift };
   struct Call {
     Operation operation = Operation::None;
     Id a = 0, b = 0, c = 0;
@@ -132,7 +132,7 @@ private:
 
   Id choose(Id condition, Id then, Id otherwise);
   bool meets(Id a, Id b);
-  Id forget(Id bits, Id a, Id b);
+  Id andExists(Id bits, Id a, Id b);
   Id simplify(Id node, Id care);
   Id shift(Id node, Row row);
 

@@ -16,7 +16,7 @@ namespace {
 /// Reads the views as the contract of one copy sees them.
 class CopyObserver {
 public:
-  CopyObserver(const Cast &alone, uint32_t leaf, const ViewedSystem &system);
+  CopyObserver(const PremisePrograms &alone, uint32_t leaf, const SystemWithViews &system);
 
   /// Adds the truth of the literals in each step, and in each state as a step that changes nothing.
   void addSamples(bool isGuarantee, ArrayRef<Literal> literals, std::set<std::vector<bool>> &samples, Context &context);
@@ -29,9 +29,9 @@ private:
   bool isUnderContract(const ViewGraph::Edge &edge) const;
   StateRow rowsOf(uint32_t before, uint32_t after) const;
 
-  const Cast &alone;
+  const PremisePrograms &alone;
   uint32_t leaf;
-  const ViewedSystem &system;
+  const SystemWithViews &system;
   const ViewGraph &graph = system.graph;
   size_t position = find(graph.threads, leaf) - graph.threads.begin();
   StateRow blank;                                   ///< It has the values that no view has.
@@ -43,7 +43,7 @@ private:
 
 } // namespace
 
-CopyObserver::CopyObserver(const Cast &alone, uint32_t leaf, const ViewedSystem &system)
+CopyObserver::CopyObserver(const PremisePrograms &alone, uint32_t leaf, const SystemWithViews &system)
     : alone(alone), leaf(leaf), system(system) {
   ArrayRef<ProgramVariable> all = system.programs.variables;
   ArrayRef<VariableModel> own = system.source.leaves[leaf].component->variables;
@@ -120,7 +120,7 @@ void CopyObserver::addSamples(bool isGuarantee, ArrayRef<Literal> literals, std:
   DenseMap<uint32_t, Term> terms;
   for (const LoweredClause &clause : alone.clauses)
     terms[atomOf(clause)] = clause.term;
-  std::vector<ProgramVariable> variables = twoRowsOf(twoRowsOf(alone.programs.variables));
+  std::vector<ProgramVariable> variables = doubledVariables(doubledVariables(alone.programs.variables));
   RowEvaluator evaluator(variables);
   for (auto [before, after] : steps) {
     if (!context.table.spend(WorkOfLiteral * literals.size()))
@@ -136,7 +136,7 @@ void CopyObserver::addSamples(bool isGuarantee, ArrayRef<Literal> literals, std:
 
 /// Whether the steps that a clause is about can change an atom. Others change neither a thread's own variables nor what
 /// it holds.
-static bool mayChange(Term atom, bool isGuarantee, const Cast &alone) {
+static bool mayChange(Term atom, bool isGuarantee, const PremisePrograms &alone) {
   size_t count = alone.programs.variables.size();
   return any_of(variablesOf(atom), [&](VariableId id) {
     if (!isGuarantee)
@@ -158,7 +158,7 @@ struct SampledLiteral {
 
 } // namespace
 
-static std::vector<SampledLiteral> literalsOf(const Cast &alone, bool isGuarantee) {
+static std::vector<SampledLiteral> literalsOf(const PremisePrograms &alone, bool isGuarantee) {
   using Time = Literal::Time;
   std::vector<SampledLiteral> literals;
   for (const LoweredClause &clause : alone.clauses) {
@@ -204,14 +204,14 @@ static std::vector<DraftClause> shortestClausesOf(ArrayRef<SampledLiteral> all, 
 }
 
 std::vector<DraftClause> candidateClauses(StringRef definition, bool isGuarantee, const PremisePlan &plan,
-                                          const ViewedSystem &system, Context &context) {
+                                          const SystemWithViews &system, Context &context) {
   std::vector<SampledLiteral> sampled;
   std::vector<Literal> literals;
   std::set<std::vector<bool>> samples;
   for (auto [copy, part] : zip(plan.cast.copies, plan.partNumbers)) {
     if (copy.definition != definition)
       continue;
-    const Cast &alone = plan.parts[part]->cast;
+    const PremisePrograms &alone = plan.parts[part]->cast;
     if (sampled.empty()) {
       sampled = literalsOf(alone, isGuarantee);
       append_range(literals, map_range(sampled, std::mem_fn(&SampledLiteral::literal)));

@@ -19,7 +19,7 @@ inline uint32_t atomOf(const LoweredClause &clause) {
 /// The definition's contract in `plan` must have the atoms as its clauses. The time is cubic in their number, and is
 /// charged to the context.
 std::vector<DraftClause> candidateClauses(llvm::StringRef definition, bool isGuarantee, const PremisePlan &plan,
-                                          const ViewedSystem &system, Context &context);
+                                          const SystemWithViews &system, Context &context);
 
 } // namespace tenon::rely
 

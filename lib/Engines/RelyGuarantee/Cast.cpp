@@ -20,7 +20,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-static void addActionClauses(Cast &cast, SystemParts &parts, Subject &subject, Context &context) {
+static void addActionClauses(PremisePrograms &cast, SystemParts &parts, Subject &subject, Context &context) {
   std::vector<SystemLeaf> &leaves = subject.system.leaves;
   cast.actionClauses.resize(leaves.size());
   cast.copyOfLeaf.resize(leaves.size());
@@ -28,21 +28,21 @@ static void addActionClauses(Cast &cast, SystemParts &parts, Subject &subject, C
     for (uint32_t leaf : copy.leaves) {
       ArrayRef<const Goal *> kept = subject.trustsParts ? ArrayRef(copy.contracts) : ArrayRef<const Goal *>();
       ActionClauses clauses(leaves[leaf], parts.programs[leaf], kept, *parts.terms, context);
-      clauses.addStandIn();
+      clauses.addAbstractLocation();
       cast.actionClauses[leaf] = clauses.all();
       cast.copyOfLeaf[leaf] = number;
     }
-  if (none_of(subject.contracts, speaksOfActions))
+  if (none_of(subject.contracts, mentionsActions))
     return;
   if (countActiveLeaves(subject.system) > 1 + subject.peers.size())
     return context.decline("'" + subject.system.name + "' has several parts, and its contract has clauses about both " +
                            "actions and variables; write one contract for each kind");
   ActionClauses own(leaves.front(), parts.programs.front(), subject.contracts, *parts.terms, context);
-  own.watchProgram();
+  own.instrumentProgram();
   cast.actionClauses.front() = own.all();
 }
 
-static bool isAboutSteps(const Cast &cast, const Subject &subject) {
+static bool isAboutSteps(const PremisePrograms &cast, const Subject &subject) {
   for (const Goal *goal : subject.contracts)
     for (const ContractModel::Condition &condition : goal->contract->conditions)
       if (condition.isGuarantee && condition.isAboutSteps)
@@ -52,7 +52,7 @@ static bool isAboutSteps(const Cast &cast, const Subject &subject) {
 
 /// A premise takes a copy's part in a joint step as a step of its own. That is the same only if the parts do not
 /// depend on their order, and if nobody compares the states around the whole step.
-static void checkJointSteps(const Cast &cast, const Subject &subject, Context &context) {
+static void checkJointSteps(const PremisePrograms &cast, const Subject &subject, Context &context) {
   struct Uses {
     std::set<uint32_t> programs;
     std::set<ActionKind> kinds;
@@ -61,13 +61,13 @@ static void checkJointSteps(const Cast &cast, const Subject &subject, Context &c
   };
   const ProgramSystem &programs = cast.programs;
   bool hidesCopies =
-      none_of(cast.copies, [](const ContractCopy &copy) { return any_of(copy.contracts, speaksOfPeers); });
+      none_of(cast.copies, [](const ContractCopy &copy) { return any_of(copy.contracts, mentionsPeers); });
   std::map<LabelId, Uses> labels;
   for (auto [number, program, copy] : enumerate(programs.components, cast.copyOfLeaf))
     for (const ProgramTransition &transition : program.transitions) {
       const ProgramAction &action = transition.action;
       // The environment of a premise would not do its half of that step.
-      if (isHandOver(action.message.get()))
+      if (isRendezvous(action.message.get()))
         return context.decline("a send and a receive on a `Chan` can be one step of two threads");
       Uses &uses = labels[action.label];
       uses.programs.insert(number);
@@ -103,7 +103,7 @@ static void keepOnlyStandIn(Program &program) {
 }
 
 /// A wait may always end without a signal. So no state is lost if nobody ever sleeps on a condition variable.
-static VariableRole roleOf(const ProgramVariable &variable, const Cast &cast) {
+static VariableRole roleOf(const ProgramVariable &variable, const PremisePrograms &cast) {
   if (variable.written && variable.written->isCond)
     return VariableRole::Fixed;
   if (variable.isShared && !variable.linksThreads)
@@ -111,7 +111,7 @@ static VariableRole roleOf(const ProgramVariable &variable, const Cast &cast) {
   return cast.copyOfLeaf[variable.component] ? VariableRole::Absent : VariableRole::Own;
 }
 
-static void assignRoles(Cast &cast, const SystemModel &system) {
+static void assignRoles(PremisePrograms &cast, const SystemModel &system) {
   for (const ProgramVariable &variable : cast.programs.variables)
     cast.roles.push_back(roleOf(variable, cast));
   VariableId first = 0;
@@ -143,7 +143,7 @@ static void restoreRangesOfPeers(ProgramSystem &programs, const Subject &subject
 }
 
 /// A clause reads a list or a record as a whole, since only all of its columns together are a value.
-static void assignRolesOfPeers(Cast &cast, const Subject &subject) {
+static void assignRolesOfPeers(PremisePrograms &cast, const Subject &subject) {
   ArrayRef<ProgramVariable> variables = cast.programs.variables;
   auto firstColumnOf = [&](VariableId id) { return id - (variables[id].written ? variables[id].written->column : 0); };
   std::set<VariableId> read;
@@ -177,7 +177,7 @@ static ir::ExprRef boundClauseOf(const ContractModel::Condition &clause, const S
   return nullptr;
 }
 
-static void lowerClauses(Cast &cast, const Subject &subject, Context &context) {
+static void lowerClauses(PremisePrograms &cast, const Subject &subject, Context &context) {
   const ProgramSystem &programs = cast.programs;
   unsigned room = context.cells.room;
   std::vector<ProgramVariable> variables = room == 0 ? programs.variables : withShortLists(programs.variables, room);
@@ -186,14 +186,14 @@ static void lowerClauses(Cast &cast, const Subject &subject, Context &context) {
       ir::ExprRef bound = boundClauseOf(clause, subject, context);
       Lowered<Term> whole = bound ? clauseTerm(*bound, subject.system, programs, context.lowering) : std::nullopt;
       Lowered<Term> term =
-          whole ? writtenOutClause(*whole, variables, *programs.terms, context.lowering.theBudget()) : whole;
+          whole ? expandClauseTerm(*whole, variables, *programs.terms, context.lowering.theBudget()) : whole;
       if (!term)
         return context.fail(term.failure());
       cast.clauses.push_back({goal, &clause, *term, *whole});
     }
 }
 
-std::vector<Term> termsOfConditions(const Cast &cast) {
+std::vector<Term> termsOfConditions(const PremisePrograms &cast) {
   std::vector<Term> terms;
   append_range(terms, map_range(cast.clauses, std::mem_fn(&LoweredClause::term)));
   if (cast.invariant)
@@ -205,7 +205,7 @@ std::vector<Term> termsOfConditions(const Cast &cast) {
   return terms;
 }
 
-std::set<VariableId> variablesInConditions(const Cast &cast) {
+std::set<VariableId> variablesInConditions(const PremisePrograms &cast) {
   std::set<VariableId> variables;
   for (Term term : termsOfConditions(cast))
     for (VariableId id : variablesOf(term))
@@ -213,7 +213,7 @@ std::set<VariableId> variablesInConditions(const Cast &cast) {
   return variables;
 }
 
-static void lowerInto(Cast &cast, Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
+static void lowerInto(PremisePrograms &cast, Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
   SystemModel &system = subject.system;
   if (std::string why = whyDeclined(featuresOf(system), FeaturesOfPremises); !why.empty())
     return context.decline(why);
@@ -238,13 +238,13 @@ static void lowerInto(Cast &cast, Subject &subject, ArrayRef<ProgramVariable> ar
   if (!subject.peers.empty())
     restoreRangesOfPeers(cast.programs, subject, around);
   if (subject.question)
-    if (LoweredInPlace watched = watchGoal(cast.programs, system, *subject.question, context.lowering); !watched)
+    if (LoweredInPlace watched = addGoalMonitor(cast.programs, system, *subject.question, context.lowering); !watched)
       return context.fail(watched.failure());
   checkJointSteps(cast, subject, context);
   lowerClauses(cast, subject, context);
 }
 
-static bool picksValues(const Program &program) {
+static bool distinguishesValues(const Program &program) {
   return any_of(program.transitions, [](const ProgramTransition &transition) {
     return transition.action.kind == ActionKind::Event && transition.action.guardAfter;
   });
@@ -256,11 +256,11 @@ static bool passesInts(const Context &context) {
   auto spellsInts = [&](const ChannelModel &step) { return step.message && hasInts(step); };
   auto hasSuchStep = [&](const ComponentModel &component) { return any_of(component.steps, spellsInts); };
   return any_of(context.model.channels, hasInts) ||
-         (context.picksValues && any_of(context.model.components, hasSuchStep));
+         (context.distinguishesValues && any_of(context.model.components, hasSuchStep));
 }
 
-Cast castOf(Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
-  Cast cast;
+PremisePrograms lowerSubject(Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
+  PremisePrograms cast;
   lowerInto(cast, subject, around, context);
   if (context.hasStopped())
     return {};
@@ -271,12 +271,12 @@ Cast castOf(Subject &subject, ArrayRef<ProgramVariable> around, Context &context
   for (auto [leaf, variable] : subject.tracked)
     cast.roles[cast.firstVariables[leaf] + variable] = VariableRole::Own;
   cast.isClosed = subject.question != nullptr;
-  context.picksValues |=
-      any_of(programs.components, picksValues) || (programs.monitor && picksValues(programs.monitor->program));
+  context.distinguishesValues |=
+      any_of(programs.components, distinguishesValues) || (programs.monitor && distinguishesValues(programs.monitor->program));
   cast.passesInts = passesInts(context);
   linkSpawnedCopies(cast, context);
   if (!subject.system.leaves.empty() && programs.components.front().isSpawned)
-    beginAfterStart(cast);
+    startAsSpawned(cast);
   for (auto [program, copy] : zip(programs.components, cast.copyOfLeaf))
     if (copy)
       keepOnlyStandIn(program);

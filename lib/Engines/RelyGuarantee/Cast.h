@@ -42,7 +42,7 @@ struct LoweredClause {
 
 /// The subject of a premise, lowered to programs. The leaves of each copy (Subject.h) only perform its actions, in any
 /// way that its guarantees allow. The last program has no steps, and stands for the environment in runs.
-struct Cast {
+struct PremisePrograms {
   ProgramSystem programs;
   std::vector<LoweredClause> clauses;
   std::vector<VariableRole> roles;
@@ -63,13 +63,13 @@ struct Cast {
 };
 
 /// Returns the terms of the clauses and of the invariant.
-std::vector<Term> termsOfConditions(const Cast &cast);
+std::vector<Term> termsOfConditions(const PremisePrograms &cast);
 /// Returns the variables that the clauses and the invariant read, in any row.
-std::set<VariableId> variablesInConditions(const Cast &cast);
+std::set<VariableId> variablesInConditions(const PremisePrograms &cast);
 
 /// Lowers a subject, and adds the variables that the clauses need to its system. The result is meaningless if the
 /// context has stopped. For a part of another premise, `around` has the variables of that premise.
-Cast castOf(Subject &subject, llvm::ArrayRef<ProgramVariable> around, Context &context);
+PremisePrograms lowerSubject(Subject &subject, llvm::ArrayRef<ProgramVariable> around, Context &context);
 
 } // namespace tenon::rely
 

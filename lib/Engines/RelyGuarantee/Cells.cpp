@@ -28,8 +28,8 @@ Bdd bitsOf(ArrayRef<const Cell *> cells, Row row) {
   return forAllCells(cells, [&](const Cell *cell) { return cell->bits[row]; });
 }
 
-Bdd allStay(ArrayRef<const Cell *> cells) {
-  return forAllCells(cells, [](const Cell *cell) { return cell->stays; });
+Bdd allUnchanged(ArrayRef<const Cell *> cells) {
+  return forAllCells(cells, [](const Cell *cell) { return cell->unchanged; });
 }
 
 Bdd allInRange(ArrayRef<const Cell *> cells, Row row) {
@@ -45,7 +45,7 @@ CellList cellsWithout(CellList cells, ArrayRef<const Cell *> dropped) {
 Bdd renamed(Bdd function, ArrayRef<const Cell *> from, ArrayRef<const Cell *> to, Row row) {
   for (auto [old, fresh] : zip_equal(from, to))
     if (old != fresh)
-      function = function.forget(old->bits[row], old->value[row].equals(fresh->value[row]));
+      function = function.andExists(old->bits[row], old->value[row].equals(fresh->value[row]));
   return function;
 }
 
@@ -55,7 +55,7 @@ Bdd oneStepOf(Bdd steps, ArrayRef<const Cell *> cells) {
       steps &= condition;
   };
   for (const Cell *cell : cells)
-    prefer(cell->stays);
+    prefer(cell->unchanged);
   for (Row row : {Before, After})
     for (const Cell *cell : cells) {
       const Word &value = cell->value[row];
@@ -85,7 +85,7 @@ std::pair<DynamicAPInt, DynamicAPInt> Cells::boundsOf(const ProgramVariable &var
   if (variable.low)
     return {variable.low->numerator, variable.high->numerator};
   if (lacksRange(variable))
-    return {-powerOfTwo(digitsOfInt), powerOfTwo(digitsOfInt) - 1};
+    return {-powerOfTwo(intBits), powerOfTwo(intBits) - 1};
   return {DynamicAPInt(0), powerOfTwo(sort.kind == SortKind::Bits ? sort.width : 1) - 1};
 }
 
@@ -96,7 +96,7 @@ constexpr unsigned DigitsOfShort = 4;
 Layout layoutOf(unsigned digits, uint64_t length) {
   if (digits <= DigitsOfShort)
     return length > 1 ? Layout::ByElements : Layout::Short;
-  return length > digits && digits <= MostDigitsApart ? Layout::ByElements : Layout::ByDigits;
+  return length > digits && digits <= MaxUninterleavedBits ? Layout::ByElements : Layout::ByDigits;
 }
 
 static Level levelOf(const Placement &placement, uint64_t cell, unsigned digit, unsigned digits, uint64_t element,
@@ -166,7 +166,7 @@ void Cells::makeCells(const ProgramVariable &variable, Entry &entry) {
         digits.emplace_back();
       cell.value[row] = Word(std::move(digits));
     }
-    cell.stays = cell.value[Before].equals(cell.value[After]);
+    cell.unchanged = cell.value[Before].equals(cell.value[After]);
   }
   if (!kept.all())
     entry.cells.push_back(cellOfSparePlaces(Word(leastValue(variable).elements.front().numerator)));

@@ -21,7 +21,7 @@ struct Cell {
   std::array<Bdd, 2> bits; ///< The cube of its bits, before and after a step.
   unsigned bitCount = 0;
   Word low, high;
-  Bdd stays;
+  Bdd unchanged;
   /// True if the cell lacks the values that only a list longer than Cells::room would give it. A spare place has just
   /// one value left.
   bool isShortened = false;
@@ -37,7 +37,7 @@ Bdd bitsOf(llvm::ArrayRef<const Cell *> cells, Row row);
 inline Bdd bitsOf(llvm::ArrayRef<const Cell *> cells) {
   return bitsOf(cells, Before) & bitsOf(cells, After);
 }
-Bdd allStay(llvm::ArrayRef<const Cell *> cells);
+Bdd allUnchanged(llvm::ArrayRef<const Cell *> cells);
 Bdd allInRange(llvm::ArrayRef<const Cell *> cells, Row row);
 inline bool isAnyShortened(llvm::ArrayRef<const Cell *> cells) {
   return llvm::any_of(cells, std::mem_fn(&Cell::isShortened));
@@ -58,7 +58,7 @@ enum class Layout : uint8_t {
   ByElements, ///< Array elements with the same index are adjacent.
 };
 /// The most bits for which a diagram can afford a node for each value of a number.
-constexpr unsigned MostDigitsApart = 12;
+constexpr unsigned MaxUninterleavedBits = 12;
 /// Returns the layout for `length` scalars of `digits` bits each.
 Layout layoutOf(unsigned digits, uint64_t length);
 
@@ -74,7 +74,7 @@ struct Placement {
 /// diagrams of two premises can be compared.
 class Cells {
 public:
-  Cells(BddTable &table, unsigned digitsOfInt, unsigned room) : digitsOfInt(digitsOfInt), room(room), table(table) {}
+  Cells(BddTable &table, unsigned intBits, unsigned room) : intBits(intBits), room(room), table(table) {}
   /// Returns the cells of the variable's elements in order, and then that of the spare places, if any. A variable that
   /// has not been placed goes with the inputs.
   CellList of(const ProgramVariable &variable);
@@ -95,7 +95,7 @@ public:
   uint32_t newBlock() { return firstBlock -= firstBlock > 0; }
 
   std::map<Layout, uint32_t> blocksOfInputs;
-  const unsigned digitsOfInt; ///< An `int` without a range gets the values from -2^this to 2^this - 1.
+  const unsigned intBits; ///< An `int` without a range gets the values from -2^this to 2^this - 1.
   const unsigned room; ///< If nonzero, the cells of a list or sorted set hold only this many elements.
   bool hasInts = false;
   unsigned greatestCapacity = 0; ///< The greatest capacity of any list that has cells.

@@ -17,7 +17,7 @@ namespace {
 
 class ClauseSearch {
 public:
-  ClauseSearch(MutableArrayRef<DraftedContract> contracts, const ViewedSystem &system, Context &context)
+  ClauseSearch(MutableArrayRef<DraftedContract> contracts, const SystemWithViews &system, Context &context)
       : contracts(contracts), system(system), context(context) {}
 
   bool run(ArrayRef<Question> questions, bool tracks);
@@ -55,7 +55,7 @@ private:
   bool replaceSeveral();
 
   MutableArrayRef<DraftedContract> contracts;
-  const ViewedSystem &system;
+  const SystemWithViews &system;
   Context &context;
   std::vector<std::shared_ptr<PremisePlan>> plans; ///< One for each question.
   std::vector<DraftedPart> parts;
@@ -79,7 +79,7 @@ std::optional<size_t> ClauseSearch::contractOf(const PremisePlan &part) const {
 std::shared_ptr<PremisePlan> ClauseSearch::planOf(Subject subject) const {
   auto plan = std::make_shared<PremisePlan>(std::move(subject), context);
   for (const std::shared_ptr<PremisePlan> &part : plan->parts) {
-    Cast &cast = part->cast;
+    PremisePrograms &cast = part->cast;
     auto isUnreadable = [&](VariableId inRow) {
       VariableId id = inRow % cast.roles.size();
       const ProgramVariable &variable = cast.programs.variables[id];
@@ -97,7 +97,7 @@ void ClauseSearch::addParts() {
     std::optional<size_t> contract = contractOf(*plan);
     if (!contract)
       continue;
-    Scene scene(plan->cast, context);
+    SymbolicSystem scene(plan->cast, context);
     DraftedPart &part = parts.emplace_back(DraftedPart{number, *contract, {}});
     for (const LoweredClause &clause : plan->cast.clauses) {
       Condition &atom = part.atoms[atomOf(clause)];
@@ -105,8 +105,8 @@ void ClauseSearch::addParts() {
       for (VariableId inRow : variablesOf(clause.term))
         atom.reads.push_back(inRow % plan->cast.roles.size());
     }
-    Bdd ofOthers = allStay(cellsWithout(scene.all, scene.shared)) & scene.mutexes.sparesSubject();
-    Bdd ofItself = scene.mutexes.follows(Holder::Subject) & scene.mutexes.freesOnlyOwn(Holder::Subject);
+    Bdd ofOthers = allUnchanged(cellsWithout(scene.all, scene.shared)) & scene.mutexes.keepsSubjectLocks();
+    Bdd ofItself = scene.mutexes.follows(Holder::Subject) & scene.mutexes.unlocksOnlyOwn(Holder::Subject);
     none.conditions.push_back({Condition{.name = "", .steps = ofOthers, .isTrusted = true},
                                Condition{.name = "", .steps = ofItself, .isTrusted = true}});
   }
@@ -180,7 +180,7 @@ bool ClauseSearch::isProved(ArrayRef<size_t> checked, const Trust &trust) {
     if (!context.table.spend(WorkOfPart * (parts.size() + 1)))
       return false;
     for (auto [part, trusted] : zip(parts, trust.conditions)) {
-      TriedConditions tried{{trusted[0]}, {trusted[1]}};
+      CandidateConditions tried{{trusted[0]}, {trusted[1]}};
       for (size_t number : checked)
         if (const Candidate &one = candidates[number]; one.contract == part.contract)
           (one.isGuarantee ? tried.guarantees : tried.assumptions).push_back(conditionOf(one.clause, part));
@@ -285,7 +285,7 @@ bool ClauseSearch::run(ArrayRef<Question> questions, bool tracks) {
   for (const Question &question : questions) {
     std::shared_ptr<PremisePlan> plan = planOf({*context.model.findSystem(question.system), &question});
     if (tracks && !context.hasStopped()) {
-      std::optional<Subject> finer = plan->finerSubject();
+      std::optional<Subject> finer = plan->refinedSubject();
       if (!finer)
         return false;
       plan = planOf(std::move(*finer));
@@ -311,8 +311,8 @@ bool ClauseSearch::run(ArrayRef<Question> questions, bool tracks) {
 }
 
 /// An `int` has to be able to go well beyond the values of the views.
-static unsigned digitsFor(const ViewedSystem &system) {
-  unsigned digits = Context::FewDigits;
+static unsigned digitsFor(const SystemWithViews &system) {
+  unsigned digits = Context::InitialIntBits;
   for (VariableId id = 0; id < system.programs.variables.size(); ++id)
     if (lacksRange(system.programs.variables[id]))
       for (int64_t number : system.valuesOf(id))
@@ -321,7 +321,7 @@ static unsigned digitsFor(const ViewedSystem &system) {
 }
 
 Expected<bool> findClauses(MutableArrayRef<DraftedContract> contracts, ArrayRef<Question> questions, bool tracks,
-                           const ViewedSystem &system, Lowering &lowering, const Budget &budget) {
+                           const SystemWithViews &system, Lowering &lowering, const Budget &budget) {
   Context context(lowering, budget, digitsFor(system));
   bool isFound = ClauseSearch(contracts, system, context).run(questions, tracks);
   if (!isFound && !context.obstacle.empty())

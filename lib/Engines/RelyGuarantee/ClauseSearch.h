@@ -29,7 +29,7 @@ struct DraftedContract {
 /// Returns false if the candidates do not suffice, or the budget runs out. Fails with a user-visible reason if
 /// contracts do not apply.
 llvm::Expected<bool> findClauses(llvm::MutableArrayRef<DraftedContract> contracts, llvm::ArrayRef<Question> questions,
-                                 bool tracks, const ViewedSystem &system, Lowering &lowering, const Budget &budget);
+                                 bool tracks, const SystemWithViews &system, Lowering &lowering, const Budget &budget);
 
 } // namespace tenon::rely
 

@@ -211,7 +211,7 @@ static Lowered<std::string> whyClosedIn(const SystemModel &system, StringRef def
                                         Lowering &lowering) {
   std::vector<ContractCopy> copies;
   for (uint32_t first = 0; first < system.leaves.size(); ++first)
-    for (ContractCopy &copy : candidatesAt(first, system, lowering.theModel()))
+    for (ContractCopy &copy : copyCandidatesAt(first, system, lowering.theModel()))
       if (copy.definition == definition && (wanted == ClosedCopies::All || copy.isGroup))
         copies.push_back(std::move(copy));
   if (copies.empty())
@@ -233,7 +233,7 @@ static Lowered<std::string> whyClosedIn(const SystemModel &system, StringRef def
   return std::string();
 }
 
-Lowered<std::string> whyClosedToOthers(StringRef definition, ClosedCopies copies, Lowering &lowering) {
+Lowered<std::string> whyChannelIsPrivate(StringRef definition, ClosedCopies copies, Lowering &lowering) {
   for (const SystemModel *system : compositionsOf(lowering.theModel()))
     if (Lowered<std::string> why = whyClosedIn(*system, definition, copies, lowering); !why || !why->empty())
       return why;

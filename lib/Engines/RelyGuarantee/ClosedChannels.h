@@ -14,7 +14,7 @@ enum class ClosedCopies { Groups, All };
 /// An isolated definition has no environment on a channel or operation if its threads have both ends, so its contract
 /// says nothing about a system that adds a further user. The first such system is described. Fails if a process cannot
 /// be lowered.
-Lowered<std::string> whyClosedToOthers(llvm::StringRef definition, ClosedCopies copies, Lowering &lowering);
+Lowered<std::string> whyChannelIsPrivate(llvm::StringRef definition, ClosedCopies copies, Lowering &lowering);
 
 } // namespace tenon::rely
 

@@ -14,7 +14,7 @@ Bdd statesOfAll(ArrayRef<Condition> conditions) {
 }
 
 /// Declines a condition that reads the variables of a replaced part, unless it `mayReadAbsent`.
-static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const Scene &scene, Context &context) {
+static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const SymbolicSystem &scene, Context &context) {
   for (VariableId inRow : variablesOf(term)) {
     VariableId id = inRow % scene.programs.variables.size();
     if (!is_contained(condition.reads, id))
@@ -26,7 +26,7 @@ static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const
   }
 }
 
-static Condition conditionOf(const LoweredClause &clause, const Scene &scene, Context &context) {
+static Condition conditionOf(const LoweredClause &clause, const SymbolicSystem &scene, Context &context) {
   Condition condition{clause.written->name.text.str(), clause.contract, clause.written->name.range, clause.withBinders};
   noteReads(condition, clause.term, /*mayReadAbsent=*/false, scene, context);
   if (clause.written->isAboutSteps)
@@ -36,7 +36,7 @@ static Condition conditionOf(const LoweredClause &clause, const Scene &scene, Co
   return condition;
 }
 
-static bool mayWriteAny(ArrayRef<VariableId> variables, const Cast &cast) {
+static bool mayWriteAny(ArrayRef<VariableId> variables, const PremisePrograms &cast) {
   for (const Program &program : cast.programs.components)
     for (const ProgramTransition &transition : program.transitions)
       if (any_of(transition.action.variablesWritten(), [&](VariableId id) { return is_contained(variables, id); }))
@@ -46,7 +46,7 @@ static bool mayWriteAny(ArrayRef<VariableId> variables, const Cast &cast) {
 
 /// A clause that neither side can make false need only be tested after a step. A diagram that also has the state before
 /// may have the square of that size.
-static void demandPreservation(Conditions &clauses, const Cast &cast) {
+static void demandPreservation(Conditions &clauses, const PremisePrograms &cast) {
   std::vector<Bdd> lasting;
   for (const Condition &assumption : clauses.assumptions)
     if (!mayWriteAny(assumption.reads, cast) ||
@@ -54,12 +54,12 @@ static void demandPreservation(Conditions &clauses, const Cast &cast) {
       lasting.push_back(assumption.states);
   for (Condition &clause : concat<Condition>(clauses.assumptions, clauses.guarantees)) {
     Bdd after = clause.states.in(After);
-    clause.isLasting = clause.steps.isTrue() && is_contained(lasting, clause.states);
-    clause.steps &= clause.isLasting ? after : clause.states.implies(after);
+    clause.isInvariant = clause.steps.isTrue() && is_contained(lasting, clause.states);
+    clause.steps &= clause.isInvariant ? after : clause.states.implies(after);
   }
 }
 
-static Condition goalOf(const ProgramTransition &test, const Scene &scene, Context &context) {
+static Condition goalOf(const ProgramTransition &test, const SymbolicSystem &scene, Context &context) {
   Condition goal{scene.cast.invariant->program.name, nullptr, test.range};
   Term broken = test.breach ? test.breach : test.action.guard;
   if (test.action.defined)
@@ -72,8 +72,8 @@ static Condition goalOf(const ProgramTransition &test, const Scene &scene, Conte
   return goal;
 }
 
-Conditions::Conditions(const Scene &scene, Context &context, const TriedConditions *tried) {
-  const Cast &cast = scene.cast;
+Conditions::Conditions(const SymbolicSystem &scene, Context &context, const CandidateConditions *tried) {
+  const PremisePrograms &cast = scene.cast;
   if (context.hasStopped())
     return;
   if (tried) {

@@ -16,17 +16,17 @@ struct Condition {
   std::vector<VariableId> reads = {};
   Bdd states = Bdd::of(true); ///< Must hold initially for a clause without `old`, and always for a goal.
   Bdd steps = Bdd::of(true); ///< The allowed steps. A step must preserve a clause without `old`.
-  bool isLasting = false; ///< True if it always holds before a step, so `steps` only says that it holds afterwards.
+  bool isInvariant = false; ///< True if it always holds before a step, so `steps` only says that it holds afterwards.
   bool isTrusted = false; ///< True if the proof assumes it without checking. Only contract inference sets this.
 };
 
 /// Conditions that replace the written ones.
-struct TriedConditions {
+struct CandidateConditions {
   std::vector<Condition> assumptions, guarantees;
 };
 
 struct Conditions {
-  Conditions(const Scene &scene, Context &context, const TriedConditions *tried = nullptr);
+  Conditions(const SymbolicSystem &scene, Context &context, const CandidateConditions *tried = nullptr);
 
   std::vector<Condition> assumptions, guarantees, goals;
   /// The assumptions of copies about actions, each with the index of its copy.

@@ -13,27 +13,27 @@ namespace tenon::rely {
 /// soon, with meaningless results.
 struct Context {
   /// The bits of an `int`: at first, after it has overflowed those, and at most for a constant.
-  static constexpr unsigned FewDigits = 7, ManyDigits = 14, MostDigits = 65;
+  static constexpr unsigned InitialIntBits = 7, WideIntBits = 14, MaxIntBits = 65;
 
-  Context(Lowering &lowering, const Budget &budget, unsigned digitsOfInt = ManyDigits, unsigned room = 0)
-      : lowering(lowering), table(budget), cells(table, digitsOfInt, room) {}
+  Context(Lowering &lowering, const Budget &budget, unsigned intBits = WideIntBits, unsigned room = 0)
+      : lowering(lowering), table(budget), cells(table, intBits, room) {}
 
   /// Requests enough bits for an `int` to go well beyond this number. The current bounds of `int` occur in some steps,
   /// and are ignored.
-  void noteSize(const llvm::DynamicAPInt &number) {
-    if (llvm::DynamicAPInt size = powerOfTwo(cells.digitsOfInt); number != -size && number != size - 1)
-      wantedDigits = std::max<unsigned>(wantedDigits, Word(number).width() + 1);
+  void requireBitsFor(const llvm::DynamicAPInt &number) {
+    if (llvm::DynamicAPInt size = powerOfTwo(cells.intBits); number != -size && number != size - 1)
+      wantedBits = std::max<unsigned>(wantedBits, Word(number).width() + 1);
   }
 
   /// Returns true if the proof must restart with more bits.
-  bool needsMoreDigits() const {
-    return cells.hasInts && wantedDigits > cells.digitsOfInt && cells.digitsOfInt < MostDigits;
+  bool needsMoreBits() const {
+    return cells.hasInts && wantedBits > cells.intBits && cells.intBits < MaxIntBits;
   }
 
-  bool mustBeginAgain() const { return needsMoreDigits() || (needsMoreRoom && cells.room != 0); }
+  bool mustRestart() const { return needsMoreBits() || (needsMoreRoom && cells.room != 0); }
 
   /// Records that these cells must represent all values of their variables, which needs more room if any is shortened.
-  void noteAnyValueOf(llvm::ArrayRef<const Cell *> given) { needsMoreRoom |= isAnyShortened(given); }
+  void requireAllValuesOf(llvm::ArrayRef<const Cell *> given) { needsMoreRoom |= isAnyShortened(given); }
 
   bool hasStopped() const { return table.isSpent(); }
   /// Records that the method does not apply, with a reason that can follow "because".
@@ -52,15 +52,15 @@ struct Context {
   const Model &model = lowering.theModel();
   BddTable table;
   Cells cells;
-  unsigned wantedDigits = 0;
+  unsigned wantedBits = 0;
   /// True if a state was left out because a list is too long for its cells. Only a violation is then meaningful.
   bool needsMoreRoom = false;
   /// True if the initial states of a thread or one of its copies may lack `int` values that do not fit the cells.
-  bool cutsInts = false;
+  bool mayTruncateInts = false;
   /// True if a host (Hosts.h) may start a copy while an assumption is false, so the contract says nothing about that
   /// copy.
-  bool hasFalseStart = false;
-  bool picksValues = false; ///< True if the goal or a process in some premise distinguishes the values of an action.
+  bool mayViolateAtStart = false;
+  bool distinguishesValues = false; ///< True if the goal or a process in some premise distinguishes the values of an action.
   std::string obstacle;
   std::optional<LoweringFailure> failure;
 };

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-Bdd Crowd::stepsAmong(const Bdd &steps) const {
+Bdd CopySteps::stepsAmong(const Bdd &steps) const {
   if (any_of(invariants, [&](const Bdd &invariant) { return !invariant.meets(steps); }))
     return {};
   Bdd among = relation & steps;
@@ -16,7 +16,7 @@ Bdd Crowd::stepsAmong(const Bdd &steps) const {
 }
 
 /// Leaves a crowd the steps that it can take beside another, and the invariants that both have.
-static void fitBeside(Crowd &crowd, const Crowd &other) {
+static void fitBeside(CopySteps &crowd, const CopySteps &other) {
   crowd.relation &= other.spares;
   crowd.clashes &= other.spares;
   for (const Bdd &against : make_second_range(other.disturbances))
@@ -28,7 +28,7 @@ static void fitBeside(Crowd &crowd, const Crowd &other) {
       crowd.relation &= invariant;
 }
 
-Crowd unionOf(Crowd a, Crowd b) {
+CopySteps unionOf(CopySteps a, CopySteps b) {
   fitBeside(a, b);
   fitBeside(b, a);
   a.relation |= b.relation;

@@ -10,7 +10,7 @@
 namespace tenon::rely {
 
 /// The steps that some copies (Subject.h) may take, over the cells of the enclosing premise.
-struct Crowd {
+struct CopySteps {
   /// The copies' steps are those of this relation that lead to states with all `invariants`. These are kept separate,
   /// so that the relation stays as local as most steps are.
   Bdd relation;
@@ -26,7 +26,7 @@ struct Crowd {
 };
 
 /// Returns the union of two sets of copies, which must be disjoint.
-Crowd unionOf(Crowd a, Crowd b);
+CopySteps unionOf(CopySteps a, CopySteps b);
 
 } // namespace tenon::rely
 

@@ -70,7 +70,7 @@ private:
     for (uint32_t copy : last.edge.move ? last.edge.move->threads.started : last.from.running) {
       const Premise &part = *premise.partOf(copy).premise;
       for (const Condition &assumption : part.conditions.assumptions)
-        if (startsAgainst(part, assumption).in(After).meets(last.values)) {
+        if (startsViolating(part, assumption).in(After).meets(last.values)) {
           isAtStart = true;
           return blame(Diagnosis::Kind::Assumption, assumption, copy);
         }
@@ -106,7 +106,7 @@ private:
 
   bool findBrokenPromise() {
     for (const Condition &promise : concat<const Condition>(premise.conditions.guarantees, premise.conditions.goals)) {
-      Bdd against = last.edge.kind == Edge::Kind::Test    ? premise.statesAgainst(promise, last.from)
+      Bdd against = last.edge.kind == Edge::Kind::Test    ? premise.statesViolating(promise, last.from)
                     : last.edge.kind == Edge::Kind::Start ? ~promise.states
                                                           : ~promise.steps;
       if (against.meets(last.values))
@@ -161,7 +161,7 @@ private:
   }
 
   const Premise &premise;
-  const Scene &scene = premise.scene;
+  const SymbolicSystem &scene = premise.scene;
   const Path &path = *premise.fault;
   const PathStep &last = path.back();
   /// A wrong state is explained by the step that has led to it.

@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-std::set<int64_t> ViewedSystem::valuesOf(VariableId id) const {
+std::set<int64_t> SystemWithViews::valuesOf(VariableId id) const {
   RowLayout layout(programs.variables);
   size_t first = programs.components.size() + layout.offset(id);
   std::set<int64_t> values;
@@ -34,7 +34,7 @@ namespace {
 
 class AtomCollector {
 public:
-  AtomCollector(StringRef definition, const ViewedSystem &system, Lowering &lowering)
+  AtomCollector(StringRef definition, const SystemWithViews &system, Lowering &lowering)
       : definition(definition), system(system), lowering(lowering) {}
   std::vector<Atom> run();
 
@@ -61,7 +61,7 @@ private:
   void addElements(const Part &array);
 
   StringRef definition;
-  const ViewedSystem &system;
+  const SystemWithViews &system;
   Lowering &lowering;
   std::vector<std::string> identities; ///< The parameters that differ between the copies.
   std::vector<Part> numbers;
@@ -236,7 +236,7 @@ std::vector<Atom> AtomCollector::run() {
   return std::move(atoms);
 }
 
-std::vector<Atom> atomsFor(StringRef definition, const ViewedSystem &system, Lowering &lowering) {
+std::vector<Atom> atomsFor(StringRef definition, const SystemWithViews &system, Lowering &lowering) {
   return AtomCollector(definition, system, lowering).run();
 }
 

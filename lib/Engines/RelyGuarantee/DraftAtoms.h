@@ -11,7 +11,7 @@
 namespace tenon::rely {
 
 /// A system with the views from which its contracts are drafted.
-struct ViewedSystem {
+struct SystemWithViews {
   const SystemModel &source;
   const ProgramSystem &programs;
   ViewGraph graph;
@@ -32,7 +32,7 @@ bool isNameable(const VariableModel &own);
 /// Returns the atoms for the contract of a definition: the tests, assignments and invariants of the model, and
 /// comparisons of each variable with its old value, its bounds and the thread's parameters. Some may be invalid in that
 /// contract.
-std::vector<Atom> atomsFor(llvm::StringRef definition, const ViewedSystem &system, Lowering &lowering);
+std::vector<Atom> atomsFor(llvm::StringRef definition, const SystemWithViews &system, Lowering &lowering);
 
 } // namespace tenon::rely
 

@@ -30,7 +30,7 @@ static LabelId messageOf(const ViewGraph::Event &event, uint32_t component, Arra
 
 /// What any copy of a definition does on these channels. Their plain names forbid all other messages.
 static Expected<Lts> protocolOf(StringRef definition, ArrayRef<LabelId> channels, bool keepsOrder,
-                                const ViewedSystem &system, const Model &model, const Budget &budget) {
+                                const SystemWithViews &system, const Model &model, const Budget &budget) {
   const ViewGraph &graph = system.graph;
   LtsBuilder builder(model.labels);
   builder.addState();
@@ -99,7 +99,7 @@ static std::string freshProtocolName(StringRef stem, StringSet<> &taken, const M
   return name;
 }
 
-std::optional<DraftedProtocols> protocolsOf(const ViewedSystem &system, ProtocolDetail detail, const Model &model,
+std::optional<DraftedProtocols> protocolsOf(const SystemWithViews &system, ProtocolDetail detail, const Model &model,
                                             const Budget &budget) {
   constexpr StateId MaxStates = 64;
   DraftedProtocols drafted;

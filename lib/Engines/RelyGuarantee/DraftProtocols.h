@@ -22,7 +22,7 @@ struct DraftedProtocols {
 
 /// Returns the protocols that the threads in the views follow, or nullopt if one has many states or the budget runs
 /// out.
-std::optional<DraftedProtocols> protocolsOf(const ViewedSystem &system, ProtocolDetail detail, const Model &model,
+std::optional<DraftedProtocols> protocolsOf(const SystemWithViews &system, ProtocolDetail detail, const Model &model,
                                             const Budget &budget);
 
 } // namespace tenon::rely

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-Exploration::Exploration(const Scene &scene, Context &context, bool mayFail, EdgeList edgesFrom)
+Exploration::Exploration(const SymbolicSystem &scene, Context &context, bool mayFail, EdgeList edgesFrom)
     : scene(scene), context(context), mayFail(mayFail), edgesFrom(std::move(edgesFrom)),
       bitsBefore(bitsOf(scene.all, Before)) {}
 
@@ -29,7 +29,7 @@ static Bdd faultsFrom(const Bdd &states, const Edge &edge) {
 }
 
 Bdd Exploration::imageOf(const Bdd &steps, const Edge &edge) const {
-  return edge.targets & steps.forget(bitsBefore, edge.relation).in(Before);
+  return edge.targets & steps.andExists(bitsBefore, edge.relation).in(Before);
 }
 
 Bdd Exploration::after(const Bdd &states, const Edge &edge) const {
@@ -56,7 +56,7 @@ std::optional<Path> Exploration::run(const Situation &first, const Bdd &states, 
   later.clear();
   if (mayFail && states.meets(start.faults))
     return Path{{first, start, oneStepOf(states & start.faults, scene.all)}};
-  leftOutBreach = states.meets(start.faults);
+  skippedViolation = states.meets(start.faults);
   arrive(first, {after(states, start), {}, nullptr, nullptr});
   while (!isComplete() && nodes.size() <= most && !context.hasStopped()) {
     if (queue.empty())
@@ -76,7 +76,7 @@ std::optional<Path> Exploration::run(const Situation &first, const Bdd &states, 
       if (!faults.isFalse()) {
         if (mayFail)
           return pathTo(entry, edge, faults, start);
-        leftOutBreach |= !edge.move || !edge.move->fails;
+        skippedViolation |= !edge.move || !edge.move->fails;
       }
       if (Bdd next = imageOf(sources.without(faults), edge); !next.isFalse())
         arrive(edge.move ? situationAfter(situation, *edge.move) : situation, {next, sources, entry, &edge});
@@ -89,7 +89,7 @@ Path Exploration::pathTo(const Entry *entry, const Edge &last, const Bdd &steps,
   Bdd bitsAfter = bitsOf(scene.all, After);
   Path path{{entry->first, last, oneStepOf(steps, scene.all)}};
   while (entry) {
-    Bdd state = path.back().values.forget(bitsAfter);
+    Bdd state = path.back().values.andExists(bitsAfter);
     auto arrival = find_if(entry->second.arrivals, [&](const Arrival &one) { return one.states.meets(state); });
     if (context.hasStopped())
       break;

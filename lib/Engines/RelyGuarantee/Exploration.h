@@ -52,13 +52,13 @@ using Path = std::vector<PathStep>;
 class Exploration {
 public:
   using EdgeList = std::function<std::vector<Edge>(const Situation &)>;
-  Exploration(const Scene &scene, Context &context, bool mayFail, EdgeList edgesFrom);
+  Exploration(const SymbolicSystem &scene, Context &context, bool mayFail, EdgeList edgesFrom);
 
   /// Returns a path whose last step is a fault, if it finds one. Stops after more than `most` situations.
   std::optional<Path> run(const Situation &first, const Bdd &states, const Edge &start, size_t most);
   bool isComplete() const { return queue.empty() && later.empty(); }
   /// Returns true if it has skipped a fault after which the real system continues, which is any fault but ERROR.
-  bool hasLeftOutBreach() const { return leftOutBreach; }
+  bool hasSkippedViolation() const { return skippedViolation; }
   Bdd after(const Bdd &states, const Edge &edge) const;
 
   struct Node;
@@ -81,10 +81,10 @@ private:
   void arrive(const Situation &situation, Arrival arrival);
   Path pathTo(const Entry *entry, const Edge &last, const Bdd &steps, const Edge &start) const;
 
-  const Scene &scene;
+  const SymbolicSystem &scene;
   Context &context;
   bool mayFail;
-  bool leftOutBreach = false;
+  bool skippedViolation = false;
   EdgeList edgesFrom;
   Bdd bitsBefore;
   std::map<Situation, Node> nodes;

@@ -35,7 +35,7 @@ bool canProve(const Question &question, const Model &model) {
   return !model.findObserver(question.property) && model.findDefinition(question.property);
 }
 
-LoweredInPlace watchGoal(ProgramSystem &programs, const SystemModel &system, const Question &question,
+LoweredInPlace addGoalMonitor(ProgramSystem &programs, const SystemModel &system, const Question &question,
                          Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (question.property.empty())
@@ -47,7 +47,7 @@ LoweredInPlace watchGoal(ProgramSystem &programs, const SystemModel &system, con
     for (uint32_t fluent : fluentsOf(*assertion->formula))
       if (!bindCondition(*model.fluents[fluent].condition, system, lowering.theDiagnostics()))
         return std::nullopt;
-    watchInvariantFormula(programs, system, *assertion, Monitor::Role::Invariant, lowering);
+    addInvariantMonitor(programs, system, *assertion, Monitor::Role::Invariant, lowering);
     return IsLowered;
   }
   Lowered<Component> property = clauseAutomaton({}, {assertion->name, {}}, {}, ChannelNames(system, model), lowering);

@@ -36,20 +36,20 @@ using CheckedCopies = std::vector<std::unique_ptr<Premise>>;
 
 std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  const ComponentModel *own = model.findComponent(contract.subject.text, ownArgumentsOf(*contract.contract));
+  const ComponentModel *own = model.findComponent(contract.subject.text, isolatedArgumentsOf(*contract.contract));
   if (!own)
     return {};
-  bool needsArguments = hasOpenArgument(own->arguments, model) || !own->needsArguments.empty();
+  bool needsArguments = hasRuntimeArgument(own->arguments, model) || !own->needsArguments.empty();
   auto isUse = [&](const SystemLeaf &leaf) {
     return leaf.definition == contract.subject.text &&
-           (leaf.parent || speaksOfPeers(&contract) || (needsArguments && leaf.component != own));
+           (leaf.parent || mentionsPeers(&contract) || (needsArguments && leaf.component != own));
   };
   auto isHost = [&](const SystemModel *system) {
     auto use = find_if(system->leaves, isUse);
     DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
     return use != system->leaves.end() &&
            all_of(contract.contract->conditions, [&](const ContractModel::Condition &clause) {
-             return !namesPeers(clause) || fitsAmongPeers(clause, *contract.contract, *use, *system, unheard);
+             return !namesPeers(clause) || isValidAmongPeers(clause, *contract.contract, *use, *system, unheard);
            });
   };
   std::vector<const SystemModel *> hosts;
@@ -75,8 +75,8 @@ static void declineForStarts(const Goal &contract, const SystemModel &host, Cont
 
 /// Whether the host, or a copy within it, has left out a step that breaks a contract.
 static bool mayHaveLostStarts(const Premise &host) {
-  return host.exploration.hasLeftOutBreach() ||
-         any_of(host.parts, [](const Part &part) { return part.premise->exploration.hasLeftOutBreach(); });
+  return host.exploration.hasSkippedViolation() ||
+         any_of(host.parts, [](const Part &part) { return part.premise->exploration.hasSkippedViolation(); });
 }
 
 /// Whether the search of a host may have left out a value of an `int`, in its own steps or in those of a copy.
@@ -100,7 +100,7 @@ static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
     if (mayNeverStart && part.premise->verdict && !holdsFrom(part.premise, part.starts | part.premise->declaredStart()))
       return false;
   }
-  host.context.cutsInts |= host.context.cells.hasInts && (mayHaveCutInts(distrustful) || reachesEndOfInts(distrustful));
+  host.context.mayTruncateInts |= host.context.cells.hasInts && (mayHaveCutInts(distrustful) || nearsIntLimit(distrustful));
   return true;
 }
 
@@ -178,23 +178,23 @@ static CheckedCopies checkInHost(Premise &host) {
   if (host.context.hasStopped())
     return {};
   bool isUnsettled = !host.failedPart && mayHaveLostStarts(host) && !checkAfterBreach(host);
-  if ((isUnsettled || mayFailFalsely(host)) && !host.context.hasStopped())
-    if (std::optional<Subject> finer = host.plan->finerSubject()) {
+  if ((isUnsettled || mayFailSpuriously(host)) && !host.context.hasStopped())
+    if (std::optional<Subject> finer = host.plan->refinedSubject()) {
       Premise tracking(std::move(*finer), host.context);
       return checkInHost(tracking);
     }
   auto startsWrongly = [&](const Part &part) {
-    return part.premise->subject.mayFail() && part.starts.meets(part.wrongStarts);
+    return part.premise->subject.mayFail() && part.starts.meets(part.violatingStarts);
   };
-  if (host.failedPart ? host.mayHaveFalseStarts : !isUnsettled && any_of(host.parts, startsWrongly))
+  if (host.failedPart ? host.mayHaveSpuriousStarts : !isUnsettled && any_of(host.parts, startsWrongly))
     checkFromRealStarts(host);
   else if (isUnsettled && !checkFromRealStarts(host))
     declineForStarts(*host.subject.focus, host.subject.system, host.context);
   if (host.failedPart && restrictsOwnStart(host, *host.failedPart))
     host.context.decline("'" + host.subject.focus->subject.text + "' breaks it if its variables start with any " +
                          "numbers, but '" + host.subject.system.name + "' rules some out; give them initializers");
-  host.context.cutsInts |= mayHaveCutInts(host);
-  host.context.hasFalseStart |= any_of(host.parts, startsWrongly);
+  host.context.mayTruncateInts |= mayHaveCutInts(host);
+  host.context.mayViolateAtStart |= any_of(host.parts, startsWrongly);
   // A copy whose assumptions are false at each of its starts has not been checked yet. That check will be vacuous.
   for (Part &part : host.parts)
     if (!host.failedPart && part.premise->subject.mayFail() && !part.premise->verdict && !part.starts.isFalse())
@@ -206,9 +206,9 @@ static CheckedCopies checkInHost(Premise &host) {
   if (!checked.empty())
     return checked;
   // The host may have left out the steps that lead to a start. If a list is to blame, the proof begins again.
-  if (host.context.cutsInts || host.context.mustBeginAgain()) {
-    if (host.context.cutsInts)
-      host.context.wantedDigits = std::max(host.context.wantedDigits, Context::ManyDigits);
+  if (host.context.mayTruncateInts || host.context.mustRestart()) {
+    if (host.context.mayTruncateInts)
+      host.context.wantedBits = std::max(host.context.wantedBits, Context::WideIntBits);
     host.context.decline("an int in '" + host.subject.system.name + "' outgrows the proof before '" +
                          host.subject.focus->subject.text + "' starts");
     return {};
@@ -262,7 +262,7 @@ static std::optional<Bdd> realStartsOf(const ComponentModel &group, const CellLi
   for (auto [number, leaf] : enumerate(host.leaves))
     if (leaf.component == &group && leaf.parent)
       starts |= statesAfterSpawn(whole, number);
-  return starts.forget(bitsOf(cellsWithout(whole.scene.all, cells), Before));
+  return starts.andExists(bitsOf(cellsWithout(whole.scene.all, cells), Before));
 }
 
 /// The copies of a contract's definition that start other threads.
@@ -324,21 +324,21 @@ static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const Co
     append_range(open, premise->scene.cellsOf(id));
     hasOpenInt |= lacksRange(premise->cast.programs.variables[id]);
   }
-  context.noteAnyValueOf(open);
-  Bdd starts = premise->declaredStart().forget(bitsOf(open, Before)) & premise->scene.wellFormed.in(Before);
+  context.requireAllValuesOf(open);
+  Bdd starts = premise->declaredStart().andExists(bitsOf(open, Before)) & premise->scene.wellFormed.in(Before);
   checkOrCompose(premise, starts);
-  Bdd wrongStarts = starts.without(statesOfAll(premise->conditions.assumptions));
-  if (context.hasStopped() || (premise->verdict == Verdict::Holds && !hasOpenInt && wrongStarts.isFalse()))
+  Bdd violatingStarts = starts.without(statesOfAll(premise->conditions.assumptions));
+  if (context.hasStopped() || (premise->verdict == Verdict::Holds && !hasOpenInt && violatingStarts.isFalse()))
     return premise;
 
   std::optional<Bdd> real = realStartsOf(group, open, contract, host, context);
   bool isStarted = real && !real->isFalse();
   if (isStarted && (premise = unchecked()))
     checkOrCompose(premise, starts & *real);
-  context.cutsInts |= !real && hasOpenInt;
-  context.hasFalseStart |= wrongStarts.meets(real.value_or(starts));
+  context.mayTruncateInts |= !real && hasOpenInt;
+  context.mayViolateAtStart |= violatingStarts.meets(real.value_or(starts));
   // The group by itself gets any value for an argument that is only known in the run.
-  if (premise && premise->verdict != Verdict::Holds && (!isStarted || hasOpenArgument(group.arguments, context.model)))
+  if (premise && premise->verdict != Verdict::Holds && (!isStarted || hasRuntimeArgument(group.arguments, context.model)))
     declineForStarts(contract, host, context);
   return premise;
 }
@@ -362,8 +362,8 @@ static std::unique_ptr<Premise> worstOf(CheckedCopies checked, Context &context)
   auto outcomeOf = [&](const std::unique_ptr<Premise> &premise) {
     if (premise->verdict != Verdict::Holds)
       return Outcome::Fails;
-    if (context.cells.hasInts && isEnvironmentCut(*premise))
-      context.cutsInts = true;
+    if (context.cells.hasInts && isEnvironmentTruncated(*premise))
+      context.mayTruncateInts = true;
     else if (context.cells.hasInts && !overflowIn(*premise).empty())
       return Outcome::Overflows;
     return whyVacuous(*premise).empty() ? Outcome::Holds : Outcome::IsVacuous;
@@ -373,7 +373,7 @@ static std::unique_ptr<Premise> worstOf(CheckedCopies checked, Context &context)
   return std::move(checked[std::ranges::min_element(outcomes) - outcomes.begin()]);
 }
 
-std::unique_ptr<Premise> checkByItself(const Goal &contract, const SystemModel *system,
+std::unique_ptr<Premise> checkContractGoal(const Goal &contract, const SystemModel *system,
                                        const std::vector<Value> &arguments, Context &context) {
   CheckedCopies checked;
   if (system) {
@@ -390,9 +390,9 @@ std::unique_ptr<Premise> checkByItself(const Goal &contract, const SystemModel *
     return nullptr;
   std::unique_ptr<Premise> worst = worstOf(std::move(checked), context);
   // The channels are the same with any arguments, so the contract's own are enough for them.
-  if (worst->verdict != Verdict::Holds || arguments != ownArgumentsOf(*contract.contract))
+  if (worst->verdict != Verdict::Holds || arguments != isolatedArgumentsOf(*contract.contract))
     return worst;
-  Lowered<std::string> why = whyClosedToOthers(contract.subject.text, closed, context.lowering);
+  Lowered<std::string> why = whyChannelIsPrivate(contract.subject.text, closed, context.lowering);
   if (!why)
     context.fail(why.failure());
   else if (!why->empty())

@@ -31,16 +31,16 @@ Bdd Mutexes::holdsNone(Holder holder, ArrayRef<const Cell *> exceptLocks) const 
 
 Bdd Mutexes::follows(Holder holder) const {
   return forAll([&](size_t i) {
-    return holds(holder, i, After).iff(locked[i]->stays.choose(holds(holder, i), locked[i]->truth(After)));
+    return holds(holder, i, After).iff(locked[i]->unchanged.choose(holds(holder, i), locked[i]->truth(After)));
   });
 }
 
-Bdd Mutexes::freesOnlyOwn(Holder holder) const {
+Bdd Mutexes::unlocksOnlyOwn(Holder holder) const {
   return forAll([&](size_t i) { return locked[i]->truth(Before).implies(locked[i]->truth(After) | holds(holder, i)); });
 }
 
-Bdd Mutexes::sparesSubject() const {
-  return forAll([&](size_t i) { return holds(Holder::Subject, i).implies(locked[i]->stays); });
+Bdd Mutexes::keepsSubjectLocks() const {
+  return forAll([&](size_t i) { return holds(Holder::Subject, i).implies(locked[i]->unchanged); });
 }
 
 Bdd Mutexes::isPossible(Holder copy) const {
@@ -53,7 +53,7 @@ Bdd Mutexes::isPossible(Holder copy) const {
 Bdd Mutexes::withRelierAsMover(const Bdd &states) const {
   Bdd united = forAll(
       [&](size_t i) { return holds(Holder::Mover, i, After).iff(holds(Holder::Mover, i) | holds(Holder::Relier, i)); });
-  return states.forget(bitsOf(of(Holder::Mover), Before) & bitsOf(of(Holder::Relier), Before), united).in(Before);
+  return states.andExists(bitsOf(of(Holder::Mover), Before) & bitsOf(of(Holder::Relier), Before), united).in(Before);
 }
 
 } // namespace tenon::rely

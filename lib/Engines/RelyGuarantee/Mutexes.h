@@ -29,9 +29,9 @@ public:
   /// Returns the steps after which `holder` has the mutexes that the step locked, and no longer those that it unlocked.
   Bdd follows(Holder holder) const;
   /// Returns the steps that unlock only mutexes that `holder` has.
-  Bdd freesOnlyOwn(Holder holder) const;
+  Bdd unlocksOnlyOwn(Holder holder) const;
   /// Returns the steps that unlock no mutex that the subject holds.
-  Bdd sparesSubject() const;
+  Bdd keepsSubjectLocks() const;
   /// Returns the condition that the Mover or Relier holds only mutexes that the subject has and no earlier Holder does.
   Bdd isPossible(Holder copy) const;
   /// Returns the states with the Relier's mutexes added to the Mover's.

@@ -21,7 +21,7 @@ static std::map<std::string, Bdd> overflowsOf(const Premise &premise) {
     auto add = [&, reached = node.reached](const std::map<std::string, Bdd> &overflows) {
       for (const auto &[name, states] : overflows)
         if (reached.meets(states))
-          all[name] |= reached.forget(hidden, states);
+          all[name] |= reached.andExists(hidden, states);
     };
     for (const Edge &edge : node.edges)
       if (edge.move)
@@ -37,8 +37,8 @@ std::string overflowIn(const Premise &premise) {
   return all.empty() ? "" : all.begin()->first;
 }
 
-bool reachesEndOfInts(const Premise &premise) {
-  const Scene &scene = premise.scene;
+bool nearsIntLimit(const Premise &premise) {
+  const SymbolicSystem &scene = premise.scene;
   CellList numbers;
   for (auto [id, variable, role] : enumerate(scene.programs.variables, premise.cast.roles))
     if (role == VariableRole::Shared && lacksRange(variable))
@@ -74,7 +74,7 @@ static std::vector<Term> assumedSteps(const Premise &premise) {
 bool mayJumpBeyondCells(const Premise &premise) {
   const ProgramSystem &programs = premise.scene.programs;
   TermContext &terms = *programs.terms;
-  DynamicAPInt size = powerOfTwo(premise.context.cells.digitsOfInt);
+  DynamicAPInt size = powerOfTwo(premise.context.cells.intBits);
   std::vector<Term> known, leaves;
   for (auto [id, variable, role] : enumerate(programs.variables, premise.cast.roles)) {
     Term after = terms.variable(id, variable.sort),
@@ -104,8 +104,8 @@ bool mayJumpBeyondCells(const Premise &premise) {
                                                       premise.context.lowering.theBudget()) != SmtAnswer::Unsatisfiable;
 }
 
-bool isEnvironmentCut(const Premise &premise) {
-  return premise.scene.receivesAnyInt || reachesEndOfInts(premise) || mayJumpBeyondCells(premise);
+bool isEnvironmentTruncated(const Premise &premise) {
+  return premise.scene.receivesAnyInt || nearsIntLimit(premise) || mayJumpBeyondCells(premise);
 }
 
 /// Splits a condition at each `&&`, and at each `forall` over constant bounds.
@@ -136,7 +136,7 @@ static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembe
   const ProgramSystem &programs = premise.scene.programs;
   Lowered<Term> term = assumption.term;
   if (withMembers)
-    term = writtenOutClause(*term, programs.variables, *programs.terms, premise.context.lowering.theBudget());
+    term = expandClauseTerm(*term, programs.variables, *programs.terms, premise.context.lowering.theBudget());
   std::vector<Term> conjuncts;
   if (term)
     addConjuncts(*term, *programs.terms, conjuncts);
@@ -149,7 +149,7 @@ static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembe
 /// bound the lengths, it is cheaper to make more room than to ask the others.
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<VariableId> open,
                           ArrayRef<Condition> assumptions) {
-  const Scene &scene = premise.scene;
+  const SymbolicSystem &scene = premise.scene;
   Cells &cells = premise.context.cells;
   std::map<VariableId, CellList> whole;
   CellList added;
@@ -170,7 +170,7 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
     }
     makeWhole(id);
     for (const Cell *length : whole[id]) {
-      longer |= length->value[After].isWithin(Word(cells.room + 1), Word(mostItemsOfColumn(variable)));
+      longer |= length->value[After].isWithin(Word(cells.room + 1), Word(maxLengthOfColumn(variable)));
       full |= length->value[After].equals(length->high);
     }
   }
@@ -185,7 +185,7 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
           continue;
         llvm::for_each(read, makeWhole);
         Bdd holds = scene.stepsOf(part, whole);
-        longer &= assumption.isLasting ? holds : assumption.states.implies(holds);
+        longer &= assumption.isInvariant ? holds : assumption.states.implies(holds);
       }
   };
   keepAssumptions(/*withMembers=*/false);
@@ -193,10 +193,10 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
   longer = longer & scene.wellFormed & allInRange(scene.shared, Before);
   if (longer.meets(full))
     keepAssumptions(/*withMembers=*/true);
-  return longer.forget(bitsOf(added, After) & bitsOf(scene.all, After));
+  return longer.andExists(bitsOf(added, After) & bitsOf(scene.all, After));
 }
 
-static bool usesShortenedList(const SystemStep &step, const Scene &scene) {
+static bool usesShortenedList(const SystemStep &step, const SymbolicSystem &scene) {
   auto isShortened = [&](VariableId id) { return id < FirstInput && isAnyShortened(scene.cellsOf(id)); };
   auto readsOne = [&](Term term) { return any_of(variablesOf(term), isShortened); };
   return readsOne(step.guard) || any_of(step.message, readsOne) ||
@@ -219,7 +219,7 @@ static bool mayStartWithLongerList(const Premise &part, ArrayRef<const Cell *> l
   std::vector<Condition> atStart;
   for (const LoweredClause &clause : part.cast.clauses)
     if (!clause.written->isGuarantee && !clause.written->isAboutSteps)
-      atStart.push_back({.name = {}, .term = clause.withBinders, .isLasting = true});
+      atStart.push_back({.name = {}, .term = clause.withBinders, .isInvariant = true});
   return !statesWithLongerLists(part, Bdd::of(true), lists, atStart).isFalse();
 }
 

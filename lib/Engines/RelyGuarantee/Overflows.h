@@ -21,14 +21,14 @@ namespace tenon::rely {
 std::string overflowIn(const Premise &premise);
 
 /// Returns true if a premise has reached a state in which a shared `int` is in the outer half of its encoded range.
-bool reachesEndOfInts(const Premise &premise);
+bool nearsIntLimit(const Premise &premise);
 
 /// Returns true if one step of the environment may take a shared `int` from the inner half of its encoded range to
 /// beyond that range. Asks the solver whether the assumptions allow this, and returns true if there is no answer.
 bool mayJumpBeyondCells(const Premise &premise);
 
 /// Returns true if the environment may take a shared `int` beyond its encoded range in any way, or sends any `int`.
-bool isEnvironmentCut(const Premise &premise);
+bool isEnvironmentTruncated(const Premise &premise);
 
 /// Over-approximates the states from which one of these steps can satisfy the `assumptions` and make an `open` list too
 /// long for its cells. The steps must allow any values of the open cells afterwards.

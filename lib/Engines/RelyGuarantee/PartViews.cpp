@@ -12,7 +12,7 @@ static Bdd reachedBy(const Premise &part, ArrayRef<const Cell *> kept, bool isOn
   for (const auto &[situation, node] : part.exploration.situations())
     if (!node.reached.isFalse() &&
         (!isOnlyAtEnd || part.cast.programs.components.front().locations[situation.place.front()].end))
-      states |= node.reached.forget(dropped);
+      states |= node.reached.andExists(dropped);
   return states;
 }
 
@@ -44,51 +44,51 @@ static Bdd possibleStatesOf(const Premise &outer, uint32_t copy) {
 }
 
 static Bdd seenAs(Holder holder, Bdd steps, const Premise &outer, uint32_t copy) {
-  const Scene &inner = outer.partOf(copy).premise->scene;
+  const SymbolicSystem &inner = outer.partOf(copy).premise->scene;
   const CellList &held = inner.mutexes.of(Holder::Subject);
   TrackedCells tracked(outer, copy);
-  steps = steps.forget(bitsOf(cellsWithout(inner.own, tracked.inner)) & bitsOf(held, After));
+  steps = steps.andExists(bitsOf(cellsWithout(inner.own, tracked.inner)) & bitsOf(held, After));
   for (Row row : {Before, After})
     steps = renamed(steps, tracked.inner, tracked.outer, row);
   return renamed(steps, held, inner.mutexes.of(holder)) & outer.scene.mutexes.isPossible(holder);
 }
 
 /// Where the invariants hold, the states of a part mostly say little more.
-static Crowd stepsOfCopy(const Premise &outer, uint32_t copy, const Bdd &possible) {
+static CopySteps stepsOfCopy(const Premise &outer, uint32_t copy, const Bdd &possible) {
   const Premise &part = *outer.partOf(copy).premise;
-  const Scene &inner = part.scene, &around = outer.scene;
+  const SymbolicSystem &inner = part.scene, &around = outer.scene;
   CellList unseen = cellsWithout(inner.all, inner.shared);
   if (TrackedCells tracked(outer, copy); tracked.inner == tracked.outer)
     unseen = cellsWithout(unseen, tracked.inner);
-  Crowd crowd{{}, {inner.wellFormed}};
-  Bdd steps = allStay(cellsWithout(inner.shared, inner.written.getArrayRef())) &
-              inner.mutexes.follows(Holder::Subject) & inner.mutexes.freesOnlyOwn(Holder::Subject);
+  CopySteps crowd{{}, {inner.wellFormed}};
+  Bdd steps = allUnchanged(cellsWithout(inner.shared, inner.written.getArrayRef())) &
+              inner.mutexes.follows(Holder::Subject) & inner.mutexes.unlocksOnlyOwn(Holder::Subject);
   for (const Condition &guarantee : part.conditions.guarantees)
-    if (guarantee.isLasting && guarantee.steps.forget(bitsOf(unseen)) == guarantee.steps)
+    if (guarantee.isInvariant && guarantee.steps.andExists(bitsOf(unseen)) == guarantee.steps)
       crowd.invariants.push_back(guarantee.steps);
     else
       steps &= guarantee.steps;
-  Bdd more = possible.simplifiedWithin(allOf(crowd.invariants).in(Before));
+  Bdd more = possible.restrictTo(allOf(crowd.invariants).in(Before));
   steps = steps & more & more.in(After);
   CellList untouched = cellsWithout(cellsWithout(around.all, inner.shared), around.mutexes.of(Holder::Subject));
   untouched = cellsWithout(untouched, TrackedCells(outer, copy).outer);
   crowd.relation =
-      seenAs(Holder::Mover, steps, outer, copy) & allStay(untouched) & around.mutexes.follows(Holder::Subject);
+      seenAs(Holder::Mover, steps, outer, copy) & allUnchanged(untouched) & around.mutexes.follows(Holder::Subject);
   return crowd;
 }
 
 /// The steps of another mover that may break an assumption, if the copy is in a possible state. They say as little as
 /// they can, so that an invariant is the same diagram for all copies.
 static Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Bdd &possible, const Condition &assumption) {
-  const Scene &inner = outer.partOf(copy).premise->scene;
+  const SymbolicSystem &inner = outer.partOf(copy).premise->scene;
   CellList hidden = cellsWithout(cellsWithout(inner.all, inner.shared), TrackedCells(outer, copy).inner);
   Bdd steps = ~assumption.steps;
-  if (steps.forget(bitsOf(hidden)) != steps)
-    steps &= allStay(hidden) & possible.simplifiedWithin(possible.forget(bitsOf(hidden, Before)));
+  if (steps.andExists(bitsOf(hidden)) != steps)
+    steps &= allUnchanged(hidden) & possible.restrictTo(possible.andExists(bitsOf(hidden, Before)));
   // A clause with `old` is only about the steps of others that change something.
-  if (assumption.states.isTrue() && possible.meets(steps & allStay(inner.all)))
-    steps = steps.without(allStay(inner.shared));
-  return seenAs(Holder::Relier, steps, outer, copy).forget(bitsOf(outer.scene.mutexes.of(Holder::Relier), Before));
+  if (assumption.states.isTrue() && possible.meets(steps & allUnchanged(inner.all)))
+    steps = steps.without(allUnchanged(inner.shared));
+  return seenAs(Holder::Relier, steps, outer, copy).andExists(bitsOf(outer.scene.mutexes.of(Holder::Relier), Before));
 }
 
 /// The mutexes that another mover may hold, by what the shared and the tracked variables say about those of the copy.
@@ -97,13 +97,13 @@ static Bdd mutexesSparedBy(const Premise &outer, uint32_t copy, const Bdd &possi
   const Mutexes &mutexes = outer.scene.mutexes;
   if (part.scene.mutexes.of(Holder::Subject).empty())
     return Bdd::of(true);
-  Bdd spared = seenAs(Holder::Relier, possible, outer, copy).forget(bitsOf(mutexes.of(Holder::Relier), Before));
-  return spared.simplifiedWithin(spared.forget(bitsOf(mutexes.of(Holder::Mover), Before)));
+  Bdd spared = seenAs(Holder::Relier, possible, outer, copy).andExists(bitsOf(mutexes.of(Holder::Relier), Before));
+  return spared.restrictTo(spared.andExists(bitsOf(mutexes.of(Holder::Mover), Before)));
 }
 
-Crowd crowdOfCopy(const Premise &outer, uint32_t copy) {
+CopySteps copyStepsOf(const Premise &outer, uint32_t copy) {
   Bdd possible = possibleStatesOf(outer, copy);
-  Crowd crowd = stepsOfCopy(outer, copy, possible);
+  CopySteps crowd = stepsOfCopy(outer, copy, possible);
   crowd.spares = mutexesSparedBy(outer, copy, possible);
   for (const Condition &assumption : outer.partOf(copy).premise->conditions.assumptions)
     if (!assumption.isTrusted)
@@ -111,17 +111,17 @@ Crowd crowdOfCopy(const Premise &outer, uint32_t copy) {
   return crowd;
 }
 
-Bdd startsAgainst(const Premise &part, ArrayRef<Condition> assumptions) {
-  const Scene &inner = part.scene;
+Bdd startsViolating(const Premise &part, ArrayRef<Condition> assumptions) {
+  const SymbolicSystem &inner = part.scene;
   CellList hidden = cellsWithout(cellsWithout(inner.all, inner.shared), inner.arguments);
-  return part.ownStart.forget(bitsOf(hidden, Before), ~statesOfAll(assumptions));
+  return part.ownStart.andExists(bitsOf(hidden, Before), ~statesOfAll(assumptions));
 }
 
-Bdd endsOf(const Premise &outer, uint32_t copy) {
+Bdd finalStatesOf(const Premise &outer, uint32_t copy) {
   const Premise &part = *outer.partOf(copy).premise;
   TrackedCells tracked(outer, copy);
   return renamed(reachedBy(part, tracked.inner, /*isOnlyAtEnd=*/true), tracked.inner, tracked.outer)
-      .forget(bitsOf(part.scene.mutexes.of(Holder::Subject), Before));
+      .andExists(bitsOf(part.scene.mutexes.of(Holder::Subject), Before));
 }
 
 Bdd valuesOfCopy(const Premise &around, uint32_t copy, ArrayRef<VariableId> variables, bool isRunning) {
@@ -137,13 +137,13 @@ Bdd valuesOfCopy(const Premise &around, uint32_t copy, ArrayRef<VariableId> vari
       append_range(inner, part.scene.cellsOf(id - around.cast.firstVariables[use.leaves.front()]));
   }
   if (use.isGroup) {
-    around.context.noteAnyValueOf(outer);
+    around.context.requireAllValuesOf(outer);
     return allInRange(outer, Before);
   }
   Bdd values = reachedBy(part, inner, /*isOnlyAtEnd=*/!isRunning);
   values = renamed(renamed(values, inner, outer), mutexes.of(Holder::Subject), mutexes.of(Holder::Relier));
   if (!isRunning)
-    values = values.forget(bitsOf(part.scene.shared, Before) & bitsOf(mutexes.of(Holder::Relier), Before));
+    values = values.andExists(bitsOf(part.scene.shared, Before) & bitsOf(mutexes.of(Holder::Relier), Before));
   return (values | unstarted) & around.scene.mutexes.isPossible(Holder::Relier);
 }
 

@@ -14,14 +14,14 @@ namespace tenon::rely {
 
 /// Returns the steps of a copy: those that its guarantees allow, and that change only what its code can store to. The
 /// cells of Holder::Mover say which mutexes it holds.
-Crowd crowdOfCopy(const Premise &outer, uint32_t copy);
+CopySteps copyStepsOf(const Premise &outer, uint32_t copy);
 
 /// Returns the values of shared variables and arguments with which one of the assumptions may be false at a part's
 /// start.
-Bdd startsAgainst(const Premise &part, llvm::ArrayRef<Condition> assumptions);
+Bdd startsViolating(const Premise &part, llvm::ArrayRef<Condition> assumptions);
 
 /// Returns the values that the shared and the tracked variables may have once a thread has ended.
-Bdd endsOf(const Premise &outer, uint32_t copy);
+Bdd finalStatesOf(const Premise &outer, uint32_t copy);
 
 /// Returns the values that these Absent variables of a copy may have. The cells of Holder::Relier say which mutexes it
 /// holds.

@@ -45,7 +45,7 @@ static std::vector<DataValue> inputsOf(const PathStep &step) {
 }
 
 /// Gives a program with one location a transition that stores what the step changes.
-static SystemStep addChange(ProgramSystem &programs, uint32_t mover, const PathStep &step, const Scene &scene) {
+static SystemStep addChange(ProgramSystem &programs, uint32_t mover, const PathStep &step, const SymbolicSystem &scene) {
   TermContext &terms = *programs.terms;
   Program &program = programs.components[mover];
   SystemStep taken;
@@ -66,7 +66,7 @@ static SystemStep addChange(ProgramSystem &programs, uint32_t mover, const PathS
 }
 
 std::optional<Run> runOf(const Path &path, const Premise &premise, std::optional<uint32_t> lastMover) {
-  const Scene &scene = premise.scene;
+  const SymbolicSystem &scene = premise.scene;
   ProgramSystem programs = scene.programs;
   programs.initially = nullptr;
   programs.initialRows = nullptr;

@@ -38,7 +38,7 @@ void Premise::addParts() {
       return;
     parts.push_back({std::make_unique<Premise>(part, context)});
     const Premise &added = *parts.back().premise;
-    parts.back().wrongStarts = startsAgainst(added, added.conditions.assumptions);
+    parts.back().violatingStarts = startsViolating(added, added.conditions.assumptions);
   }
   for (auto [copy, part] : enumerate(plan->partNumbers))
     parts[part].copies.push_back(copy);
@@ -52,26 +52,26 @@ void Premise::prepareSteps() {
       openVariables.push_back(id);
       append_range(open, scene.cellsOf(id));
     }
-  nothingChanges = allStay(scene.all);
+  nothingChanges = allUnchanged(scene.all);
   if (!open.empty()) {
-    environment.relation = allStay(cellsWithout(scene.all, open)) & scene.mutexes.sparesSubject();
+    environment.relation = allUnchanged(cellsWithout(scene.all, open)) & scene.mutexes.keepsSubjectLocks();
     if (isAnyShortened(open))
       environment.outgrowsRoom =
           statesWithLongerLists(*this, environment.relation, openVariables, conditions.assumptions);
     environment.targets = scene.wellFormed.in(Before);
     for (const Condition &assumption : conditions.assumptions)
-      if (assumption.isLasting)
+      if (assumption.isInvariant)
         environment.targets &= assumption.states;
       else
         environment.relation &= assumption.steps;
   }
   for (const Condition &promise : concat<const Condition>(conditions.guarantees, conditions.goals))
     if (!promise.isTrusted)
-      wrongForAll.push_back(~promise.steps);
-  wrongForPrograms = wrongForAll;
-  wrongForPrograms.push_back(~scene.mutexes.freesOnlyOwn(Holder::Programs));
+      violationsByAny.push_back(~promise.steps);
+  violationsByPrograms = violationsByAny;
+  violationsByPrograms.push_back(~scene.mutexes.unlocksOnlyOwn(Holder::Programs));
   for (const Condition &assumption : make_second_range(conditions.awaited))
-    wrongForPrograms.push_back(~assumption.steps);
+    violationsByPrograms.push_back(~assumption.steps);
 }
 
 Bdd Premise::declaredStart() const {
@@ -82,7 +82,7 @@ Bdd Premise::declaredStart() const {
   for (VariableId id : variablesOf(cast.programs.initially))
     if (cast.roles[id] == VariableRole::Absent)
       append_range(absent, scene.cellsOf(id));
-  return start.forget(bitsOf(absent, Before), scene.statesOf(cast.programs.initially));
+  return start.andExists(bitsOf(absent, Before), scene.statesOf(cast.programs.initially));
 }
 
 Situation Premise::firstSituation() const {
@@ -98,27 +98,27 @@ Situation Premise::firstSituation() const {
 //===----------------------------------------------------------------------===//
 
 /// Threads mostly start and end in their order, so two situations have most halves of their lists in common.
-Crowd Premise::crowdOf(ArrayRef<uint32_t> running) {
+CopySteps Premise::stepsOfCopies(ArrayRef<uint32_t> running) {
   if (running.empty())
     return {};
   if (running.size() == 1)
     return singles[running.front()];
-  auto [entry, isNew] = crowds.try_emplace(running.vec());
+  auto [entry, isNew] = stepsByCopies.try_emplace(running.vec());
   if (isNew) {
     uint32_t middle = running.back() & -llvm::bit_floor(running.front() ^ running.back());
     size_t count = lower_bound(running, middle) - running.begin();
-    Crowd front = crowdOf(running.take_front(count));
-    entry->second = unionOf(std::move(front), crowdOf(running.drop_front(count)));
+    CopySteps front = stepsOfCopies(running.take_front(count));
+    entry->second = unionOf(std::move(front), stepsOfCopies(running.drop_front(count)));
   }
   return entry->second;
 }
 
-Edge Premise::edgeOf(const Crowd &crowd) const {
+Edge Premise::edgeOf(const CopySteps &crowd) const {
   Bdd moverBits = bitsOf(scene.mutexes.of(Holder::Mover), Before), faults = crowd.clashes;
-  for (const Bdd &wrong : wrongForAll)
+  for (const Bdd &wrong : violationsByAny)
     faults |= crowd.stepsAmong(wrong);
-  return {Edge::Kind::Copy, crowd.relation.forget(moverBits), allOf(crowd.invariants).in(Before),
-          faults.forget(moverBits)};
+  return {Edge::Kind::Copy, crowd.relation.andExists(moverBits), allOf(crowd.invariants).in(Before),
+          faults.andExists(moverBits)};
 }
 
 Edge Premise::startEdge() const {
@@ -126,7 +126,7 @@ Edge Premise::startEdge() const {
   Bdd wrong = Bdd::of(isViolation(cast.programs, first.place)) | ~statesOfAll(conditions.guarantees);
   for (const Part &part : parts)
     if (!cast.copies[part.copies.front()].isSpawned)
-      wrong |= part.wrongStarts;
+      wrong |= part.violatingStarts;
   return {.kind = Edge::Kind::Start, .relation = nothingChanges, .faults = wrong & nothingChanges};
 }
 
@@ -137,31 +137,31 @@ Edge Premise::edgeOf(const Move &move, const Situation &situation, ArrayRef<Bdd>
       edge.relation &= ends[copy];
   edge.forbidden = {Bdd::of(move.fails)};
   if (subject.trustsParts) {
-    append_range(edge.forbidden, wrongForPrograms);
+    append_range(edge.forbidden, violationsByPrograms);
     append_range(edge.forbidden, disturbances);
     for (uint32_t copy : move.threads.started)
-      edge.forbidden.push_back(partOf(copy).wrongStarts.in(After));
+      edge.forbidden.push_back(partOf(copy).violatingStarts.in(After));
   }
   llvm::erase(edge.forbidden, Bdd());
   return edge;
 }
 
-const Premise::Surroundings &Premise::surroundingsOf(const Situation &situation) {
+const Premise::EnvironmentEdges &Premise::environmentEdgesOf(const Situation &situation) {
   if (auto known = surroundings.find(situation.running); known != surroundings.end())
     return known->second;
-  Crowd crowd = crowdOf(situation.running);
-  Surroundings around{{}, {}, edgeOf(crowd), environment};
+  CopySteps crowd = stepsOfCopies(situation.running);
+  EnvironmentEdges around{{}, {}, edgeOf(crowd), environment};
   for (const Condition &goal : conditions.goals)
-    around.tests.push_back({.kind = Edge::Kind::Test, .faults = statesAgainst(goal, situation) & nothingChanges});
+    around.tests.push_back({.kind = Edge::Kind::Test, .faults = statesViolating(goal, situation) & nothingChanges});
   for (const Bdd &against : make_second_range(crowd.disturbances)) {
-    around.disturbances.push_back(against.forget(bitsOf(scene.mutexes.of(Holder::Mover), Before)));
+    around.disturbances.push_back(against.andExists(bitsOf(scene.mutexes.of(Holder::Mover), Before)));
     around.environment.faults |= environment.targets.in(After)&around.disturbances.back() & environment.relation;
   }
   return surroundings.emplace(situation.running, std::move(around)).first->second;
 }
 
 std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
-  const Surroundings &around = surroundingsOf(situation);
+  const EnvironmentEdges &around = environmentEdgesOf(situation);
   std::vector<Edge> edges = around.tests;
   auto isThere = [&](auto mover) {
     std::optional<uint32_t> copy = mover.first < cast.copyOfLeaf.size() ? cast.copyOfLeaf[mover.first] : std::nullopt;
@@ -175,7 +175,7 @@ std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
   return edges;
 }
 
-Bdd Premise::statesAgainst(const Condition &goal, const Situation &situation) const {
+Bdd Premise::statesViolating(const Condition &goal, const Situation &situation) const {
   std::map<uint32_t, std::vector<VariableId>> absent;
   for (VariableId id : goal.reads)
     if (cast.roles[id] == VariableRole::Absent)
@@ -187,9 +187,9 @@ Bdd Premise::statesAgainst(const Condition &goal, const Situation &situation) co
     for (VariableId id : variables)
       append_range(cells, scene.cellsOf(id));
     Bdd possible = valuesOfCopy(*this, copy, variables, binary_search(situation.running, copy));
-    against = scene.mutexes.withRelierAsMover(against.forget(bitsOf(cells, Before), possible));
+    against = scene.mutexes.withRelierAsMover(against.andExists(bitsOf(cells, Before), possible));
   }
-  return against.forget(bitsOf(scene.mutexes.of(Holder::Mover), Before));
+  return against.andExists(bitsOf(scene.mutexes.of(Holder::Mover), Before));
 }
 
 //===----------------------------------------------------------------------===//
@@ -200,14 +200,14 @@ bool Premise::covers(const Bdd &start) const {
   auto first = exploration.situations().find(firstSituation());
   Bdd starts = start & ownStart & statesOfAll(conditions.assumptions);
   // The others may lead to a state in which a guarantee is false, but a start in one is a breach that has to be seen.
-  if (!exploration.hasLeftOutBreach() && starts.meets(startEdge().faults))
+  if (!exploration.hasSkippedViolation() && starts.meets(startEdge().faults))
     return false;
   Bdd states = exploration.after(starts, startEdge());
   return states.without(first == exploration.situations().end() ? Bdd() : first->second.reached).isFalse();
 }
 
 Bdd Premise::startsOf(const Premise &part, const Bdd &states) const {
-  return states.forget(bitsOf(cellsWithout(cellsWithout(scene.all, part.scene.shared), part.scene.arguments), Before));
+  return states.andExists(bitsOf(cellsWithout(cellsWithout(scene.all, part.scene.shared), part.scene.arguments), Before));
 }
 
 void Premise::addStarts(uint32_t copy, const Bdd &states) {
@@ -221,7 +221,7 @@ void Premise::addStartsOfComposed(const Bdd &start) {
 }
 
 /// Whether the real system may lack some steps of an edge.
-static bool restsOnStandIn(const Edge &edge, const Cast &cast) {
+static bool restsOnStandIn(const Edge &edge, const PremisePrograms &cast) {
   if (!edge.move)
     return edge.kind == Edge::Kind::Copy && !edge.relation.isFalse();
   return cast.missesJoin || any_of(edge.move->step.movers, [&](auto mover) {
@@ -233,7 +233,7 @@ static bool restsOnStandIn(const Edge &edge, const Cast &cast) {
 bool Premise::addStartsOfThreads() {
   for (const Exploration::Node &node : make_second_range(exploration.situations()))
     for (const Edge &edge : node.edges) {
-      mayHaveFalseStarts |= restsOnStandIn(edge, cast);
+      mayHaveSpuriousStarts |= restsOnStandIn(edge, cast);
       for (uint32_t copy : edge.move ? ArrayRef(edge.move->threads.started) : ArrayRef<uint32_t>())
         if (Bdd states = exploration.after(node.reached, edge); !states.isFalse())
           addStarts(copy, states);
@@ -257,17 +257,17 @@ bool Premise::checkParts() {
         ends[copy] = ends[part.copies.front()];
         continue;
       }
-      singles[copy] = crowdOfCopy(*this, copy);
+      singles[copy] = copyStepsOf(*this, copy);
       if (cast.copies[copy].isSpawned) {
         singles[copy].relation |= nothingChanges; // A thread starts by such a step.
-        ends[copy] = endsOf(*this, copy);
+        ends[copy] = finalStatesOf(*this, copy);
       }
     }
     for (const Cell *cell : inner.scene.shared)
       if (inner.scene.written.contains(cell))
         scene.written.insert(cell);
   }
-  crowds.clear();
+  stepsByCopies.clear();
   surroundings.clear();
   return !context.hasStopped();
 }
@@ -307,13 +307,13 @@ void Premise::findAllStarts() {
   CellList tracked;
   for (auto [leaf, id] : subject.tracked)
     append_range(tracked, scene.cellsOf(cast.firstVariables[leaf] + id));
-  context.noteAnyValueOf(tracked);
+  context.requireAllValuesOf(tracked);
   CellList untracked = cellsWithout(scene.all, tracked);
   CellList storedByAny;
   for (const Part &part : parts) {
     CellList stored = cellsStoredBy(*part.premise);
     append_range(storedByAny, stored);
-    Bdd steps = allStay(cellsWithout(untracked, stored)) & scene.wellFormed & allInRange(tracked, After);
+    Bdd steps = allUnchanged(cellsWithout(untracked, stored)) & scene.wellFormed & allInRange(tracked, After);
     for (uint32_t copy : part.copies) {
       singles[copy] = {steps};
       ends[copy] = Bdd::of(true);
@@ -326,10 +326,10 @@ void Premise::findAllStarts() {
   context.needsMoreRoom |= startsDependOnLongerLists(*this, storedByAny);
 }
 
-bool mayFailFalsely(const Premise &premise) {
+bool mayFailSpuriously(const Premise &premise) {
   if (!premise.failedPart)
     return premise.fault.has_value();
-  return premise.cast.copies[premise.failedPart->copies.front()].isSpawned && premise.mayHaveFalseStarts;
+  return premise.cast.copies[premise.failedPart->copies.front()].isSpawned && premise.mayHaveSpuriousStarts;
 }
 
 void checkOrCompose(std::unique_ptr<Premise> &premise, const Bdd &start) {
@@ -343,7 +343,7 @@ void checkOrCompose(std::unique_ptr<Premise> &premise, const Bdd &start) {
   whole->check(start, FewSituations);
   if (whole->verdict != Verdict::Unknown) {
     premise = std::move(whole);
-  } else if (std::optional<Subject> finer = mayFailFalsely(*premise) ? premise->plan->finerSubject() : std::nullopt) {
+  } else if (std::optional<Subject> finer = mayFailSpuriously(*premise) ? premise->plan->refinedSubject() : std::nullopt) {
     premise = std::make_unique<Premise>(std::move(*finer), premise->context);
     premise->check(start);
   }

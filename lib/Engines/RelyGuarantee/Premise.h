@@ -37,7 +37,7 @@ struct Part {
   std::unique_ptr<Premise> premise;
   std::vector<uint32_t> copies = {};
   Bdd starts = {}; ///< The values of shared variables and arguments with which a copy can start.
-  Bdd wrongStarts = {}; ///< The start values with which an assumption is false.
+  Bdd violatingStarts = {}; ///< The start values with which an assumption is false.
 };
 
 class Premise {
@@ -62,18 +62,18 @@ public:
   Part &partOf(uint32_t copy) { return parts[plan->partNumbers[copy]]; }
   const Part &partOf(uint32_t copy) const { return parts[plan->partNumbers[copy]]; }
   /// Returns the states in which an invariant may be false, given what is known about the variables of the copies.
-  Bdd statesAgainst(const Condition &goal, const Situation &situation) const;
+  Bdd statesViolating(const Condition &goal, const Situation &situation) const;
 
   Context &context;
   const std::shared_ptr<PremisePlan> plan;
   const Subject &original = plan->original, &subject = plan->subject;
-  const Cast &cast = plan->cast;
-  Scene scene;
+  const PremisePrograms &cast = plan->cast;
+  SymbolicSystem scene;
   const Conditions conditions;
   Exploration exploration;
   Bdd ownStart; ///< The initial values of all cells but the shared ones.
   std::vector<Part> parts;
-  std::vector<Crowd> singles; ///< The steps of each single copy.
+  std::vector<CopySteps> singles; ///< The steps of each single copy.
   std::vector<Bdd> ends;      ///< The states in which each copy may have ended.
 
   /// Unset before check(), and if a part has failed.
@@ -81,11 +81,11 @@ public:
   const Part *failedPart = nullptr;
   std::optional<Path> fault;
   /// True if the abstraction of a copy has contributed to the start values of threads, so some may be spurious.
-  bool mayHaveFalseStarts = false;
+  bool mayHaveSpuriousStarts = false;
 
 private:
   /// The edges and conditions shared by all situations with the same running copies.
-  struct Surroundings {
+  struct EnvironmentEdges {
     std::vector<Edge> tests;
     std::vector<Bdd> disturbances;
     Edge copies, environment;
@@ -98,22 +98,22 @@ private:
   void addStarts(uint32_t copy, const Bdd &states);
   void addStartsOfComposed(const Bdd &start);
   Situation firstSituation() const;
-  Crowd crowdOf(llvm::ArrayRef<uint32_t> running);
-  Edge edgeOf(const Crowd &crowd) const;
+  CopySteps stepsOfCopies(llvm::ArrayRef<uint32_t> running);
+  Edge edgeOf(const CopySteps &crowd) const;
   Edge startEdge() const;
   Edge edgeOf(const Move &move, const Situation &situation, llvm::ArrayRef<Bdd> disturbances) const;
-  const Surroundings &surroundingsOf(const Situation &situation);
+  const EnvironmentEdges &environmentEdgesOf(const Situation &situation);
   std::vector<Edge> edgesFrom(const Situation &situation);
 
   Bdd nothingChanges;
   Edge environment{Edge::Kind::Environment};
-  std::vector<Bdd> wrongForAll, wrongForPrograms; ///< The steps that violate each condition.
-  std::map<std::vector<uint32_t>, Crowd> crowds;
-  std::map<std::vector<uint32_t>, Surroundings> surroundings; ///< Keyed by the running copies.
+  std::vector<Bdd> violationsByAny, violationsByPrograms; ///< The steps that violate each condition.
+  std::map<std::vector<uint32_t>, CopySteps> stepsByCopies;
+  std::map<std::vector<uint32_t>, EnvironmentEdges> surroundings; ///< Keyed by the running copies.
 };
 
 /// Returns true if a premise's failure may be spurious: more knowledge about its copies could rule it out.
-bool mayFailFalsely(const Premise &premise);
+bool mayFailSpuriously(const Premise &premise);
 
 /// Checks a premise using contracts. If those of its parts do not suffice, replaces it by a premise with the parts
 /// themselves if that is small, and otherwise by one that tracks their variables.

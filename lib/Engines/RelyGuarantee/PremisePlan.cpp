@@ -7,14 +7,14 @@ using namespace llvm;
 namespace tenon::rely {
 
 PremisePlan::PremisePlan(Subject given, Context &context, ArrayRef<ProgramVariable> around)
-    : original(std::move(given)), subject(original), cast(castOf(subject, around, context)) {
+    : original(std::move(given)), subject(original), cast(lowerSubject(subject, around, context)) {
   StringMap<uint32_t> known;
   for (auto [number, copy] : enumerate(cast.copies)) {
     std::string key = instanceName(copy.definition, copy.arguments, *context.model.labels);
-    if (any_of(copy.contracts, speaksOfPeers)) // Such clauses can tell equal copies apart.
+    if (any_of(copy.contracts, mentionsPeers)) // Such clauses can tell equal copies apart.
       key += " " + std::to_string(number);
     else if (copy.isSpawned) // Each thread gets its open arguments in variables of its own.
-      key += hasOpenArgument(copy.arguments, context.model) ? " " + std::to_string(number) : " spawned";
+      key += hasRuntimeArgument(copy.arguments, context.model) ? " " + std::to_string(number) : " spawned";
     auto [entry, isNew] = known.try_emplace(key, parts.size());
     if (isNew) {
       std::optional<Subject> alone = context.hasStopped() ? std::nullopt : subjectOf(copy, subject, context.lowering);
@@ -31,7 +31,7 @@ PremisePlan::PremisePlan(Subject given, Context &context, ArrayRef<ProgramVariab
 }
 
 bool PremisePlan::canTrack(uint32_t copy, VariableId own) const {
-  const Cast &inner = parts[partNumbers[copy]]->cast;
+  const PremisePrograms &inner = parts[partNumbers[copy]]->cast;
   return !cast.copies[copy].isGroup && inner.roles[own] == VariableRole::Own && !is_contained(inner.parameters, own);
 }
 
@@ -69,7 +69,7 @@ std::set<std::pair<uint32_t, VariableId>> PremisePlan::observedVariables() const
   return observed;
 }
 
-std::optional<Subject> PremisePlan::finerSubject() const {
+std::optional<Subject> PremisePlan::refinedSubject() const {
   Subject finer = original;
   for (auto [leaf, id] : observedVariables())
     if (canTrack(*cast.copyOfLeaf[leaf], id))

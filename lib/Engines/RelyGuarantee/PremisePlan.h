@@ -14,17 +14,17 @@ struct PremisePlan {
 
   const Subject original;
   Subject subject; ///< The original, plus the variables that the clauses need.
-  Cast cast;
+  PremisePrograms cast;
   std::vector<std::shared_ptr<PremisePlan>> parts; ///< Equal copies share one plan.
   std::vector<uint32_t> partNumbers; ///< For each copy, its index in `parts`.
-  std::optional<TriedConditions> tried;
+  std::optional<CandidateConditions> tried;
 
   /// Returns true if a variable of a copy changes only in steps that the copy's premise has.
   bool canTrack(uint32_t copy, VariableId own) const;
   /// Returns the variables of copies that their clauses or the goal read, in the form of Subject::tracked.
   std::set<std::pair<uint32_t, VariableId>> observedVariables() const;
   /// Returns the subject with all trackable observedVariables() tracked, or nullopt if that adds none.
-  std::optional<Subject> finerSubject() const;
+  std::optional<Subject> refinedSubject() const;
 
 private:
   void trackVariablesOfPeers(Context &context);

@@ -45,7 +45,7 @@ public:
     if (!isAboutThreads(task)) {
       Expected<Finding> finding = ofActions->run(task, budget);
       if (finding && finding->verdict() == Verdict::Holds && contractOf(task)) {
-        Lowered<std::string> why = whyClosedToOthers(task.question->system, ClosedCopies::All, *task.lowering);
+        Lowered<std::string> why = whyChannelIsPrivate(task.question->system, ClosedCopies::All, *task.lowering);
         if (!why)
           return Finding{why.failure()};
         if (!why->empty())
@@ -55,7 +55,7 @@ public:
       if (finding && finding->verdict() == Verdict::Violated && contractOf(task) &&
           !writtenInitiallyOf(task.question->system, task.lowering->theModel()).empty())
         return checkFromInitialStates(task, budget);
-      bool sharesVariables = finding.errorIsA<UnfitSystem>() && canProve(*task.question, task.lowering->theModel());
+      bool sharesVariables = finding.errorIsA<UnsuitableSystem>() && canProve(*task.question, task.lowering->theModel());
       if (!sharesVariables && (finding || finding.errorIsA<InternalError>() || !isOfThreadWithInts(task)))
         return finding;
       consumeError(finding.takeError());
@@ -92,7 +92,7 @@ private:
     const SystemModel *system = model.findSystem(question.system);
     bool hasSuchParts = system && any_of(contractsWithin(*system, model), hasConditions);
     if (const Goal *contract = contractOf(task))
-      return hasConditions(contract) || (hasSuchParts && !speaksOfActions(contract));
+      return hasConditions(contract) || (hasSuchParts && !mentionsActions(contract));
     // The engine for actions divides only compositions.
     bool isParent = system && model.findComponent(question.system) && countActiveLeaves(*system) > 1;
     return system && (hasSuchParts || isParent || !featuresOf(task, input).isSubsetOf(ofActions->features(task)) ||
@@ -113,7 +113,7 @@ private:
       evidence->rule = ContractsMethod;
     }
     if (!evidence)
-      return wrongTrace();
+      return replayError();
     return Finding{std::move(*evidence)};
   }
 
@@ -123,18 +123,18 @@ private:
     // A diagram may grow exponentially with the places of a list, so it begins with fewer than a search does.
     ListRoom room(2);
     Work workBefore = 0;
-    for (unsigned digits = Context::FewDigits;;) {
+    for (unsigned digits = Context::InitialIntBits;;) {
       Context context(*task.lowering, budget, digits, room.ofStates().items);
       Expected<Finding> finding = findingOf(check(context).get(), context, budget);
-      if (!context.mustBeginAgain() || context.failure || (finding && finding->verdict() == Verdict::Violated))
+      if (!context.mustRestart() || context.failure || (finding && finding->verdict() == Verdict::Violated))
         return finding;
       consumeError(finding.takeError());
       Work work = context.table.spent();
       if (context.needsMoreRoom)
         room.growTowards(context.cells.greatestCapacity, /*growsSteeply=*/work > 2 * workBefore);
       workBefore = work;
-      if (context.needsMoreDigits())
-        digits = std::min(context.wantedDigits, Context::MostDigits);
+      if (context.needsMoreBits())
+        digits = std::min(context.wantedBits, Context::MaxIntBits);
     }
   }
 
@@ -150,7 +150,7 @@ private:
                                                                   std::mem_fn(&DefinitionUse::system)),
                                                         host->name);
       };
-      if (!use.isSpawned && !speaksOfPeers(&contract) && none_of(hosts, hasUse))
+      if (!use.isSpawned && !mentionsPeers(&contract) && none_of(hosts, hasUse))
         composed.push_back(use);
     }
     if (hosts.empty() || !composed.empty())
@@ -162,16 +162,16 @@ private:
     for (const DefinitionUse &instance : instances)
       notes.push_back(noteOnInstance(instance, contract.subject.text, model));
     return worstOfCases(notes, [&](size_t i) {
-      bool hasFalseStart = false;
+      bool mayViolateAtStart = false;
       Expected<Finding> finding = withEnoughCells(task, budget, [&](Context &context) {
         auto premise = i < hosts.size()
-                           ? checkByItself(contract, hosts[i], ownArgumentsOf(*contract.contract), context)
-                           : checkByItself(contract, nullptr, instances[i - hosts.size()].arguments, context);
-        hasFalseStart = context.hasFalseStart;
+                           ? checkContractGoal(contract, hosts[i], isolatedArgumentsOf(*contract.contract), context)
+                           : checkContractGoal(contract, nullptr, instances[i - hosts.size()].arguments, context);
+        mayViolateAtStart = context.mayViolateAtStart;
         return premise;
       });
       // A contract that checks nothing at all stays vacuous.
-      if (RuleEvidence *evidence = reportedIn(finding); hasFalseStart && evidence &&
+      if (RuleEvidence *evidence = reportedIn(finding); mayViolateAtStart && evidence &&
                                                         evidence->verdict == Verdict::Holds &&
                                                         (notes.size() > 1 || evidence->contracts->whyVacuous.empty())) {
         evidence->verdict = Verdict::Unknown;
@@ -254,11 +254,11 @@ private:
     while (true) {
       auto premise = std::make_unique<Premise>(subject, context);
       premise->check(premise->declaredStart());
-      if (context.hasStopped() || context.mustBeginAgain())
+      if (context.hasStopped() || context.mustRestart())
         return premise;
       bool isInDoubt = premise->verdict == Verdict::Holds ? context.cells.hasInts && !overflowIn(*premise).empty()
-                                                          : mayFailFalsely(*premise);
-      std::optional<Subject> finer = isInDoubt ? premise->plan->finerSubject() : std::nullopt;
+                                                          : mayFailSpuriously(*premise);
+      std::optional<Subject> finer = isInDoubt ? premise->plan->refinedSubject() : std::nullopt;
       if (!finer)
         return premise;
       subject = std::move(*finer);

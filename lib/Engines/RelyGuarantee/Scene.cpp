@@ -23,7 +23,7 @@ static std::vector<ProgramVariable> withOnlyShortLengths(std::vector<ProgramVari
   return room == 0 ? variables : withShortLists(std::move(variables), room);
 }
 
-Scene::Scene(const Cast &cast, Context &context)
+SymbolicSystem::SymbolicSystem(const PremisePrograms &cast, Context &context)
     : cast(cast), context(context), shortLengths(withOnlyShortLengths(programs.variables, context.cells.room)),
       knownCells(cast.roles.size()) {
   std::vector<Bdd> forms;
@@ -31,7 +31,7 @@ Scene::Scene(const Cast &cast, Context &context)
     if (role == VariableRole::Absent)
       continue;
     if (variable.low)
-      context.noteSize(std::max(-variable.low->numerator, variable.high->numerator));
+      context.requireBitsFor(std::max(-variable.low->numerator, variable.high->numerator));
     append_range(role == VariableRole::Shared ? shared : own, cellsOf(id));
     if (role == VariableRole::Argument)
       append_range(arguments, cellsOf(id));
@@ -46,10 +46,10 @@ Scene::Scene(const Cast &cast, Context &context)
   append_range(all, concat<const Cell *const>(shared, own, mutexes.of(Holder::Subject)));
   wellFormed = allOf(std::move(forms)) & allInRange(shared, After);
   requireRangesAtStart();
-  context.noteAnyValueOf(arguments);
+  context.requireAllValuesOf(arguments);
 }
 
-Bdd Scene::formOf(VariableId first) const {
+Bdd SymbolicSystem::formOf(VariableId first) const {
   DataType type = programs.variables[first].written->type;
   std::vector<const Word *> scalars(type.scalarCount());
   std::vector<Words> columns(type.columns().size());
@@ -62,19 +62,19 @@ Bdd Scene::formOf(VariableId first) const {
   return isWellFormed(type, scalars);
 }
 
-void Scene::requireRange(VariableId id) const {
+void SymbolicSystem::requireRange(VariableId id) const {
   if (const ProgramVariable &variable = programs.variables[id]; !variable.initial && lacksRange(variable))
     context.decline("'" + variable.name + "' starts with any integer; give it a range or an initializer");
 }
 
-void Scene::requireRangesAtStart() const {
+void SymbolicSystem::requireRangesAtStart() const {
   Place start = initialPlace(programs);
   for (auto [id, variable, role] : enumerate(programs.variables, cast.roles))
     if (!variable.initial && role != VariableRole::Absent && isLive(id, start))
       requireRange(id);
 }
 
-bool Scene::isLive(VariableId id, const Place &place) const {
+bool SymbolicSystem::isLive(VariableId id, const Place &place) const {
   uint32_t owner = programs.variables[id].component;
   auto [entry, isNew] = live.try_emplace(owner);
   if (isNew)
@@ -82,29 +82,29 @@ bool Scene::isLive(VariableId id, const Place &place) const {
   return place[owner] != ErrorLocation && entry->second[place[owner]][id];
 }
 
-Bdd Scene::isCleared(VariableId id, Row row) const {
+Bdd SymbolicSystem::isCleared(VariableId id, Row row) const {
   if (auto known = cleared.find({id, row}); known != cleared.end())
     return known->second;
   TermContext &terms = *programs.terms;
   const ProgramVariable &variable = programs.variables[id];
-  TermWords words(terms, context, [&](VariableId) { return wordsOf(id, row); });
+  TermEncoder words(terms, context, [&](VariableId) { return wordsOf(id, row); });
   return cleared[{id, row}] =
              words.truthOf(terms.equal(terms.variable(id, variable.sort), constantOf(terms, leastValue(variable))));
 }
 
-CellList Scene::cellsOf(VariableId id) const {
+CellList SymbolicSystem::cellsOf(VariableId id) const {
   if (knownCells[id].empty() && cast.roles[id] != VariableRole::Fixed)
     knownCells[id] = context.cells.of(programs.variables[id]);
   return knownCells[id];
 }
 
-Words Scene::wordsOf(VariableId id, Row row) const {
+Words SymbolicSystem::wordsOf(VariableId id, Row row) const {
   if (cast.roles[id] == VariableRole::Fixed)
-    return TermWords(*programs.terms, context, {}).of(programs.variables[id].initial);
+    return TermEncoder(*programs.terms, context, {}).of(programs.variables[id].initial);
   return wordsIn(cellsOf(id), row);
 }
 
-Bdd Scene::stepsOf(Term condition, const std::map<VariableId, CellList> &after) const {
+Bdd SymbolicSystem::stepsOf(Term condition, const std::map<VariableId, CellList> &after) const {
   auto ofVariable = [&](VariableId id) {
     if (auto other = after.find(id); other != after.end())
       return wordsIn(other->second, After);
@@ -113,25 +113,25 @@ Bdd Scene::stepsOf(Term condition, const std::map<VariableId, CellList> &after) 
     return row < 2 ? wordsOf(id % count, row == 0 ? After : Before)
                    : wordsIn(held.at(id % count), row == 2 ? After : Before);
   };
-  return TermWords(*programs.terms, context, ofVariable).truthOf(condition);
+  return TermEncoder(*programs.terms, context, ofVariable).truthOf(condition);
 }
 
-Bdd Scene::statesOf(Term condition) const {
+Bdd SymbolicSystem::statesOf(Term condition) const {
   return stepsOf(condition).in(Before);
 }
 
-Bdd Scene::initialValueOf(VariableId id) const {
+Bdd SymbolicSystem::initialValueOf(VariableId id) const {
   const ProgramVariable &variable = programs.variables[id];
   if (binary_search(cast.locals, id) && !isLive(id, initialPlace(programs)))
     return isCleared(id, Before);
   if (!variable.initial) {
-    context.noteAnyValueOf(cellsOf(id));
+    context.requireAllValuesOf(cellsOf(id));
     return allInRange(cellsOf(id), Before);
   }
   TermContext &terms = *programs.terms;
   Bdd values = statesOf(terms.equal(terms.variable(id, variable.sort), variable.initial));
   if (CellList cells = cellsOf(id);
-      isAnyShortened(cells) && !values.forget(bitsOf(cells, Before), allInRange(cells, Before)).isTrue()) {
+      isAnyShortened(cells) && !values.andExists(bitsOf(cells, Before), allInRange(cells, Before)).isTrue()) {
     context.needsMoreRoom = true;
     context.decline("'" + variable.name + "' starts with more members than there is room for");
   }
@@ -140,7 +140,7 @@ Bdd Scene::initialValueOf(VariableId id) const {
   return values;
 }
 
-Bdd Scene::initialValuesOf(VariableRole role) const {
+Bdd SymbolicSystem::initialValuesOf(VariableRole role) const {
   std::vector<Bdd> parts;
   for (VariableId id = 0; id < cast.roles.size(); ++id)
     if (cast.roles[id] == role)
@@ -166,7 +166,7 @@ static ProgramVariable typeWithinRoom(const StepInput &input, Term guard, ArrayR
 }
 
 /// The partner of a part sends no `int` that the cells cannot hold, or else it overflows itself.
-CellList Scene::cellsOfInput(const SystemStep &step, size_t position) {
+CellList SymbolicSystem::cellsOfInput(const SystemStep &step, size_t position) {
   ProgramVariable type = typeWithinRoom(step.inputs[position], step.guard, shortLengths);
   type.name = "input " + std::to_string(position);
   size_t choices = 0;
@@ -195,11 +195,11 @@ static Words wordsWithinRoom(ArrayRef<const Cell *> cells) {
   Words words = wordsIn(cells, Before);
   for (const Cell *cell : cells)
     if (const Word &length = cell->value[Before]; cell->isShortened && cell->position != Cell::SparePlaces)
-      words.listed[cell->position] = length.onlyIf(cell->admits(length));
+      words.listed[cell->position] = length.selectIf(cell->admits(length));
   return words;
 }
 
-Move Scene::moveOf(const SystemStep &step) {
+Move SymbolicSystem::moveOf(const SystemStep &step) {
   Move move;
   move.step = step;
   move.fails = isViolation(programs, step.target);
@@ -211,7 +211,7 @@ Move Scene::moveOf(const SystemStep &step) {
       return wordsIn(move.inputs[id - FirstInput], Before);
     return isAnyShortened(cellsOf(id)) ? wordsWithinRoom(cellsOf(id)) : wordsOf(id, Before);
   };
-  TermWords words(*programs.terms, context, ofVariable, shortLengths);
+  TermEncoder words(*programs.terms, context, ofVariable, shortLengths);
   Bdd enabled = words.truthOf(step.guard) & allInRange(inputs, Before), inputBits = bitsOf(inputs, Before);
   std::vector<Bdd> effects;
   Bdd outgrows;
@@ -241,20 +241,20 @@ Move Scene::moveOf(const SystemStep &step) {
       (cell->isShortened ? outgrows : overflow) |= enabled.without(cell->admits(value));
     }
     const ProgramVariable &variable = programs.variables[update.variable];
-    move.overflows[variable.isScratch ? quoteOf(variable.range) : variable.name] |= overflow.forget(inputBits);
+    move.overflows[variable.isScratch ? quoteOf(variable.range) : variable.name] |= overflow.andExists(inputBits);
   }
   for (Term value : cast.passesInts && !move.fails ? ArrayRef(step.message) : ArrayRef<Term>())
     for (int64_t i : seq(std::max<int64_t>(value->sort().length, 1)))
       move.overflows[describeStep(programs, step)] |=
-          enabled.forget(inputBits, ~context.cells.of({}).front()->admits(words.of(value)[i]));
+          enabled.andExists(inputBits, ~context.cells.of({}).front()->admits(words.of(value)[i]));
   written.insert(changed.begin(), changed.end());
   for (Holder holder : {Holder::Subject, Holder::Programs}) {
     append_range(changed, mutexes.of(holder));
     effects.push_back(mutexes.follows(holder));
   }
-  move.outgrowsRoom = outgrows.forget(inputBits);
-  move.withInputs = enabled.without(outgrows) & allOf(std::move(effects)) & allStay(cellsWithout(all, changed));
-  move.relation = move.withInputs.forget(inputBits);
+  move.outgrowsRoom = outgrows.andExists(inputBits);
+  move.withInputs = enabled.without(outgrows) & allOf(std::move(effects)) & allUnchanged(cellsWithout(all, changed));
+  move.relation = move.withInputs.andExists(inputBits);
   for (auto mover : step.movers)
     if (auto changes = cast.threadChanges.find(mover); changes != cast.threadChanges.end()) {
       append_range(move.threads.started, changes->second.started);
@@ -263,7 +263,7 @@ Move Scene::moveOf(const SystemStep &step) {
   return move;
 }
 
-ArrayRef<Move> Scene::movesFrom(const Place &place) {
+ArrayRef<Move> SymbolicSystem::movesFrom(const Place &place) {
   auto [entry, isNew] = moves.try_emplace(place);
   if (!isNew)
     return entry->second;
@@ -274,7 +274,7 @@ ArrayRef<Move> Scene::movesFrom(const Place &place) {
   return entry->second;
 }
 
-std::vector<DataValue> Scene::valuesIn(const Bdd &step, Row row) const {
+std::vector<DataValue> SymbolicSystem::valuesIn(const Bdd &step, Row row) const {
   std::vector<DataValue> values;
   for (auto [id, variable] : enumerate(programs.variables)) {
     DataValue &value = values.emplace_back(leastValue(variable));

@@ -29,10 +29,10 @@ struct Move {
   bool fails = false; ///< True if the step leads to ERROR.
 };
 
-class Scene {
+class SymbolicSystem {
 public:
   /// Both arguments must outlive this object.
-  Scene(const Cast &cast, Context &context);
+  SymbolicSystem(const PremisePrograms &cast, Context &context);
 
   /// Returns the cells of a variable. A Fixed variable has none.
   CellList cellsOf(VariableId id) const;
@@ -49,7 +49,7 @@ public:
   /// Decodes the values of all variables in a single step. An Absent variable has its least value.
   std::vector<DataValue> valuesIn(const Bdd &step, Row row) const;
 
-  const Cast &cast;
+  const PremisePrograms &cast;
   const ProgramSystem &programs = cast.programs;
   Mutexes mutexes;
   CellList shared, arguments;

@@ -18,16 +18,16 @@ bool hasConditions(const Goal *contract) {
   return !contract->contract->conditions.empty();
 }
 
-bool speaksOfActions(const Goal *contract) {
+bool mentionsActions(const Goal *contract) {
   const ContractModel &clauses = *contract->contract;
   return !clauses.assumptions.empty() || !clauses.guarantees.empty() || !clauses.followed.empty();
 }
 
-bool speaksOfPeers(const Goal *contract) {
+bool mentionsPeers(const Goal *contract) {
   return any_of(contract->contract->conditions, namesPeers);
 }
 
-bool hasOpenArgument(ArrayRef<Value> arguments, const Model &model) {
+bool hasRuntimeArgument(ArrayRef<Value> arguments, const Model &model) {
   return is_contained(arguments, Value::ofLabel(model.labels->intern(OpenArgument), *model.labels));
 }
 
@@ -61,7 +61,7 @@ std::vector<const Goal *> contractsWithin(const SystemModel &system, const Model
 }
 
 /// The copies that begin with a leaf, from the outside in.
-std::vector<ContractCopy> candidatesAt(uint32_t first, const SystemModel &system, const Model &model) {
+std::vector<ContractCopy> copyCandidatesAt(uint32_t first, const SystemModel &system, const Model &model) {
   const SystemLeaf &leaf = system.leaves[first];
   std::vector<ContractCopy> all;
   for (size_t level = leaf.operations.size(); level-- > 0;) {
@@ -111,7 +111,7 @@ static std::vector<const Goal *> usableContractsOf(const ContractCopy &copy, con
     return {subject.focus};
   std::vector<const Goal *> contracts = contractsOf(copy.definition, model);
   if (copy.isGroup || !subject.system.leaves[copy.leaves.front()].component)
-    llvm::erase_if(contracts, speaksOfActions);
+    llvm::erase_if(contracts, mentionsActions);
   return contracts;
 }
 
@@ -120,7 +120,7 @@ std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model) {
   for (uint32_t leaf = 0; subject.usesParts && leaf < subject.system.leaves.size(); ++leaf) {
     if (!isActive(subject.system.leaves[leaf]))
       continue;
-    for (ContractCopy &copy : candidatesAt(leaf, subject.system, model)) {
+    for (ContractCopy &copy : copyCandidatesAt(leaf, subject.system, model)) {
       copy.contracts = usableContractsOf(copy, subject, model);
       if (copy.contracts.empty())
         continue;
@@ -167,8 +167,8 @@ static void addPeers(Subject &subject, const ContractCopy &copy, const SystemMod
 
 std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around, Lowering &lowering) {
   std::optional<SystemModel> alone =
-      copy.isGroup ? flattenAlone(copy.definition, copy.arguments, lowering.theModel(), lowering.theEvaluator(), {})
-                   : leafAlone(around.system.leaves[copy.leaves.front()]);
+      copy.isGroup ? flattenIsolated(copy.definition, copy.arguments, lowering.theModel(), lowering.theEvaluator(), {})
+                   : isolatedLeaf(around.system.leaves[copy.leaves.front()]);
   if (!alone)
     return std::nullopt;
   alone->name = instanceName(copy.definition, copy.arguments, *lowering.theModel().labels);
@@ -180,7 +180,7 @@ std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around
         others.push_back(leaf.component);
     return others;
   });
-  if (!copy.isGroup && any_of(copy.contracts, speaksOfPeers))
+  if (!copy.isGroup && any_of(copy.contracts, mentionsPeers))
     addPeers(subject, copy, around.system);
   return subject;
 }
@@ -212,7 +212,7 @@ static bool fitsBoth(const ir::Expr &condition, const SystemModel &one, const Sy
 
 std::optional<Subject> subjectOf(const Goal &contract, const std::vector<Value> &arguments, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  std::optional<SystemModel> alone = flattenAlone(contract.subject.text, arguments, model, lowering.theEvaluator(), {});
+  std::optional<SystemModel> alone = flattenIsolated(contract.subject.text, arguments, model, lowering.theEvaluator(), {});
   if (!alone)
     return std::nullopt;
   for (const Restriction &restriction : writtenInitiallyOf(contract.subject.text, model))

@@ -49,15 +49,15 @@ struct ContractCopy {
 /// Returns the contracts of all definitions that occur in a system.
 std::vector<const Goal *> contractsWithin(const SystemModel &system, const Model &model);
 bool hasConditions(const Goal *contract);
-bool speaksOfActions(const Goal *contract);
-bool speaksOfPeers(const Goal *contract);
+bool mentionsActions(const Goal *contract);
+bool mentionsPeers(const Goal *contract);
 /// Returns true if some parameter gets its value only at run time.
-bool hasOpenArgument(llvm::ArrayRef<Value> arguments, const Model &model);
+bool hasRuntimeArgument(llvm::ArrayRef<Value> arguments, const Model &model);
 /// Returns the number of leaves that are neither buffers nor shared memory.
 size_t countActiveLeaves(const SystemModel &system);
 
 /// Returns the definitions whose first leaf in a system is `first`, outermost first. Their contracts are not filled in.
-std::vector<ContractCopy> candidatesAt(uint32_t first, const SystemModel &system, const Model &model);
+std::vector<ContractCopy> copyCandidatesAt(uint32_t first, const SystemModel &system, const Model &model);
 /// Returns the outermost copies in a subject. A group that passes messages, or whose contracts mention actions, is
 /// replaced by its parts. A process whose contracts mention actions stands for itself.
 std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model);

@@ -14,7 +14,7 @@ namespace tenon::rely {
 
 static constexpr Work WorkOfWord = 200;
 
-const Words &TermWords::of(Term term) {
+const Words &TermEncoder::of(Term term) {
   if (auto found = known.find(term); found != known.end())
     return found->second;
   const Sort &sort = term->sort();
@@ -28,16 +28,16 @@ const Words &TermWords::of(Term term) {
   else if (term->op() == TermOp::Copy)
     value = computeCopy(term);
   else if (term->op() == TermOp::Result)
-    value = computeWrittenOut(term);
+    value = computeUnrolled(term);
   else if (sort.kind == SortKind::Array)
     value = computeArray(term);
   else
-    value = {sort.kind == SortKind::Bits ? computeScalar(term).lowDigits(sort.width) : computeScalar(term)};
+    value = {sort.kind == SortKind::Bits ? computeScalar(term).lowBits(sort.width) : computeScalar(term)};
   context.table.spend(WorkOfWord * value.listed.size());
   return known[term] = std::move(value);
 }
 
-Words TermWords::computeWrittenOut(Term term) {
+Words TermEncoder::computeUnrolled(Term term) {
   Term plain = term;
   std::optional<ExpansionFailure> failure = expandBinders(plain, ranged, terms, context.lowering.theBudget());
   if (!failure)
@@ -64,7 +64,7 @@ static std::set<int64_t> listedInEither(const Words &a, const Words &b) {
   return positions;
 }
 
-Words TermWords::computeArray(Term term) {
+Words TermEncoder::computeArray(Term term) {
   Words elements;
   switch (term->op()) {
   case TermOp::Fill:
@@ -73,15 +73,15 @@ Words TermWords::computeArray(Term term) {
     const Word &index = operand(term, 1);
     elements = of(term->operand(0));
     for (int64_t i : positionsBetween(index, index, term))
-      elements.listed.insert_or_assign(i, operand(term, 2).onlyIf(index.equals(Word(i)), elements[i]));
+      elements.listed.insert_or_assign(i, operand(term, 2).selectIf(index.equals(Word(i)), elements[i]));
     return elements;
   }
   case TermOp::IfThenElse: {
     Bdd condition = truthOf(term->operand(0));
     const Words &a = of(term->operand(1)), &b = of(term->operand(2));
-    elements.rest = a.rest.onlyIf(condition, b.rest);
+    elements.rest = a.rest.selectIf(condition, b.rest);
     for (int64_t i : listedInEither(a, b))
-      elements.listed[i] = a[i].onlyIf(condition, b[i]);
+      elements.listed[i] = a[i].selectIf(condition, b[i]);
     return elements;
   }
   default:
@@ -93,17 +93,17 @@ Words TermWords::computeArray(Term term) {
 }
 
 /// It is 0 outside of the array.
-Word TermWords::elementAt(Term array, const Word &index) {
+Word TermEncoder::elementAt(Term array, const Word &index) {
   const Words &elements = of(array);
   auto positions = positionsBetween(index, index, array);
-  Word element = elements.rest.onlyIf(index.isWithin(Word(), Word(int64_t(array->sort().length) - 1)));
+  Word element = elements.rest.selectIf(index.isWithin(Word(), Word(int64_t(array->sort().length) - 1)));
   auto end = elements.listed.lower_bound(*positions.begin() + int64_t(positions.size()));
   for (const auto &[i, value] : make_range(elements.listed.lower_bound(*positions.begin()), end))
-    element = value.onlyIf(index.equals(Word(i)), element);
+    element = value.selectIf(index.equals(Word(i)), element);
   return element;
 }
 
-Words TermWords::computeCopy(Term term) {
+Words TermEncoder::computeCopy(Term term) {
   CopyParts parts(term);
   Words elements = of(parts.array);
   const Word &first = of(parts.at).front(), &shift = of(parts.shift).front();
@@ -114,12 +114,12 @@ Words TermWords::computeCopy(Term term) {
     Word from = Word(i) + shift;
     Bdd isCopied = Word(i).isWithin(first, last) & from.isWithin(Word(), lastOfSource);
     if (!isCopied.isFalse())
-      elements.listed.insert_or_assign(i, elementAt(parts.source, from.onlyIf(isCopied)).onlyIf(isCopied, elements[i]));
+      elements.listed.insert_or_assign(i, elementAt(parts.source, from.selectIf(isCopied)).selectIf(isCopied, elements[i]));
   }
   return elements;
 }
 
-Bdd TermWords::computeEquality(Term term) {
+Bdd TermEncoder::computeEquality(Term term) {
   const Words &left = of(term->operand(0)), &right = of(term->operand(1));
   std::vector<Bdd> parts;
   for (int64_t i : listedInEither(left, right))
@@ -129,7 +129,7 @@ Bdd TermWords::computeEquality(Term term) {
   return allOf(std::move(parts));
 }
 
-Bdd TermWords::computeJunction(Term term) {
+Bdd TermEncoder::computeJunction(Term term) {
   std::vector<Bdd> parts;
   for (Term part : term->operands())
     parts.push_back(term->op() == TermOp::Or ? ~truthOf(part) : truthOf(part));
@@ -137,10 +137,10 @@ Bdd TermWords::computeJunction(Term term) {
   return term->op() == TermOp::Or ? ~all : all;
 }
 
-Word TermWords::computeScalar(Term term) {
+Word TermEncoder::computeScalar(Term term) {
   switch (term->op()) {
   case TermOp::Constant:
-    context.noteSize(term->constant().numerator);
+    context.requireBitsFor(term->constant().numerator);
     return Word(term->constant().numerator);
   case TermOp::Not:
     return Word::ofTruth(~truthOf(term->operand(0)));
@@ -168,11 +168,11 @@ Word TermWords::computeScalar(Term term) {
   case TermOp::Remainder:
     return operand(term, 0).dividedBy(operand(term, 1)).second;
   case TermOp::BitAnd:
-    return operand(term, 0).digitwise(operand(term, 1), std::bit_and());
+    return operand(term, 0).bitwise(operand(term, 1), std::bit_and());
   case TermOp::BitOr:
-    return operand(term, 0).digitwise(operand(term, 1), std::bit_or());
+    return operand(term, 0).bitwise(operand(term, 1), std::bit_or());
   case TermOp::BitXor:
-    return operand(term, 0).digitwise(operand(term, 1), std::bit_xor());
+    return operand(term, 0).bitwise(operand(term, 1), std::bit_xor());
   case TermOp::BitNot:
     return ~operand(term, 0);
   case TermOp::ShiftLeft:
@@ -180,7 +180,7 @@ Word TermWords::computeScalar(Term term) {
   case TermOp::Power:
     return computeByExponent(term);
   case TermOp::IfThenElse:
-    return operand(term, 1).onlyIf(truthOf(term->operand(0)), operand(term, 2));
+    return operand(term, 1).selectIf(truthOf(term->operand(0)), operand(term, 2));
   case TermOp::Select:
     return elementAt(term->operand(0), operand(term, 1));
   case TermOp::BitsToInt:
@@ -192,7 +192,7 @@ Word TermWords::computeScalar(Term term) {
   }
 }
 
-Word TermWords::computeByExponent(Term term) {
+Word TermEncoder::computeByExponent(Term term) {
   const Word &base = operand(term, 0), &exponent = operand(term, 1);
   if (exponent.greatest() > MaxComputedDigits) {
     context.decline("the exponent of a power or the distance of a shift has no small range");
@@ -202,12 +202,12 @@ Word TermWords::computeByExponent(Term term) {
   for (DynamicAPInt i(0), last = exponent.greatest(); i <= last && !context.hasStopped(); ++i) {
     if (i > 0)
       value = term->op() == TermOp::Power ? value * base : value.shifted(term->op() == TermOp::ShiftLeft ? 1 : -1);
-    result = value.onlyIf(exponent.equals(Word(i)), result);
+    result = value.selectIf(exponent.equals(Word(i)), result);
   }
   return result;
 }
 
-Word TermWords::computeBinder(Term term) {
+Word TermEncoder::computeBinder(Term term) {
   BinderParts parts(term);
   const Word &low = of(parts.low).front(), &high = of(parts.high).front();
   const IndexRange &range = parts.index->range();
@@ -229,8 +229,8 @@ Word TermWords::computeBinder(Term term) {
       value = value + result;
     else if (term->op() != TermOp::First)
       value =
-          result.onlyIf(hasAny & (term->op() == TermOp::Minimum ? result.isLess(value) : value.isLess(result)), value);
-    result = value.onlyIf(counts, result);
+          result.selectIf(hasAny & (term->op() == TermOp::Minimum ? result.isLess(value) : value.isLess(result)), value);
+    result = value.selectIf(counts, result);
     hasAny |= counts;
   }
   return result;

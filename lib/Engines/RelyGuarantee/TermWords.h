@@ -11,10 +11,10 @@ namespace tenon::rely {
 
 /// Evaluates terms symbolically, for all values of their variables at once. Real numbers and loops without small bounds
 /// are not supported.
-class TermWords {
+class TermEncoder {
 public:
   /// Loops are unrolled only as far as the ranges of the `ranged` variables allow. These must outlive this object.
-  TermWords(TermContext &terms, Context &context, std::function<Words(VariableId)> ofVariable,
+  TermEncoder(TermContext &terms, Context &context, std::function<Words(VariableId)> ofVariable,
             llvm::ArrayRef<ProgramVariable> ranged = {})
       : terms(terms), context(context), ofVariable(std::move(ofVariable)), ranged(ranged) {}
 
@@ -23,7 +23,7 @@ public:
 
 private:
   const Word &operand(Term term, unsigned position) { return of(term->operand(position)).front(); }
-  Words computeWrittenOut(Term term);
+  Words computeUnrolled(Term term);
   Words computeCopy(Term term);
   Words computeArray(Term term);
   Word computeScalar(Term term);

@@ -40,9 +40,9 @@ private:
   std::vector<StringRef> openDefinitions() const;
   void tryDefinitions(ArrayRef<StringRef> definitions, const ProgramSystem &programs);
   void tryProtocols(std::vector<DraftedContract> &contracts, const DraftedProtocols &protocols,
-                    const ViewedSystem &viewed);
+                    const SystemWithViews &viewed);
   void tryClauses(std::vector<DraftedContract> contracts, const DraftedProtocols &protocols, bool tracks,
-                  const ViewedSystem &viewed, Lowering &withAtoms);
+                  const SystemWithViews &viewed, Lowering &withAtoms);
   std::string whyNone() const;
 
   ArrayRef<Question> questions;
@@ -100,7 +100,7 @@ static std::string sourceOf(ArrayRef<DraftedContract> contracts, const DraftedPr
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): findClauses() changes the contracts.
 void ThreadDrafter::tryClauses(std::vector<DraftedContract> contracts, const DraftedProtocols &protocols, bool tracks,
-                               const ViewedSystem &viewed, Lowering &withAtoms) {
+                               const SystemWithViews &viewed, Lowering &withAtoms) {
   Budget share;
   share.inherit(budget);
   share.limitWork(WorkOfTry);
@@ -119,7 +119,7 @@ void ThreadDrafter::tryClauses(std::vector<DraftedContract> contracts, const Dra
 
 /// The front end decides which atoms a contract can have. Each gets a line, and the contracts lose those with errors.
 void ThreadDrafter::tryProtocols(std::vector<DraftedContract> &contracts, const DraftedProtocols &protocols,
-                                 const ViewedSystem &viewed) {
+                                 const SystemWithViews &viewed) {
   for (bool hasLostAtoms = true; std::exchange(hasLostAtoms, false) && !isOver();) {
     std::string text;
     std::vector<Atom *> lines{nullptr};
@@ -154,7 +154,7 @@ void ThreadDrafter::tryDefinitions(ArrayRef<StringRef> definitions, const Progra
     Budget share;
     share.inherit(budget);
     share.limitWork(WorkOfViews);
-    ViewedSystem viewed{system, programs, closeViews(programs, threads, size, share)};
+    SystemWithViews viewed{system, programs, computeViewFixpoint(programs, threads, size, share)};
     if (viewed.graph.outcome == ViewGraph::Outcome::TooManyValues)
       obstacle = "a variable or a message has too many values to be tried; give it a range";
     // Small views often count without end, although the system does not.

@@ -49,7 +49,7 @@ static bool alwaysAwaits(const ProgramAction &action, VariableId link) {
   return guard && !action.defined && (guard->op() == TermOp::And ? any_of(guard->operands(), isWait) : isWait(guard));
 }
 
-void linkSpawnedCopies(Cast &cast, Context &context) {
+void linkSpawnedCopies(PremisePrograms &cast, Context &context) {
   ProgramSystem &programs = cast.programs;
   std::vector<Links> links(cast.copies.size());
   DenseMap<VariableId, uint32_t> startedBy;
@@ -87,7 +87,7 @@ void linkSpawnedCopies(Cast &cast, Context &context) {
     }
 }
 
-void beginAfterStart(Cast &cast) {
+void startAsSpawned(PremisePrograms &cast) {
   ProgramSystem &programs = cast.programs;
   Program &thread = programs.components.front();
   auto isLink = [&](VariableId id) { return programs.variables[id].linksThreads && programs.variables[id].isShared; };

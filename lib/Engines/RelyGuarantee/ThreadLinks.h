@@ -12,10 +12,10 @@ VariableId startFlagOf(const Program &thread);
 
 /// Fills `cast.threadChanges`, and removes all waits for the end of a spawned copy. The copies must still have their
 /// programs.
-void linkSpawnedCopies(Cast &cast, Context &context);
+void linkSpawnedCopies(PremisePrograms &cast, Context &context);
 
 /// Makes an isolated spawned thread start with its arguments in its parameters, and not signal its end.
-void beginAfterStart(Cast &cast);
+void startAsSpawned(PremisePrograms &cast);
 
 } // namespace tenon::rely
 

@@ -41,18 +41,18 @@ public:
       if (!entry.second.reached.isFalse())
         visit(entry.first.place, entry.second);
     survey.taken = summaryOf(takenLinks);
-    survey.canIdle = !survey.written.deeds.empty() && canIdle();
+    survey.canIdle = !survey.written.effects.empty() && canIdle();
     unsigned bits = 0;
     for (const Cell *cell : scene.shared)
       bits += 2 * cell->bitCount;
-    survey.sharedSteps = llvm::toString(sharedSteps.without(allStay(scene.shared)).count(bits), 10, /*Signed=*/false);
+    survey.sharedSteps = llvm::toString(sharedSteps.without(allUnchanged(scene.shared)).count(bits), 10, /*Signed=*/false);
   }
 
 private:
   struct Link {
     Place from;
     const Move *move;
-    std::vector<Deed> deeds;
+    std::vector<ThreadEffect> effects;
   };
 
   std::string statementOf(const Move &move) const { return surveyedStatement(move, programs); }
@@ -63,7 +63,7 @@ private:
     for (const Condition &clause :
          concat<const Condition>(premise.conditions.assumptions, premise.conditions.guarantees))
       for (VariableId id : clause.reads)
-        if (const WrittenVariable *written = programs.variables[id].written.get();
+        if (const ColumnPath *written = programs.variables[id].written.get();
             written && written->isMutex && written->steps.empty() && !is_contained(survey.mutexes, written->root))
           survey.mutexes.push_back(written->root);
   }
@@ -82,16 +82,16 @@ private:
   Link linkOf(const Place &from, const Move &move, Bdd &steps) const {
     Link link{from, &move, {}};
     if (LabelId label = transitionAt(programs, move.step.movers.front()).action.label; label != LabelTable::Tau)
-      link.deeds.push_back({Deed::Kind::Action, programs.labels->plainText(label).str()});
+      link.effects.push_back({ThreadEffect::Kind::Action, programs.labels->plainText(label).str()});
     if (asserts(move))
-      link.deeds.push_back({Deed::Kind::Assertion});
+      link.effects.push_back({ThreadEffect::Kind::Assertion});
     if (hasEnded(move.step.target))
-      link.deeds.push_back({Deed::Kind::End});
-    Bdd doing = link.deeds.empty() ? Bdd() : steps;
+      link.effects.push_back({ThreadEffect::Kind::End});
+    Bdd doing = link.effects.empty() ? Bdd() : steps;
     for (const SystemStep::Update &update : move.step.updates) {
-      Bdd changing = watched.contains(update.variable) ? steps.without(allStay(scene.cellsOf(update.variable))) : Bdd();
+      Bdd changing = watched.contains(update.variable) ? steps.without(allUnchanged(scene.cellsOf(update.variable))) : Bdd();
       if (!changing.isFalse())
-        link.deeds.push_back({Deed::Kind::Change, programs.variables[update.variable].name});
+        link.effects.push_back({ThreadEffect::Kind::Change, programs.variables[update.variable].name});
       doing |= changing;
     }
     steps = doing;
@@ -136,8 +136,8 @@ private:
       for (VariableId id : transitionAt(programs, link.move->step.movers.front()).action.variablesRead())
         if (watched.contains(id) && programs.variables[id].isShared)
           steps.reads.insert(programs.variables[id].name);
-      for (const Deed &deed : link.deeds) {
-        steps.deeds.insert(deed);
+      for (const ThreadEffect &deed : link.effects) {
+        steps.effects.insert(deed);
         if (!steps.repeated.contains(deed) && premise.context.table.spend(WorkOfLink * links.size()) &&
             liesOnCycle(link, targets))
           steps.repeated.insert(deed);
@@ -148,7 +148,7 @@ private:
   }
 
   Bdd before(const Bdd &states, const Edge &edge) const {
-    return (states & edge.targets).in(After).forget(bitsAfter, edge.relation);
+    return (states & edge.targets).in(After).andExists(bitsAfter, edge.relation);
   }
 
   /// The reached states from which the environment alone can come to one of these.
@@ -169,20 +169,20 @@ private:
       if (!edge.move)
         continue;
       statement = statementOf(*edge.move);
-      moving |= node.reached.forget(bitsAfter, edge.move->relation);
+      moving |= node.reached.andExists(bitsAfter, edge.move->relation);
       Bdd steps = node.reached & edge.relation, faults = node.reached & edge.faults;
       for (const Bdd &forbidden : edge.forbidden)
         faults |= steps & forbidden;
       // Nobody knows what the thread would do after a fault.
-      if (Bdd failing = faults.forget(bitsAfter); !failing.isFalse()) {
+      if (Bdd failing = faults.andExists(bitsAfter); !failing.isFalse()) {
         working |= failing;
         survey.failing.insert(statement);
       }
       steps = steps.without(faults);
       if (!steps.isFalse() && !premise.context.hasStopped()) {
-        sharedSteps |= steps.forget(bitsOf(cellsWithout(scene.all, scene.shared)));
+        sharedSteps |= steps.andExists(bitsOf(cellsWithout(scene.all, scene.shared)));
         takenLinks.push_back(linkOf(place, *edge.move, steps));
-        working |= steps.forget(bitsAfter);
+        working |= steps.andExists(bitsAfter);
       }
     }
     if (premise.context.hasStopped())
@@ -212,7 +212,7 @@ private:
 
   Premise &premise;
   ThreadSurvey &survey;
-  Scene &scene = premise.scene;
+  SymbolicSystem &scene = premise.scene;
   const ProgramSystem &programs = scene.programs;
   Bdd bitsAfter = bitsOf(scene.all, After), sharedSteps;
   std::set<VariableId> watched;
@@ -226,8 +226,8 @@ public:
   SurveyedThread(const ThreadCase &thread, Context &context) : thread(thread), context(context) {
     if (findSpawned())
       return;
-    if (thread.arguments == ownArgumentsOf(*contract.contract))
-      take(subjectOf(contract, ownArgumentsOf(*contract.contract), context.lowering));
+    if (thread.arguments == isolatedArgumentsOf(*contract.contract))
+      take(subjectOf(contract, isolatedArgumentsOf(*contract.contract), context.lowering));
     else
       take(subjectOf({"", contract.subject.text.str(), thread.arguments, {&contract}, {}, /*isGroup=*/true}, Subject(),
                      context.lowering));

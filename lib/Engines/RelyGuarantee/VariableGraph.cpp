@@ -8,7 +8,7 @@ namespace tenon::rely {
 
 /// The variables that no chain of steps relates to one that a clause can name. The counter of a loop around `spawn` is
 /// one.
-static std::vector<VariableId> aloofVariablesOf(const Cast &cast) {
+static std::vector<VariableId> aloofVariablesOf(const PremisePrograms &cast) {
   auto named = static_cast<VariableId>(cast.roles.size());
   IntEqClasses related(named + 1);
   for (VariableId id = 0; id < named; ++id)
@@ -107,9 +107,9 @@ private:
       vertices.push_back(known == vertexOfKey.end() ? std::nullopt : std::optional(known->second));
     }
     for (VariableId id : aloofVariablesOf(plan.cast))
-      graph.vertices[*vertices[id]].isAloof = true;
+      graph.vertices[*vertices[id]].isUnrelated = true;
     for (VariableId id : plan.cast.locals)
-      if (variables[id].sort.length == 0 && cells.digitsOf(variables[id]) <= MostDigitsApart)
+      if (variables[id].sort.length == 0 && cells.digitsOf(variables[id]) <= MaxUninterleavedBits)
         temporaries.try_emplace(*vertices[id]);
     return vertices;
   }
@@ -137,7 +137,7 @@ private:
     return outer;
   }
 
-  void addLinksOf(const Cast &cast, const Naming &vertices) {
+  void addLinksOf(const PremisePrograms &cast, const Naming &vertices) {
     naming = vertices;
     supports.clear();
     for (Term condition : termsOfConditions(cast))
@@ -255,7 +255,7 @@ private:
       ++sizes[graph.blocks.findLeader(number)];
     for (auto [number, vertex] : enumerate(graph.vertices))
       if (vertex.length > 1 && sizes[number] == 1 && !meetThemselves.contains(number) &&
-          cells.digitsOf(*vertex.variables.front()) <= MostDigitsApart)
+          cells.digitsOf(*vertex.variables.front()) <= MaxUninterleavedBits)
         vertex.layout = Layout::ByElements;
   }
 

@@ -28,7 +28,7 @@ static OrderStage stageOf(const VariableGraph::Vertex &vertex) {
     return vertex.variables.size() > 1 ? OrderStage::Copies : OrderStage::Array;
   if (vertex.length > 1)
     return OrderStage::LongArray;
-  if (vertex.isAloof)
+  if (vertex.isUnrelated)
     return OrderStage::Aloof;
   return vertex.layout == Layout::Short ? OrderStage::Short : OrderStage::Long;
 }

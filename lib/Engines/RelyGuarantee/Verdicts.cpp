@@ -44,7 +44,7 @@ static ContractReport::Premise entryOf(const Premise &premise) {
   if (!premise.parts.empty())
     return entry;
   for (const ActionClause &clause : premise.cast.actionClauses.front())
-    if (!clause.isHalfOfProtocol)
+    if (!clause.isFromProtocol)
       (clause.isAssumed ? entry.assumptions : entry.guarantees).push_back(clause.automaton.name);
     else if (clause.isAssumed)
       entry.followed.push_back(clause.automaton.name);
@@ -76,7 +76,7 @@ static void addReliances(const Premise &premise, ContractReport &report) {
     const Premise &relier = *premise.partOf(reliers.front()).premise;
     for (const Condition &assumption : relier.conditions.assumptions)
       for (ArrayRef<uint32_t> movers : make_second_range(samples)) {
-        const Scene &mover = premise.partOf(movers.back()).premise->scene;
+        const SymbolicSystem &mover = premise.partOf(movers.back()).premise->scene;
         auto isWritten = [&](VariableId id) {
           return relier.cast.roles[id] == VariableRole::Shared &&
                  any_of(relier.scene.cellsOf(id), [&](const Cell *cell) { return mover.written.contains(cell); });
@@ -136,18 +136,18 @@ static std::string reasonFor(const Diagnosis &found, const Premise &premise, con
 /// Nothing holds if an `int` may have left its cells, because the premise has left those steps out.
 static void mindIntegers(RuleEvidence &evidence, const Premise &premise) {
   Context &context = premise.context;
-  std::string name = context.cells.hasInts && !context.cutsInts ? overflowIn(premise) : "";
-  if (!context.cutsInts && name.empty())
+  std::string name = context.cells.hasInts && !context.mayTruncateInts ? overflowIn(premise) : "";
+  if (!context.mayTruncateInts && name.empty())
     return;
-  DynamicAPInt size = powerOfTwo(context.cells.digitsOfInt);
+  DynamicAPInt size = powerOfTwo(context.cells.intBits);
   evidence.verdict = evidence.contracts->premises.back().verdict = Verdict::Unknown;
-  evidence.reason = (context.cutsInts ? "the other threads may make an int" : "the clauses let '" + name + "'") +
+  evidence.reason = (context.mayTruncateInts ? "the other threads may make an int" : "the clauses let '" + name + "'") +
                     " leave " + DataType::range(-size, size - 1).name() + ", and the proof follows an int no further";
-  if (context.cutsInts)
+  if (context.mayTruncateInts)
     evidence.notes.emplace_back("give the variable a range, or limit it by an assumption");
   // More digits are costly, and do not contain an environment that jumps.
-  if (!context.cutsInts || !mayJumpBeyondCells(premise))
-    context.wantedDigits = std::max(context.wantedDigits, Context::ManyDigits);
+  if (!context.mayTruncateInts || !mayJumpBeyondCells(premise))
+    context.wantedBits = std::max(context.wantedBits, Context::WideIntBits);
 }
 
 std::optional<RuleEvidence> evidenceOf(const Premise &premise) {

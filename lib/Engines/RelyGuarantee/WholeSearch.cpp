@@ -15,7 +15,7 @@ static ProgramEvidence searchWhole(const Task &task, const Budget &budget) {
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
   ProgramEvidence found;
   found.reason = programs.failure().reason;
-  if (!programs || !watchGoal(*programs, system, question, lowering))
+  if (!programs || !addGoalMonitor(*programs, system, question, lowering))
     return found;
   programs->cuts = CutSteps::Vanish;
   Finding finding =

@@ -44,22 +44,22 @@ Bdd Word::isLess(const Word &other) const {
   return isNegative().iff(other.isNegative()).choose(less, isNegative());
 }
 
-Word Word::digitwise(const Word &other, function_ref<Bdd(const Bdd &, const Bdd &)> combine) const {
+Word Word::bitwise(const Word &other, function_ref<Bdd(const Bdd &, const Bdd &)> combine) const {
   std::vector<Bdd> result(std::max(width(), other.width()));
   for (size_t i = 0; i < result.size(); ++i)
     result[i] = combine((*this)[i], other[i]);
   return Word(std::move(result));
 }
 
-Word Word::onlyIf(const Bdd &condition, const Word &otherwise) const {
-  return digitwise(otherwise, [&](const Bdd &a, const Bdd &b) { return condition.choose(a, b); });
+Word Word::selectIf(const Bdd &condition, const Word &otherwise) const {
+  return bitwise(otherwise, [&](const Bdd &a, const Bdd &b) { return condition.choose(a, b); });
 }
 
 Word Word::operator~() const {
-  return digitwise({}, [](const Bdd &digit, const Bdd &) { return ~digit; });
+  return bitwise({}, [](const Bdd &digit, const Bdd &) { return ~digit; });
 }
 
-Word Word::lowDigits(size_t count) const {
+Word Word::lowBits(size_t count) const {
   std::vector<Bdd> result(count + 1);
   for (size_t i = 0; i < count; ++i)
     result[i] = (*this)[i];
@@ -88,8 +88,8 @@ Word Word::operator*(const Word &other) const {
     return other * *this;
   Word product;
   for (size_t i = 0; i + 1 < other.width(); ++i)
-    product = product + shifted(i).onlyIf(other[i]);
-  return product - shifted(other.width() - 1).onlyIf(other.isNegative());
+    product = product + shifted(i).selectIf(other[i]);
+  return product - shifted(other.width() - 1).selectIf(other.isNegative());
 }
 
 std::pair<Word, Word> Word::dividedBy(const Word &divisor) const {
@@ -98,9 +98,9 @@ std::pair<Word, Word> Word::dividedBy(const Word &divisor) const {
   for (size_t i = dividend.width() - 1; i-- > 0;) {
     rest = rest.shifted(1) + ofTruth(dividend[i]);
     quotient[i] = ~rest.isLess(size);
-    rest = rest - size.onlyIf(quotient[i]);
+    rest = rest - size.selectIf(quotient[i]);
   }
-  return {Word(std::move(quotient)).negatedIf(isNegative() ^ divisor.isNegative()).onlyIf(~divisor.equals({})),
+  return {Word(std::move(quotient)).negatedIf(isNegative() ^ divisor.isNegative()).selectIf(~divisor.equals({})),
           rest.negatedIf(isNegative())};
 }
 

@@ -35,10 +35,10 @@ public:
   Bdd isWithin(const Word &low, const Word &high) const { return ~(isLess(low) | high.isLess(*this)); }
 
   /// Returns this word where the condition holds, and `otherwise` elsewhere.
-  Word onlyIf(const Bdd &condition, const Word &otherwise = {}) const;
-  Word digitwise(const Word &other, llvm::function_ref<Bdd(const Bdd &, const Bdd &)> combine) const;
+  Word selectIf(const Bdd &condition, const Word &otherwise = {}) const;
+  Word bitwise(const Word &other, llvm::function_ref<Bdd(const Bdd &, const Bdd &)> combine) const;
   /// Returns the number modulo 2 to the power of `count`.
-  Word lowDigits(size_t count) const;
+  Word lowBits(size_t count) const;
   /// Returns the number times 2 to the power of `distance`, rounded down.
   Word shifted(int64_t distance) const;
   /// Returns the quotient and the remainder, as in C. Division by 0 gives 0 and the dividend.
@@ -53,7 +53,7 @@ public:
 
 private:
   Word plus(const Word &other, Bdd carry) const;
-  Word negatedIf(const Bdd &condition) const { return condition.isFalse() ? *this : (-*this).onlyIf(condition, *this); }
+  Word negatedIf(const Bdd &condition) const { return condition.isFalse() ? *this : (-*this).selectIf(condition, *this); }
 
   std::vector<Bdd> digits;
 };

@@ -39,11 +39,11 @@ void CellRelations::noteValue(uint32_t level, uint32_t value) {
   at.isNoted[value] = true;
   ++notedCount;
   const Integer &number = at.noted.emplace_back(at.constants[value])->constant().numerator;
-  if (at.isWide && (at.noted.size() > MostWideValues || number < INT32_MIN || number > INT32_MAX)) {
+  if (at.isWide && (at.noted.size() > MaxWideValues || number < INT32_MIN || number > INT32_MAX)) {
     hasOverflowed = true;
     meter.stop(Budget::Limit::States);
   }
-  for (auto [relation, from] : std::exchange(at.guessers, {}))
+  for (auto [relation, from] : std::exchange(at.dependentMoves, {}))
     unions[relation].moves.erase(from);
 }
 
@@ -101,7 +101,7 @@ static void replaceSummands(SmallVectorImpl<Term> &summands, Term sum, Term cons
 }
 
 /// Puts a constant in the place of a part of the terms, and says whether the guard may still hold.
-bool CellRelations::assume(Term part, Term constant, Term &guard, Needs &needs) {
+bool CellRelations::assume(Term part, Term constant, Term &guard, RequiredTerms &needs) {
   uint32_t level = topOf(part);
   factsOf(part) = {level, ++epoch, constant};
   auto isDone = [&](Term term) { return topOf(term) < level || factsOf(term).epoch == epoch; };
@@ -122,7 +122,7 @@ bool CellRelations::assume(Term part, Term constant, Term &guard, Needs &needs) 
   replace(guard);
   if (guard == falsity)
     return false;
-  for (Need &need : needs)
+  for (RequiredTerm &need : needs)
     replace(need.term);
   return true;
 }
@@ -145,8 +145,8 @@ Term CellRelations::pivotOf(Term term) {
 // Relations
 //===----------------------------------------------------------------------===//
 
-CellRelations::Residue CellRelations::intern(Term guard, Needs needs) {
-  erase_if(needs, [&](const Need &need) {
+CellRelations::Residue CellRelations::intern(Term guard, RequiredTerms needs) {
+  erase_if(needs, [&](const RequiredTerm &need) {
     return need.isWrite ? need.term == levels[need.level].name : need.level == 0 || isConstant(need.term);
   });
   meter.spend(150 + 40 * needs.size());
@@ -155,14 +155,14 @@ CellRelations::Residue CellRelations::intern(Term guard, Needs needs) {
   if (auto known = residueNumbers.find({guard, needs}); known != residueNumbers.end())
     return known->second;
   Parts &parts = residues.emplace_back(Parts{guard, ArrayRef(needs).copy(memory), topOf(guard)});
-  for (const Need &need : needs)
+  for (const RequiredTerm &need : needs)
     parts.top = std::max({parts.top, need.level, topOf(need.term)});
   meter.spend(300);
   return residueNumbers[{guard, parts.needs}] = residues.size() - 1;
 }
 
 CellRelations::Residue CellRelations::residueOf(const Command &command, bool writes) {
-  Needs needs;
+  RequiredTerms needs;
   for (auto [element, index] : command.lookups)
     needs.push_back({topOf(element), false, index});
   if (writes) {
@@ -235,13 +235,13 @@ void CellRelations::expand(RelationId id, Rows &rows) {
 }
 
 /// The level has been read.
-void CellRelations::addMoves(Term guard, Needs needs, Lesson &lesson) {
+void CellRelations::addMoves(Term guard, RequiredTerms needs, PendingMoves &lesson) {
   uint32_t level = top(lesson.relation), to = lesson.value;
-  auto *open = find_if(needs, [&](const Need &need) { return need.level == level && !isConstant(need.term); });
+  auto *open = find_if(needs, [&](const RequiredTerm &need) { return need.level == level && !isConstant(need.term); });
   if (open == needs.end()) {
-    for (const Need &need : needs)
+    for (const RequiredTerm &need : needs)
       to = need.level == level && need.isWrite ? numberOf(level, need.term) : to;
-    erase_if(needs, [&](const Need &need) { return need.level == level; });
+    erase_if(needs, [&](const RequiredTerm &need) { return need.level == level; });
     lesson.moves.push_back({lesson.value, to, intern(guard, std::move(needs))});
     return;
   }
@@ -253,11 +253,11 @@ void CellRelations::addMoves(Term guard, Needs needs, Lesson &lesson) {
     guesses = sums;
   } else if (pivot->sort().kind != SortKind::Bool) {
     guesses = levels[topOf(pivot)].noted;
-    levels[topOf(pivot)].guessers.emplace_back(lesson.relation, lesson.value);
+    levels[topOf(pivot)].dependentMoves.emplace_back(lesson.relation, lesson.value);
   }
   for (Term guess : guesses) {
     Term narrower = guard;
-    Needs left = needs;
+    RequiredTerms left = needs;
     if (!meter.spend(400) || !assume(pivot, guess, narrower, left))
       continue;
     narrower = terms.andOf({narrower, terms.equal(pivot, guess)});
@@ -272,11 +272,11 @@ ArrayRef<Move> CellRelations::movesOf(RelationId id, uint32_t value) {
   if (auto known = whole.moves.find(value); meter.spend(30) && known != whole.moves.end())
     return known->second;
   const Level &level = levels[top(id)];
-  Lesson lesson{id, value};
+  PendingMoves lesson{id, value};
   for (Term wanted : {Term(), level.constants[value]})
     for (Residue member : whole.byValue.lookup(wanted)) {
       Term guard = residues[member].guard;
-      Needs needs(residues[member].needs);
+      RequiredTerms needs(residues[member].needs);
       if (!meter.isStopped() && assume(level.name, level.constants[value], guard, needs))
         addMoves(guard, std::move(needs), lesson);
     }

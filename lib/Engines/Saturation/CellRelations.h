@@ -26,7 +26,7 @@ class CellRelations final : public RelationTable {
 public:
   /// A wide cell with more values than this counts as unbounded, as does one that needs more than 32 bits. The meter is
   /// then stopped with Limit::States.
-  static constexpr size_t MostWideValues = 1024;
+  static constexpr size_t MaxWideValues = 1024;
   /// What remains of a command after the values of the upper levels are substituted. Never and Same are residues too.
   using Residue = uint32_t;
 
@@ -50,19 +50,19 @@ public:
 
 private:
   /// A term whose value must be known at a level, because it is written there, or indexes cells from there down.
-  struct Need {
+  struct RequiredTerm {
     uint32_t level;
     bool isWrite;
     Term term;
-    friend bool operator==(const Need &, const Need &) = default;
-    friend llvm::hash_code hash_value(const Need &need) { // NOLINT(*-identifier-naming)
+    friend bool operator==(const RequiredTerm &, const RequiredTerm &) = default;
+    friend llvm::hash_code hash_value(const RequiredTerm &need) { // NOLINT(*-identifier-naming)
       return llvm::hash_combine(need.level, need.isWrite, need.term);
     }
   };
-  using Needs = llvm::SmallVector<Need, 4>;
+  using RequiredTerms = llvm::SmallVector<RequiredTerm, 4>;
   struct Parts {
     Term guard = nullptr;
-    llvm::ArrayRef<Need> needs = {};
+    llvm::ArrayRef<RequiredTerm> needs = {};
     uint32_t top = 0;
   };
   /// A union of residues with the same top level, and the relation of the lower ones.
@@ -83,7 +83,7 @@ private:
     std::vector<bool> isNoted;
     llvm::DenseMap<Term, uint32_t> numbers;
     /// The (relation, source value) pairs whose moves guessed this level's value. A new value invalidates those moves.
-    std::vector<std::pair<RelationId, uint32_t>> guessers;
+    std::vector<std::pair<RelationId, uint32_t>> dependentMoves;
   };
   struct TermFacts {
     uint32_t top = UINT32_MAX;
@@ -91,7 +91,7 @@ private:
     Term result = nullptr;
   };
   /// The moves that are being computed for one value of a relation. The `next` of each move is a residue.
-  struct Lesson {
+  struct PendingMoves {
     RelationId relation;
     uint32_t value;
     std::vector<Move> moves = {};
@@ -99,13 +99,13 @@ private:
 
   TermFacts &factsOf(Term term);
   uint32_t topOf(Term term);
-  bool assume(Term part, Term constant, Term &guard, Needs &needs);
+  bool assume(Term part, Term constant, Term &guard, RequiredTerms &needs);
   Term pivotOf(Term term);
-  Residue intern(Term guard, Needs needs);
+  Residue intern(Term guard, RequiredTerms needs);
   void expand(RelationId id, Rows &rows) override;
   void invert(RelationId forward, Rows &rows);
   llvm::ArrayRef<Move> movesOf(RelationId id, uint32_t value);
-  void addMoves(Term guard, Needs needs, Lesson &lesson);
+  void addMoves(Term guard, RequiredTerms needs, PendingMoves &lesson);
 
   TermContext &terms;
   Term truth, falsity;
@@ -118,7 +118,7 @@ private:
   uint64_t epoch = 0;
   std::vector<Parts> residues;
   std::deque<Union> unions;
-  llvm::DenseMap<std::pair<Term, llvm::ArrayRef<Need>>, Residue> residueNumbers;
+  llvm::DenseMap<std::pair<Term, llvm::ArrayRef<RequiredTerm>>, Residue> residueNumbers;
   llvm::DenseMap<std::pair<RelationId, llvm::ArrayRef<Residue>>, RelationId> unionNumbers;
 };
 

@@ -124,7 +124,7 @@ std::optional<ProgramRun> CellSpace::runTo(Node targets, bool fails) {
     targets = forest.edges(targets).front().child;
   }
   Node from = initial();
-  std::vector<Change> changes = meter.isStopped() ? std::vector<Change>() : changesTo(point, from);
+  std::vector<Change> changes = meter.isStopped() ? std::vector<Change>() : pathTo(point, from);
   if (meter.isStopped())
     return std::nullopt;
   std::vector<Term> start;

@@ -183,14 +183,14 @@ using namespace diagram;
 
 Expected<CompositionSize> countComposition(const Network &network, const Budget &budget,
                                            const SaturationOptions &options) {
-  Meter meter(budget, mostWork(options));
+  Meter meter(budget, workLimitOf(options));
   CompositionSize size;
   if (Reachable reachable = explore(network, /*stopsAtError=*/false, options, meter); reachable.space) {
     StateSpace &space = *reachable.space;
     Node dead = space.withoutSteps(reachable.states, [](const Event &) { return true; });
     if (space.forest.size(space.without(dead, space.encoding->unfinished)) > 1 && !meter.isStopped())
       return createStringError("it can end in several ways, which only composing it makes one");
-    size.deadlocks = countStates(space, space.forest.subtract(dead, space.without(dead, space.encoding->restless)));
+    size.deadlocks = countStates(space, space.forest.subtract(dead, space.without(dead, space.encoding->deadlockConditions)));
     Counter counter(space, reachable.states);
     size.states = counter.states();
     std::tie(size.transitions, size.errorTransitions) =

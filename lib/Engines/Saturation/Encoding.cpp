@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon::diagram {
 
-Possible::Possible(const Network &network, Meter &meter) {
+PossibleBehavior::PossibleBehavior(const Network &network, Meter &meter) {
   using Place = std::pair<uint32_t, StateId>;
   struct Waiting {
     size_t missing = 0; ///< So many holders have not offered the label yet.
@@ -61,7 +61,7 @@ struct Encoding::Share {
   Effect moves = {}, enabled = {}, failing = {};
 };
 
-Encoding::Encoding(const Network &network, const Possible &possible, std::vector<Variable> given, Meter &meter)
+Encoding::Encoding(const Network &network, const PossibleBehavior &possible, std::vector<Variable> given, Meter &meter)
     : network(network), variables(std::move(given)), places(network.components.size()) {
   MapVector<LabelId, std::pair<Event, std::vector<Share>>> rules;
   for (auto [number, component] : enumerate(network.components))
@@ -160,14 +160,14 @@ void Encoding::addRestRule(Meter &meter) {
       addPart(conditions.back(), v, std::move(effect));
   };
   if (!rule.isPossible()) {
-    restless = unfinished = {Conjunction()};
+    deadlockConditions = unfinished = {Conjunction()};
     return;
   }
   for (uint32_t component = 0; component < places.size(); ++component)
-    addMissing(restless, {{component, rule.allowed(component)}});
+    addMissing(deadlockConditions, {{component, rule.allowed(component)}});
   for (const RestRule::Cover &cover : rule.covers())
-    addMissing(restless, std::vector<std::pair<uint32_t, unsigned>>(cover.begin(), cover.end()));
-  unfinished = rule.canEnd() ? restless : std::vector{Conjunction()};
+    addMissing(deadlockConditions, std::vector<std::pair<uint32_t, unsigned>>(cover.begin(), cover.end()));
+  unfinished = rule.canEnd() ? deadlockConditions : std::vector{Conjunction()};
   for (uint32_t component = 0; component < places.size(); ++component)
     if (rule.allowed(component) & RestRule::AtEnd)
       addMissing(unfinished, {{component, RestRule::AtEnd}});

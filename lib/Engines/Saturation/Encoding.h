@@ -46,8 +46,8 @@ struct Event {
 
 /// An over-approximation of a network's reachable states and rules, from each component without the labels that never
 /// occur.
-struct Possible {
-  Possible(const Network &network, Meter &meter);
+struct PossibleBehavior {
+  PossibleBehavior(const Network &network, Meter &meter);
 
   std::vector<std::vector<bool>> states; ///< The possible states of each component.
   llvm::DenseSet<LabelId> rules;
@@ -58,21 +58,21 @@ std::vector<Variable> separateVariables(const Network &network);
 /// Like separateVariables(), but two-state components that pass one token among them, like the places of a Petri net,
 /// become one variable. The search for such groups is bounded. Their values come from their product, so a wrong group
 /// is harmless.
-std::vector<Variable> groupedVariables(const Network &network, const Possible &possible, Meter &meter);
+std::vector<Variable> groupedVariables(const Network &network, const PossibleBehavior &possible, Meter &meter);
 /// Merges variables that largely determine each other: their product has fewer than twice the states of the larger one.
-std::vector<Variable> mergedVariables(std::vector<Variable> variables, const Possible &possible, Meter &meter);
+std::vector<Variable> mergedVariables(std::vector<Variable> variables, const PossibleBehavior &possible, Meter &meter);
 
 /// A network as variables and events, without the events that never occur and the parts that neither change nor forbid
 /// anything. Construction takes O(m log m) time for m transitions, and is incomplete if the meter stops.
 class Encoding {
 public:
-  Encoding(const Network &network, const Possible &possible, std::vector<Variable> variables, Meter &meter);
+  Encoding(const Network &network, const PossibleBehavior &possible, std::vector<Variable> variables, Meter &meter);
 
   const Network &network;
   std::vector<Variable> variables;
   std::vector<Event> events;
   /// A state without steps is a deadlock if one of these conditions holds.
-  std::vector<Conjunction> restless;
+  std::vector<Conjunction> deadlockConditions;
   /// A state is the END of the whole network if none of these conditions holds.
   std::vector<Conjunction> unfinished;
   /// For each component, its variable and its index within that variable.

@@ -27,7 +27,7 @@ static std::optional<SafetySearch::Finding> errorAmong(const Reachable &reachabl
 static std::optional<SafetySearch::Finding> deadlockAmong(const Reachable &reachable) {
   StateSpace &space = *reachable.space;
   Node dead = space.withoutSteps(reachable.states, [](const Event &) { return true; });
-  dead = space.forest.subtract(dead, space.without(dead, space.encoding->restless));
+  dead = space.forest.subtract(dead, space.without(dead, space.encoding->deadlockConditions));
   if (dead == Empty || space.meter.isStopped())
     return std::nullopt;
   space.meter.news = "a deadlock is reachable, but the long trace there is not complete";
@@ -38,7 +38,7 @@ static std::optional<SafetySearch::Finding> deadlockAmong(const Reachable &reach
 
 SafetySearch saturateSafety(const Network &network, const SafetyOptions &aim, const Budget &budget,
                             const SaturationOptions &options) {
-  Meter meter(budget, mostWork(options));
+  Meter meter(budget, workLimitOf(options));
   SafetySearch search;
   Reachable reachable = explore(network, aim.wantError, options, meter);
   if (reachable.space && aim.wantError)

@@ -155,7 +155,7 @@ Node Forest::merge(Node a, Node b) {
   CacheEntry key{a, b, Union};
   if (!spend(1))
     return Empty;
-  if (recall(key))
+  if (lookUpRecent(key))
     return key.result;
   ArrayRef<Edge> left = edges(a), right = edges(b);
   size_t start = begin();
@@ -185,7 +185,7 @@ Node Forest::subtract(Node a, Node b) {
   CacheEntry key{a, b, Difference};
   if (a == b || !spend(1))
     return Empty;
-  if (recall(key))
+  if (lookUpRecent(key))
     return key.result;
   size_t start = begin();
   for (Edge edge : edges(a))

@@ -24,7 +24,7 @@ namespace {
 
 class GroupSearch {
 public:
-  GroupSearch(const Network &network, const Possible &possible, Meter &meter);
+  GroupSearch(const Network &network, const PossibleBehavior &possible, Meter &meter);
 
   /// Disjoint groups, the largest first.
   std::vector<std::vector<uint32_t>> run();
@@ -52,7 +52,7 @@ private:
 
 } // namespace
 
-GroupSearch::GroupSearch(const Network &network, const Possible &possible, Meter &meter)
+GroupSearch::GroupSearch(const Network &network, const PossibleBehavior &possible, Meter &meter)
     : meter(meter), rulesOf(network.components.size()), isTaken(network.components.size(), true) {
   DenseMap<LabelId, uint32_t> numbers;
   for (uint32_t place = 0; place < network.components.size(); ++place) {
@@ -164,7 +164,7 @@ namespace {
 /// The product of some variables without silent steps, if the others allowed every rule that is possible at all.
 class LocalProduct {
 public:
-  LocalProduct(std::vector<const Variable *> members, const Possible &possible, size_t maxStates, Meter &meter);
+  LocalProduct(std::vector<const Variable *> members, const PossibleBehavior &possible, size_t maxStates, Meter &meter);
 
   /// It is more than `maxStates` if the product is not complete.
   size_t size() const { return tuples.size(); }
@@ -183,7 +183,7 @@ private:
 
 } // namespace
 
-LocalProduct::LocalProduct(std::vector<const Variable *> given, const Possible &possible, size_t maxStates,
+LocalProduct::LocalProduct(std::vector<const Variable *> given, const PossibleBehavior &possible, size_t maxStates,
                            Meter &meter)
     : members(std::move(given)), tuples{Tuple(members.size())}, numbers{{tuples.front(), 0}},
       builder(members.front()->lts->alphabet().table()) {
@@ -243,7 +243,7 @@ static std::vector<Variable> withoutGaps(std::vector<Variable> variables) {
   return variables;
 }
 
-std::vector<Variable> groupedVariables(const Network &network, const Possible &possible, Meter &meter) {
+std::vector<Variable> groupedVariables(const Network &network, const PossibleBehavior &possible, Meter &meter) {
   std::vector<Variable> variables = separateVariables(network);
   for (const std::vector<uint32_t> &group : GroupSearch(network, possible, meter).run()) {
     std::vector<const Variable *> members;
@@ -265,7 +265,7 @@ std::vector<Variable> groupedVariables(const Network &network, const Possible &p
 //===----------------------------------------------------------------------===//
 
 /// The rules that change the state.
-static std::vector<LabelId> changesOf(const Lts &lts, const Possible &possible) {
+static std::vector<LabelId> changesOf(const Lts &lts, const PossibleBehavior &possible) {
   std::vector<bool> changes(lts.alphabet().size() + 1);
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
@@ -281,7 +281,7 @@ namespace {
 
 class Merger {
 public:
-  Merger(std::vector<Variable> &variables, const Possible &possible, Meter &meter);
+  Merger(std::vector<Variable> &variables, const PossibleBehavior &possible, Meter &meter);
   /// Merges a variable with the neighbor that grows least by it, and says whether there was one.
   bool absorb(uint32_t v);
 
@@ -291,7 +291,7 @@ private:
   std::vector<uint32_t> partnersOf(uint32_t v);
 
   std::vector<Variable> &variables;
-  const Possible &possible;
+  const PossibleBehavior &possible;
   Meter &meter;
   std::vector<size_t> sizes;                 ///< The states that each may take; 0 if it is not to be merged.
   std::vector<std::vector<LabelId>> changes; ///< The rules that change each.
@@ -301,7 +301,7 @@ private:
 
 } // namespace
 
-Merger::Merger(std::vector<Variable> &variables, const Possible &possible, Meter &meter)
+Merger::Merger(std::vector<Variable> &variables, const PossibleBehavior &possible, Meter &meter)
     : variables(variables), possible(possible), meter(meter), sizes(variables.size()), changes(variables.size()),
       merged(variables.size()) {
   for (uint32_t v = 0; v < variables.size(); ++v) {
@@ -359,7 +359,7 @@ bool Merger::absorb(uint32_t v) {
   return true;
 }
 
-std::vector<Variable> mergedVariables(std::vector<Variable> variables, const Possible &possible, Meter &meter) {
+std::vector<Variable> mergedVariables(std::vector<Variable> variables, const PossibleBehavior &possible, Meter &meter) {
   Work end = meter.spent() + (20 + variables.size() / 10) * WorkPerMillisecond;
   Merger merger(variables, possible, meter);
   for (bool hasMerged = true; std::exchange(hasMerged, false);)

@@ -335,7 +335,7 @@ Order orderOf(ArrayRef<EventVariables> all, size_t count, OrderRecipe recipe, Me
   turn();
   if (recipe.measure == OrderRecipe::Tops)
     order = search.sifted(order, 1);
-  if (recipe.isUpsideDown)
+  if (recipe.isReversed)
     std::reverse(order.begin(), order.end());
   // At the bottom, a variable that has nothing to do with others costs one node, and no event passes it.
   std::stable_partition(order.begin(), order.end(), [&](uint32_t variable) { return events.isAlone(variable); });

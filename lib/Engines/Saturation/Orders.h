@@ -30,7 +30,7 @@ struct OrderRecipe {
     Ties
   } measure;
   /// True to reverse the order. By default, the end with more events is at the bottom.
-  bool isUpsideDown = false;
+  bool isReversed = false;
 };
 
 /// The sorted variables that an event depends on or changes, and those that it changes.

@@ -53,7 +53,7 @@ Saturator::Change Saturator::undo(uint32_t level, const Request &request, Histor
   return {};
 }
 
-std::vector<Saturator::Change> Saturator::changesTo(Point &point, Node from) {
+std::vector<Saturator::Change> Saturator::pathTo(Point &point, Node from) {
   size_t keptBefore = kept.size();
   kept.push_back(from);
   History history{std::move(point), {}};
@@ -83,7 +83,7 @@ static ArrayRef<std::pair<uint32_t, uint32_t>> movesFrom(const Effect &effect, u
 }
 
 std::vector<Step> StateSpace::path(const Point &from, Point to) {
-  std::vector<Change> changes = changesTo(to, forest.singleton(from));
+  std::vector<Change> changes = pathTo(to, forest.singleton(from));
 
   // A step that a high and a low event could both make is the high one's.
   std::vector<std::vector<const Event *>> eventsAt(frames.size());

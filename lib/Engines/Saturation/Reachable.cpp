@@ -13,8 +13,8 @@ using namespace llvm;
 
 namespace tenon::diagram {
 
-Work mostWork(const SaturationOptions &options) {
-  return options.maxStates == 0 ? Meter::Endless : SaturatingMultiply(options.maxStates, WorkOfLimitedState);
+Work workLimitOf(const SaturationOptions &options) {
+  return options.maxStates == 0 ? Meter::Endless : SaturatingMultiply(options.maxStates, WorkPerLimitState);
 }
 
 namespace {
@@ -110,7 +110,7 @@ ReachableIn<Saturator> raceOrders(SpaceMaker make, bool stopsAtError, const Satu
 }
 
 Reachable explore(const Network &network, bool stopsAtError, const SaturationOptions &options, Meter &meter) {
-  Possible possible(network, meter);
+  PossibleBehavior possible(network, meter);
   std::shared_ptr<const Encoding> grouped, merged;
   std::set<std::pair<bool, Order>> made;
   auto make = [&](OrderRecipe recipe, bool isMerged) -> std::unique_ptr<Saturator> {

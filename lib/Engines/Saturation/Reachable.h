@@ -16,7 +16,7 @@ template <typename Space> struct ReachableIn {
 using Reachable = ReachableIn<StateSpace>;
 
 /// Returns the work after which a search with these options gives up.
-Work mostWork(const SaturationOptions &options);
+Work workLimitOf(const SaturationOptions &options);
 
 /// A callback that creates a state space with the order of a recipe, or returns null if it has created that one before.
 /// With `isMerged`, related variables stay together.

@@ -42,7 +42,7 @@ static Finding safetyBySaturation(const Network &network, const SafetyAim &aim, 
   if (aim.wantDeadlock && !search.deadlock)
     absent.push_back(ReplayOutcome::Deadlock);
   Budget::Limit limit = search.limit;
-  Finding finding{.found = std::move(search), .limit = limit, .isRough = true};
+  Finding finding{.found = std::move(search), .limit = limit, .needsShortening = true};
   if (!set.levels.empty())
     finding.certificate = checkedOnce([network, set = std::move(set), absent](const Budget &limits) {
       return certifyInvariant(network, set, absent, limits);
@@ -58,7 +58,7 @@ static Finding progressBySaturation(ProgressAim aim, const Task &task, const Bud
     if (violations.count == 0)
       met.push_back(requirement);
   Budget::Limit limit = search.limit;
-  Finding finding{.found = std::move(search), .limit = limit, .isRough = true};
+  Finding finding{.found = std::move(search), .limit = limit, .needsShortening = true};
   if (!set.levels.empty())
     finding.certificate = checkedOnce([network = *task.network, set = std::move(set), met](const Budget &limits) {
       return certifyProgress(network, set, met, limits);
@@ -98,7 +98,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)};
   // Without ranges there may be no end, and then the other engines must get their chance.
   bool isOnTrial = !task.hasRivals && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
-  diagram::Meter meter(budget, isOnTrial ? Trial : diagram::mostWork(options));
+  diagram::Meter meter(budget, isOnTrial ? Trial : diagram::workLimitOf(options));
   auto commands = std::make_shared<CommandSystem>(*copies, StepPasses{.dropUnused = !task.wantsCounts}, !isDeadlock,
                                                   [&](Work work) { return meter.spend(work); });
   CommandSearch search =
@@ -111,10 +111,10 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   Finding finding{.found = {}, .limit = search.limit};
   if (search.run) {
     Budget shortening;
-    shortening.inherit(task.afterTurns ? *task.afterTurns : budget);
-    search.run = shortenRun(system, isDeadlock, sameRunIn(system, *copies, std::move(*search.run)), shortening);
+    shortening.inherit(task.shorteningBudget ? *task.shorteningBudget : budget);
+    search.run = shortenRun(system, isDeadlock, translateRun(system, *copies, std::move(*search.run)), shortening);
     if (!replays(*search.run, isDeadlock))
-      return engine.wrongTrace();
+      return engine.replayError();
     result.verdict = Verdict::Violated;
     result.counterexample = runOf(system, *search.run, task.detail);
     if (task.certify)
@@ -174,7 +174,7 @@ public:
     if (search->reachesError)
       return problem("the system can reach ERROR");
     // The set says nothing of whether the monitor is the formula's.
-    return Finding{.found = std::move(*search), .limit = finding.limit, .isRough = true};
+    return Finding{.found = std::move(*search), .limit = finding.limit, .needsShortening = true};
   }
 };
 

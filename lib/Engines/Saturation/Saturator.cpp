@@ -166,7 +166,7 @@ bool Saturator::meets(uint32_t level, Node node, RelationId relation) {
   CacheEntry key{node, relation, MeetsTag};
   if (!forest.spend(1))
     return false;
-  if (forest.recall(key))
+  if (forest.lookUpRecent(key))
     return key.result == Unit;
   const Rows *rows = table.top(relation) == level ? &table.rows(relation) : nullptr;
   bool isMet = any_of(forest.edges(node), [&](Edge edge) {
@@ -186,7 +186,7 @@ Node Saturator::lacking(uint32_t level, Node node, RelationId relation) {
   CacheEntry key{node, relation, LackingTag};
   if (relation == Same || !forest.spend(1))
     return Empty;
-  if (forest.recall(key))
+  if (forest.lookUpRecent(key))
     return key.result;
   const Rows *rows = table.top(relation) == level ? &table.rows(relation) : nullptr;
   size_t start = forest.begin();

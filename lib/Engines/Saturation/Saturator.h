@@ -13,7 +13,7 @@
 namespace tenon::diagram {
 
 /// The operations on sets of states that need only relations. Results are meaningless once the meter has stopped.
-/// Garbage is collected only within closure() and changesTo(), which protect their operands; any other set that must
+/// Garbage is collected only within closure() and pathTo(), which protect their operands; any other set that must
 /// survive such a call has to be in `kept`.
 class Saturator {
 public:
@@ -37,7 +37,7 @@ public:
   Node closure(Node from, Node within = Empty);
   /// Returns some path to `point`, a state of closure(from), and sets `point` to the first state of the path. The path
   /// is reconstructed from the order in which saturation finds the states.
-  std::vector<Change> changesTo(Point &point, Node from);
+  std::vector<Change> pathTo(Point &point, Node from);
 
   /// Returns true if the relation has a step from some state of the node.
   bool meets(uint32_t level, Node node, RelationId relation);

@@ -61,7 +61,7 @@ void StateSpace::addEvents(Relations::Mode mode) {
   }
 }
 
-Node StateSpace::reachBack(Node targets, Node within) {
+Node StateSpace::reachBackward(Node targets, Node within) {
   if (targets == Empty || within == Empty)
     return Empty;
   if (!std::exchange(hasBackward, true))

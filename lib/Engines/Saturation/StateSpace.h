@@ -23,7 +23,7 @@ public:
   /// Returns the states that are reachable from a state.
   Node reach(const Point &from) { return closure(forest.singleton(from)); }
   /// Returns the states of `within` that have a path inside it to one of `targets`.
-  Node reachBack(Node targets, Node within);
+  Node reachBackward(Node targets, Node within);
   /// Returns some path from `from` to `to`, which must be in reach(from).
   std::vector<Step> path(const Point &from, Point to);
 

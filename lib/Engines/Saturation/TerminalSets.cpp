@@ -35,7 +35,7 @@ private:
     std::optional<uint32_t> number = {}; ///< In the result.
   };
   Node keep(Node set) { return space.kept.emplace_back(set); }
-  Node avoiding(Node closed, Node targets) { return keep(forest.subtract(closed, space.reachBack(targets, closed))); }
+  Node avoiding(Node closed, Node targets) { return keep(forest.subtract(closed, space.reachBackward(targets, closed))); }
   Node enabling(Node set, ArrayRef<LabelId> labels);
   Node deadAmong(Node set) {
     return space.withoutSteps(set, [](const Event &) { return true; });
@@ -160,7 +160,7 @@ using namespace diagram;
 
 ProgressSearch saturateProgress(const Network &network, ArrayRef<ProgressRequirement> requirements,
                                 const Budget &budget, const SaturationOptions &options) {
-  Meter meter(budget, mostWork(options));
+  Meter meter(budget, workLimitOf(options));
   ProgressSearch search;
   search.violations.resize(requirements.size());
   if (Reachable reachable = explore(network, /*stopsAtError=*/false, options, meter); reachable.space) {

@@ -44,7 +44,7 @@ PieceSteps::PieceSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter 
   }
 }
 
-size_t PieceSteps::mostMovers() const {
+size_t PieceSteps::maxThreadsPerStep() const {
   size_t most = 0;
   for (const std::vector<uint32_t> &involved : make_first_range(rulesWith))
     most = std::max(most, involved.size());

@@ -26,7 +26,7 @@ public:
   /// Returns the steps that involve exactly the threads of a view.
   llvm::ArrayRef<Move> movesOf(const View &view);
   /// Returns an upper bound on the number of threads in one step.
-  size_t mostMovers() const;
+  size_t maxThreadsPerStep() const;
 
 private:
   bool isKept(VariableId id, llvm::ArrayRef<int64_t> row) const;

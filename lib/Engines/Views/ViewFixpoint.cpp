@@ -44,7 +44,7 @@ private:
   ViewGraph &graph;
   WorkMeter meter;
   PieceSteps steps;
-  const size_t threadCount = graph.threads.size(), size, mostMovers = steps.mostMovers();
+  const size_t threadCount = graph.threads.size(), size, maxThreadsPerStep = steps.maxThreadsPerStep();
   std::map<View, uint32_t> numbers;
   uint32_t current = 0; ///< This view is being extended, and those before it have been.
   /// The pieces of a thread in these views, by the common piece and the thread.
@@ -103,7 +103,7 @@ void ViewFixpoint::takeSteps(const View &extended, size_t added) {
     if (edges.insert({edge.from, edge.to, edge.event}).second)
       graph.edges.push_back(edge);
   };
-  for (size_t movers = added; movers <= mostMovers; ++movers)
+  for (size_t movers = added; movers <= maxThreadsPerStep; ++movers)
     forEachPart(extended, movers, [&](const View &involved) {
       for (const PieceSteps::Move &move : steps.movesOf(involved))
         forEachPart(extended, size, [&](const View &before) { apply(move, before); });
@@ -113,7 +113,7 @@ void ViewFixpoint::takeSteps(const View &extended, size_t added) {
 /// Each extension is met once, from the last of its views.
 void ViewFixpoint::extend(View &view, size_t first, size_t added) {
   takeSteps(view, added);
-  for (size_t thread = first; thread < threadCount && added < mostMovers && !isOver(); ++thread) {
+  for (size_t thread = first; thread < threadCount && added < maxThreadsPerStep && !isOver(); ++thread) {
     if (view[thread] != ViewGraph::Absent)
       continue;
     for (uint32_t piece : piecesBeside[{view.back(), thread}]) {
@@ -143,7 +143,7 @@ void ViewFixpoint::run() {
   }
 }
 
-ViewGraph closeViews(const ProgramSystem &system, ArrayRef<uint32_t> threads, unsigned size, const Budget &budget) {
+ViewGraph computeViewFixpoint(const ProgramSystem &system, ArrayRef<uint32_t> threads, unsigned size, const Budget &budget) {
   assert(size > 0 && "a view without threads could not be extended");
   ViewGraph graph;
   graph.threads = threads;

@@ -44,9 +44,9 @@ inline bool isReserved(llvm::StringRef name) {
   return llvm::is_contained(ReservedNames, name);
 }
 
-constexpr uint32_t FewestSleepers = 2;
-/// Returns how many waiting threads the model's condition variables need room for, which is at least FewestSleepers.
-uint32_t sleepersOf(const Model &model);
+constexpr uint32_t MinWaiters = 2;
+/// Returns how many waiting threads the model's condition variables need room for, which is at least MinWaiters.
+uint32_t maxWaitersOf(const Model &model);
 
 class Analyzer {
 public:
@@ -63,7 +63,7 @@ public:
   /// its result must be discarded.
   llvm::DenseMap<const char *, llvm::SMRange> sharedByUse;
   /// The number of threads that can wait on a condition variable. If a system has more, run() must be repeated.
-  uint32_t mostSleepers = FewestSleepers;
+  uint32_t maxWaiters = MinWaiters;
   /// The file-level functions checked in isolation, which happens for only one copy of a component. Each copy still
   /// checks its own calls.
   llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
@@ -130,9 +130,9 @@ public:
   bool refusesTypedOperand(const Expression &e, size_t known);
   /// Like refusesTypedOperand(), but accepts the expression if both evaluations agree. Also reports an FSP computation
   /// on an exact constant that would wrap around. `resolved` is `e` as an FSP expression.
-  bool refusesOtherValue(const ast::Expr &e, const Expression &resolved, size_t known);
-  /// Like refusesOtherValue(), for the indices of a label in a component.
-  bool refusesOtherLabel(const ast::LabelElement &label, const LabelPattern &pattern, size_t known);
+  bool refusesDifferentValue(const ast::Expr &e, const Expression &resolved, size_t known);
+  /// Like refusesDifferentValue(), for the indices of a label in a component.
+  bool refusesDifferentLabel(const ast::LabelElement &label, const LabelPattern &pattern, size_t known);
   /// Evaluates a number as a component would, but also allows FSP's operators. Returns nothing after an error.
   std::optional<Rational> exactNumber(const ast::Expr &e);
 
@@ -204,7 +204,7 @@ public:
   const ChannelModel *findChannel(llvm::StringRef name) const;
   void declareOperation(const ast::FunctionStatement &operation);
   /// Reports an error and returns false if the label is a message of a channel or an operation.
-  bool checkNoValue(LabelId label, llvm::SMRange range);
+  bool checkNotMessage(LabelId label, llvm::SMRange range);
   bool isInLibrary(llvm::SMRange place) const;
   void defineComponent(const ast::ComponentDefinition &definition);
   std::unique_ptr<ComponentChecker> check(const ast::ComponentDefinition &definition, llvm::ArrayRef<Value> arguments,
@@ -296,8 +296,8 @@ public:
   /// Returns true if the name of some channel with an unshared buffer begins with this word.
   bool hasUnsharedBuffer(llvm::StringRef name) const;
   /// Returns the mirror of those buffers (BufferViews.h), or null after an error.
-  ir::VariableRef viewOf(const ast::Identifier &name);
-  void refuseLateLooks();
+  ir::VariableRef mirrorOf(const ast::Identifier &name);
+  void refuseLatePeeks();
   struct BufferedName {
     std::vector<const ast::LabelElement *> labels; ///< The labels in declarations that begin with the word.
     DataType queue;
@@ -391,7 +391,7 @@ public:
   decltype(Declarations::functionOrders) &functionOrders = declarations->functionOrders;
   llvm::StringSet<> &namedByBounds = declarations->namedByBounds;
   SharedDeclarations *shared = &declarations->shared;
-  OpenAnalysis *&open = declarations->open;
+  ParametricAnalysis *&open = declarations->open;
   struct Signature {
     llvm::SMRange range;
     std::shared_ptr<const MessageType> message; ///< Null after an error.

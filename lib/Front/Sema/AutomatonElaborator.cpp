@@ -294,7 +294,7 @@ std::optional<size_t> AutomatonElaborator::findInstance(const ast::ReferenceBody
     const Expression *resolved = analyzer.resolve(*index);
     std::optional<Value> value;
     if (analyzer.diagnostics.errorCount() == errors &&
-        !analyzer.refusesOtherValue(*index, *resolved, analyzer.scope.size()))
+        !analyzer.refusesDifferentValue(*index, *resolved, analyzer.scope.size()))
       value = analyzer.evaluator.evaluate(*resolved, analyzer.environment);
     if (!value)
       return std::nullopt;
@@ -420,7 +420,7 @@ void AutomatonElaborator::expandChain(uint32_t state, const ast::Alternative &al
       const LabelPattern *pattern = refuseData(*action.label) ? nullptr : analyzer.resolve(*action.label);
       analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
       if (!pattern || analyzer.diagnostics.errorCount() != errors ||
-          analyzer.refusesOtherLabel(*action.label, *pattern, known))
+          analyzer.refusesDifferentLabel(*action.label, *pattern, known))
         return;
       if (!isSingle(*pattern))
         return expandCases(state, alternative, position, *pattern);

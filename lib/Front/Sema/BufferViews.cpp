@@ -21,7 +21,7 @@ static bool isLooker(const SystemLeaf &leaf) {
   return leaf.component && !leaf.component->isBuffer && any_of(leaf.component->shared, isView);
 }
 
-bool looksIntoBuffers(const SystemModel &system) {
+bool peeksIntoBuffers(const SystemModel &system) {
   return any_of(system.leaves, isLooker);
 }
 
@@ -93,7 +93,7 @@ static void replaceComponent(SystemLeaf &leaf, ComponentModel component) {
 /// Leaves share a copy of a view if its channels have the same names for them.
 void SystemFlattener::addViews() {
   std::map<const char *, std::map<std::vector<LabelId>, unsigned>> copies;
-  std::map<size_t, std::vector<ViewPlace>> places; // By the leaf of the buffer.
+  std::map<size_t, std::vector<MirrorPlace>> places; // By the leaf of the buffer.
   for (SystemLeaf &leaf : system.leaves)
     for (const ir::VariableRef &view : viewsOf(leaf)) {
       std::vector<ViewedChannel> channels = channelsOfView(*view, leaf, system, model);
@@ -104,7 +104,7 @@ void SystemFlattener::addViews() {
       auto [entry, isNew] = known.try_emplace(names, static_cast<unsigned>(known.size()));
       if (entry->second != 0) {
         ComponentModel own = *leaf.component;
-        nameView(own, view->name, *view, entry->second);
+        nameMirror(own, view->name, *view, entry->second);
         replaceComponent(leaf, std::move(own));
       }
       for (const ViewedChannel &viewed : channels)
@@ -113,7 +113,7 @@ void SystemFlattener::addViews() {
               {view, entry->second, positionsIn(*view, model.labels->path(viewed.channel->label))});
     }
   for (const auto &[buffer, views] : places)
-    replaceComponent(system.leaves[buffer], withViews(*system.leaves[buffer].component, views, diagnostics));
+    replaceComponent(system.leaves[buffer], withMirrors(*system.leaves[buffer].component, views, diagnostics));
 }
 
 /// The first clause that `test` has for a channel that some leaf looks into.
@@ -127,7 +127,7 @@ static std::string firstAboutLooks(const SystemModel &system, const Model &model
   return {};
 }
 
-std::string whyLooksOutside(const SystemModel &system, const Model &model) {
+std::string whyPeeksOutside(const SystemModel &system, const Model &model) {
   return firstAboutLooks(system, model, [&](const SystemLeaf &, const ViewedChannel &viewed) -> std::string {
     auto usesIt = [&](const ComponentModel &component) {
       return any_of(concat<const uint32_t>(component.reads, component.writes),
@@ -165,10 +165,10 @@ static bool looksBehindAction(const SystemLeaf &looker, const SystemLeaf &buffer
              return any_of(labelsInSystem(label, looker, *model.labels), isOfBuffer);
            });
   };
-  return !lateLooksOf(*looker.component, isUse).empty();
+  return !latePeeksOf(*looker.component, isUse).empty();
 }
 
-std::string whyLooksUndefined(const SystemModel &system, const Model &model) {
+std::string whyPeeksUndefined(const SystemModel &system, const Model &model) {
   auto obstacle = [&](const SystemLeaf &looker, const ViewedChannel &viewed) -> std::string {
     if (system.isPart)
       return "and no contract can say how the environment changes that buffer";
@@ -182,7 +182,7 @@ std::string whyLooksUndefined(const SystemModel &system, const Model &model) {
     return {};
   };
   std::string why = firstAboutLooks(system, model, obstacle);
-  return why.empty() && system.isAlone ? whyLooksOutside(system, model) : why;
+  return why.empty() && system.isAlone ? whyPeeksOutside(system, model) : why;
 }
 
 } // namespace tenon

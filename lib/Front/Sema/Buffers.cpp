@@ -40,7 +40,7 @@ static ir::Unit codeOfBuffer(const ComponentModel &buffer, DataType type, ArrayR
              ir::Stmt{.kind = Kind::Receive, .target = message, .channel = buffer.reads.front(), .remark = remark}),
          queue.insert(message, fate)});
   }
-  for (uint32_t place = 0; place < queue.readablePlaces(); ++place)
+  for (uint32_t place = 0; place < queue.readableSlots(); ++place)
     add({assume(queue.isFilled(place)),
          ir::make(ir::Stmt{.kind = Kind::Send, .operands = {queue.messageAt(place)}, .channel = buffer.writes.front()}),
          queue.remove(place)});
@@ -73,7 +73,7 @@ static std::string rootOfView(const ir::Variable &view, unsigned copy) {
 }
 
 /// No source can write the names of the columns. The buffer has `c.length` itself.
-void nameView(ComponentModel &component, StringRef root, const ir::Variable &view, unsigned copy) {
+void nameMirror(ComponentModel &component, StringRef root, const ir::Variable &view, unsigned copy) {
   for (VariableModel &column : component.shared)
     if (column.written.root == root) {
       column.name = "_" + std::to_string(copy) + "_" + view.name + column.name.substr(column.name.find('.'));
@@ -82,10 +82,10 @@ void nameView(ComponentModel &component, StringRef root, const ir::Variable &vie
     }
 }
 
-ComponentModel withViews(ComponentModel buffer, ArrayRef<ViewPlace> places, DiagnosticEngine &diagnostics) {
+ComponentModel withMirrors(ComponentModel buffer, ArrayRef<MirrorPlace> places, DiagnosticEngine &diagnostics) {
   MapVector<std::pair<const ir::Variable *, unsigned>, ir::VariableRef> copies;
   std::vector<ir::ExprRef> views;
-  for (const ViewPlace &place : places) {
+  for (const MirrorPlace &place : places) {
     ir::VariableRef &copy = copies[{place.view.get(), place.copy}];
     if (!copy) {
       auto variable = std::make_shared<ir::Variable>(*place.view);
@@ -101,7 +101,7 @@ ComponentModel withViews(ComponentModel buffer, ArrayRef<ViewPlace> places, Diag
   runPasses(code, {diagnostics});
   adoptCode(buffer, std::move(code));
   for (const auto &[key, variable] : copies)
-    nameView(buffer, variable->name, *key.first, key.second);
+    nameMirror(buffer, variable->name, *key.first, key.second);
   for (uint32_t position = 1; position < buffer.shared.size(); ++position)
     buffer.sharedTogether.emplace_back(0, position);
   return buffer;

@@ -15,21 +15,21 @@ std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t in
                                                  DiagnosticEngine &diagnostics);
 
 /// The place in one copy of a mirror variable that holds the contents of a buffer (BufferViews.h).
-struct ViewPlace {
+struct MirrorPlace {
   ir::VariableRef view;
   unsigned copy = 0;
   std::vector<uint32_t> positions; ///< One for each index of the channel.
 };
 
 /// Returns the buffer with each step extended to copy its contents into these places.
-ComponentModel withViews(ComponentModel buffer, llvm::ArrayRef<ViewPlace> places, DiagnosticEngine &diagnostics);
+ComponentModel withMirrors(ComponentModel buffer, llvm::ArrayRef<MirrorPlace> places, DiagnosticEngine &diagnostics);
 
 /// Renames the shared variable `root` of a component to this copy of a mirror.
-void nameView(ComponentModel &component, llvm::StringRef root, const ir::Variable &view, unsigned copy);
+void nameMirror(ComponentModel &component, llvm::StringRef root, const ir::Variable &view, unsigned copy);
 
 /// Returns the steps that peek into a buffer after a statement that satisfies `isUse`. The buffer takes part in such a
 /// step, so it is undefined whether the peek sees the change.
-std::vector<llvm::SMRange> lateLooksOf(const ComponentModel &component,
+std::vector<llvm::SMRange> latePeeksOf(const ComponentModel &component,
                                        llvm::function_ref<bool(const ir::Stmt &)> isUse);
 
 } // namespace tenon

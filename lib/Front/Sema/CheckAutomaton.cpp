@@ -96,7 +96,7 @@ private:
       auto name = std::make_shared<const ir::Name>(ir::Name{{{action.labels}}, action.range});
       StmtRef own =
           action.code ? action.code : ir::make(ir::Stmt{.kind = Kind::Action, .range = action.range, .name = name});
-      return condition ? behindGuard(whole, condition, own, !callsSteps(*own), analyzer.diagnostics) : own;
+      return condition ? guardedStatement(whole, condition, own, !callsSteps(*own), analyzer.diagnostics) : own;
     }
     if (!condition) // An `[else]` without constraints has been reported.
       return nullptr;

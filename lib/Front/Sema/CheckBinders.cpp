@@ -41,7 +41,7 @@ static bool ascendsAsInSet(DataType type) {
 /// The type in which values of both types are compared, if there is one.
 static std::optional<DataType> comparedAs(DataType a, DataType b) {
   if (a.isOption() || b.isOption()) {
-    std::optional<DataType> inner = comparedAs(*unlessOption(a), *unlessOption(b));
+    std::optional<DataType> inner = comparedAs(*unwrapOptionType(a), *unwrapOptionType(b));
     return inner ? std::optional(DataType::option(*inner)) : std::nullopt;
   }
   if (a == DataType::real() ? b.valueType() == DataType() : b == DataType::real() && a.valueType() == DataType())
@@ -184,7 +184,7 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
                        "write `[i:0..3]`, or `[i:R]` with the name of a range or set");
   } else if (hasNamedDomain(index)) {
     if (const auto *name = dyn_cast_or_null<ast::NameExpr>(index.low);
-        name && refusesNamesake({name->name, name->range}, /*isSize=*/false))
+        name && refusesAmbiguousName({name->name, name->range}, /*isSize=*/false))
       return std::nullopt;
     // A set of labels cannot use a variable, and must not take an index of that name for it.
     SaveAndRestore outer(analyzer.scope);
@@ -264,7 +264,7 @@ ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> ind
     symbol.variable = ir::newVariable(symbol.name.name, shown->type, ir::Storage::Bound, symbol.name.range);
     symbol.kind = DataSymbol::Kind::Quantified;
     symbols.push_back(symbol);
-    ExprRef part = bindBehindFilter(whole, indices);
+    ExprRef part = bindAfterFilter(whole, indices);
     if (!part)
       return nullptr;
     if (decides(whole.binder(), *parts.emplace_back(let(symbol.variable, shown, part))))
@@ -357,12 +357,12 @@ ExprRef ExprChecker::withoutValues(Quantified &whole, ArrayRef<ast::IndexSpec> i
   return neutralOf(whole.binder(), unused ? unused->type : DataType::set(DataType::positions(1)));
 }
 
-ExprRef ExprChecker::bindBehindFilter(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
+ExprRef ExprChecker::bindAfterFilter(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
   symbols.back().tag = indices.front().tag.name;
   ExprRef filter;
   if (!checkFilter(indices.front(), filter))
     return nullptr;
-  if (filter && filter->isSurely(false))
+  if (filter && filter->isConstantBool(false))
     return withoutValues(whole, indices);
   SaveAndRestore defers(situation.defersFailures, situation.defersFailures || (filter && !filter->constant));
   ExprRef body = bind(whole, indices.drop_front());
@@ -393,7 +393,7 @@ ExprRef ExprChecker::bind(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
   // The index may rule out what would fail. Instances tell whether it does, and a few are worth their time.
   constexpr int64_t FewInstances = 1024;
   bool defers = std::exchange(situation.defersFailures, true);
-  ExprRef body = bindBehindFilter(whole, indices);
+  ExprRef body = bindAfterFilter(whole, indices);
   situation.defersFailures = defers;
   if (!body ||
       (body->mayFail && !defers && count + int64_t(instances) <= FewInstances && !instantiate(whole, indices, *values)))
@@ -416,7 +416,7 @@ ExprRef ExprChecker::orElse(const Quantified &whole, const ExprRef &exists, cons
   bool hasRange = e.word == ast::QuantifierExpr::Word::First || isa<ast::PathExpr>(withinParentheses(*e.operand));
   ExprRef example = hasRange ? ir::use(ir::newVariable("found", storedType(*value), ir::Storage::Bound)) : value;
   return operators().conditional(exists, value,
-                                 check(*e.otherwise, typeBeside(*e.otherwise, e, example, whole.expected)), e.range);
+                                 check(*e.otherwise, typeFromNeighbor(*e.otherwise, e, example, whole.expected)), e.range);
 }
 
 ExprRef ExprChecker::first(const Quantified &whole) {

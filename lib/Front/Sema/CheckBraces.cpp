@@ -20,7 +20,7 @@ static bool hasEmptyBraces(const ast::Expr &e) {
   });
 }
 
-bool ExprChecker::refusesEmpty(const ast::Expr &e, Expected one, Expected other) {
+bool ExprChecker::refusesAmbiguousBraces(const ast::Expr &e, Expected one, Expected other) {
   if (one == other || !hasEmptyBraces(e))
     return false;
   auto valuesAs = [&](Expected type) {
@@ -62,13 +62,13 @@ ExprChecker::Expected ExprChecker::declaredTypeOf(const ast::Expr &written, cons
   return type != value.type ? Expected(type) : std::nullopt;
 }
 
-ExprChecker::Expected ExprChecker::typeBeside(const ast::Expr &operand, const ast::Expr &neighbor,
+ExprChecker::Expected ExprChecker::typeFromNeighbor(const ast::Expr &operand, const ast::Expr &neighbor,
                                               const ir::ExprRef &value, Expected outer) {
   if (outer && converted(value, *outer)) {
-    if (!unlessOption(outer)->isContainer())
+    if (!unwrapOptionType(outer)->isContainer())
       return outer;
     // A set may have members on the way that the result lacks, as in `s = (t | {k}) & u`.
-    Expected both = ir::commonType(*outer, *unlessOption(value->type));
+    Expected both = ir::commonType(*outer, *unwrapOptionType(value->type));
     if (both && converted(ir::temporary({}, *both, {}), *outer))
       return both;
   }
@@ -78,7 +78,7 @@ ExprChecker::Expected ExprChecker::typeBeside(const ast::Expr &operand, const as
     return std::nullopt;
   Expected declared = declaredTypeOf(neighbor, *value);
   if (!declared)
-    refusesEmpty(operand, value->type, storedType(*value));
+    refusesAmbiguousBraces(operand, value->type, storedType(*value));
   return declared.value_or(value->type);
 }
 
@@ -87,7 +87,7 @@ bool ExprChecker::refusesEmptyBeside(const ast::Expr &operand, const ast::Expr &
   if (!hasEmptyBraces(operand) || lacksType(operand))
     return false;
   Expected declared = declaredTypeOf(neighbor, value);
-  return declared && declared != DataType() && refusesEmpty(operand, std::nullopt, declared);
+  return declared && declared != DataType() && refusesAmbiguousBraces(operand, std::nullopt, declared);
 }
 
 } // namespace tenon

@@ -37,7 +37,7 @@ namespace {
 
 class BuiltinChecker {
 public:
-  BuiltinChecker(const WrittenCall &call, ExprChecker &values) : call(call), values(values) {}
+  BuiltinChecker(const CallSyntax &call, ExprChecker &values) : call(call), values(values) {}
 
   std::optional<ir::ExprRef> run() {
     switch (call.callee.form) {
@@ -81,7 +81,7 @@ private:
 
   /// The variable that the first argument names.
   ExprRef changedPlace(bool isNumber) const {
-    ExprRef place = values.lend(*call.arguments.front(), /*isChanged=*/true);
+    ExprRef place = values.referenceArgument(*call.arguments.front(), /*isChanged=*/true);
     const ir::Variable *root = place ? rootOf(*place) : nullptr;
     if (!place || ((!root || root->storage != ir::Storage::Local) && !needsThread()))
       return nullptr;
@@ -109,7 +109,7 @@ private:
     if (!value)
       return nullptr;
     values.warnOutside(value, storedType(*place));
-    return storeAndGive(place, value, call.range);
+    return storeAndYield(place, value, call.range);
   }
 
   /// A function or an operation of the model hides these.
@@ -157,7 +157,7 @@ private:
     std::optional<DataType> type = analyzer.resolveType(*call.type, values);
     if (!type)
       return nullptr;
-    if (type->is(DataType::Kind::Range) || type->openOffset())
+    if (type->is(DataType::Kind::Range) || type->parametricOffset())
       return anyOf(ir::spanOf(*type), *type, call.range);
     // The type of an expression forgets the ranges of an array, and a bounded set does not number its values.
     DataType whole = type->isEnumerable() && *type == type->valueType() ? *type : rowOf(*type);
@@ -203,19 +203,19 @@ private:
     if (!takes(0, "a wait with a timeout can end at any time, so write `m.unlock(); m.lock();` for it"))
       return nullptr;
     if (analyzer.open && word != "wait")
-      return openWake(mutex, call.range);
+      return parametricWake(mutex, call.range);
     return word == "wait" ? wait(nullptr, mutex) : wake(condOf(mutex), word == "notifyAll", call.range);
   }
 
   ExprRef useCond(const ExprRef &cond) const {
     if (analyzer.open && word != "wait")
-      return openWake(cond, call.range);
+      return parametricWake(cond, call.range);
     if (!findBuiltin(BuiltinWord::Kind::OfCond, word))
       return reject("a condition variable has only the calls `wait(m)`, `signal()` and `broadcast()`");
     if (word != "wait")
       return takes(0, "") ? wake(cond, word == "broadcast", call.range) : nullptr;
     ExprRef mutex = takes(1, "it needs the mutex that the thread holds, as in `c.wait(m)`")
-                        ? values.lend(*call.arguments[0], false)
+                        ? values.referenceArgument(*call.arguments[0], false)
                         : nullptr;
     if (mutex && (!rootOf(*mutex)->isMutex || mutex->type.isArray()))
       return reject("'wait' needs one mutex as its argument");
@@ -226,7 +226,7 @@ private:
     if (values.situation.isWithinStep)
       return reject("a wait lets other threads run, and so cannot be a part of one step",
                     "use `synchronized` in place of `atomic`, or wait with `assume(…);`");
-    return analyzer.open ? openWait(cond, mutex, call.range) : waitOn(cond, mutex, call.range);
+    return analyzer.open ? parametricWait(cond, mutex, call.range) : waitOn(cond, mutex, call.range);
   }
 
   ExprRef spawn() const {
@@ -259,7 +259,7 @@ private:
     return spawnOf(word, ir::make(std::move(parameters)), arguments, call.range);
   }
 
-  const WrittenCall &call;
+  const CallSyntax &call;
   ExprChecker &values;
   Analyzer &analyzer = values.analyzer;
   StringRef word = call.callee.parts.back().name;
@@ -267,7 +267,7 @@ private:
 
 } // namespace
 
-std::optional<ir::ExprRef> checkBuiltin(const WrittenCall &call, ExprChecker &values) {
+std::optional<ir::ExprRef> checkBuiltin(const CallSyntax &call, ExprChecker &values) {
   return BuiltinChecker(call, values).run();
 }
 

@@ -51,7 +51,7 @@ bool ExprChecker::expandFixed(const ast::LabelElement &label, std::vector<LabelI
   Scope::Region region(analyzer.scope);
   const LabelPattern *pattern = analyzer.resolve(label);
   analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
-  return diagnostics.errorCount() == errors && !analyzer.refusesOtherLabel(label, *pattern, analyzer.scope.size()) &&
+  return diagnostics.errorCount() == errors && !analyzer.refusesDifferentLabel(label, *pattern, analyzer.scope.size()) &&
          analyzer.evaluator.expandAll(*pattern, analyzer.environment, labels);
 }
 
@@ -82,7 +82,7 @@ static void moveValuesTo(ArrayRef<size_t> positions, ir::Expr &call) {
 ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const ast::LabelElement &callee,
                                   ArrayRef<const ast::Expr *> arguments, SMRange range) {
   ir::Expr result{Op::Call, {}, {}, range};
-  Situation inside = situation;
+  CheckContext inside = situation;
   std::vector<ir::VariableRef> prefixes;
   if (callee.parts.size() > 1) {
     Region region(*this);
@@ -105,7 +105,7 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
     if (!isReference(formal)) {
       positions.push_back(prefixes.size() + byValue.size());
       byValue.push_back(argument);
-    } else if (ExprRef place = withLastAsIndex(lend(*argument, !formal.isConst))) {
+    } else if (ExprRef place = withLastAsIndex(referenceArgument(*argument, !formal.isConst))) {
       places.push_back(ir::passPlace(place, result.operands, prefixes));
     } else {
       return nullptr;
@@ -114,7 +114,7 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
   bool usesPrimitive = isOfPrimitive(written, analyzer);
   // Without a caller, nobody knows yet what the references of the function around this call stand for.
   if (usesPrimitive && unit.ports() && !situation.isUnused && !situation.lacksCaller &&
-      !checkLentPlaces(written, places, diagnostics))
+      !checkReferenceArguments(written, places, diagnostics))
     return nullptr;
   size_t mark = diagnostics.all().size();
   result.function = unit.check(written, callee.range, inside, prefixes, places);
@@ -123,7 +123,7 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
   if (!result.function)
     return nullptr;
   if (usesPrimitive)
-    result.function = shownAtCall(*result.function, range, unit.polls.contains(&callee), analyzer);
+    result.function = relocatedToCall(*result.function, range, unit.polls.contains(&callee), analyzer);
   for (auto [argument, parameter] : zip(byValue, drop_begin(result.function->parameters, prefixes.size())))
     result.operands.push_back(checkAs(*argument, parameter->type, "parameter '" + parameter->name + "'"));
   moveValuesTo(positions, result);
@@ -189,7 +189,7 @@ ExprRef ExprChecker::old(const ast::CallExpr &e) {
     analyzer.diagnostics.error(e.range, message).note(note);
     return nullptr;
   };
-  if (!situation.allowsOld || unit.writtenCall().isValid())
+  if (!situation.allowsOld || unit.innermostUserCall().isValid())
     return refuse("`old` can stand only in the text of an invariant or a contract",
                   unit.ports() ? "keep the earlier value in a variable"
                                : "write `invariant I = x >= old(x);`, and pass `old(x)` to a function as an argument");
@@ -216,7 +216,7 @@ ExprRef ExprChecker::holds(const ast::CallExpr &e) {
 }
 
 ExprRef ExprChecker::call(const ast::CallExpr &e) {
-  if (situation.allowsHolds && isBuiltinCall(e, "holds") && !unit.writtenCall().isValid())
+  if (situation.allowsHolds && isBuiltinCall(e, "holds") && !unit.innermostUserCall().isValid())
     return holds(e);
   if (analyzer.isOld(e) && !unit.functionOf(*e.label))
     return old(e);

@@ -18,12 +18,12 @@ namespace tenon {
 using ir::ExprRef;
 using ir::Op;
 
-bool alwaysGives(bool outcome, const ExprRef &condition) {
+bool alwaysEvaluatesTo(bool outcome, const ExprRef &condition) {
   if (!condition || condition->constant)
-    return condition && condition->isSurely(outcome);
+    return condition && condition->isConstantBool(outcome);
   if (condition->op == Op::Not)
-    return alwaysGives(!outcome, condition->operands.front());
-  auto gives = [&](const ExprRef &operand) { return alwaysGives(outcome, operand); };
+    return alwaysEvaluatesTo(!outcome, condition->operands.front());
+  auto gives = [&](const ExprRef &operand) { return alwaysEvaluatesTo(outcome, operand); };
   if (condition->op != Op::And && condition->op != Op::Or)
     return false;
   return outcome == (condition->op == Op::And) ? all_of(condition->operands, gives)
@@ -172,10 +172,10 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
       refuseSingleElement(e, *value, wanted, diagnostics);
     return value;
   }
-  size_t padded = shortLists, mark = diagnostics.all().size();
+  size_t padded = paddedArrays, mark = diagnostics.all().size();
   ExprRef element = initializer(e, wanted.element(), name);
   // C would give a short list to the first row alone.
-  if (element && depth > 0 && shortLists != padded && !isLeastOf(wanted.element(), *element)) {
+  if (element && depth > 0 && paddedArrays != padded && !isLeastOf(wanted.element(), *element)) {
     diagnostics.takeSince(mark); // The list may have been refused as a single row, too.
     return operators().reject(e.range, "this list is too short to stand for each element of '" + name + "'",
                               "write each row in braces of its own, as in `{{1}, {2}}`");
@@ -235,7 +235,7 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
       (*emptyValues)[&e] = textOf(*expected, expected->leastValue());
     return placed(ir::leastOf(*expected), e.range);
   }
-  expected = unlessOption(expected);
+  expected = unwrapOptionType(expected);
   if (expected && expected->isUnion())
     return operators().reject(e.range, "a value of '" + expected->name() + "' needs its tag",
                               "write it in front, as in `" + expected->part(0).members().front() + "{…}`");
@@ -247,7 +247,7 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
   if (type.isContainer())
     return setOf(e, type);
   if (type.isArray() && e.items.size() < type.size() && situation.isInInitializer)
-    return shortList(e, type);
+    return paddedArray(e, type);
   std::vector<ExprRef> parts;
   return checkParts(type, e.items, e.range, parts) ? ir::make({Op::Aggregate, type, std::move(parts), e.range})
                                                    : nullptr;
@@ -255,7 +255,7 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
 
 /// A container has no room for what does not fit, so it is tested at once. Numbers are tested when they are stored.
 ExprRef ExprChecker::partInBraces(const ast::Expr &e, DataType wanted, const Twine &what) {
-  if (!unlessOption(wanted)->isSequence())
+  if (!unwrapOptionType(wanted)->isSequence())
     return checkAs(e, wanted, what);
   ExprRef written = check(e, wanted), value = operators().convert(written, wanted, what);
   // A constant initializer is tested as a whole, which gives a better message.
@@ -266,12 +266,12 @@ ExprRef ExprChecker::partInBraces(const ast::Expr &e, DataType wanted, const Twi
 }
 
 /// As in C, the elements that are left out are zero.
-ExprRef ExprChecker::shortList(const ast::ListExpr &e, DataType array) {
+ExprRef ExprChecker::paddedArray(const ast::ListExpr &e, DataType array) {
   std::vector<ExprRef> elements;
   for (const ast::Expr *item : e.items)
     if (!elements.emplace_back(partInBraces(*item, array.element(), "an element")))
       return nullptr;
-  ++shortLists;
+  ++paddedArrays;
   elements.resize(array.size(), ir::leastOf(array.element()));
   return ir::make({Op::Aggregate, array, std::move(elements), e.range});
 }
@@ -332,7 +332,7 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const
                                                    const ExprRef &chooses) {
   auto checkArm = [&](const ast::Expr &e, Expected wanted) {
     Region region(*this);
-    situation.defersFailures |= chooses && chooses->isSurely(&e != &first);
+    situation.defersFailures |= chooses && chooses->isConstantBool(&e != &first);
     return check(e, wanted);
   };
   auto isShared = [&](const ast::Expr &e) { return isa<ast::NameExpr>(e) && findShared(cast<ast::NameExpr>(e).name); };
@@ -341,7 +341,7 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const
                     (!lacksType(second) || (isShared(second) && !isShared(first)));
   const ast::Expr &earlier = isReversed ? second : first, &later = isReversed ? first : second;
   ExprRef one = checkArm(earlier, expected);
-  ExprRef other = one                ? checkArm(later, typeBeside(later, earlier, one, expected))
+  ExprRef other = one                ? checkArm(later, typeFromNeighbor(later, earlier, one, expected))
                   : lacksType(later) ? nullptr
                                      : check(later);
   if (other && one && !expected &&
@@ -359,13 +359,13 @@ ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
   ExprRef a = e.premise ? condition(*e.premise, "the left side of `==>`") : asTruth(check(*e.lhs));
   if (a && e.premise)
     a = operators().unary(ast::UnaryOperator::Not, a, a->range);
-  bool isDecided = a && a->type == DataType::boolean() && a->isSurely(e.op == ast::BinaryOperator::Or);
+  bool isDecided = a && a->type == DataType::boolean() && a->isConstantBool(e.op == ast::BinaryOperator::Or);
   if (isDecided && operators().isLazy) {
     checkUnused([&] { check(*e.rhs); });
     return a;
   }
   Region region(*this);
-  situation.defersFailures |= alwaysGives(e.op == ast::BinaryOperator::Or, a);
+  situation.defersFailures |= alwaysEvaluatesTo(e.op == ast::BinaryOperator::Or, a);
   if (e.premise)
     return operators().binary(e.op, e.opRange, a, condition(*e.rhs, "the right side of `==>`"));
   ExprRef b = a && a->type != DataType::boolean() ? check(*e.rhs, a->type)
@@ -380,13 +380,13 @@ ExprRef ExprChecker::isListed(const ast::BinaryExpr &e) {
   // In `ack in {a, b}`, an item says which enumeration is meant.
   const auto *typed = find_if_not(items, [&](const ast::Expr *item) { return lacksType(*item); });
   ExprRef example = lacksType(*e.lhs) && typed != items.end() ? check(**typed) : nullptr;
-  ExprRef value = check(*e.lhs, example ? typeBeside(*e.lhs, **typed, example) : std::nullopt);
+  ExprRef value = check(*e.lhs, example ? typeFromNeighbor(*e.lhs, **typed, example) : std::nullopt);
   if (!value)
     return nullptr;
   ir::VariableRef sought = ir::newVariable("sought", value->type, ir::Storage::Bound);
   std::vector<ExprRef> tests{ir::truth(false)};
   for (const ast::Expr *item : items) {
-    ExprRef listed = check(*item, typeBeside(*item, *e.lhs, value));
+    ExprRef listed = check(*item, typeFromNeighbor(*item, *e.lhs, value));
     if (!listed || refusesEmptyBeside(*item, *e.lhs, *value) || refusesEmptyBeside(*e.lhs, *item, *listed))
       return nullptr;
     if (ExprRef wider = withAnyIntegers(*item, listed, analyzer))
@@ -402,7 +402,7 @@ ExprRef ExprChecker::membership(const ast::BinaryExpr &e) {
   if (isa<ast::ListExpr>(e.rhs))
     return isListed(e);
   ExprRef value = lacksType(*e.lhs) ? nullptr : check(*e.lhs), set = operators().asSet(check(*e.rhs), "'in'");
-  if (!set || (value && refusesEmpty(*e.lhs, std::nullopt, set->type.element())))
+  if (!set || (value && refusesAmbiguousBraces(*e.lhs, std::nullopt, set->type.element())))
     return nullptr;
   return isMember(lacksType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set);
 }
@@ -418,7 +418,7 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
     if (beside ? beside->type.isContainer() : isa<ast::ListExpr>(e.besideComparison()))
       return binary(*e.overSets, expected);
   }
-  expected = unlessOption(expected);
+  expected = unwrapOptionType(expected);
   auto [a, b] = checkBoth(*e.lhs, *e.rhs, expected && expected->isContainer() ? expected : std::nullopt);
   // C would also take the truth values in `0 <= x <= 3` and `x & 1 == 0` for numbers, which nobody means.
   auto countsAsNumber = [&](const ExprRef &own, const ExprRef &other) {
@@ -434,7 +434,7 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
 
 ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
   ExprRef chooses = condition(*e.condition, "what stands before '?'");
-  const ast::Expr &chosen = chooses && chooses->isSurely(true) ? *e.whenTrue : *e.whenFalse;
+  const ast::Expr &chosen = chooses && chooses->isConstantBool(true) ? *e.whenTrue : *e.whenFalse;
   if (!chooses || !chooses->constant || !operators().isLazy || (!expected && lacksType(chosen))) {
     auto [whenTrue, whenFalse] = checkBoth(*e.whenTrue, *e.whenFalse, expected, chooses);
     return operators().conditional(chooses, whenTrue, whenFalse, e.range);
@@ -442,7 +442,7 @@ ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
   // The other arm need not make sense for this value of an index. If it does, both get a type that holds them.
   ExprRef value = check(chosen, expected), other;
   const ast::Expr &unused = &chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue;
-  checkUnused([&] { other = check(unused, value ? typeBeside(unused, chosen, value, expected) : expected); });
+  checkUnused([&] { other = check(unused, value ? typeFromNeighbor(unused, chosen, value, expected) : expected); });
   ExprRef both;
   attempt([&] { both = operators().conditional(ir::truth(true), value, other, e.range); });
   return both ? both->operands[1] : value;
@@ -490,14 +490,14 @@ ExprRef ExprChecker::checkByKind(const ast::Expr &e, Expected expected) {
   case ast::Expr::Kind::Quantifier:
     return quantifier(cast<ast::QuantifierExpr>(e), expected);
   case ast::Expr::Kind::Container:
-    return container(cast<ast::ContainerExpr>(e), unlessOption(expected));
+    return container(cast<ast::ContainerExpr>(e), unwrapOptionType(expected));
   case ast::Expr::Kind::List:
     return list(cast<ast::ListExpr>(e), expected);
   case ast::Expr::Kind::LabelConstant:
-    return member(labelOf(e).value_or(""), e.range, labelOf(e) ? unlessOption(expected) : std::nullopt);
+    return member(labelOf(e).value_or(""), e.range, labelOf(e) ? unwrapOptionType(expected) : std::nullopt);
   case ast::Expr::Kind::SetSize:
     if (const ast::LabelSet *set = cast<ast::SetSizeExpr>(e).set; set->kind == ast::LabelSet::Kind::Named)
-      return refusesNamesake(set->name, /*isSize=*/false) ? nullptr : analyzer.sizeOf(cast<ast::SetSizeExpr>(e));
+      return refusesAmbiguousName(set->name, /*isSize=*/false) ? nullptr : analyzer.sizeOf(cast<ast::SetSizeExpr>(e));
     [[fallthrough]];
   case ast::Expr::Kind::SetElement:
     return operators().reject(e.range, "labels and sets are not data: they can stand in indices and guards only");

@@ -45,7 +45,7 @@ static DataType typeAmong(ArrayRef<ir::Values> domains) {
 }
 
 /// Declares the variable of an index, and checks its filter. Returns false after an error.
-bool StatementChecker::openIndex(const ast::IndexSpec &index, DataSymbol symbol, ir::Loop &loop) {
+bool StatementChecker::declareIndex(const ast::IndexSpec &index, DataSymbol symbol, ir::Loop &loop) {
   if (symbol.variable->storage == ir::Storage::Local)
     symbol.variable->initial = ir::leastOf(symbol.variable->type)->constant;
   loop.variable = symbol.variable;
@@ -78,7 +78,7 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
   Flow body{ir::block({})};
   ir::Loop loop;
   auto checkBody = [&] {
-    bool isGood = openIndex(indices.front(), symbol, loop);
+    bool isGood = declareIndex(indices.front(), symbol, loop);
     values.situation.isWithinStep = isWithinStep;
     return isGood ? choose(written, indices.drop_front()) : Flow();
   };
@@ -118,7 +118,7 @@ StatementChecker::Flow StatementChecker::forEach(const ast::ForEachStatement &wr
     ast::Identifier name = index.variable.value_or(ast::Identifier());
     DataSymbol symbol{name, unit.localVariable(name, loop.values.type())};
     symbol.isConst = symbol.variable->isAssigned = true;
-    if (!openIndex(index, symbol, loop))
+    if (!declareIndex(index, symbol, loop))
       return {};
   }
   loops.push_back(false);
@@ -126,7 +126,7 @@ StatementChecker::Flow StatementChecker::forEach(const ast::ForEachStatement &wr
   ir::LoopTraits traits{.hasBreak = loops.back(), .isWithinStep = values.situation.isWithinStep || !unit.ports()};
   loops.pop_back();
   if (body && analyzer.open)
-    return {ir::openForEach(indices, body, written.head, traits)};
+    return {ir::parametricForEach(indices, body, written.head, traits)};
   return {body ? ir::forEach(indices, body, written.head, traits) : nullptr};
 }
 

@@ -76,8 +76,8 @@ ir::NameRef StatementChecker::providerOf(const ast::SynchronizedStatement &state
   if (values.situation.isWithinStep) {
     Diagnostic &error =
         diagnostics.error(statement.head, "the lock of a provider takes two calls, and one step can have only one");
-    if (unit.writtenCall().isValid())
-      error.note(unit.writtenCall(), "its function is called here");
+    if (unit.innermostUserCall().isValid())
+      error.note(unit.innermostUserCall(), "its function is called here");
     error.note("use a `shared mutex`, or take the lock first: `synchronized (m) atomic { … }`");
     return nullptr;
   }

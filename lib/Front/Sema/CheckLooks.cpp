@@ -19,7 +19,7 @@ bool Analyzer::hasUnsharedBuffer(StringRef name) const {
   });
 }
 
-ir::VariableRef Analyzer::viewOf(const ast::Identifier &name) {
+ir::VariableRef Analyzer::mirrorOf(const ast::Identifier &name) {
   BufferedName &known = bufferedNames[name.name];
   if (!known.view && known.labels.size() == 1) {
     SaveAndRestore indices(scope, Scope());
@@ -36,8 +36,8 @@ ir::VariableRef Analyzer::viewOf(const ast::Identifier &name) {
   return known.view;
 }
 
-ir::ExprRef ComponentChecker::lookIntoBuffer(const ast::PathExpr &path, ExprChecker &checker) {
-  ir::VariableRef view = analyzer.viewOf(path.root);
+ir::ExprRef ComponentChecker::peekIntoBuffer(const ast::PathExpr &path, ExprChecker &checker) {
+  ir::VariableRef view = analyzer.mirrorOf(path.root);
   if (!view)
     return nullptr;
   const ast::PathStep *member = find_if(path.steps, [](const ast::PathStep &step) { return !step.index; });
@@ -77,7 +77,7 @@ static bool findLateLook(const ir::Stmt &s, bool isBehind, const ComponentModel 
   return isBehindAll;
 }
 
-std::vector<SMRange> lateLooksOf(const ComponentModel &component, function_ref<bool(const ir::Stmt &)> isUse) {
+std::vector<SMRange> latePeeksOf(const ComponentModel &component, function_ref<bool(const ir::Stmt &)> isUse) {
   std::vector<SMRange> steps;
   auto visit = [&](const ir::Stmt &s) {
     bool late = false;
@@ -91,10 +91,10 @@ std::vector<SMRange> lateLooksOf(const ComponentModel &component, function_ref<b
   return steps;
 }
 
-void Analyzer::refuseLateLooks() {
+void Analyzer::refuseLatePeeks() {
   DenseSet<const char *> reported;
   for (const ComponentModel &component : model->components)
-    for (SMRange step : lateLooksOf(component, [&](const ir::Stmt &s) { return changesBuffer(s, *model); }))
+    for (SMRange step : latePeeksOf(component, [&](const ir::Stmt &s) { return changesBuffer(s, *model); }))
       if (reported.insert(step.Start.getPointer()).second)
         diagnostics.error(step, "this step looks into a buffer after it has used one")
             .note("look first, or in a step of its own, or declare the channels `shared`");

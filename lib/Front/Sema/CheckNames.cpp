@@ -29,12 +29,12 @@ const DataSymbol *ExprChecker::findValue(StringRef name) const {
   return symbol == unit.ownVariable(name) && analyzer.scope.find(name, slot) ? nullptr : symbol;
 }
 
-bool ExprChecker::refusesNamesake(const ast::Identifier &name, bool isSize) {
+bool ExprChecker::refusesAmbiguousName(const ast::Identifier &name, bool isSize) {
   const DataSymbol *symbol = find(name.name);
   const ir::Variable *variable = variableNamed(name.name);
   Expected type = symbol && symbol->value ? symbol->value->type : variable ? Expected(variable->type) : std::nullopt;
   bool fits = type && (isSize ? symbol && symbol->value && symbol->value->constant && type->valueType() == DataType()
-                              : unlessOption(type)->isContainer());
+                              : unwrapOptionType(type)->isContainer());
   const Declarations &file = *analyzer.declarations;
   bool isDomain = !isSize && (file.ranges.contains(name.name) || file.sets.contains(name.name));
   if (!fits || !(isDomain || file.typedefNames.contains(name.name)))
@@ -150,7 +150,7 @@ ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
     return analyzer.recorder.hole(e, expected);
   }
   bool takesNone = expected && expected->isOption() && e.name == "none";
-  expected = unlessOption(expected);
+  expected = unwrapOptionType(expected);
   if (find(e.name) && find(e.name)->kind == DataSymbol::Kind::Reference)
     return readShared({e.name, e.range});
   if (const DataSymbol *symbol = findValue(e.name))
@@ -164,7 +164,7 @@ ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
     return *value;
   if (const SharedDeclaration *shared = findShared(e.name); label == e.name && shared && shared->variable && expected &&
                                                             expected->isEnum() && expected->find(*label) &&
-                                                            unlessOption(shared->variable->type) == expected)
+                                                            unwrapOptionType(shared->variable->type) == expected)
     return operators().reject(e.range, "'" + e.name + "' is both a shared variable and a value of its type",
                               "write `'" + e.name + "` for the value, or give the variable another name");
   if (label && expected && expected->isEnum() && (expected->find(*label) || *label != e.name || !findShared(e.name)))
@@ -191,7 +191,7 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
     index = ordinalOf(index);
   index = operators().convert(index, DataType(), "the index of an array", /*isNeeded=*/true);
   if (own.isOpen())
-    return index ? OpenAnalysis::positionIn(own, declared.value_or(own), index) : nullptr;
+    return index ? ParametricAnalysis::positionIn(own, declared.value_or(own), index) : nullptr;
   DataType all = DataType::range(declared ? declared->low() : own.low(), own.high());
   ExprRef position =
       index && own.low() != 0 ? ir::binary(Op::Subtract, index, ir::number(own.low()), index->range) : index;

@@ -42,7 +42,7 @@ DataSymbol ExprChecker::referenceFor(const ast::Formal &formal, ir::ExprRef argu
   bool isData = !wantsMutex && !analyzer.isBuiltinType(formal.type, ast::CondWord);
   std::optional<DataType> type =
       isData ? analyzer.resolveType(formal.type, *this)
-             : analyzer.arrayOf(wantsMutex ? DataType::boolean() : ir::condType(analyzer.mostSleepers),
+             : analyzer.arrayOf(wantsMutex ? DataType::boolean() : ir::condType(analyzer.maxWaiters),
                                 formal.type.sizes, *this);
   DataSymbol symbol{formal.name, nullptr, DataSymbol::Kind::Reference};
   if (!type)
@@ -60,7 +60,7 @@ DataSymbol ExprChecker::referenceFor(const ast::Formal &formal, ir::ExprRef argu
   symbol.variable = ir::newVariable(formal.name.name, *type, ir::Storage::Local, formal.name.range);
   symbol.value = argument
                      ? std::move(argument)
-                     : ir::use(isData ? symbol.variable : ir::newMutexOrCond(*symbol.variable, analyzer.mostSleepers));
+                     : ir::use(isData ? symbol.variable : ir::newMutexOrCond(*symbol.variable, analyzer.maxWaiters));
   return symbol;
 }
 
@@ -84,10 +84,10 @@ bool ExprChecker::allowsChange(const ast::Identifier &name) {
   return !isOfOthers || unit.ports();
 }
 
-ir::ExprRef ExprChecker::lend(const ast::Expr &argument, bool isChanged) {
+ir::ExprRef ExprChecker::referenceArgument(const ast::Expr &argument, bool isChanged) {
   const ast::Expr &written = withoutParentheses(argument);
   if (const auto *address = dyn_cast<ast::UnaryExpr>(&written); address && address->op == ast::UnaryOperator::Address)
-    return lend(*address->operand, isChanged);
+    return referenceArgument(*address->operand, isChanged);
   const auto *path = dyn_cast<ast::PathExpr>(&written);
   const auto *name = dyn_cast<ast::NameExpr>(&written);
   ast::Identifier root = path ? path->root : ast::Identifier{name ? name->name : StringRef(), written.range};
@@ -106,7 +106,7 @@ ir::ExprRef ExprChecker::lend(const ast::Expr &argument, bool isChanged) {
     return operators().reject(written.range, "'" + root.name + "' is a channel, and cannot be assigned",
                               "it changes by `!`, `?` and `.clear`");
   if (symbol && symbol->variable)
-    symbol->variable->isAssigned = symbol->variable->isLent = true;
+    symbol->variable->isAssigned = symbol->variable->isPassedByReference = true;
   return place;
 }
 

@@ -37,7 +37,7 @@ ir::FunctionRef StatementChecker::function(const ast::FunctionStatement &written
     if (values.isReference(formal)) {
       formals.push_back(
           values.referenceFor(formal, places.empty() ? nullptr : std::exchange(places, places.drop_front()).front()));
-      head.effects = ir::EffectsOfLending;
+      head.effects = ir::ReferenceCallEffects;
     } else {
       std::optional<DataType> type = analyzer.resolveType(formal.type, values);
       formals.push_back({formal.name, type ? unit.localVariable(formal.name, *type) : nullptr});
@@ -200,7 +200,7 @@ bool StatementChecker::markConst(DataSymbol &symbol, const ExprRef &value, const
     diagnostics.error(item.name.range, "the constant '" + item.name.name + "' needs a value");
   if (value && value->constant && value->type.isScalar() && symbol.variable->type.holds(*value->constant))
     symbol.value = folded(value);
-  if (value && analyzer.open && value->type.isScalar() && OpenAnalysis::surelyFits(*value, symbol.variable->type))
+  if (value && analyzer.open && value->type.isScalar() && ParametricAnalysis::surelyFits(*value, symbol.variable->type))
     symbol.value = value;
   return item.initial != nullptr;
 }
@@ -227,9 +227,9 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
   std::vector<std::pair<ExprRef, Flow>> checked;
   for (const ast::IfStatement::Branch &branch : branches) {
     ExprRef condition = values.condition(*branch.condition, "the condition of 'if'");
-    bool isRuledOut = std::exchange(defers, defers || alwaysGives(false, condition));
+    bool isRuledOut = std::exchange(defers, defers || alwaysEvaluatesTo(false, condition));
     checked.emplace_back(condition, nested(*branch.body));
-    defers = isRuledOut || alwaysGives(true, condition);
+    defers = isRuledOut || alwaysEvaluatesTo(true, condition);
   }
   // The text decides, because the IR lacks what stands under an empty quantifier.
   auto isChosen = [&](const ast::Expr &part) {
@@ -249,7 +249,7 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
                           .operands = {condition},
                           .takesStep = values.situation.isInChoose && anyPart(*branches[i].condition, isChosen)});
     rest = {ifAllChecked(Kind::If, branches[i].head, {test, body.statement, rest.statement}),
-            (body.completes && !condition->isSurely(false)) || (rest.completes && !condition->isSurely(true))};
+            (body.completes && !condition->isConstantBool(false)) || (rest.completes && !condition->isConstantBool(true))};
   }
   return rest;
 }
@@ -287,14 +287,14 @@ StatementChecker::Flow StatementChecker::loop(const ast::LoopStatement &written)
                                       : ir::block({});
   StringRef what = written.form == Form::For ? "the condition of 'for'" : "the condition of 'while'";
   ExprRef condition = written.condition ? values.condition(*written.condition, what) : ir::truth(true);
-  bool testsFirst = written.form != Form::DoWhile, isEndless = condition && condition->isSurely(true);
-  values.situation.defersFailures |= testsFirst && alwaysGives(false, condition);
+  bool testsFirst = written.form != Form::DoWhile, isEndless = condition && condition->isConstantBool(true);
+  values.situation.defersFailures |= testsFirst && alwaysEvaluatesTo(false, condition);
   loops.push_back(false);
   StmtRef body = nested(*written.body).statement;
   bool isLeft = loops.back();
   loops.pop_back();
   StmtRef next = written.step ? step(*written.step, written.step->range) : ir::block({});
-  if (testsFirst && condition && condition->isSurely(false))
+  if (testsFirst && condition && condition->isConstantBool(false))
     warnUnreachable(written.body->range, ": the condition never holds");
   if (isEndless && body && !written.step && !values.situation.defersFailures && takesNoStep(*body)) {
     diagnostics.error(written.head, "this loop can go round for ever without a step")

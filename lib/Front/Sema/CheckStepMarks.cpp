@@ -90,7 +90,7 @@ static bool changesState(const ir::Expr &whole) {
   bool isFound = false;
   auto visit = [&](const ir::Stmt &s) {
     const ir::Variable *changed = s.target ? rootOf(*s.target) : nullptr;
-    isFound |= s.name || s.meetsPartner() || s.usesQueue() || s.asksFairness() || s.kind == ir::Stmt::Kind::Spawn ||
+    isFound |= s.name || s.isSynchronization() || s.usesQueue() || s.isFairnessMark() || s.kind == ir::Stmt::Kind::Spawn ||
                (changed && (changed->storage == ir::Storage::Shared || changed->storage == ir::Storage::Own));
   };
   walk(whole, {visit, [&](const ir::Expr &e) { isFound |= e.name != nullptr; }, /*entersCalls=*/true});
@@ -112,7 +112,7 @@ static const ir::Expr *callWithSteps(const ir::Expr &guard) {
   return found;
 }
 
-ir::StmtRef behindGuard(SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
+ir::StmtRef guardedStatement(SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
                         DiagnosticEngine &diagnostics) {
   if (const ir::Expr *call = callWithSteps(*guard)) {
     diagnostics
@@ -146,7 +146,7 @@ StatementChecker::Flow StatementChecker::guarded(const ast::WhenStatement &writt
   ir::ExprRef guard = values.condition(*written.condition, "the condition of 'when'");
   // Only the checked statement shows whether it calls steps. If it does not, its code is the same within a step.
   values.situation.isWithinStep = isWithinStep || isa<ast::JumpStatement>(inner);
-  values.situation.defersFailures |= alwaysGives(false, guard);
+  values.situation.defersFailures |= alwaysEvaluatesTo(false, guard);
   Flow body = statement(inner);
   if (!guard || !body.statement)
     return {nullptr, body.completes};
@@ -154,7 +154,7 @@ StatementChecker::Flow StatementChecker::guarded(const ast::WhenStatement &writt
     return {ir::atomic(written.range, {assume(guard), body.statement}), body.completes};
   bool isOneStep = body.statement->isAtomic() ||
                    (!isa<ast::WhenStatement>(inner) && written.guardsSimpleStatement() && !callsSteps(*body.statement));
-  return {behindGuard(written.range, guard, body.statement, isOneStep, diagnostics), body.completes};
+  return {guardedStatement(written.range, guard, body.statement, isOneStep, diagnostics), body.completes};
 }
 
 } // namespace tenon

@@ -165,7 +165,7 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
     for (DataType type : types)
       if (type.valueType() != channel.type.valueType())
         channel.type = ir::commonType(channel.type, type).value_or(channel.type);
-    if (any_of(types, [&](DataType type) { return values.refusesEmpty(*written.value, type, channel.type); }))
+    if (any_of(types, [&](DataType type) { return values.refusesAmbiguousBraces(*written.value, type, channel.type); }))
       return nullptr;
     if (!written.value || !isOutlet)
       return withMessage({.kind = written.value ? Kind::Send : Kind::Receive, .range = written.range, .name = name},

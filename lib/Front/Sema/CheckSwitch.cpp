@@ -23,7 +23,7 @@ std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchSt
       // As in C, a truth value counts as 0 or 1 here, so it never takes `case 2`.
       DataType compared = tested->type == DataType::boolean()
                               ? DataType()
-                              : values.typeBeside(*one.value, *written.value, whole).value_or(tested->type);
+                              : values.typeFromNeighbor(*one.value, *written.value, whole).value_or(tested->type);
       value = values.checkAs(*one.value, compared, "the value of this `switch`");
     }
     if (value && !value->constant)
@@ -121,7 +121,7 @@ StatementChecker::Flow StatementChecker::dispatch(const ast::SwitchStatement &wr
   bool coversAll = storedType(*value).valueCount() == std::ssize(bodies) && !bodies.empty() &&
                    value->type != DataType() &&
                    none_of(ArrayRef(conditions).take_front(bodies.size()),
-                           [](const ir::ExprRef &one) { return one->isSurely(false); });
+                           [](const ir::ExprRef &one) { return one->isConstantBool(false); });
   if (coversAll)
     conditions.resize(bodies.size());
   bodies.resize(conditions.size(), {ir::block({})});

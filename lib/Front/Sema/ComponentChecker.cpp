@@ -86,7 +86,7 @@ bool ComponentChecker::compile() {
   for (const ir::VariableRef &variable : component.checked->shared)
     if (auto buffered = analyzer.bufferedNames.find(variable->name);
         buffered != analyzer.bufferedNames.end() && buffered->second.view == variable)
-      nameView(component, variable->name, *variable, 0);
+      nameMirror(component, variable->name, *variable, 0);
   summarize(component, model);
   // A symbolic size hides which elements a loop sets. The model is also checked with a value for it.
   if (!analyzer.open && !checkUnsetLocals(*component.checked, diagnostics))
@@ -99,12 +99,12 @@ const DataSymbol *ComponentChecker::ownVariable(StringRef name) const {
   return found == variables.end() ? nullptr : &found->second;
 }
 
-void ComponentChecker::noteShared(const ir::VariableRef &variable, const Situation &situation) {
+void ComponentChecker::noteShared(const ir::VariableRef &variable, const CheckContext &situation) {
   if (variable && !situation.isUnused && !situation.lacksCaller && !is_contained(unit.shared, variable))
     unit.shared.push_back(variable);
 }
 
-ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const Situation &situation) {
+ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const CheckContext &situation) {
   const ir::VariableRef &variable = analyzer.shared->at(name.name).variable;
   noteShared(variable, situation);
   return variable ? use(variable, name.range) : nullptr;
@@ -163,7 +163,7 @@ bool ComponentChecker::declareTypedParameters() {
 }
 
 /// To its author a fixed parameter is a variable, like that of a `choose`. So its value causes no errors or warnings.
-Situation ComponentChecker::within(Situation situation) const {
+CheckContext ComponentChecker::within(CheckContext situation) const {
   situation.defersFailures = situation.isInChoose = hasFixedParameter;
   return situation;
 }
@@ -210,7 +210,7 @@ StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const 
   std::shared_ptr<ir::Variable> variable =
       type ? ir::newVariable(name, *type, ir::Storage::Own, item.name.range) : nullptr;
   variables[name] = {item.name, variable};
-  forgetFunctions();
+  clearFunctionCache();
   if (!isGood || !type || (item.initial && !value))
     return nullptr;
   if (declaration.isConst && !StatementChecker(values).markConst(variables[name], value, item))

@@ -22,7 +22,7 @@ public:
 
   const DataSymbol *ownVariable(llvm::StringRef name) const override;
   const ast::FunctionStatement *ownFunction(llvm::StringRef name) const override { return functions.lookup(name); }
-  ir::ExprRef sharedVariable(const ast::Identifier &name, const Situation &situation) override;
+  ir::ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &situation) override;
   ComponentPorts *ports() override { return &ownPorts; }
   bool allowsLateDurable(const ast::Identifier &name) override;
 
@@ -35,18 +35,18 @@ public:
 
 private:
   void declareParameters(const ast::FunctionStatement &function) override;
-  void noteShared(const ir::VariableRef &variable, const Situation &situation);
+  void noteShared(const ir::VariableRef &variable, const CheckContext &situation);
   /// Returns the value of `c.length` or `c.item[i]` for an unshared buffer (CheckLooks.cpp).
-  ir::ExprRef lookIntoBuffer(const ast::PathExpr &path, ExprChecker &checker);
+  ir::ExprRef peekIntoBuffer(const ast::PathExpr &path, ExprChecker &checker);
   /// Returns the names of the unshared variables in scope (ComponentMistakes.cpp).
   std::vector<llvm::StringRef> visibleVariables(const ExprChecker &checker) const;
   /// Returns the mutex, condition variable or thread that a call misspells, such as `door` for `dor.lock()`, or an
   /// empty string (ComponentMistakes.cpp).
-  std::string meantObjectOf(const ast::LabelElement &callee, const ExprChecker &checker);
+  std::string misspelledObjectOf(const ast::LabelElement &callee, const ExprChecker &checker);
   void declareFunctions();
   bool declareTypedParameters();
   /// Returns the context, adjusted for code that may use a parameter with a constant argument.
-  Situation within(Situation situation) const;
+  CheckContext within(CheckContext situation) const;
   ir::StmtRef checkBody();
   /// Declares a top-level variable. `isAtBeginning` is true while only constants have been declared, and is updated.
   ir::StmtRef declareOwn(const ast::Declaration &declaration, const ast::Declarator &item, bool &isAtBeginning);

@@ -79,7 +79,7 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
 ir::ExprRef ComponentChecker::foreignValue(const ast::PathExpr &path, ExprChecker &checker) {
   const ast::PathStep &first = path.steps.front();
   if (analyzer.hasUnsharedBuffer(path.root.name))
-    return lookIntoBuffer(path, checker);
+    return peekIntoBuffer(path, checker);
   if (first.index)
     reportUnknown(path.root, "array", checker, std::nullopt);
   else if (analyzer.findChannel(path.root.name))
@@ -109,7 +109,7 @@ static bool hasBuiltinCall(const ir::Variable &variable, StringRef call) {
   return variable.type.innermost() == ir::threadType() && findBuiltin(Kind::OfThread, call) != nullptr;
 }
 
-std::string ComponentChecker::meantObjectOf(const ast::LabelElement &callee, const ExprChecker &checker) {
+std::string ComponentChecker::misspelledObjectOf(const ast::LabelElement &callee, const ExprChecker &checker) {
   StringRef object = callee.parts.front().name;
   if (callee.parts.size() == 1 || checker.find(object) || checker.findShared(object))
     return {};
@@ -144,7 +144,7 @@ void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee, co
         nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys());
     // If an operation has a name like that of the call, what stands before the dot may well be its prefix.
     std::string meantObject =
-        nearestName(diagnostics, name.name, analyzer.operations.keys()).empty() ? meantObjectOf(callee, checker) : "";
+        nearestName(diagnostics, name.name, analyzer.operations.keys()).empty() ? misspelledObjectOf(callee, checker) : "";
     Diagnostic &error =
         meantObject.empty()
             ? diagnostics.wrongName(name.range, lack + ", and nobody offers such an operation", meant)

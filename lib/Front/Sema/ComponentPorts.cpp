@@ -51,7 +51,7 @@ bool ComponentPorts::checkAction(LabelId label, SMRange range) {
     return false;
   }
   refuseIfOfChannel(labels.path(label), range);
-  return analyzer.checkNoValue(label, range);
+  return analyzer.checkNotMessage(label, range);
 }
 
 bool ComponentPorts::checkAction(const ir::Name &name) {

@@ -121,7 +121,7 @@ void summarize(ComponentModel &component, Model &model) {
     component.sleeps |= s.endsSleep;
     if (s.kind == Kind::Unfair && !component.unfair.isValid())
       component.unfair = s.range;
-    if (s.asksFairness() && !component.fairness.isValid())
+    if (s.isFairnessMark() && !component.fairness.isValid())
       component.fairness = s.range;
     component.hasStrongFairness |= s.kind == Kind::Strong;
   };

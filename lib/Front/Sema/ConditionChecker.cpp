@@ -73,7 +73,7 @@ public:
   }
 
   /// A variable that no component of the system uses keeps its initial value.
-  ExprRef sharedVariable(const ast::Identifier &name, const Situation &situation) override {
+  ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &situation) override {
     sharedUses.push_back(name);
     const ir::VariableRef &declared = analyzer.shared->at(name.name).variable;
     if (!declared || !system)
@@ -220,7 +220,7 @@ private:
     ExprRef index = checker.check(written);
     if (index && !index->type.isEnum())
       index = checker.operators().convert(index, DataType(), "the index of a component", /*isNeeded=*/true);
-    std::optional<PathPart> member = index && analyzer.open ? analyzer.open->memberBehind(key, *index) : std::nullopt;
+    std::optional<PathPart> member = index && analyzer.open ? analyzer.open->memberIndexAfter(key, *index) : std::nullopt;
     if (!index || (index->constant && !member))
       return index ? goOn(textOf(index->type, *index->constant)) : nullptr;
     std::map<int64_t, std::string> names;
@@ -283,7 +283,7 @@ private:
   StringMap<SmallVector<uint32_t, 1>> leavesByName;
   DenseMap<std::pair<uint32_t, size_t>, std::shared_ptr<ir::Variable>> observed;
   StringMap<DataSymbol> own[2]; ///< After the step, and before it.
-  const Situation *present = nullptr;
+  const CheckContext *present = nullptr;
 };
 
 } // namespace

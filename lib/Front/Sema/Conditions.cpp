@@ -435,7 +435,7 @@ void Analyzer::checkConditions() {
     return;
   std::vector<StringRef> systems;
   for (const SystemModel &system : model->systems)
-    if (!system.name.empty() && !isOnlyOnRequest(system, *model))
+    if (!system.name.empty() && !isFallbackDefault(system, *model))
       systems.emplace_back(system.name);
   for (const ObserverModel &observer : model->observers)
     if (observer.isInvariant && !invariantsInContracts.contains(observer.name))

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-SystemModel leafAlone(const SystemLeaf &leaf) {
+SystemModel isolatedLeaf(const SystemLeaf &leaf) {
   SystemModel system{
       .name = leaf.definition, .range = leaf.range, .leaves = {leaf}, .isAlone = true, .isPart = true, .isFlat = true};
   SystemLeaf &only = system.leaves.front();
@@ -99,9 +99,9 @@ ir::ExprRef bindClause(const ContractModel::Condition &condition, ArrayRef<Value
   return bindCondition(unbound, alone, diagnostics);
 }
 
-bool fitsAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
+bool isValidAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
                     const SystemModel &host, DiagnosticEngine &diagnostics) {
-  SystemModel scope = inPlaceOf(own, leafAlone(own));
+  SystemModel scope = inPlaceOf(own, isolatedLeaf(own));
   scope.name = host.name;
   addVariablesOf(contract, scope);
   append_range(scope.leaves, peersOf(own, host, condition));

@@ -29,7 +29,7 @@ class PartFinder {
 public:
   using Part = std::optional<DecisivePart>;
 
-  PartFinder(ConditionJudge judge, DiagnosticEngine &unheard) : judge(judge), unheard(unheard) {}
+  PartFinder(ConditionEvaluator judge, DiagnosticEngine &unheard) : judge(judge), unheard(unheard) {}
 
   DecisivePart whole(const ExprRef &e) {
     ExprRef compiled = compileCondition(e, unheard);
@@ -172,14 +172,14 @@ private:
     return part;
   }
 
-  ConditionJudge judge;
+  ConditionEvaluator judge;
   DiagnosticEngine &unheard;
 };
 
 } // namespace
 
 std::optional<DecisivePart> decisivePartOf(const ObserverModel &observer, SMLoc where, const SystemModel &system,
-                                           ConditionJudge judge) {
+                                           ConditionEvaluator judge) {
   SourceMgr noSources;
   DiagnosticEngine unheard(noSources);
   PartFinder finder(judge, unheard);

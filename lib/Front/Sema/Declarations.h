@@ -14,7 +14,7 @@
 
 namespace tenon {
 
-class OpenAnalysis;
+class ParametricAnalysis;
 
 /// The names that expressions can use. They outlive the analysis, because a condition is checked again for each system.
 struct Declarations {
@@ -49,7 +49,7 @@ struct Declarations {
   llvm::StringSet<> namedByBounds;
   llvm::StringMap<llvm::SMRange> macroNames;
   llvm::StringMap<Macro> macros; ///< The macros defined so far.
-  OpenAnalysis *open = nullptr; ///< Set during an analysis with a symbolic N.
+  ParametricAnalysis *open = nullptr; ///< Set during an analysis with a symbolic N.
 };
 
 } // namespace tenon

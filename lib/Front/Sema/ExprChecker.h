@@ -37,11 +37,11 @@ public:
 
   private:
     ExprChecker &owner;
-    Situation situation;
+    CheckContext situation;
     size_t outerStart;
   };
 
-  ExprChecker(UnitChecker &unit, Situation situation) : unit(unit), situation(std::move(situation)) {}
+  ExprChecker(UnitChecker &unit, CheckContext situation) : unit(unit), situation(std::move(situation)) {}
 
   // CheckExpressions.cpp
   /// Checks an expression. Set members and braces may have no type of their own, and then take the `expected` one.
@@ -66,10 +66,10 @@ public:
   // CheckBraces.cpp
   /// Returns the expected type of an operand, given the `value` of its `neighbor` and the `outer` type expected of
   /// both. Reports an error if that leaves a `{}` in the operand ambiguous.
-  Expected typeBeside(const ast::Expr &operand, const ast::Expr &neighbor, const ir::ExprRef &value,
+  Expected typeFromNeighbor(const ast::Expr &operand, const ast::Expr &neighbor, const ir::ExprRef &value,
                       Expected outer = {});
   /// Reports a `{}` in an expression whose value depends on which of two types is expected.
-  bool refusesEmpty(const ast::Expr &e, Expected one, Expected other);
+  bool refusesAmbiguousBraces(const ast::Expr &e, Expected one, Expected other);
 
   // CheckNames.cpp
   /// Declares a name in the current scope. Returns false after an error.
@@ -78,7 +78,7 @@ public:
   const DataSymbol *find(llvm::StringRef name) const;
   /// Reports the name of a `typedef` if a variable of that name could be meant as well: a constant if the name is the
   /// size of an array (`isSize`), and otherwise a set or a list.
-  bool refusesNamesake(const ast::Identifier &name, bool isSize);
+  bool refusesAmbiguousName(const ast::Identifier &name, bool isSize);
   /// Returns the declaration, if the name denotes a shared variable here.
   const SharedDeclaration *findShared(llvm::StringRef name) const;
   bool isMutex(llvm::StringRef name) const;
@@ -113,7 +113,7 @@ public:
   /// Returns the symbol of a reference parameter. `argument` is null if the function is checked without a call.
   DataSymbol referenceFor(const ast::Formal &formal, ir::ExprRef argument);
   /// Returns the place that a reference argument names.
-  ir::ExprRef lend(const ast::Expr &argument, bool isChanged);
+  ir::ExprRef referenceArgument(const ast::Expr &argument, bool isChanged);
   /// Replaces each `last` in a place by its current index, so that the place stays the same when its list changes.
   ir::ExprRef withLastAsIndex(const ir::ExprRef &place) const;
   /// Reports an error and returns false if the name is not a variable, or is one that a condition must not change.
@@ -134,7 +134,7 @@ public:
   UnitChecker &unit;
   Analyzer &analyzer = unit.analyzer;
   DiagnosticEngine &diagnostics = unit.diagnostics;
-  Situation situation;
+  CheckContext situation;
   std::vector<DataSymbol> symbols; ///< The names in scope, innermost last.
 
 private:
@@ -146,7 +146,7 @@ private:
   ir::ExprRef numeral(llvm::StringRef spelling, llvm::SMRange range);
   ir::ExprRef list(const ast::ListExpr &e, Expected expected);
   ir::ExprRef partInBraces(const ast::Expr &e, DataType wanted, const llvm::Twine &what);
-  ir::ExprRef shortList(const ast::ListExpr &e, DataType array);
+  ir::ExprRef paddedArray(const ast::ListExpr &e, DataType array);
   bool checkParts(DataType type, llvm::ArrayRef<const ast::Expr *> items, llvm::SMRange range,
                   std::vector<ir::ExprRef> &parts);
   ir::ExprRef setOf(const ast::ListExpr &e, DataType type);
@@ -176,7 +176,7 @@ private:
   struct Quantified;
   ir::ExprRef quantifier(const ast::QuantifierExpr &e, Expected expected);
   ir::ExprRef bind(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
-  ir::ExprRef bindBehindFilter(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
+  ir::ExprRef bindAfterFilter(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
   ir::ExprRef withoutValues(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
   ir::ExprRef operandOf(Quantified &whole);
   ir::ExprRef operandOfExtreme(Quantified &whole, ir::ExprRef value);
@@ -214,14 +214,14 @@ private:
   ir::ExprRef extremeOfTwo(const ast::CallExpr &e);
   std::optional<ir::ExprRef> builtinValue(const ast::NameExpr &e, Expected expected);
 
-  /// While refusesEmpty() runs, each `{}` records the text of its value here.
+  /// While refusesAmbiguousBraces() runs, each `{}` records the text of its value here.
   std::map<const ast::Expr *, std::string> *emptyValues = nullptr;
   size_t regionStart = 0;
-  size_t shortLists = 0; ///< The number of array initializers so far that omit their last elements.
+  size_t paddedArrays = 0; ///< The number of array initializers so far that omit their last elements.
   size_t instances = 0; ///< The instances of the current outermost quantifier that were checked one by one.
 };
 
-inline ExprChecker::Expected unlessOption(ExprChecker::Expected type) {
+inline ExprChecker::Expected unwrapOptionType(ExprChecker::Expected type) {
   return type && type->isOption() ? type->element() : type;
 }
 
@@ -240,7 +240,7 @@ inline bool isSingleIndex(const ast::LabelPart &part) {
 bool hasNamedDomain(const ast::IndexSpec &index);
 
 /// The syntax of a call.
-struct WrittenCall {
+struct CallSyntax {
   const ast::LabelElement &callee;
   llvm::ArrayRef<const ast::Expr *> arguments;
   llvm::SMRange range;
@@ -249,7 +249,7 @@ struct WrittenCall {
 };
 
 /// Checks the call if it is built in (CheckBuiltins.cpp).
-std::optional<ir::ExprRef> checkBuiltin(const WrittenCall &call, ExprChecker &values);
+std::optional<ir::ExprRef> checkBuiltin(const CallSyntax &call, ExprChecker &values);
 
 /// Expands a call of the `def` with this body.
 ir::ExprRef expandMacro(const Expression &body, llvm::ArrayRef<ir::ExprRef> arguments, DiagnosticEngine &diagnostics);
@@ -261,7 +261,7 @@ ir::ExprRef withAnyIntegers(const ast::Expr &written, const ir::ExprRef &value, 
 ir::ExprRef fittingMembersOf(const ir::ExprRef &set, DataType flags);
 
 /// Returns true if constants force a condition to have this outcome, even though it may read variables.
-bool alwaysGives(bool outcome, const ir::ExprRef &condition);
+bool alwaysEvaluatesTo(bool outcome, const ir::ExprRef &condition);
 
 inline llvm::StringRef writtenText(llvm::SMRange range) {
   return {range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer())};

@@ -55,7 +55,7 @@ bool isOfPrimitive(const ast::FunctionStatement &function, const Analyzer &analy
   return analyzer.isInLibrary(function.range) && !subjectTypeOf(function).empty();
 }
 
-bool checkLentPlaces(const ast::FunctionStatement &function, ArrayRef<ir::ExprRef> places,
+bool checkReferenceArguments(const ast::FunctionStatement &function, ArrayRef<ir::ExprRef> places,
                      DiagnosticEngine &diagnostics) {
   unsigned errors = diagnostics.errorCount();
   for (auto [position, place] : enumerate(places))
@@ -138,7 +138,7 @@ private:
 
 } // namespace
 
-ir::FunctionRef shownAtCall(const ir::Function &function, SMRange call, bool isPoll, const Analyzer &analyzer) {
+ir::FunctionRef relocatedToCall(const ir::Function &function, SMRange call, bool isPoll, const Analyzer &analyzer) {
   ir::Function shown = function;
   shown.range = call;
   shown.body = CallPlacer(call, isPoll, analyzer).statement(function.body);

@@ -21,7 +21,7 @@ void hideLibraryNames(std::deque<ast::SourceFile> &files);
 bool isOfPrimitive(const ast::FunctionStatement &function, const Analyzer &analyzer);
 
 /// Checks the places that a thread passes by reference to such a function.
-bool checkLentPlaces(const ast::FunctionStatement &function, llvm::ArrayRef<ir::ExprRef> places,
+bool checkReferenceArguments(const ast::FunctionStatement &function, llvm::ArrayRef<ir::ExprRef> places,
                      DiagnosticEngine &diagnostics);
 
 /// Checks that an assigned value does not copy a primitive. In Go or Java, both names would refer to the same object.
@@ -32,7 +32,7 @@ void moveDiagnosticsToCall(size_t mark, llvm::SMRange call, const Analyzer &anal
 
 /// Returns the code of a library function with all source ranges replaced by `call`, so that traces and messages show
 /// the call. Its ast::PollFlag gets the value `isPoll`.
-ir::FunctionRef shownAtCall(const ir::Function &function, llvm::SMRange call, bool isPoll, const Analyzer &analyzer);
+ir::FunctionRef relocatedToCall(const ir::Function &function, llvm::SMRange call, bool isPoll, const Analyzer &analyzer);
 
 } // namespace tenon
 

@@ -93,7 +93,7 @@ bool Meanings::isConstant(const ast::Expr &e) const {
   });
 }
 
-std::vector<const Symbol *> Meanings::membersOf(const WrittenType &type) const {
+std::vector<const Symbol *> Meanings::membersOf(const SourceType &type) const {
   std::vector<const Symbol *> members;
   if (DataType held = type.type.isOption() ? type.type.element() : type.type;
       type.record && !isPrimitive(held) && (held.is(DataType::Kind::Record) || held.isUnion()))
@@ -114,7 +114,7 @@ bool Meanings::usesPrimitive(const ast::FunctionStatement &function) const {
          });
 }
 
-WrittenType Meanings::withType(WrittenType words, const void *key) const {
+SourceType Meanings::withType(SourceType words, const void *key) const {
   words.type = types.contains(key) ? types.at(key) : words.type;
   return words;
 }
@@ -124,8 +124,8 @@ static StringRef innermostName(const ast::TypeName &type) {
   return type.member ? innermostName(*type.member) : type.name.name;
 }
 
-WrittenType Meanings::typeOf(const Symbol &symbol) const {
-  WrittenType words;
+SourceType Meanings::typeOf(const Symbol &symbol) const {
+  SourceType words;
   if (symbol.type)
     words = typeOf(*symbol.type);
   else if (const auto *index = symbol.as<ast::IndexSpec>())
@@ -143,16 +143,16 @@ WrittenType Meanings::typeOf(const Symbol &symbol) const {
   return withType(words, &symbol);
 }
 
-WrittenType Meanings::typeOf(const ast::TypeName &type) const {
+SourceType Meanings::typeOf(const ast::TypeName &type) const {
   const Symbol *named =
       find(type.name.name, {SymbolKind::Range, SymbolKind::Record, SymbolKind::Set, SymbolKind::Type});
   return withType(named         ? typeOf(*named)
                   : type.member ? typeOf(*type.member)
-                                : WrittenType{.low = type.low, .high = type.high},
+                                : SourceType{.low = type.low, .high = type.high},
                   &type);
 }
 
-WrittenType Meanings::typeOf(const ast::IndexSpec &index) const {
+SourceType Meanings::typeOf(const ast::IndexSpec &index) const {
   if (index.set)
     return {.type = labelType(), .labels = index.set};
   if (index.high || !index.low)
@@ -160,7 +160,7 @@ WrittenType Meanings::typeOf(const ast::IndexSpec &index) const {
   const Symbol *named = symbolAt(index.low->range);
   bool hasValues =
       index.variable || (named && is_contained({SymbolKind::Range, SymbolKind::Set, SymbolKind::Type}, named->kind));
-  return withType(hasValues ? typeOf(*index.low) : WrittenType(), &index);
+  return withType(hasValues ? typeOf(*index.low) : SourceType(), &index);
 }
 
 /// The name whose declaration spells the type of an expression. The range is invalid if there is none.
@@ -180,9 +180,9 @@ static SMRange nameOfOrigin(const ast::Expr &e) {
   return path || isa<ast::NameExpr>(e) ? e.range : SMRange();
 }
 
-WrittenType Meanings::typeOf(const ast::Expr &e) const {
+SourceType Meanings::typeOf(const ast::Expr &e) const {
   const Symbol *origin = symbolAt(nameOfOrigin(e));
-  WrittenType found = withType(origin ? typeOf(*origin) : WrittenType(), &e);
+  SourceType found = withType(origin ? typeOf(*origin) : SourceType(), &e);
   DataType inner = found.type;
   while (inner.isArray() || inner.isContainer() || inner.isOption())
     inner = inner.element();

@@ -135,7 +135,7 @@ private:
   }
 
   /// Each name is a member of the one before. Returns whether all are.
-  bool useMembers(WrittenType whole, ArrayRef<ast::Identifier> names) {
+  bool useMembers(SourceType whole, ArrayRef<ast::Identifier> names) {
     for (const ast::Identifier &name : names) {
       const Symbol *member = whole.record ? use(name, Member, meanings.idOf(*whole.record)) : nullptr;
       if (!member)

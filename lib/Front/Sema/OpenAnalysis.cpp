@@ -12,7 +12,7 @@ namespace tenon {
 
 using ir::ExprRef;
 
-void OpenAnalysis::declineDependent(SMRange range, const Twine &what) const {
+void ParametricAnalysis::declineDependent(SMRange range, const Twine &what) const {
   result.code.decline(range, what + " depends on " + result.code.constant);
 }
 
@@ -33,7 +33,7 @@ static std::vector<std::string> outermostPartsOf(const std::string &system, cons
   return parts;
 }
 
-void OpenAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions) {
+void ParametricAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions) {
   auto isUnsharedBuffer = [](const ast::Definition *definition) {
     const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
     return channel && channel->capacity && !channel->isShared;
@@ -66,7 +66,7 @@ void OpenAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions) {
 }
 
 /// It has N, and the shared variables that only the invariant reads.
-void OpenAnalysis::addMemory(ArrayRef<ast::Identifier> read) {
+void ParametricAnalysis::addMemory(ArrayRef<ast::Identifier> read) {
   ir::Variable size{.name = result.code.constant, .type = {}, .isCursor = true};
   std::vector<VariableModel> columns = columnsOf(size, size.name);
   columns.front().written.root = "_size";
@@ -82,7 +82,7 @@ void OpenAnalysis::addMemory(ArrayRef<ast::Identifier> read) {
   result.leaves.resize(result.system.leaves.size());
 }
 
-void OpenAnalysis::bindInvariant(ArrayRef<const ast::Definition *> definitions) {
+void ParametricAnalysis::bindInvariant(ArrayRef<const ast::Definition *> definitions) {
   analyzer.scope = Scope();
   analyzer.environment.clear();
   analyzer.order = 0;
@@ -110,7 +110,7 @@ void OpenAnalysis::bindInvariant(ArrayRef<const ast::Definition *> definitions) 
     declineDependent(range, "the meaning of this condition");
 }
 
-std::optional<PathPart> OpenAnalysis::memberBehind(LabelPath path, const ir::Expr &number) const {
+std::optional<PathPart> ParametricAnalysis::memberIndexAfter(LabelPath path, const ir::Expr &number) const {
   for (const SystemLeaf &leaf : result.system.leaves)
     if (leaf.prefix.size() > path.size() && startsWith(leaf.prefix, path) && !result.memberIn(path))
       if (std::optional<MemberIndex> member = result.memberIn(leaf.prefix[path.size()]);
@@ -119,7 +119,7 @@ std::optional<PathPart> OpenAnalysis::memberBehind(LabelPath path, const ir::Exp
   return std::nullopt;
 }
 
-ExprRef OpenAnalysis::ofAnyMember(const ExprRef &value, PathPart first, const ExprRef &number) {
+ExprRef ParametricAnalysis::ofAnyMember(const ExprRef &value, PathPart first, const ExprRef &number) {
   if (!value || number->type != DataType())
     return nullptr;
   DataType numbers = result.memberIndices.at(first.text()).range;
@@ -131,7 +131,7 @@ ExprRef OpenAnalysis::ofAnyMember(const ExprRef &value, PathPart first, const Ex
           !result.leaves[variable->leaf].member)
         continue;
       auto selector = std::make_shared<ir::Variable>(*variable);
-      selector->type = DataType::array(variable->type, ir::openPositionsOf(numbers));
+      selector->type = DataType::array(variable->type, ir::parametricPositionsOf(numbers));
       selector->leaf += result.leaves.size();
       ofMember[variable.get()] = elementOf(ir::use(selector), position);
     }
@@ -140,10 +140,10 @@ ExprRef OpenAnalysis::ofAnyMember(const ExprRef &value, PathPart first, const Ex
   });
 }
 
-std::unique_ptr<Model> OpenAnalysis::run(ArrayRef<const ast::SourceFile *> files) {
+std::unique_ptr<Model> ParametricAnalysis::run(ArrayRef<const ast::SourceFile *> files) {
   const Model &original = *result.original;
   Model &model = *analyzer.model;
-  model.open = analyzer.options.openConstant;
+  model.open = analyzer.options.parametricConstant;
   model.library = original.library;
   model.spawned = original.spawned;
   model.isolated = original.isolated;

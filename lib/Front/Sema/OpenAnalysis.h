@@ -23,29 +23,29 @@ std::vector<const ast::Definition *> neededDefinitions(llvm::ArrayRef<const ast:
 llvm::SMRange stepWithSeveralMessages(llvm::ArrayRef<const ast::Definition *> all);
 
 /// The state of a component while it is checked and compiled for one leaf.
-struct OpenInstance {
+struct ParametricInstance {
   std::optional<MemberIndex> member = {};
   const ir::SpawnSite *site = nullptr;
   ir::ExprRef position = {}; ///< Its position among the threads of its site.
-  ir::OpenUnit unit = {};
+  ir::ParametricUnit unit = {};
   std::vector<ir::StmtRef> initial = {}, restart = {}; ///< The statements that store the non-constant initial values.
   bool hasUnknownStart = false; ///< True if an initializer may or may not be constant in the model.
 };
 
-class OpenAnalysis {
+class ParametricAnalysis {
 public:
-  OpenAnalysis(const SemaOptions &options, DiagnosticEngine &diagnostics)
-      : result(*options.openConstant), analyzer(options, diagnostics) {
+  ParametricAnalysis(const SemaOptions &options, DiagnosticEngine &diagnostics)
+      : result(*options.parametricConstant), analyzer(options, diagnostics) {
     analyzer.open = this;
   }
-  ~OpenAnalysis() { analyzer.open = nullptr; }
+  ~ParametricAnalysis() { analyzer.open = nullptr; }
 
   // OpenAnalysis.cpp
   std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
   void declineDependent(llvm::SMRange range, const llvm::Twine &what) const;
   /// Returns the index of the first representative, if the names of members continue with a member index after this
   /// path, and `number` may be that of a member.
-  std::optional<PathPart> memberBehind(LabelPath path, const ir::Expr &number) const;
+  std::optional<PathPart> memberIndexAfter(LabelPath path, const ir::Expr &number) const;
   /// Maps a value of the first representative, which may be null, to the same value of the member with this number.
   ir::ExprRef ofAnyMember(const ir::ExprRef &value, PathPart first, const ir::ExprRef &number);
 
@@ -63,7 +63,7 @@ public:
 
   /// Expands a label to the channels that it declares. Returns false after an error.
   bool expandChannels(const ast::LabelElement &name, std::vector<LabelId> &channels);
-  /// Wraps a symbolic value in an expression that only an OpenEvaluator can evaluate.
+  /// Wraps a symbolic value in an expression that only an ParametricEvaluator can evaluate.
   const Expression *expressionOf(const ir::ExprRef &value, llvm::SMRange range);
   Value defaultOf(const ast::Identifier &parameter, const Expression &written, std::optional<Value> overridden);
   /// Returns the position of an index in an array over `own`. A shared channel may be `declared` with fewer indices.
@@ -78,13 +78,13 @@ public:
   void completeUnit(ir::Unit &unit, llvm::ArrayRef<ir::VariableRef> parameters, llvm::SMRange range);
   bool runPasses(ir::Unit &unit, const ir::PassContext &context);
   /// Both functions return null after an error. initializerOf() also does so if there are no statements.
-  const ComponentModel *instantiate(llvm::StringRef name, llvm::ArrayRef<Value> arguments, OpenInstance &wanted);
+  const ComponentModel *instantiate(llvm::StringRef name, llvm::ArrayRef<Value> arguments, ParametricInstance &wanted);
   const ComponentModel *initializerOf(llvm::ArrayRef<ir::StmtRef> statements);
 
-  OpenConstant &result;
+  ParametricConstant &result;
   Analyzer analyzer;
   LabelTable &labels = *analyzer.model->labels;
-  OpenEvaluator evaluator{result, labels, analyzer.evaluator};
+  ParametricEvaluator evaluator{result, labels, analyzer.evaluator};
   llvm::StringSet<> unnumbered; ///< The components whose threads have no reliable numbering.
 
 private:
@@ -111,7 +111,7 @@ private:
   llvm::StringMap<ir::ExprRef> spans;
   llvm::StringMap<const SetPattern *> sets;
   std::vector<ir::StmtRef> sharedInitial; ///< Initializes shared variables, and tests the constants that may fail.
-  OpenInstance *instance = nullptr;
+  ParametricInstance *instance = nullptr;
 };
 
 } // namespace tenon

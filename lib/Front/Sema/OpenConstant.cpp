@@ -6,20 +6,20 @@ using namespace llvm;
 
 namespace tenon {
 
-PathPart OpenConstant::partFor(MemberIndex index) {
+PathPart ParametricConstant::partFor(MemberIndex index) {
   std::string range = index.range.name();
   range.replace(range.find(".."), 2, " to ");
   return PathPart(memberIndices.try_emplace((index.side == 0 ? "(i:" : "(j:") + range + ")", index).first->getKey());
 }
 
-std::optional<MemberIndex> OpenConstant::memberIn(LabelPath path) const {
+std::optional<MemberIndex> ParametricConstant::memberIn(LabelPath path) const {
   for (PathPart part : path)
     if (auto found = memberIndices.find(part.text()); found != memberIndices.end())
       return found->second;
   return std::nullopt;
 }
 
-Value OpenConstant::packed(const OpenValue &value, LabelTable &labels) {
+Value ParametricConstant::packed(const ParametricValue &value, LabelTable &labels) {
   if (!value.symbolic)
     return value.fixed;
   LabelId label = labels.intern("(value " + std::to_string(symbolicValues.size()) + ")");
@@ -27,14 +27,14 @@ Value OpenConstant::packed(const OpenValue &value, LabelTable &labels) {
   return Value::ofLabel(label, labels);
 }
 
-OpenValue OpenConstant::unpacked(Value value) const {
+ParametricValue ParametricConstant::unpacked(Value value) const {
   return {value, symbolicValues.lookup(value.label())};
 }
 
-ir::ExprRef OpenConstant::compile(const ir::ExprRef &checked, DiagnosticEngine &diagnostics) {
+ir::ExprRef ParametricConstant::compile(const ir::ExprRef &checked, DiagnosticEngine &diagnostics) {
   ir::Unit unit{.name = {}, .condition = checked};
-  ir::OpenUnit own;
-  return checked && runOpenPasses(unit, {diagnostics}, code, own) ? unit.condition : nullptr;
+  ir::ParametricUnit own;
+  return checked && runParametricPasses(unit, {diagnostics}, code, own) ? unit.condition : nullptr;
 }
 
 } // namespace tenon

@@ -9,7 +9,7 @@ namespace tenon {
 
 using ir::ExprRef;
 
-void OpenAnalysis::define(const ast::Definition &definition) {
+void ParametricAnalysis::define(const ast::Definition &definition) {
   StringRef name = definition.name.name;
   const auto *constant = dyn_cast<ast::ConstDefinition>(&definition);
   const auto *set = dyn_cast<ast::SetDefinition>(&definition);
@@ -27,7 +27,7 @@ void OpenAnalysis::define(const ast::Definition &definition) {
     defineSet(*set);
   else if (!isa<ast::ComponentDefinition>(definition))
     analyzer.define(definition);
-  if (DataType type = analyzer.records.lookup(name).type; isa<ast::TypedefDefinition>(definition) && type.openOffset())
+  if (DataType type = analyzer.records.lookup(name).type; isa<ast::TypedefDefinition>(definition) && type.parametricOffset())
     spans[name] = ir::spanOf(type);
   if (spans.count(name) + sets.count(name) != 0 && spans.count(name) + sets.count(name) +
                                                            analyzer.constants.count(name) +
@@ -37,12 +37,12 @@ void OpenAnalysis::define(const ast::Definition &definition) {
                         "'" + name + "' has several definitions, and one depends on " + result.code.constant);
 }
 
-ExprRef OpenAnalysis::numberOfFsp(const ast::Expr &e) {
+ExprRef ParametricAnalysis::numberOfFsp(const ast::Expr &e) {
   const Expression *resolved = analyzer.resolve(e);
-  return evaluator.number(*resolved, OpenEnvironment(analyzer.scope.slotCount()));
+  return evaluator.number(*resolved, ParametricEnvironment(analyzer.scope.slotCount()));
 }
 
-void OpenAnalysis::defineConstant(const ast::ConstDefinition &definition) {
+void ParametricAnalysis::defineConstant(const ast::ConstDefinition &definition) {
   const ast::Identifier &name = definition.name;
   DataType type;
   ExprRef value;
@@ -74,7 +74,7 @@ void OpenAnalysis::defineConstant(const ast::ConstDefinition &definition) {
 }
 
 /// The range leaves its table, whose bounds are numbers. As a type, it is like a `typedef`.
-void OpenAnalysis::defineRange(const ast::RangeDefinition &definition) {
+void ParametricAnalysis::defineRange(const ast::RangeDefinition &definition) {
   StringRef name = definition.name.name;
   ExprRef low = numberOfFsp(*definition.low), high = numberOfFsp(*definition.high);
   if (low->constant && high->constant)
@@ -82,14 +82,14 @@ void OpenAnalysis::defineRange(const ast::RangeDefinition &definition) {
   Analyzer::Entry entry = analyzer.ranges.lookup(name);
   analyzer.ranges.erase(name);
   spans[name] = ir::binary(ir::Op::Span, low, high);
-  if (std::optional<DataType> type = openRangeOf(low, high)) {
+  if (std::optional<DataType> type = parametricRangeOf(low, high)) {
     entry.valid = true;
     entry.type = result.code.admit(*type);
     analyzer.records[name] = entry;
   }
 }
 
-void OpenAnalysis::defineSet(const ast::SetDefinition &definition) {
+void ParametricAnalysis::defineSet(const ast::SetDefinition &definition) {
   const SetPattern *pattern = analyzer.resolve(*definition.value);
   if (analyzer.scope.slotCount() != 0)
     declineDependent(definition.name.range, "this set has variables, and it");
@@ -97,19 +97,19 @@ void OpenAnalysis::defineSet(const ast::SetDefinition &definition) {
   sets[definition.name.name] = pattern;
 }
 
-ExprRef OpenAnalysis::valueNamed(StringRef name, const Analyzer &place) const {
+ExprRef ParametricAnalysis::valueNamed(StringRef name, const Analyzer &place) const {
   if (Slot slot; place.scope.find(name, slot))
     return slot < place.environment.size() ? result.unpacked(place.environment[slot]).symbolic : nullptr;
   const Analyzer::Entry *constant = place.lookup(place.constants, name);
   return constant ? result.unpacked(constant->constant).symbolic : nullptr;
 }
 
-std::optional<DataType> OpenAnalysis::rangeNamed(StringRef name) const {
+std::optional<DataType> ParametricAnalysis::rangeNamed(StringRef name) const {
   ExprRef span = spanNamed(name);
-  return span ? openRangeOf(span->operands[0], span->operands[1]) : std::nullopt;
+  return span ? parametricRangeOf(span->operands[0], span->operands[1]) : std::nullopt;
 }
 
-ExprRef OpenAnalysis::membersOf(const ast::NameExpr &name) const {
+ExprRef ParametricAnalysis::membersOf(const ast::NameExpr &name) const {
   std::optional<DataType> range = rangeNamed(name.name);
   if (!range)
     return nullptr;
@@ -118,7 +118,7 @@ ExprRef OpenAnalysis::membersOf(const ast::NameExpr &name) const {
                   ir::make({ir::Op::SetOf, DataType::set(*range), {use(member)}}), name.range);
 }
 
-const Expression *OpenAnalysis::expressionOf(const ExprRef &value, SMRange range) {
+const Expression *ParametricAnalysis::expressionOf(const ExprRef &value, SMRange range) {
   if (value->constant)
     return analyzer.constantExpression(static_cast<int32_t>(int64_t(value->number())), range);
   Expression *e = analyzer.constantExpression(result.packed({.symbolic = value}, labels), range);
@@ -126,7 +126,7 @@ const Expression *OpenAnalysis::expressionOf(const ExprRef &value, SMRange range
   return e;
 }
 
-bool OpenAnalysis::resolveNamedIndex(const ast::NameExpr &name, IndexPattern &pattern) {
+bool ParametricAnalysis::resolveNamedIndex(const ast::NameExpr &name, IndexPattern &pattern) {
   if (ExprRef span = spanNamed(name.name)) {
     pattern.kind = IndexPattern::Kind::Range;
     pattern.low = expressionOf(span->operands[0], name.range);
@@ -138,10 +138,10 @@ bool OpenAnalysis::resolveNamedIndex(const ast::NameExpr &name, IndexPattern &pa
   return pattern.kind != IndexPattern::Kind::Expression;
 }
 
-bool OpenAnalysis::expandChannels(const ast::LabelElement &name, std::vector<LabelId> &channels) {
+bool ParametricAnalysis::expandChannels(const ast::LabelElement &name, std::vector<LabelId> &channels) {
   Scope::Region region(analyzer.scope);
   const LabelPattern *pattern = analyzer.resolve(name);
-  for (const GuardedLabel &one : evaluator.expand(*pattern, OpenEnvironment(analyzer.scope.slotCount()))) {
+  for (const GuardedLabel &one : evaluator.expand(*pattern, ParametricEnvironment(analyzer.scope.slotCount()))) {
     LabelPath path = labels.path(channels.emplace_back(one.label));
     std::optional<MemberIndex> member = result.memberIn(path);
     if (member && (path.size() != 2 || name.parts.front().name.empty()))
@@ -155,12 +155,12 @@ bool OpenAnalysis::expandChannels(const ast::LabelElement &name, std::vector<Lab
   return !evaluator.hasFailed();
 }
 
-Value OpenAnalysis::defaultOf(const ast::Identifier &parameter, const Expression &written,
+Value ParametricAnalysis::defaultOf(const ast::Identifier &parameter, const Expression &written,
                               std::optional<Value> overridden) {
   if (parameter.name == result.code.constant && !analyzer.isInLibrary(parameter.range))
     return result.packed({.symbolic = use(ir::sizeSymbol())}, labels);
   return overridden ? *overridden
-                    : result.packed(evaluator.evaluate(written, OpenEnvironment(analyzer.scope.slotCount())), labels);
+                    : result.packed(evaluator.evaluate(written, ParametricEnvironment(analyzer.scope.slotCount())), labels);
 }
 
 /// It is null if the expression is no int. The checker then reports that by itself.
@@ -170,37 +170,37 @@ static ExprRef intOnTrial(const ast::Expr &e, ExprChecker &checker) {
   return value && value->type == DataType() ? value : nullptr;
 }
 
-std::optional<DataType> OpenAnalysis::rangeOf(const ast::TypeName &type, ExprChecker &checker) {
+std::optional<DataType> ParametricAnalysis::rangeOf(const ast::TypeName &type, ExprChecker &checker) {
   ExprRef low = intOnTrial(*type.low, checker), high = intOnTrial(*type.high, checker);
-  std::optional<DataType> range = low && high ? openRangeOf(low, high) : std::nullopt;
+  std::optional<DataType> range = low && high ? parametricRangeOf(low, high) : std::nullopt;
   return range ? std::optional(result.code.admit(*range)) : std::nullopt;
 }
 
-std::optional<DataType> OpenAnalysis::indexOfSize(const ast::Expr &size, ExprChecker &checker) {
+std::optional<DataType> ParametricAnalysis::indexOfSize(const ast::Expr &size, ExprChecker &checker) {
   const auto *name = dyn_cast<ast::NameExpr>(&size);
   if (Slot slot; name && spans.contains(name->name) && !checker.analyzer.scope.find(name->name, slot))
     return rangeNamed(name->name);
   ExprRef count = checker.analyzer.valuesNamed(size) ? nullptr : intOnTrial(size, checker);
-  std::optional<DataType> range = count ? openRangeOf(ir::number(0), shifted(count, -1)) : std::nullopt;
+  std::optional<DataType> range = count ? parametricRangeOf(ir::number(0), shifted(count, -1)) : std::nullopt;
   return range ? std::optional(result.code.admit(*range)) : std::nullopt;
 }
 
 /// A set with room for all values of its type is one of flags. `set<int, N>` gets the flags from 0 to N-1, so it fails
 /// for any other member, and so before it can be full.
-std::optional<DataType> OpenAnalysis::setOf(DataType member, const ast::TypeName &written, ExprChecker &checker) {
+std::optional<DataType> ParametricAnalysis::setOf(DataType member, const ast::TypeName &written, ExprChecker &checker) {
   const ast::Expr *capacity = written.capacity;
   std::optional<DataType> places = capacity ? indexOfSize(*capacity, checker) : member;
   if (!capacity && member.isOpen() && !member.isScalar())
     declineDependent(written.range, "the members of this set have several parts, and the range of one");
-  if (!places || !places->openOffset())
+  if (!places || !places->parametricOffset())
     return std::nullopt;
   if (member == DataType())
     return DataType::set(*places);
-  bool hasRoom = member.openOffset() && ir::surplusOf(member) <= ir::surplusOf(*places);
+  bool hasRoom = member.parametricOffset() && ir::sizeOffsetOf(member) <= ir::sizeOffsetOf(*places);
   return hasRoom ? std::optional(DataType::set(member)) : std::nullopt;
 }
 
-ExprRef OpenAnalysis::positionIn(DataType own, DataType declared, const ExprRef &index) {
+ExprRef ParametricAnalysis::positionIn(DataType own, DataType declared, const ExprRef &index) {
   if (own == declared)
     return shifted(index, -int64_t(own.low()));
   return ir::withValue(index, [&](const ExprRef &kept) {

@@ -11,7 +11,7 @@ namespace tenon {
 using ir::ExprRef;
 
 /// An index or a label can stand for so many.
-static constexpr int64_t MaxOpenCases = 4096;
+static constexpr int64_t MaxParametricCases = 4096;
 
 static ExprRef isNotZero(const ExprRef &number) {
   return number->op == ir::Op::ToInt && number->operand(0).type == DataType::boolean()
@@ -19,18 +19,18 @@ static ExprRef isNotZero(const ExprRef &number) {
              : ir::binary(ir::Op::NotEqual, number, ir::number(0));
 }
 
-ExprRef OpenEvaluator::number(const Expression &e, const OpenEnvironment &env) {
-  OpenValue value = evaluate(e, env);
+ExprRef ParametricEvaluator::number(const Expression &e, const ParametricEnvironment &env) {
+  ParametricValue value = evaluate(e, env);
   if (!value.symbolic && value.fixed.isLabel())
     open.code.decline(e.range, "a label meets a number that depends on " + open.code.constant);
   return value.number();
 }
 
-ExprRef OpenEvaluator::condition(const Expression &e, const OpenEnvironment &env) {
+ExprRef ParametricEvaluator::condition(const Expression &e, const ParametricEnvironment &env) {
   return isNotZero(number(e, env));
 }
 
-OpenValue OpenEvaluator::evaluate(const Expression &e, const OpenEnvironment &env) {
+ParametricValue ParametricEvaluator::evaluate(const Expression &e, const ParametricEnvironment &env) {
   switch (e.op) {
   case ExprOp::Constant:
     if (e.typed && !e.typed->constant)
@@ -45,11 +45,11 @@ OpenValue OpenEvaluator::evaluate(const Expression &e, const OpenEnvironment &en
   case ExprOp::Conditional: {
     ExprRef test = condition(*e.arguments.front(), env);
     if (test->constant)
-      return evaluate(test->isSurely(true) ? *e.lhs : *e.rhs, env);
+      return evaluate(test->isConstantBool(true) ? *e.lhs : *e.rhs, env);
     return {.symbolic = choiceOf(test, number(*e.lhs, env), number(*e.rhs, env))};
   }
   case ExprOp::Call: {
-    OpenEnvironment inner(e.slot);
+    ParametricEnvironment inner(e.slot);
     for (auto [argument, value] : zip(e.arguments, inner))
       value = evaluate(*argument, env);
     return evaluate(*e.lhs, inner);
@@ -59,7 +59,7 @@ OpenValue OpenEvaluator::evaluate(const Expression &e, const OpenEnvironment &en
   }
 }
 
-OpenValue OpenEvaluator::ofLabels(const Expression &e, const OpenEnvironment &env) {
+ParametricValue ParametricEvaluator::ofLabels(const Expression &e, const ParametricEnvironment &env) {
   std::vector<GuardedLabel> all = e.label ? expand(*e.label, env) : expand(*e.set, env);
   ExprRef position = e.op == ExprOp::SetElement ? number(*e.lhs, env) : ir::number(0);
   bool isFixed =
@@ -89,8 +89,8 @@ static ExprRef symbolicResultOf(ExprOp op, const ExprRef &a, const ExprRef &b, b
   }
 }
 
-OpenValue OpenEvaluator::apply(const Expression &e, const OpenEnvironment &env) {
-  OpenValue a = evaluate(*e.lhs, env), b = e.rhs ? evaluate(*e.rhs, env) : OpenValue();
+ParametricValue ParametricEvaluator::apply(const Expression &e, const ParametricEnvironment &env) {
+  ParametricValue a = evaluate(*e.lhs, env), b = e.rhs ? evaluate(*e.rhs, env) : ParametricValue();
   if (!a.symbolic && !b.symbolic) {
     Expression left, right, whole = e;
     left.constant = a.fixed;
@@ -108,33 +108,33 @@ OpenValue OpenEvaluator::apply(const Expression &e, const OpenEnvironment &env) 
   const DynamicAPInt most(INT32_MAX);
   ExprRef anySize = use(ir::newVariable({}, DataType::range(DynamicAPInt(0), most), ir::Storage::Bound));
   if (!staysWithin(*substitute(result, {{ir::sizeSymbol().get(), anySize}}), DataType::range(-most - 1, most)))
-    open.code.needsModestSize = e.range;
+    open.code.overflowProneRange = e.range;
   return {.symbolic = placed(result, e.range)};
 }
 
-ExprRef OpenEvaluator::symbolicSpanOf(const IndexPattern &index, const OpenEnvironment &env) {
+ExprRef ParametricEvaluator::symbolicSpanOf(const IndexPattern &index, const ParametricEnvironment &env) {
   if (index.kind != IndexPattern::Kind::Range)
     return nullptr;
   ExprRef span = ir::binary(ir::Op::Span, number(*index.low, env), number(*index.high, env), index.range);
   return isFixed(*span) ? nullptr : span;
 }
 
-OpenValue OpenEvaluator::numberOf(MemberIndex partner) {
+ParametricValue ParametricEvaluator::numberOf(MemberIndex partner) {
   return {.symbolic = ir::shifted(use(ir::partnerSymbol(partner.side)), int64_t(partner.range.low())),
           .range = partner.range};
 }
 
-std::optional<MemberIndex> OpenEvaluator::partnerOf(const OpenValue &value) {
+std::optional<MemberIndex> ParametricEvaluator::partnerOf(const ParametricValue &value) {
   for (unsigned side : {0, 1})
     if (value.range && offsetFrom(value.symbolic, *ir::partnerSymbol(side)))
       return MemberIndex{*value.range, side};
   return std::nullopt;
 }
 
-std::vector<OpenValue> OpenEvaluator::valuesOf(const IndexPattern &index, const OpenEnvironment &env) {
+std::vector<ParametricValue> ParametricEvaluator::valuesOf(const IndexPattern &index, const ParametricEnvironment &env) {
   if (index.kind == IndexPattern::Kind::Expression)
     return {evaluate(*index.low, env)};
-  std::vector<OpenValue> all;
+  std::vector<ParametricValue> all;
   if (index.kind == IndexPattern::Kind::Set) {
     for (LabelId label : labelsOf(*index.set, env)) {
       if (open.memberIn(labels.path(label)))
@@ -144,13 +144,13 @@ std::vector<OpenValue> OpenEvaluator::valuesOf(const IndexPattern &index, const 
     return all;
   }
   ExprRef low = number(*index.low, env), high = number(*index.high, env);
-  if (std::optional<DataType> range = openRangeOf(low, high); range && !member)
+  if (std::optional<DataType> range = parametricRangeOf(low, high); range && !member)
     return {numberOf({open.code.admit(*range, 2), 0}), numberOf({*range, 1})};
   if (!low->constant || !high->constant)
     open.code.decline(index.range,
                       member ? "each copy has this range, whose size is not fixed"
                              : "this range does not go from a number to " + open.code.constant + " plus a number");
-  else if (high->number() - low->number() >= MaxOpenCases)
+  else if (high->number() - low->number() >= MaxParametricCases)
     open.code.decline(index.range, "this range has too many values");
   else
     for (int64_t value = int64_t(low->number()); value <= high->number(); ++value)
@@ -158,14 +158,14 @@ std::vector<OpenValue> OpenEvaluator::valuesOf(const IndexPattern &index, const 
   return all;
 }
 
-std::vector<OpenEnvironment> OpenEvaluator::combinationsOf(ArrayRef<IndexPattern> indices, const OpenEnvironment &env) {
-  std::vector<OpenEnvironment> all{env};
+std::vector<ParametricEnvironment> ParametricEvaluator::combinationsOf(ArrayRef<IndexPattern> indices, const ParametricEnvironment &env) {
+  std::vector<ParametricEnvironment> all{env};
   for (const IndexPattern &index : indices) {
-    std::vector<OpenValue> values = valuesOf(index, env);
-    if (index.slot == NoSlot && any_of(values, [](const OpenValue &value) { return value.symbolic != nullptr; }))
+    std::vector<ParametricValue> values = valuesOf(index, env);
+    if (index.slot == NoSlot && any_of(values, [](const ParametricValue &value) { return value.symbolic != nullptr; }))
       open.code.decline(index.range, "this range depends on " + open.code.constant + " and has no variable");
-    for (OpenEnvironment &earlier : std::exchange(all, {}))
-      for (const OpenValue &value : values) {
+    for (ParametricEnvironment &earlier : std::exchange(all, {}))
+      for (const ParametricValue &value : values) {
         if (index.slot != NoSlot)
           earlier[index.slot] = value;
         all.push_back(earlier);
@@ -174,7 +174,7 @@ std::vector<OpenEnvironment> OpenEvaluator::combinationsOf(ArrayRef<IndexPattern
   return all;
 }
 
-std::vector<GuardedLabel> OpenEvaluator::asIndex(const OpenValue &value, SMRange range, const OpenEnvironment &env) {
+std::vector<GuardedLabel> ParametricEvaluator::asIndex(const ParametricValue &value, SMRange range, const ParametricEnvironment &env) {
   auto named = [&](MemberIndex index, const ExprRef &test = ir::truth(true)) {
     return GuardedLabel{labels.intern(LabelPath(open.partFor(index))), test, env};
   };
@@ -182,7 +182,7 @@ std::vector<GuardedLabel> OpenEvaluator::asIndex(const OpenValue &value, SMRange
     return {{value.fixed.isLabel() ? value.fixed.label() : labels.intern(std::to_string(value.fixed.number())),
              ir::truth(true), env}};
   if (std::optional<int64_t> first = offsetFrom(value.symbolic, *ir::positionSymbol()); first && member)
-    return {named({DataType::openRange(*first, *first + ir::surplusOf(member->range) - 1), member->side})};
+    return {named({DataType::parametricRange(*first, *first + ir::sizeOffsetOf(member->range) - 1), member->side})};
   if (std::optional<MemberIndex> partner = partnerOf(value))
     return {named(*partner)};
   if (!value.range || member) {
@@ -195,14 +195,14 @@ std::vector<GuardedLabel> OpenEvaluator::asIndex(const OpenValue &value, SMRange
   return both;
 }
 
-std::vector<GuardedLabel> OpenEvaluator::expand(const LabelPattern::Part &part, const OpenEnvironment &env) {
+std::vector<GuardedLabel> ParametricEvaluator::expand(const LabelPattern::Part &part, const ParametricEnvironment &env) {
   if (part.kind == LabelPattern::Part::Kind::Text)
     return {{labels.intern(LabelPath(PathPart(part.text))), ir::truth(true), env}};
   if (part.kind == LabelPattern::Part::Kind::Set || (part.index.set && part.index.slot == NoSlot))
     return expand(part.set ? *part.set : *part.index.set, env);
   std::vector<GuardedLabel> all;
-  OpenEnvironment bound = env;
-  for (const OpenValue &value : valuesOf(part.index, env)) {
+  ParametricEnvironment bound = env;
+  for (const ParametricValue &value : valuesOf(part.index, env)) {
     if (part.index.slot != NoSlot)
       bound[part.index.slot] = value;
     append_range(all, asIndex(value, part.index.range, bound));
@@ -210,14 +210,14 @@ std::vector<GuardedLabel> OpenEvaluator::expand(const LabelPattern::Part &part, 
   return all;
 }
 
-std::vector<GuardedLabel> OpenEvaluator::expand(const LabelPattern &pattern, const OpenEnvironment &env) {
+std::vector<GuardedLabel> ParametricEvaluator::expand(const LabelPattern &pattern, const ParametricEnvironment &env) {
   std::vector<GuardedLabel> all = expand(pattern.parts.front(), env);
   for (const LabelPattern::Part &part : pattern.parts.drop_front())
     for (const GuardedLabel &front : std::exchange(all, {})) {
       for (GuardedLabel &rest : expand(part, front.environment))
         all.push_back({labels.extended(front.label, labels.path(rest.label)), bothOf(front.condition, rest.condition),
                        std::move(rest.environment)});
-      if (std::ssize(all) > MaxOpenCases) {
+      if (std::ssize(all) > MaxParametricCases) {
         open.code.decline(pattern.range, "this stands for too many labels");
         return {};
       }
@@ -227,7 +227,7 @@ std::vector<GuardedLabel> OpenEvaluator::expand(const LabelPattern &pattern, con
   return all;
 }
 
-std::vector<GuardedLabel> OpenEvaluator::expand(const SetPattern &set, const OpenEnvironment &env) {
+std::vector<GuardedLabel> ParametricEvaluator::expand(const SetPattern &set, const ParametricEnvironment &env) {
   std::vector<GuardedLabel> listed, all;
   std::vector<LabelId> excluded;
   for (LabelId label : set.constant)
@@ -239,7 +239,7 @@ std::vector<GuardedLabel> OpenEvaluator::expand(const SetPattern &set, const Ope
     excluded = labelsOf(*set.right, env);
     // Taking both representatives out must mean that all members are taken out, and not that a third is left.
     auto isOfMember = [&](LabelId label) { return open.memberIn(labels.path(label)).has_value(); };
-    auto isMember = [](const OpenValue &value) { return value.range.has_value(); };
+    auto isMember = [](const ParametricValue &value) { return value.range.has_value(); };
     if (any_of(excluded, isOfMember) && any_of(env, isMember))
       open.code.decline(set.range, "this set may leave out single copies");
   }
@@ -254,7 +254,7 @@ std::vector<GuardedLabel> OpenEvaluator::expand(const SetPattern &set, const Ope
   return all;
 }
 
-std::vector<LabelId> OpenEvaluator::labelsOf(const SetPattern &set, const OpenEnvironment &env) {
+std::vector<LabelId> ParametricEvaluator::labelsOf(const SetPattern &set, const ParametricEnvironment &env) {
   std::vector<LabelId> all;
   for (const GuardedLabel &one : expand(set, env)) {
     if (!one.condition->constant)
@@ -264,12 +264,12 @@ std::vector<LabelId> OpenEvaluator::labelsOf(const SetPattern &set, const OpenEn
   return all;
 }
 
-std::vector<std::pair<LabelId, LabelId>> OpenEvaluator::pairsOf(ArrayRef<const RelabelPattern *> clauses,
-                                                                const OpenEnvironment &env) {
+std::vector<std::pair<LabelId, LabelId>> ParametricEvaluator::pairsOf(ArrayRef<const RelabelPattern *> clauses,
+                                                                const ParametricEnvironment &env) {
   std::vector<std::pair<LabelId, LabelId>> pairs;
   for (const RelabelPattern *clause : clauses) {
     if (!clause->newLabel) {
-      for (const OpenEnvironment &inner : combinationsOf(clause->indices, env))
+      for (const ParametricEnvironment &inner : combinationsOf(clause->indices, env))
         append_range(pairs, pairsOf(clause->clauses, inner));
       continue;
     }

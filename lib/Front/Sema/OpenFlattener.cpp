@@ -15,29 +15,29 @@ using namespace llvm;
 
 namespace tenon {
 
-class OpenFlattener {
+class ParametricFlattener {
 public:
-  explicit OpenFlattener(OpenAnalysis &analysis) : analysis(analysis) {}
+  explicit ParametricFlattener(ParametricAnalysis &analysis) : analysis(analysis) {}
   void run(ArrayRef<std::string> parts);
 
 private:
-  static constexpr size_t MaxOpenLeaves = 300, MaxDepth = 100;
+  static constexpr size_t MaxParametricLeaves = 300, MaxDepth = 100;
 
-  void addDefinition(StringRef name, SMRange range, ArrayRef<OpenValue> arguments);
-  void addComposite(const CompositeModel &composite, ArrayRef<OpenValue> arguments);
-  void addBody(const CompositeBodyModel &body, const OpenEnvironment &env);
-  void addDecorated(const CompositeBodyModel &body, const OpenEnvironment &env);
-  void addOperands(const CompositeBodyModel &body, const OpenEnvironment &env);
-  void addComponent(StringRef name, SMRange range, ArrayRef<Value> arguments, OpenInstance instance);
+  void addDefinition(StringRef name, SMRange range, ArrayRef<ParametricValue> arguments);
+  void addComposite(const CompositeModel &composite, ArrayRef<ParametricValue> arguments);
+  void addBody(const CompositeBodyModel &body, const ParametricEnvironment &env);
+  void addDecorated(const CompositeBodyModel &body, const ParametricEnvironment &env);
+  void addOperands(const CompositeBodyModel &body, const ParametricEnvironment &env);
+  void addComponent(StringRef name, SMRange range, ArrayRef<Value> arguments, ParametricInstance instance);
   void addThreads(const ir::SpawnSite &site, uint32_t parent);
   void nameThreads(size_t root);
-  OpenEnvironment enterMember(std::optional<MemberIndex> member, OpenEnvironment env, SMRange range);
-  OpenEnvironment environmentOf(ArrayRef<ParameterModel> parameters, ArrayRef<OpenValue> arguments) const;
+  ParametricEnvironment enterMember(std::optional<MemberIndex> member, ParametricEnvironment env, SMRange range);
+  ParametricEnvironment environmentOf(ArrayRef<ParameterModel> parameters, ArrayRef<ParametricValue> arguments) const;
   void finish();
 
-  OpenAnalysis &analysis;
-  OpenConstant &result = analysis.result;
-  OpenEvaluator &evaluator = analysis.evaluator;
+  ParametricAnalysis &analysis;
+  ParametricConstant &result = analysis.result;
+  ParametricEvaluator &evaluator = analysis.evaluator;
   LabelTable &labels = analysis.labels;
   Model &model = *analysis.analyzer.model;
   std::vector<SystemLeaf> &leaves = result.system.leaves;
@@ -47,22 +47,22 @@ private:
   size_t depth = 0, spawners = 0;
 };
 
-OpenEnvironment OpenFlattener::environmentOf(ArrayRef<ParameterModel> parameters, ArrayRef<OpenValue> arguments) const {
-  OpenEnvironment env = arguments;
+ParametricEnvironment ParametricFlattener::environmentOf(ArrayRef<ParameterModel> parameters, ArrayRef<ParametricValue> arguments) const {
+  ParametricEnvironment env = arguments;
   for (const ParameterModel &parameter : parameters.drop_front(arguments.size()))
     env.push_back(result.unpacked(parameter.defaultValue));
   return env;
 }
 
-void OpenFlattener::addDefinition(StringRef name, SMRange range, ArrayRef<OpenValue> arguments) {
+void ParametricFlattener::addDefinition(StringRef name, SMRange range, ArrayRef<ParametricValue> arguments) {
   SaveAndRestore deeper(depth, depth + 1);
-  if (depth > MaxDepth || leaves.size() > MaxOpenLeaves)
+  if (depth > MaxDepth || leaves.size() > MaxParametricLeaves)
     result.code.decline(range, "the system has too many single parts");
   if (evaluator.hasFailed())
     return;
   if (analysis.analyzer.componentDefinitions.contains(name)) {
     std::vector<Value> values;
-    for (const OpenValue &argument : arguments)
+    for (const ParametricValue &argument : arguments)
       values.push_back(result.packed(argument, labels));
     size_t root = leaves.size();
     addComponent(name, range, values, {.member = evaluator.member});
@@ -76,20 +76,20 @@ void OpenFlattener::addDefinition(StringRef name, SMRange range, ArrayRef<OpenVa
   SystemLeaf &leaf = plain.addLeaf(range);
   leaf.kind = definition->kind;
   leaf.definition = name;
-  OpenLeaf &own = result.leaves.emplace_back(OpenLeaf{evaluator.member});
+  ParametricLeaf &own = result.leaves.emplace_back(ParametricLeaf{evaluator.member});
   if (definition->kind == DefinitionKind::Process)
     own.arguments = environmentOf(model.processes[definition->index].parameters, arguments);
-  for (const OpenValue &argument : own.arguments)
+  for (const ParametricValue &argument : own.arguments)
     leaf.arguments.push_back(result.packed(argument, labels));
 }
 
 /// `minimal`, `deterministic` and `compose` keep the traces, and those that lead to ERROR.
-void OpenFlattener::addComposite(const CompositeModel &composite, ArrayRef<OpenValue> arguments) {
+void ParametricFlattener::addComposite(const CompositeModel &composite, ArrayRef<ParametricValue> arguments) {
   if (composite.prioritySet || composite.modifiers.property || composite.control != ControlKind::None)
     return result.code.decline(composite.name.range,
                                "the composition '" + composite.name.text + "' " +
                                    (composite.prioritySet ? "has a priority" : "is a property or a controller"));
-  OpenEnvironment env = environmentOf(composite.parameters, arguments);
+  ParametricEnvironment env = environmentOf(composite.parameters, arguments);
   env.resize(std::max<size_t>(env.size(), composite.slotCount));
   SaveAndRestore inside(plain.current, &composite);
   size_t first = leaves.size();
@@ -106,9 +106,9 @@ void OpenFlattener::addComposite(const CompositeModel &composite, ArrayRef<OpenV
 }
 
 /// The variables that number a representative become functions of its own position.
-OpenEnvironment OpenFlattener::enterMember(std::optional<MemberIndex> member, OpenEnvironment env, SMRange range) {
-  for (OpenValue &value : env)
-    if (std::optional<MemberIndex> partner = OpenEvaluator::partnerOf(value)) {
+ParametricEnvironment ParametricFlattener::enterMember(std::optional<MemberIndex> member, ParametricEnvironment env, SMRange range) {
+  for (ParametricValue &value : env)
+    if (std::optional<MemberIndex> partner = ParametricEvaluator::partnerOf(value)) {
       if (member && member != partner)
         analysis.declineDependent(range, "more than one of these ranges");
       member = partner;
@@ -119,9 +119,9 @@ OpenEnvironment OpenFlattener::enterMember(std::optional<MemberIndex> member, Op
   return env;
 }
 
-void OpenFlattener::addBody(const CompositeBodyModel &body, const OpenEnvironment &env) {
+void ParametricFlattener::addBody(const CompositeBodyModel &body, const ParametricEnvironment &env) {
   if (body.kind == CompositeBodyModel::Kind::Forall) {
-    for (const OpenEnvironment &inner : evaluator.combinationsOf(body.indices, env)) {
+    for (const ParametricEnvironment &inner : evaluator.combinationsOf(body.indices, env)) {
       SaveAndRestore outside(evaluator.member);
       addBody(*body.body, enterMember(std::nullopt, inner, body.range));
     }
@@ -133,14 +133,14 @@ void OpenFlattener::addBody(const CompositeBodyModel &body, const OpenEnvironmen
     ir::ExprRef holds = evaluator.condition(*branch.condition, env);
     if (!holds->constant)
       return analysis.declineDependent(branch.condition->range, "which parts the composition has");
-    if (holds->isSurely(true))
+    if (holds->isConstantBool(true))
       return addBody(*branch.body, env);
   }
   if (body.otherwise)
     addBody(*body.otherwise, env);
 }
 
-void OpenFlattener::addDecorated(const CompositeBodyModel &body, const OpenEnvironment &env) {
+void ParametricFlattener::addDecorated(const CompositeBodyModel &body, const ParametricEnvironment &env) {
   size_t first = leaves.size();
   if (!body.prefix)
     addOperands(body, env);
@@ -172,19 +172,19 @@ void OpenFlattener::addDecorated(const CompositeBodyModel &body, const OpenEnvir
   }
 }
 
-void OpenFlattener::addOperands(const CompositeBodyModel &body, const OpenEnvironment &env) {
+void ParametricFlattener::addOperands(const CompositeBodyModel &body, const ParametricEnvironment &env) {
   for (const CompositeBodyModel *operand : body.operands)
     addBody(*operand, env);
   if (body.kind != CompositeBodyModel::Kind::Instance)
     return;
-  std::vector<OpenValue> arguments;
+  std::vector<ParametricValue> arguments;
   for (const Expression *argument : body.arguments)
     arguments.push_back(evaluator.evaluate(*argument, env));
   addDefinition(body.name.text, body.name.range, arguments);
 }
 
-void OpenFlattener::addComponent(StringRef name, SMRange range, ArrayRef<Value> arguments, OpenInstance instance) {
-  if (leaves.size() > MaxOpenLeaves)
+void ParametricFlattener::addComponent(StringRef name, SMRange range, ArrayRef<Value> arguments, ParametricInstance instance) {
+  if (leaves.size() > MaxParametricLeaves)
     result.code.decline(range, "the system has too many single threads");
   const ComponentModel *component = evaluator.hasFailed() ? nullptr : analysis.instantiate(name, arguments, instance);
   if (!component)
@@ -203,14 +203,14 @@ void OpenFlattener::addComponent(StringRef name, SMRange range, ArrayRef<Value> 
   }
 }
 
-void OpenFlattener::addThreads(const ir::SpawnSite &site, uint32_t parent) {
+void ParametricFlattener::addThreads(const ir::SpawnSite &site, uint32_t parent) {
   if (!site.isCertain) {
     uncertain.insert(site.component);
     uncertainSite = site.range;
   }
   DataType positions = site.positions.value_or(DataType::positions(1));
   for (unsigned copy = 0; copy < (positions.isOpen() ? 2 : int64_t(positions.valueCount())); ++copy) {
-    OpenInstance instance{.site = &site};
+    ParametricInstance instance{.site = &site};
     ir::ExprRef position = positions.isOpen() ? use(ir::positionSymbol()) : ir::number(copy);
     if (positions.isOpen())
       instance.member = {result.code.admit(positions, 2), copy};
@@ -233,7 +233,7 @@ void OpenFlattener::addThreads(const ir::SpawnSite &site, uint32_t parent) {
 
 /// The names are those of SpawnedLeaves.cpp. If the number of a thread is not sure, it gets a name that no source can
 /// write.
-void OpenFlattener::nameThreads(size_t root) {
+void ParametricFlattener::nameThreads(size_t root) {
   StringMap<unsigned> all, placed;
   for (const SystemLeaf &leaf : drop_begin(leaves, root))
     ++all[leaf.definition];
@@ -257,7 +257,7 @@ void OpenFlattener::nameThreads(size_t root) {
                                 result.code.constant);
       name += "(" + std::to_string(rank) + ")";
     } else if (member) {
-      member->range = DataType::openRange(rank, rank + ir::surplusOf(member->range) - 1);
+      member->range = DataType::parametricRange(rank, rank + ir::sizeOffsetOf(member->range) - 1);
     } else if (all[name] > 1) {
       name += "." + std::to_string(rank);
     }
@@ -274,7 +274,7 @@ void OpenFlattener::nameThreads(size_t root) {
     result.code.decline(leaves[root].range, "several parts of the composition start threads");
 }
 
-void OpenFlattener::finish() {
+void ParametricFlattener::finish() {
   for (const SystemLeaf &leaf : leaves) {
     if (leaf.parent || !leaf.component || spawners == 0)
       continue;
@@ -291,7 +291,7 @@ void OpenFlattener::finish() {
     result.leaves.push_back({result.memberIn(leaf.prefix)});
 }
 
-void OpenFlattener::run(ArrayRef<std::string> parts) {
+void ParametricFlattener::run(ArrayRef<std::string> parts) {
   const ProcessModel *property = model.findProcess(result.propertyName);
   bool isComponent = parts.size() == 1 && analysis.analyzer.componentDefinitions.contains(parts.front());
   result.code.hasPrivateActions = isComponent && !property;
@@ -305,8 +305,8 @@ void OpenFlattener::run(ArrayRef<std::string> parts) {
     finish();
 }
 
-void OpenAnalysis::flatten(ArrayRef<std::string> parts) {
-  OpenFlattener(*this).run(parts);
+void ParametricAnalysis::flatten(ArrayRef<std::string> parts) {
+  ParametricFlattener(*this).run(parts);
 }
 
 } // namespace tenon

@@ -24,11 +24,11 @@ static bool isFixedBySymbols(const ir::Expr &value) {
   return value.constant || dependsOnlyOnSymbols(value);
 }
 
-bool OpenAnalysis::surelyFits(const ir::Expr &value, DataType type) {
+bool ParametricAnalysis::surelyFits(const ir::Expr &value, DataType type) {
   return dependsOnlyOnSymbols(value) && !value.mayFail && staysWithin(value, type);
 }
 
-bool OpenAnalysis::bindParameter(DataSymbol &symbol, Value argument, ComponentModel &component) {
+bool ParametricAnalysis::bindParameter(DataSymbol &symbol, Value argument, ComponentModel &component) {
   ir::Variable &variable = *symbol.variable;
   if (argument == analyzer.openArgument()) {
     variable.isOpen = true;
@@ -38,7 +38,7 @@ bool OpenAnalysis::bindParameter(DataSymbol &symbol, Value argument, ComponentMo
       declineDependent(variable.range, "'" + variable.name + "' has no argument, and its type");
     return instance->site != nullptr;
   }
-  OpenValue given = result.unpacked(argument);
+  ParametricValue given = result.unpacked(argument);
   if (!given.symbolic && !(variable.type.isOpen() && argument.isNumber()))
     return false;
   ExprRef value = given.number();
@@ -65,13 +65,13 @@ static bool surelyVaries(const ir::Expr &e, ArrayRef<const ir::Variable *> doubt
     return true;
   bool isLazy = !needsAllOperands(e);
   if (isBinder(e.op) && e.domain().op == ir::Op::Span)
-    if (std::optional<DataType> range = openRangeOf(e.domain().operands[0], e.domain().operands[1]))
-      isLazy = ir::surplusOf(*range) < 0;
+    if (std::optional<DataType> range = parametricRangeOf(e.domain().operands[0], e.domain().operands[1]))
+      isLazy = ir::sizeOffsetOf(*range) < 0;
   return any_of(ArrayRef(e.operands).take_front(isLazy ? 1 : e.operands.size()),
                 [&](const ExprRef &operand) { return surelyVaries(*operand, doubtful); });
 }
 
-bool OpenAnalysis::initializeOwn(const std::shared_ptr<ir::Variable> &variable, const ExprRef &value,
+bool ParametricAnalysis::initializeOwn(const std::shared_ptr<ir::Variable> &variable, const ExprRef &value,
                                  bool &isAtBeginning) {
   std::vector<const ir::Variable *> &doubtful = instance->unit.doubtful;
   if (value->constant ? !variable->type.isOpen() || variable->type.holds(*value->constant)
@@ -94,14 +94,14 @@ bool OpenAnalysis::initializeOwn(const std::shared_ptr<ir::Variable> &variable, 
   return true;
 }
 
-bool OpenAnalysis::initializeShared(const ir::VariableRef &variable, const ExprRef &value) {
+bool ParametricAnalysis::initializeShared(const ir::VariableRef &variable, const ExprRef &value) {
   if (value->constant ? variable->type.holds(*value->constant) : !variable->type.isOpen() && !dependsOnSymbols(*value))
     return false;
   sharedInitial.push_back(assign(use(variable), value, value->range));
   return true;
 }
 
-void OpenAnalysis::completeUnit(ir::Unit &unit, ArrayRef<ir::VariableRef> parameters, SMRange range) {
+void ParametricAnalysis::completeUnit(ir::Unit &unit, ArrayRef<ir::VariableRef> parameters, SMRange range) {
   if (instance->hasUnknownStart && (unit.restart || !unit.states.empty()))
     declineDependent(range, "whether the initializers of this component are constants");
   if (instance->site)
@@ -110,16 +110,16 @@ void OpenAnalysis::completeUnit(ir::Unit &unit, ArrayRef<ir::VariableRef> parame
     unit.restart = withChildren(unit.restart, {unit.restart->children.front(), ir::block({}, instance->restart)});
 }
 
-bool OpenAnalysis::runPasses(ir::Unit &unit, const ir::PassContext &context) {
-  return runOpenPasses(unit, context, result.code, instance->unit);
+bool ParametricAnalysis::runPasses(ir::Unit &unit, const ir::PassContext &context) {
+  return runParametricPasses(unit, context, result.code, instance->unit);
 }
 
-const ComponentModel *OpenAnalysis::instantiate(StringRef name, ArrayRef<Value> arguments, OpenInstance &wanted) {
+const ComponentModel *ParametricAnalysis::instantiate(StringRef name, ArrayRef<Value> arguments, ParametricInstance &wanted) {
   SaveAndRestore atWork(instance, &wanted);
   const ast::ComponentDefinition &definition = *analyzer.componentDefinitions.at(name);
   if (wanted.member)
     wanted.unit.ownNumber = [this, member = *wanted.member](int64_t first) {
-      DataType numbers = DataType::openRange(first, first + ir::surplusOf(member.range) - 1);
+      DataType numbers = DataType::parametricRange(first, first + ir::sizeOffsetOf(member.range) - 1);
       return labels.intern(LabelPath(result.partFor({numbers, member.side})));
     };
   ComponentModel component;
@@ -131,20 +131,20 @@ const ComponentModel *OpenAnalysis::instantiate(StringRef name, ArrayRef<Value> 
     return nullptr;
   }
   for (const VariableModel &column : component.variables)
-    if (wanted.member && ir::isOpenContainer(column.type))
+    if (wanted.member && ir::isParametricContainer(column.type))
       declineDependent(column.range, "each '" + name + "' keeps an array or a set whose size");
   return &analyzer.model->components.emplace_back(std::move(component));
 }
 
-const ComponentModel *OpenAnalysis::initializerOf(ArrayRef<StmtRef> statements) {
+const ComponentModel *ParametricAnalysis::initializerOf(ArrayRef<StmtRef> statements) {
   ir::Unit unit{.name = "initial values", .body = ir::atomic({}, statements)};
-  ir::OpenUnit own;
-  ir::OpenContext context = result.code;
-  context.piecesLock = nullptr;
-  if (statements.empty() || !runOpenPasses(unit, {analyzer.diagnostics}, context, own))
+  ir::ParametricUnit own;
+  ir::ParametricContext context = result.code;
+  context.splitStepLock = nullptr;
+  if (statements.empty() || !runParametricPasses(unit, {analyzer.diagnostics}, context, own))
     return nullptr;
   result.code.leastSize = context.leastSize;
-  if (context.piecesLock)
+  if (context.splitStepLock)
     declineDependent(statements.front()->range, "a loop in an initial value");
   ComponentModel &component = analyzer.model->components.emplace_back();
   adoptCode(component, std::move(unit));

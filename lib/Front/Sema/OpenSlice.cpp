@@ -68,7 +68,7 @@ std::vector<const ast::Definition *> neededDefinitions(ArrayRef<const ast::Defin
   return kept;
 }
 
-bool OpenAnalysis::namesSymbol(const ast::Definition &definition) const {
+bool ParametricAnalysis::namesSymbol(const ast::Definition &definition) const {
   StringSet<> words;
   const auto *constant = dyn_cast<ast::ConstDefinition>(&definition);
   addWordsIn(writtenText(constant ? constant->value->range : definition.range), words);

@@ -52,7 +52,7 @@ static const ir::Expr *misfitNumber(const ExprRef &e, DataType wanted) {
 }
 
 ExprRef OperatorChecker::convert(const ExprRef &e, DataType wanted, const Twine &what, bool isNeeded) const {
-  if (e && e->op == Op::Constant && e->type.isOption() && e->isSurely(false) && !wanted.isOption())
+  if (e && e->op == Op::Constant && e->type.isOption() && e->isConstantBool(false) && !wanted.isOption())
     return reject(e->range,
                   what + (isNeeded ? " has to be" : " is") + " of type " + wanted.name() + ", which has no `none`",
                   "the type `" + wanted.name() + "?` has it");
@@ -140,7 +140,7 @@ bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprR
     // `none` takes the type of the other side.
     DataType common = ir::commonType(storedType(*a), storedType(*b)).value_or(left.isOption() ? left : right);
     for (auto [fixed, other] : {std::pair(a, b), std::pair(b, a)})
-      if (DataType own = storedType(*other); fixed->type.isOption() && fixed->isSurely(false))
+      if (DataType own = storedType(*other); fixed->type.isOption() && fixed->isConstantBool(false))
         common = own.isOption() ? own : DataType::option(own);
     if (ExprRef x = converted(a, common), y = converted(b, common); x && y) {
       std::tie(a, b) = std::pair(x, y);
@@ -227,7 +227,7 @@ ExprRef OperatorChecker::onEqualTypes(Op op, SMRange where, const ExprRef &a, co
     return refuse(isComparison(op) ? "compares numbers" : "needs numbers");
   if (op == Op::Remainder && !isIntegerType(type))
     return reject(where, "'%' needs ints or bits, and these are reals");
-  if ((op == Op::Divide || op == Op::Remainder) && b->isSurely(false) && !defersFailures)
+  if ((op == Op::Divide || op == Op::Remainder) && b->isConstantBool(false) && !defersFailures)
     return reject(b->range, "division by zero");
   return ir::binary(op, a, b);
 }

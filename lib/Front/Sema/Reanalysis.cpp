@@ -57,7 +57,7 @@ void Analyzer::prepareReuse(ArrayRef<const ast::Definition *> definitions) {
     changedDefinitions.insert(changed[i]->name.name);
   }
   auto isSpelledAlike = [&](StringRef step) { return model->source.spelledSteps.contains(step); };
-  if (old.queues != model->source.queues || mostSleepers != sleepersOf(*earlier) ||
+  if (old.queues != model->source.queues || maxWaiters != maxWaitersOf(*earlier) ||
       old.spelledSteps.size() != model->source.spelledSteps.size() || !all_of(old.spelledSteps.keys(), isSpelledAlike))
     return;
   for (auto [channel, before] : zip(model->channels, earlier->channels))

@@ -48,7 +48,7 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
           declareOperation(*function);
   });
   for (const ChannelModel &channel : model->channels)
-    checkNoValue(channel.label, channel.range);
+    checkNotMessage(channel.label, channel.range);
   each([&](const ast::Definition *definition) {
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
       defineShared(*variables);
@@ -77,7 +77,7 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
     warnUnusedChannels();
     model->indexNames();
     checkSharedByUse();
-    refuseLateLooks();
+    refuseLatePeeks();
   }
   model->indexNames();
 }
@@ -131,7 +131,7 @@ void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
   }
 }
 
-bool Analyzer::checkNoValue(LabelId label, SMRange range) {
+bool Analyzer::checkNotMessage(LabelId label, SMRange range) {
   LabelPath path = model->labels->path(label);
   for (size_t length = 1; length < path.size(); ++length) {
     ChannelModel channel;
@@ -360,7 +360,7 @@ void Analyzer::flattenSystems(bool hasGoals) {
   SystemModel &system = model->systems.emplace_back();
   SystemFlattener(*this, system).runDefault();
   // Goals take the place of the default checks, and cannot name DEFAULT.
-  if (!hasGoals && !isOnlyOnRequest(system, *model))
+  if (!hasGoals && !isFallbackDefault(system, *model))
     checkChannels(system, *model, diagnostics);
 }
 

@@ -99,7 +99,7 @@ static bool fitsSomeHost(const ContractModel::Condition &condition, const Contra
         none_of(host.leaves, [&](const SystemLeaf &leaf) { return mayName(condition, leaf); }))
       continue;
     DiagnosticEngine attempt(sources);
-    if (fitsAmongPeers(condition, contract, *own, host, attempt))
+    if (isValidAmongPeers(condition, contract, *own, host, attempt))
       return true;
     errors = attempt.takeSince(0);
   }
@@ -108,7 +108,7 @@ static bool fitsSomeHost(const ContractModel::Condition &condition, const Contra
 
 void Analyzer::checkFitOfConditions(ContractModel &contract) {
   std::optional<SystemModel> alone =
-      flattenAlone(contract.definition.text, defaultsOf(contract), *model, evaluator, {});
+      flattenIsolated(contract.definition.text, defaultsOf(contract), *model, evaluator, {});
   if (!alone)
     return;
   addVariablesOf(contract, *alone);

@@ -295,7 +295,7 @@ bool Analyzer::resolveInstance(const ast::CompositeInstance &instance, Composite
     bind(DefinitionKind::Component, parameters.size(), component->second->name.range);
     for (auto [written, argument] : zip(instance.arguments, body.arguments))
       if (diagnostics.errorCount() == errors)
-        refusesOtherValue(*written, *argument, 0);
+        refusesDifferentValue(*written, *argument, 0);
     return true;
   }
   if (auto observer = observerDefinitions.find(name); observer != observerDefinitions.end()) {

@@ -90,7 +90,7 @@ void Analyzer::defineRestrictions(ArrayRef<const ast::Definition *> definitions)
         continue;
       DiagnosticEngine own(diagnostics.sourceManager());
       bool fits = addRestriction(system, *written, condition, own), hasGoal = !model->goalsAbout(system.name).empty();
-      if (isOnlyOnRequest(system, *model))
+      if (isFallbackDefault(system, *model))
         continue;
       isUsed |= fits;
       if (!fits && hasGoal && sharesVariableWith(system, condition, diagnostics))

@@ -83,7 +83,7 @@ std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
 ir::ExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
   StringRef name = size.set->name.name;
   if (std::optional<DataType> range = open ? open->rangeNamed(name) : std::nullopt)
-    return ir::shifted(use(ir::sizeSymbol(), size.range), ir::surplusOf(*range));
+    return ir::shifted(use(ir::sizeSymbol(), size.range), ir::sizeOffsetOf(*range));
   if (const Entry *set = lookup(sets, name))
     return ir::number(DynamicAPInt(std::ssize(set->labels)), size.range);
   if (std::optional<DataType> values = valuesNamed(ast::NameExpr(size.set->name)))
@@ -319,7 +319,7 @@ std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, Array
   DataType type = *element;
   for (const ast::Expr *written : reverse(sizes)) {
     const auto *name = dyn_cast<ast::NameExpr>(written);
-    if (name && checker.refusesNamesake({name->name, name->range}, /*isSize=*/true))
+    if (name && checker.refusesAmbiguousName({name->name, name->range}, /*isSize=*/true))
       return std::nullopt;
     if (std::optional<DataType> range = open ? open->indexOfSize(*written, checker) : std::nullopt) {
       type = DataType::array(type, *range);

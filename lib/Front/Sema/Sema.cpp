@@ -17,8 +17,8 @@ using namespace llvm;
 
 namespace tenon {
 
-uint32_t sleepersOf(const Model &model) {
-  uint32_t sleepers = FewestSleepers;
+uint32_t maxWaitersOf(const Model &model) {
+  uint32_t sleepers = MinWaiters;
   for (const SystemModel &system : model.systems)
     sleepers = std::max<uint32_t>(sleepers, count_if(system.leaves, [](const SystemLeaf &leaf) {
                                     return leaf.component && leaf.component->sleeps;
@@ -31,14 +31,14 @@ static std::unique_ptr<Model> analyzeUntilStable(ArrayRef<const ast::SourceFile 
   size_t mark = diagnostics.all().size();
   // A run can find out what it should have known from the start. That only grows, so the repetitions end.
   decltype(Analyzer::sharedByUse) sharedByUse;
-  for (uint32_t sleepers = earlier ? sleepersOf(*earlier) : FewestSleepers;; diagnostics.takeSince(mark)) {
+  for (uint32_t sleepers = earlier ? maxWaitersOf(*earlier) : MinWaiters;; diagnostics.takeSince(mark)) {
     Analyzer analyzer(options, diagnostics);
     analyzer.sharedByUse = sharedByUse;
-    analyzer.mostSleepers = sleepers;
+    analyzer.maxWaiters = sleepers;
     analyzer.earlier = earlier;
     std::unique_ptr<Model> model = analyzer.run(files);
-    sleepers = std::max(sleepers, sleepersOf(model ? *model : *analyzer.model));
-    if (analyzer.sharedByUse.size() == sharedByUse.size() && sleepers == analyzer.mostSleepers)
+    sleepers = std::max(sleepers, maxWaitersOf(model ? *model : *analyzer.model));
+    if (analyzer.sharedByUse.size() == sharedByUse.size() && sleepers == analyzer.maxWaiters)
       return model;
     sharedByUse = analyzer.sharedByUse;
   }
@@ -46,14 +46,14 @@ static std::unique_ptr<Model> analyzeUntilStable(ArrayRef<const ast::SourceFile 
 
 std::unique_ptr<Model> analyze(ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
                                DiagnosticEngine &diagnostics) {
-  if (options.openConstant)
-    return OpenAnalysis(options, diagnostics).run(files);
+  if (options.parametricConstant)
+    return ParametricAnalysis(options, diagnostics).run(files);
   return analyzeUntilStable(files, options, diagnostics, nullptr);
 }
 
 std::unique_ptr<Model> analyzeAfterEdit(ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
                                         DiagnosticEngine &diagnostics, const Model &earlier) {
-  assert(!options.openConstant && "a model with an open constant is not edited");
+  assert(!options.parametricConstant && "a model with an open constant is not edited");
   return analyzeUntilStable(files, options, diagnostics, options.labels == earlier.labels ? &earlier : nullptr);
 }
 

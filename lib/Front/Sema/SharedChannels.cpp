@@ -35,7 +35,7 @@ std::optional<DataType> Analyzer::indexOfQueue(const ast::LabelPart &part) {
       written.name = {cast<ast::NameExpr>(index.low)->name, index.range};
     std::optional<DataType> type;
     withConstants([&](ExprChecker &checker) { type = resolveType(written, checker); });
-    if (!type || ((type->hasBounds() || type->openOffset()) && type->low() >= 0 && type->high() < UINT16_MAX))
+    if (!type || ((type->hasBounds() || type->parametricOffset()) && type->low() >= 0 && type->high() < UINT16_MAX))
       return type;
   }
   diagnostics.error(part.range, "a shared channel with a buffer has one name, and indices like those of an array")
@@ -52,9 +52,9 @@ ir::VariableRef Analyzer::newQueues(const ast::LabelElement &label, DataType que
     if (!index || !checkScalars(variable->type.scalarCount() * size, label.range))
       return nullptr;
     variable->indexTypes.insert(variable->indexTypes.begin(), *index);
-    std::optional<int64_t> offset = index->openOffset();
+    std::optional<int64_t> offset = index->parametricOffset();
     variable->type =
-        DataType::array(variable->type, offset ? DataType::openRange(0, *offset) : DataType::positions(size));
+        DataType::array(variable->type, offset ? DataType::parametricRange(0, *offset) : DataType::positions(size));
   }
   variable->initial = ir::leastOf(variable->type)->constant;
   return variable;

@@ -57,7 +57,7 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
       const ast::TypeName &written = definition.declaration.type;
       bool isCond = isBuiltinType(written, ast::CondWord);
       std::optional<DataType> type =
-          arrayOf(isCond ? arrayOf(ir::condType(mostSleepers), written.sizes, checker) : resolveType(written, checker),
+          arrayOf(isCond ? arrayOf(ir::condType(maxWaiters), written.sizes, checker) : resolveType(written, checker),
                   item.sizes, checker);
       SharedDeclaration &declared = (*shared)[item.name.name];
       if (declared.range.Start != item.name.range.Start || !checkSharedName(item.name) || !type)
@@ -66,7 +66,7 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
           ir::newVariable(item.name.name, *type, ir::Storage::Shared, item.name.range);
       declared.variable = variable;
       if (definition.isMutex || isCond) {
-        declared.variable = ir::newMutexOrCond(*variable, mostSleepers);
+        declared.variable = ir::newMutexOrCond(*variable, maxWaiters);
         if (item.initial && isCond)
           diagnostics.error(item.initial->range, "a condition variable has no initializer");
         else if (item.initial)

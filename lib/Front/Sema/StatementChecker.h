@@ -51,7 +51,7 @@ private:
   Flow select(const ast::SelectStatement &statement);
   Flow choose(const ast::ChooseStatement &statement, llvm::ArrayRef<ast::IndexSpec> indices);
   std::vector<ir::Values> domainsOf(const ast::IndexSpec &index, llvm::StringRef word);
-  bool openIndex(const ast::IndexSpec &index, DataSymbol symbol, ir::Loop &loop);
+  bool declareIndex(const ast::IndexSpec &index, DataSymbol symbol, ir::Loop &loop);
   Flow forEach(const ast::ForEachStatement &written);
   Flow jump(const ast::JumpStatement &statement);
   ir::StmtRef returns(const ast::ReturnStatement &statement);
@@ -105,7 +105,7 @@ bool callsSteps(const ir::Stmt &simple);
 
 /// Returns a guarded statement. The guard forms one step with the whole body if `isOneStep`. Otherwise it joins the
 /// body's first step, and must have no side effects. Returns null after an error.
-ir::StmtRef behindGuard(llvm::SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
+ir::StmtRef guardedStatement(llvm::SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
                         DiagnosticEngine &diagnostics);
 
 } // namespace tenon

@@ -144,7 +144,7 @@ private:
       for (Together &way : ways)
         append_range(way, choices.front());
     } else if (ways.size() > 1 && ways.size() * choices.size() > SyncRules::MaxWays) {
-      rules.tooManyWays = name;
+      rules.nameWithTooManyRules = name;
     } else {
       for (const Together &way : std::exchange(ways, {}))
         for (const Together &choice : choices)

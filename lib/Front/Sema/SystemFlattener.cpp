@@ -112,7 +112,7 @@ std::optional<SystemModel> flattenToProcesses(StringRef name, const Model &model
   return system;
 }
 
-std::optional<SystemModel> flattenAlone(StringRef name, ArrayRef<Value> arguments, const Model &model,
+std::optional<SystemModel> flattenIsolated(StringRef name, ArrayRef<Value> arguments, const Model &model,
                                         Evaluator &evaluator, const FlatteningOptions &options) {
   SystemModel system;
   system.isAlone = system.isPart = true;
@@ -195,12 +195,12 @@ void SystemFlattener::nameLeaves() {
 void SystemFlattener::hideWholeChannels() {
   LabelTable &labels = *model.labels;
   auto widen = [&](const SystemLeaf &leaf, const ChannelModel &channel) {
-    std::vector<LongerLabel> listed = longerLabels(channel.label, leaf, labels);
+    std::vector<ExtendedLabel> listed = extendedLabelsOf(channel.label, leaf, labels);
     if (listed.empty())
       return;
     DynamicAPInt count = channel.messageCount();
     std::map<std::pair<const LabelOperation *, LabelId>, std::set<LabelId>> named;
-    for (const LongerLabel &longer : listed) {
+    for (const ExtendedLabel &longer : listed) {
       std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.parts);
       LabelId name = labels.intern(labels.path(longer.label).drop_back(longer.parts.size()));
       std::set<LabelId> &all = named[{longer.operation, name}];
@@ -368,7 +368,7 @@ bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value
 /// A primitive is a shared variable, which no `@` hides. So neither may it part the threads that meet on one.
 void SystemFlattener::completeHiding(LabelOperation &hiding) const {
   for (const ChannelModel &channel : model.channels)
-    if (hiding.kind == LabelOperation::Kind::Expose && isHandOver(channel.type))
+    if (hiding.kind == LabelOperation::Kind::Expose && isRendezvous(channel.type))
       hiding.labels.push_back(channel.label);
   hiding.listed = LabelMatcher(model.labels, hiding.labels);
 }
@@ -583,7 +583,7 @@ static std::string kindOf(const ChannelModel &channel, bool withRanges) {
 /// A buffer or an operation is one thing for all values. A label is `reported` only for the first leaf that has it.
 static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, LabelTable &labels,
                           std::set<LabelId> &reported, DiagnosticEngine &diagnostics) {
-  for (const LongerLabel &longer : longerLabels(channel.label, leaf, labels))
+  for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, leaf, labels))
     if (LabelPath path = labels.path(longer.label); channel.valuesNamed(longer.parts)) {
       if (reported.insert(longer.label).second)
         diagnostics.error(

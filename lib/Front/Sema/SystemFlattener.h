@@ -23,7 +23,7 @@ public:
   void runDefault(std::optional<DefinitionRef> only = {});
 
 private:
-  friend class OpenFlattener;
+  friend class ParametricFlattener;
 
   bool composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
   bool body(const CompositeBodyModel &body, Environment &env);

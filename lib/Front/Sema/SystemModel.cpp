@@ -130,8 +130,8 @@ bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Mod
   return isFound;
 }
 
-std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, LabelTable &labels) {
-  std::vector<LongerLabel> found;
+std::vector<ExtendedLabel> extendedLabelsOf(LabelId action, const SystemLeaf &leaf, LabelTable &labels) {
+  std::vector<ExtendedLabel> found;
   followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
     for (auto [operation, name] : zip(leaf.operations, way)) {
       if (is_contained(map_range(operation->wholeChannels, std::mem_fn(&ChannelModel::label)), name))

@@ -116,7 +116,7 @@ bool Analyzer::refusesTypedOperand(const Expression &e, size_t known) {
   return found != nullptr;
 }
 
-bool Analyzer::refusesOtherValue(const ast::Expr &e, const Expression &resolved, size_t known) {
+bool Analyzer::refusesDifferentValue(const ast::Expr &e, const Expression &resolved, size_t known) {
   bool hasTypedOperand = TypedOperandFinder(*this).find(resolved, known) != nullptr;
   if (!hasTypedOperand && !namesTypedConstant(e, *this))
     return false;
@@ -133,10 +133,10 @@ bool Analyzer::refusesOtherValue(const ast::Expr &e, const Expression &resolved,
   return !(data && data->constant->front() == Rational(DynamicAPInt(*plain))) && refusesTypedOperand(resolved, known);
 }
 
-bool Analyzer::refusesOtherLabel(const ast::LabelElement &label, const LabelPattern &pattern, size_t known) {
+bool Analyzer::refusesDifferentLabel(const ast::LabelElement &label, const LabelPattern &pattern, size_t known) {
   for (auto [written, part] : zip(label.parts, pattern.parts))
     if (isSingleIndex(written) && part.index.kind == IndexPattern::Kind::Expression &&
-        refusesOtherValue(*written.index.low, *part.index.low, known))
+        refusesDifferentValue(*written.index.low, *part.index.low, known))
       return true;
   return false;
 }

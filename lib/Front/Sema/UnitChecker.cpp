@@ -20,7 +20,7 @@ void Analyzer::withConstants(function_ref<void(ExprChecker &)> use) {
   use(checker);
 }
 
-ir::ExprRef UnitChecker::sharedVariable(const ast::Identifier &name, const Situation &) {
+ir::ExprRef UnitChecker::sharedVariable(const ast::Identifier &name, const CheckContext &) {
   diagnostics.error(name.range, "'" + name.name + "' is a shared variable, and only constants can be used here");
   return nullptr;
 }
@@ -55,7 +55,7 @@ bool UnitChecker::isActive(const ast::FunctionStatement *function) const {
   return is_contained(map_range(active, std::mem_fn(&ActiveCall::function)), function);
 }
 
-SMRange UnitChecker::writtenCall() const {
+SMRange UnitChecker::innermostUserCall() const {
   for (const ActiveCall &call : reverse(active))
     if (call.range.isValid() && !analyzer.isInLibrary(call.range))
       return call.range;
@@ -85,7 +85,7 @@ std::shared_ptr<ir::Variable> UnitChecker::localVariable(const ast::Identifier &
   return known;
 }
 
-ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRange call, const Situation &situation,
+ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRange call, const CheckContext &situation,
                                    std::vector<ir::VariableRef> prefixes, ArrayRef<ir::ExprRef> places) {
   constexpr size_t MaxChecks = 100'000; // Each level of calls with prefixes can double them.
   if (isActive(&function)) {

@@ -41,7 +41,7 @@ struct DataSymbol {
 };
 
 /// The context of the code being checked. A function is checked once for each context in which it is called.
-struct Situation {
+struct CheckContext {
   bool isWithinStep = false, isInOperation = false;
   /// True if a constant condition or a guard may make the code unreachable. A constant index out of bounds and a
   /// constant zero divisor are then not compile errors, but fail at run time.
@@ -54,7 +54,7 @@ struct Situation {
 
   bool allowsOld = false, isOld = false; ///< True in an invariant, and inside `old(…)`, respectively.
   bool allowsHolds = false, isHeld = false; ///< True in a clause of a contract, and inside `holds(…)`, respectively.
-  friend bool operator==(const Situation &, const Situation &) = default;
+  friend bool operator==(const CheckContext &, const CheckContext &) = default;
 };
 
 /// The base of the checkers of units. Used directly, it checks a constant, which sees no variables.
@@ -67,7 +67,7 @@ public:
   /// These two look up the variables and functions declared so far in the component's outermost block.
   virtual const DataSymbol *ownVariable(llvm::StringRef) const { return nullptr; }
   virtual const ast::FunctionStatement *ownFunction(llvm::StringRef) const { return nullptr; }
-  virtual ir::ExprRef sharedVariable(const ast::Identifier &name, const Situation &situation);
+  virtual ir::ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &situation);
   /// Returns the set member that a name would denote if no variable has it.
   virtual std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const { return analyzer.memberNamed(name); }
   /// Returns true if a path that does not begin with a variable of the unit leads into a component of a system.
@@ -92,12 +92,12 @@ public:
   bool seesComponent() const { return active.empty() || !analyzer.functionOrders.contains(active.back().function); }
   /// Checks a called function. `places` are the reference arguments. `prefixes` are the parameters for their indices
   /// and for those of the call's prefix.
-  ir::FunctionRef check(const ast::FunctionStatement &function, llvm::SMRange call, const Situation &situation,
+  ir::FunctionRef check(const ast::FunctionStatement &function, llvm::SMRange call, const CheckContext &situation,
                         std::vector<ir::VariableRef> prefixes = {}, llvm::ArrayRef<ir::ExprRef> places = {});
   /// Returns the variable of a declaration in a block or a function, which is the same for all calls.
   std::shared_ptr<ir::Variable> localVariable(const ast::Identifier &name, DataType type);
   /// Returns the innermost active call that is in the user's code.
-  llvm::SMRange writtenCall() const;
+  llvm::SMRange innermostUserCall() const;
   /// Reports a statement that a condition or a constant cannot run.
   void refuseEffect(llvm::SMRange where);
 
@@ -109,7 +109,7 @@ protected:
   /// Adds the parameters that a function sees to the analyzer's scope.
   virtual void declareParameters(const ast::FunctionStatement &) {}
   /// Clears the cache of checked functions, since each new variable of the component can change their meaning.
-  void forgetFunctions() { checked.clear(); }
+  void clearFunctionCache() { checked.clear(); }
 
   llvm::SetVector<const ast::FunctionStatement *> borrowed; ///< The file-level functions that have been called.
 
@@ -119,7 +119,7 @@ private:
     llvm::SMRange range;
   };
   struct Instance {
-    Situation situation;
+    CheckContext situation;
     std::vector<const ast::FunctionStatement *> wrappers; ///< The active functions that are named like operations.
     ir::FunctionRef function;
   };

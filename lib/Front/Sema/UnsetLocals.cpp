@@ -194,7 +194,7 @@ private:
     if (!is_contained({ir::Op::And, ir::Op::Or, ir::Op::Conditional}, e->op)) {
       ir::ExprRef value = e->type == DataType::boolean() ? constantOf(e) : nullptr;
       read(e);
-      return !value ? now : value->isSurely(false) ? std::exchange(now, {}) : Facts();
+      return !value ? now : value->isConstantBool(false) ? std::exchange(now, {}) : Facts();
     }
     // `a && b` is `a ? b : false`, and `a || b` is `a ? true : b`.
     Facts otherwise = split(e->operands[0]);

@@ -55,7 +55,7 @@ public:
   const ast::FunctionStatement *ownFunction(StringRef name) const override { return functions.lookup(name); }
   ComponentPorts *ports() override { return hasPorts ? &ownPorts : nullptr; }
 
-  ir::ExprRef sharedVariable(const ast::Identifier &name, const Situation &) override {
+  ir::ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &) override {
     const ir::VariableRef &variable = analyzer.shared->at(name.name).variable;
     return variable ? use(variable, name.range) : nullptr;
   }
@@ -238,7 +238,7 @@ static std::vector<Diagnostic> mistakesInUnused(ArrayRef<const ast::Definition *
   copy.operations = original.operations;
   copy.componentDefinitions = original.componentDefinitions;
   copy.orders = original.orders;
-  copy.mostSleepers = original.mostSleepers;
+  copy.maxWaiters = original.maxWaiters;
   copy.libraryBuffers = original.libraryBuffers;
   auto check = [&](const ast::Definition &definition, bool hasPorts) {
     copy.scope = Scope();

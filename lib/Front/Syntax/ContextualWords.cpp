@@ -61,7 +61,7 @@ private:
   /// Whether the rest of a definition, behind token `i`, is about values.
   bool hasBareValues(size_t i) const {
     return (is(i, {T::Shared, T::Invariant, T::RestrictionWord}) && type(i + 1) != T::Channel) ||
-           (type(i) == T::Fluent && type(behindIndices(i + 2) + 1) == T::LeftBracket) ||
+           (type(i) == T::Fluent && type(skipIndices(i + 2) + 1) == T::LeftBracket) ||
            (i >= 2 && type(i + 1) == T::LeftBracket && text(i) == "reaches" && isGoalStart(tokens, i - 2));
   }
 
@@ -83,9 +83,9 @@ private:
 
   /// Where the name is if a type and a name begin at token `i`, and 0 otherwise.
   size_t nameAfterType(size_t i) const {
-    size_t name = behindIndices(i + 1);
+    size_t name = skipIndices(i + 1);
     if (type(i) == T::SetType) {
-      name = behindIndices(closing(i));
+      name = skipIndices(closing(i));
     } else if (type(i) == T::Lower && !is(i + 1, {T::LeftParen, T::DotDot})) {
       if (typeWord(text(i)) == T::Lower)
         return 0;
@@ -108,7 +108,7 @@ private:
       i = type(i) == T::LeftParen ? closing(i) : i + 1;
       if (!is(i, {T::DotDot, T::Plus, T::Minus, T::Star, T::StarStar, T::Slash, T::Percent, T::ShiftLeft, T::ShiftRight,
                   T::Ampersand, T::Bar, T::Caret}))
-        return hasDots ? behindIndices(i) : 0;
+        return hasDots ? skipIndices(i) : 0;
     }
     return 0;
   }
@@ -147,7 +147,7 @@ private:
         kind = type(i);
       }
       if (is(i, {T::Forall, T::Exists}) || (type(i) == T::Next && isFormulaWord(kind)))
-        operand = depth == 0 ? behindIndices(i + 1) : operand;
+        operand = depth == 0 ? skipIndices(i + 1) : operand;
       if (depth == 0 && i != operand && followsDefinition(i))
         markStart(i);
       if (type(i) == T::Lower)
@@ -335,10 +335,10 @@ private:
     for (size_t depth = 0; word > 0 && word + MaxNesting > i && (depth > 0 || type(word) == T::RightBracket); --word)
       depth = depth + closes(word) - opens(word);
     bool isStatement = llvm::is_contained({"choose", "for"}, text(word)) &&
-                       !is(behindIndices(i - 3),
+                       !is(skipIndices(i - 3),
                            {T::Arrow, T::Semicolon, T::Dot, T::Comma, T::RightBrace, T::Bang, T::Question, T::Slash});
     if (is(i + 1, {T::Integer, T::Minus}))
-      return isStatement || text(word) == "first" || is(behindIndices(i - 3), {T::LeftParen, T::Forall, T::Exists});
+      return isStatement || text(word) == "first" || is(skipIndices(i - 3), {T::LeftParen, T::Forall, T::Exists});
     if (!isStatement || type(i + 1) == T::LeftBracket)
       return false;
     for (size_t at = 0; isUpper(i + 1) && at < i; ++at)
@@ -391,7 +391,7 @@ private:
     else if (text(i) == "first" && binds(i + 1) && needsValue(i, around))
       tokens.retype(i, T::First);
     else if (binds(i + 1) &&
-             is(behindIndices(i + 1), {T::LeftParen, T::Lower, T::Integer, T::Hash, T::Forall, T::Exists}))
+             is(skipIndices(i + 1), {T::LeftParen, T::Lower, T::Integer, T::Hash, T::Forall, T::Exists}))
       tokens.retype(i, llvm::StringSwitch<size_t>(text(i))
                            .Case("count", T::Count)
                            .Case("sum", T::Sum)
@@ -516,20 +516,20 @@ private:
                   is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else, T::Do, T::Or, T::Idle,
                              T::Unfair, T::FairnessWord, T::Durable, T::CaseColon});
     if (size_t marked = typeWord(word); marked != T::Lower) {
-      size_t next = behindIndices(i + 1);
+      size_t next = skipIndices(i + 1);
       if ((starts || is(i - 1, {T::LeftParen, T::Comma})) && (type(next) == T::Lower || isReservedWord(type(next))))
         tokens.retype(i, marked);
       return;
     }
     if (starts && word == "return" && type(i + 1) == T::Bang && !touchesPrevious(i + 1) && !hasReturnChannel())
       return tokens.retype(i, T::Return);
-    if (starts && word == "for" && type(i + 1) == T::LeftBracket && beginsStatement(behindIndices(i + 1))) {
-      behindHead = behindIndices(i + 1);
+    if (starts && word == "for" && type(i + 1) == T::LeftBracket && beginsStatement(skipIndices(i + 1))) {
+      behindHead = skipIndices(i + 1);
       return tokens.retype(i, T::For);
     }
     if (starts && word == "choose" && type(i + 1) == T::LeftBracket &&
-        (binds(i + 1) || beginsStatement(behindIndices(i + 1)))) {
-      behindHead = behindIndices(i + 1);
+        (binds(i + 1) || beginsStatement(skipIndices(i + 1)))) {
+      behindHead = skipIndices(i + 1);
       return tokens.retype(i, T::Choose);
     }
     if (!starts || is(i + 1, {T::Postfix, T::Question, T::Bang, T::Dot, T::ColonEqual, T::Equal, T::LeftBracket}))

@@ -48,7 +48,7 @@ protected:
     return i;
   }
 
-  size_t behindIndices(size_t i) const {
+  size_t skipIndices(size_t i) const {
     while (is(i, {T::LeftBracket, T::Optional}))
       i = type(i) == T::Optional ? i + 1 : closing(i);
     return i;

@@ -105,7 +105,7 @@ private:
     } else if (says(i, {"struct", "union"}) && isName(i + 1) && type(i + 2) == T::LeftBrace) {
       declare(i + 1, types);
       for (size_t at = i + 3, end = closing(i + 2); at < end; at = after(at))
-        if (isUpper(at) && is(behindIndices(at + 1), {T::Semicolon, T::Comma}) &&
+        if (isUpper(at) && is(skipIndices(at + 1), {T::Semicolon, T::Comma}) &&
             !is(at - 1, {T::LeftBrace, T::Semicolon, T::DotDot}))
           tokens.retype(at, T::Lower);
     } else if ((text(i) == "component" && isName(i + 1) && is(i + 2, {T::LeftBrace, T::LeftParen})) ||
@@ -128,7 +128,7 @@ private:
     size_t name = 0, at = i + 1;
     for (; at < tokens.last() && !closes(at) && !is(at, {T::Equal, T::Semicolon, T::Comma, T::Const}); at = after(at))
       name = isName(at) ? at : name;
-    if (name <= i + 1 || behindIndices(name + 1) != at || !endsType(name - 1))
+    if (name <= i + 1 || skipIndices(name + 1) != at || !endsType(name - 1))
       return;
     tokens.retype(i, word);
     markTypeWord(i + 1);
@@ -137,7 +137,7 @@ private:
     for (; at < tokens.last() && !closes(at) && type(at) != T::Semicolon; at = after(at))
       if (type(at) == T::Comma && isName(at + 1) && (word == T::ReadOnly || type(at + 2) == T::Equal))
         tokens.retype(name = at + 1, T::Lower);
-      else if (word == T::TypedConst && type(at) == T::Equal && behindIndices(name + 1) != at)
+      else if (word == T::TypedConst && type(at) == T::Equal && skipIndices(name + 1) != at)
         return;
   }
 
@@ -179,7 +179,7 @@ private:
       return around.empty() || (type(i - 3) == T::LeftBracket && is(i + 1, {T::RightBracket, T::If}));
     if (type(i - 2) == T::SetType || type(i + 1) == T::Optional || type(i - 1) == T::Typedef)
       return true;
-    size_t next = behindIndices(i + 1);
+    size_t next = skipIndices(i + 1);
     if (type(next) == T::ByReference)
       return true;
     // Outside of code, a label can end one definition before a word that begins the next.
@@ -206,7 +206,7 @@ private:
   bool beginsActionInFormula(size_t i) const {
     if (part != Part::Formula || braces > 0 || type(i - 1) == T::Dot || (!includesFile && !spawned.contains(text(i))))
       return false;
-    size_t dot = behindIndices(i + 1);
+    size_t dot = skipIndices(i + 1);
     return type(dot) == T::Dot && is(dot + 1, {T::Lower, T::LeftBrace}) &&
            (touchesPrevious(dot + 1) || spawned.contains(text(i))) && type(i) == T::Upper;
   }
@@ -215,7 +215,7 @@ private:
     if (around.empty())
       notePart(i);
     if (says(i, {"struct", "enum", "union"}) && isName(i + 1) &&
-        is(behindIndices(i + 2), {T::Lower, T::ByReference, T::NewType}) && !says(i + 1, {"in", "check"}))
+        is(skipIndices(i + 2), {T::Lower, T::ByReference, T::NewType}) && !says(i + 1, {"in", "check"}))
       merge(i, T::Upper, text(i + 1));
     else if (type(i) == T::Lower && ((isTypeName(i) && standsAsType(i)) || standsAsSubject(i)))
       tokens.retype(i, T::Upper);
@@ -291,13 +291,13 @@ private:
       else if (is(at - 1, {T::LeftParen, T::Comma, T::ReadOnly}) && type(at + 1) != T::LeftParen)
         markTypeWord(at);
       else if (type(at) == T::Ampersand && type(at + 1) == T::Lower &&
-               is(behindIndices(at + 2), {T::Comma, T::RightParen}))
+               is(skipIndices(at + 2), {T::Comma, T::RightParen}))
         tokens.retype(at, T::ByReference);
   }
 
   bool holdsType(size_t open) const {
     if (type(open + 1) == T::SetType || type(open + 2) == T::Optional ||
-        (typeWord(text(open + 1)) != T::Lower && type(behindIndices(open + 2)) == T::RightParen))
+        (typeWord(text(open + 1)) != T::Lower && type(skipIndices(open + 2)) == T::RightParen))
       return true;
     for (size_t at = open + 1, end = closing(open); at < end; at = after(at))
       if (type(at) == T::DotDot)

@@ -33,7 +33,7 @@ public:
     for (size_t i = 1; i < tokens.last(); ++i)
       if (type(i) == T::Question && isOptionMark(i))
         tokens.retype(i, T::Optional);
-      else if (type(i) == T::Set && binds(i + 1) && type(i - 1) != T::Dot && beginsOperand(behindIndices(i + 1)))
+      else if (type(i) == T::Set && binds(i + 1) && type(i - 1) != T::Dot && beginsOperand(skipIndices(i + 1)))
         tokens.retype(i, T::Collect);
       else if (mayHaveTags && isName(i) && type(i - 1) != T::Dot)
         markTag(i);
@@ -49,7 +49,7 @@ private:
     SmallVector<StringRef> names;
     size_t at = i;
     for (; at < i + MaxNesting && (isName(at) || is(at, {T::Comma, T::Dot, T::LeftBrace, T::RightBrace}));
-         at = behindIndices(at + 1))
+         at = skipIndices(at + 1))
       if (isName(at) && type(at - 1) != T::Dot)
         names.push_back(text(at));
     if (type(at) == T::Colon)
@@ -133,12 +133,12 @@ private:
 
   /// Whether a `?` follows a type, and so neither receives nor begins the arms of a condition.
   bool isOptionMark(size_t i) const {
-    size_t next = behindIndices(i + 1);
+    size_t next = skipIndices(i + 1);
     next += type(next) == T::Ampersand;
     if (type(next) == T::NewType)
       return true;
     if (isName(next) && text(next) != "buffer")
-      next = type(next + 1) == T::LeftParen ? closing(next + 1) : behindIndices(next + 1);
+      next = type(next + 1) == T::LeftParen ? closing(next + 1) : skipIndices(next + 1);
     bool endsDeclarator = is(next, {T::Equal, T::Semicolon, T::Comma, T::RightParen, T::SetEnd, T::When}) ||
                           text(next) == "buffer" || (type(next) == T::LeftBrace && type(next - 1) == T::RightParen);
     return endsDeclarator && !is(i - 2, {T::Equal, T::EqualEqual, T::NotEqual}) && endsType(i - 1);

@@ -37,9 +37,9 @@ public:
 private:
   /// The token behind the name that follows a type of one word at token `i`, or 0 if no name does.
   size_t behindName(size_t i) const {
-    size_t name = behindIndices(i + 1);
+    size_t name = skipIndices(i + 1);
     // Without an `=` or the body of a function, `a? b` is a receive or a part of a `?:`.
-    if (type(name) == T::Question && type(behindIndices(name + 2)) != T::Equal &&
+    if (type(name) == T::Question && type(skipIndices(name + 2)) != T::Equal &&
         (type(name + 2) != T::LeftParen || type(closing(name + 2)) != T::LeftBrace))
       return 0;
     name += is(name, {T::Question, T::ByReference});
@@ -73,7 +73,7 @@ private:
 
   bool isMessageType(size_t i) const {
     return type(i - 1) == T::Colon && text(i) != "void" &&
-           is(behindIndices(i + 1), {T::Semicolon, T::Buffer, T::Question});
+           is(skipIndices(i + 1), {T::Semicolon, T::Buffer, T::Question});
   }
 };
 

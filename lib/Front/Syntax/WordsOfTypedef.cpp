@@ -43,7 +43,7 @@ private:
   bool lacksSemicolon(size_t i, size_t at) const {
     bool beginsLine = tokens.source().slice(tokens.at(at - 1).end, tokens.at(at).begin).contains('\n');
     return beginsTypedef(at) || (beginsLine && at > i + 2 && (isName(at - 1) || type(at - 1) == T::RightBracket) &&
-                                 type(at) != T::LeftBrace && !is(behindIndices(at + 1), {T::Semicolon, T::Comma}));
+                                 type(at) != T::LeftBrace && !is(skipIndices(at + 1), {T::Semicolon, T::Comma}));
   }
 
   /// The names stand last, so they are sought from the end. Earlier commas can be those of a `list<T, N>`.

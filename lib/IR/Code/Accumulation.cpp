@@ -91,7 +91,7 @@ StmtRef Accumulator::insert(const ExprRef &member) const {
 /// The last member has the lowest bit of the number, so subsets come in the same order as those of a set of flags.
 StmtRef Accumulator::takeSubset() const {
   const ExprRef &set = e.operands[0], &mask = e.operands[1];
-  ExprRef last = binary(Op::Subtract, keptLengthOf(set), number(1));
+  ExprRef last = binary(Op::Subtract, storedLengthOf(set), number(1));
   return forEachValue(binary(Op::Span, number(0), last), [&](const ExprRef &place) {
     ExprRef bit = number(0);
     for (uint32_t later : seq(set->type.size()))

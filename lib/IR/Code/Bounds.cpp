@@ -68,7 +68,7 @@ DataType storedType(const Expr &e) {
 }
 
 bool staysWithin(const Expr &e, DataType type) {
-  if (type.openOffset())
+  if (type.parametricOffset())
     return checkedType(e) == type || staysWithin(e, DataType::range(type.low(), type.high()));
   if (type.isScalar())
     return !type.is(DataType::Kind::Range) ||
@@ -207,7 +207,7 @@ Bounds boundsOf(const Expr &e) {
     return boundsOfScalars(e);
   case Op::Conditional:
     if (e.operand(0).constant)
-      return e.operand(e.operand(0).isSurely(true) ? 1 : 2).bounds;
+      return e.operand(e.operand(0).isConstantBool(true) ? 1 : 2).bounds;
     return boundsOfEither(e.operand(1), e.operand(2));
   case Op::Lesser:
   case Op::Larger:
@@ -221,7 +221,7 @@ Bounds boundsOf(const Expr &e) {
   case Op::Sure:
     return b;
   case Op::Size:
-    if (isOpenContainer(e.operand(0).type))
+    if (isParametricContainer(e.operand(0).type))
       return std::nullopt;
     return Interval{DynamicAPInt(0), DynamicAPInt(e.operand(0).type.size())};
   case Op::Sum: {
@@ -242,7 +242,7 @@ Bounds boundsOf(const Expr &e) {
 
 bool isFixed(const Expr &domain) {
   return domain.op == Op::Every || (domain.op == Op::Span && domain.operand(0).constant && domain.operand(1).constant &&
-                                    (domain.operands.size() == 2 || domain.operand(2).isSurely(true)));
+                                    (domain.operands.size() == 2 || domain.operand(2).isConstantBool(true)));
 }
 
 bool mayLackValue(const Expr &e) {
@@ -279,7 +279,7 @@ bool failsByItself(const Expr &e) {
   switch (e.op) {
   case Op::Element: {
     const Bounds &index = e.operand(1).bounds;
-    return e.operand(0).type.hasFields() || isOpenContainer(e.operand(0).type) || !index || index->low < 0 ||
+    return e.operand(0).type.hasFields() || isParametricContainer(e.operand(0).type) || !index || index->low < 0 ||
            index->high >= int64_t(e.operand(0).type.size());
   }
   case Op::Member:

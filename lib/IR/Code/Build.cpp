@@ -170,16 +170,16 @@ ExprRef folded(const ExprRef &e) {
 }
 
 ExprRef bothOf(const ExprRef &a, const ExprRef &b) {
-  return a->isSurely(false) || b->isSurely(true) ? a : a->isSurely(true) ? b : binary(Op::And, a, b);
+  return a->isConstantBool(false) || b->isConstantBool(true) ? a : a->isConstantBool(true) ? b : binary(Op::And, a, b);
 }
 
 ExprRef eitherOf(const ExprRef &a, const ExprRef &b) {
-  return a->isSurely(true) || b->isSurely(false) ? a : a->isSurely(false) ? b : binary(Op::Or, a, b);
+  return a->isConstantBool(true) || b->isConstantBool(false) ? a : a->isConstantBool(false) ? b : binary(Op::Or, a, b);
 }
 
 ExprRef choiceOf(const ExprRef &condition, const ExprRef &a, const ExprRef &b) {
   if (condition->constant)
-    return condition->isSurely(true) ? a : b;
+    return condition->isConstantBool(true) ? a : b;
   return make({Op::Conditional, a->type, {condition, a, b}, a->range});
 }
 
@@ -205,7 +205,7 @@ ExprRef neutralOf(Op binder, DataType type) {
 }
 
 bool decides(Op binder, const Expr &instance) {
-  return binder < Op::Sum && instance.isSurely(binder == Op::Exists);
+  return binder < Op::Sum && instance.isConstantBool(binder == Op::Exists);
 }
 
 ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range, DataType type) {

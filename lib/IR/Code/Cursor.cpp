@@ -21,12 +21,12 @@ DataType Values::type() const {
                                  : DataType::list(whole->type.element(), whole->type.size());
 }
 
-bool Values::areDomain() const {
+bool Values::isBinderDomain() const {
   return form == Form::Members && (isRangeOrType(*whole) || whole->type.isSet());
 }
 
 bool choosesDirectly(const Values &values) {
-  return values.areDomain() || (values.form == Values::Form::Subsets && values.whole->type.isSet());
+  return values.isBinderDomain() || (values.form == Values::Form::Subsets && values.whole->type.isSet());
 }
 
 /// The Span of the positions at which there may be a value.
@@ -34,8 +34,8 @@ static ExprRef positionsOf(const Values &values) {
   const ExprRef &whole = values.whole;
   if (whole->op == Op::Span)
     return whole;
-  if (isOpenContainer(whole->type))
-    return spanOf(openPositionsOf(whole->type));
+  if (isParametricContainer(whole->type))
+    return spanOf(parametricPositionsOf(whole->type));
   if (choosesDirectly(values))
     return binary(Op::Span, number(0), number(values.type().valueCount() - 1));
   ExprRef size = sizeOf(whole);
@@ -56,7 +56,7 @@ std::optional<DynamicAPInt> Values::capacity() const {
 static ExprRef valueAmong(const Values &values, const ExprRef &position) {
   if (values.whole->op == Op::Span)
     return position;
-  if (isOpenContainer(values.whole->type))
+  if (isParametricContainer(values.whole->type))
     return shifted(position, int64_t(values.type().low()));
   if (choosesDirectly(values))
     return make({Op::ValueAt, values.type(), {leastOf(DataType::option(values.type())), position}});
@@ -69,13 +69,13 @@ static ExprRef valueAmong(const Values &values, const ExprRef &position) {
 /// The condition that what valueAmong() gives is one of the values, and passes a filter.
 static ExprRef countsAmong(const Values &values, const ExprRef &value, const ExprRef &filter) {
   bool isSure = isRangeOrType(*values.whole) || !choosesDirectly(values);
-  return bothOf(isSure ? truth(true) : binary(values.areDomain() ? Op::In : Op::LessEqual, value, values.whole),
+  return bothOf(isSure ? truth(true) : binary(values.isBinderDomain() ? Op::In : Op::LessEqual, value, values.whole),
                 filter ? filter : truth(true));
 }
 
 /// The same by the position of the value. A loop that tests a flag in this way goes from one member to the next.
 static ExprRef countsAt(const Values &values, const ExprRef &position, const ExprRef &filter) {
-  if (isRangeOrType(*values.whole) || !values.areDomain())
+  if (isRangeOrType(*values.whole) || !values.isBinderDomain())
     return countsAmong(values, valueAmong(values, position), filter);
   return bothOf(surely(make({Op::Element, DataType::boolean(), {values.whole, position}})),
                 filter ? filter : truth(true));
@@ -117,7 +117,7 @@ static ExprRef binderOver(Op binder, const ExprRef &domain, const VariableRef &v
 }
 
 ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, const ExprRef &body, SMRange range) {
-  if (values.areDomain())
+  if (values.isBinderDomain())
     return binderOver(binder, values.whole, variable, body, range);
   return withValue(values.whole, [&](const ExprRef &whole) {
     Values kept{whole, values.form};
@@ -177,7 +177,7 @@ StmtRef chooseAmong(const Loop &index, const StmtRef &body, SMRange range, bool 
     domain = positionsOf(values);
     ExprRef variable = std::exchange(chosen, use(anyPosition(*domain)));
     stores = simple(Stmt::Kind::Store, range, variable, valueAmong(values, chosen));
-  } else if (!values.areDomain()) {
+  } else if (!values.isBinderDomain()) {
     domain = make({Op::Every, values.type()});
     filter = countsAmong(values, chosen, filter);
   }
@@ -287,7 +287,7 @@ struct LoopBuilder {
         {simple(Stmt::Kind::Test, range, nullptr, truth(true)), block(range, {round, ownTest, body}), block(range)}};
     loop.type = positions;
     // The loop goes through all values of the type, and only this tells how often its body runs.
-    if (body->effects.has(Effects::Waits) && values.areDomain() && !isRangeOrType(*values.whole))
+    if (body->effects.has(Effects::Waits) && values.isBinderDomain() && !isRangeOrType(*values.whole))
       loop.operands = {sizeOf(values.whole)};
     return block(range, {startWith(start, evaluated), make(std::move(loop))});
   }

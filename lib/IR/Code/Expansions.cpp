@@ -117,16 +117,16 @@ ExprRef isWellFormedMessage(const ExprRef &value) {
         type.isList() ? truth(true) : eitherOf(binary(Op::Equal, place, number(0)), isBefore(previous, item));
     return bothOf(ascends, isWellFormedMessage(item));
   };
-  return bothOf(isPadded, overPlaces(Op::Forall, value, isGoodItem));
+  return bothOf(isPadded, overSlots(Op::Forall, value, isGoodItem));
 }
 
-StmtRef testOfMessage(const ExprRef &condition) {
+StmtRef messageCheck(const ExprRef &condition) {
   Stmt test = *assume(condition);
   test.type = DataType::boolean();
   return make(std::move(test));
 }
 
-bool isTestOfMessage(const Stmt &s) {
+bool isMessageCheck(const Stmt &s) {
   return s.kind == Stmt::Kind::Assume && s.type == DataType::boolean();
 }
 
@@ -134,7 +134,7 @@ static ExprRef fitsInto(const ExprRef &value, DataType type) {
   if (type.isScalar() || staysWithin(*value, type))
     return isWithin(value, type);
   if (type.isSequence() && holdsLongSequence(type))
-    return bothOf(fitsInto(lengthOf(value), type.part(0)), overPlaces(Op::Forall, value, [&](const ExprRef &place) {
+    return bothOf(fitsInto(lengthOf(value), type.part(0)), overSlots(Op::Forall, value, [&](const ExprRef &place) {
                     return fitsInto(itemAt(value, place), type.element());
                   }));
   std::vector<ExprRef> tests(type.partCount());
@@ -193,7 +193,7 @@ static ExprRef expandOrder(const ExprRef &a, const ExprRef &b, bool isStrict) {
   if (!a->type.isSequence())
     return isStrict ? isBefore(a, b) : negation(isBefore(b, a));
   return bothOf(binary(isStrict ? Op::Less : Op::LessEqual, lengthOf(a), lengthOf(b)),
-                overPlaces(Op::Forall, a, [&](const ExprRef &place) {
+                overSlots(Op::Forall, a, [&](const ExprRef &place) {
                   return a->type.isList() ? binary(Op::Equal, itemAt(a, place), itemAt(b, place))
                                           : hasItem(b, itemAt(a, place));
                 }));
@@ -250,7 +250,7 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
 ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b) {
   auto areEqual = [](const ExprRef &x, const ExprRef &y) { return binary(Op::Equal, x, y); };
   if (a->type.isSequence())
-    return bothOf(areEqual(lengthOf(a), lengthOf(b)), overPlaces(Op::Forall, a, [&](const ExprRef &place) {
+    return bothOf(areEqual(lengthOf(a), lengthOf(b)), overSlots(Op::Forall, a, [&](const ExprRef &place) {
                     return areEqual(itemAt(a, place), itemAt(b, place));
                   }));
   std::vector<ExprRef> parts(a->type.partCount());

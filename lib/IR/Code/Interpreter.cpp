@@ -25,7 +25,7 @@ public:
   ConstantRef compute(const Expr &e) {
     if (e.op == Op::Variable)
       return values.lookup(e.variable.get());
-    if (touchesOpenContainer(e))
+    if (touchesParametricContainer(e))
       return nullptr;
     if (isBinder(e.op))
       return e.operand(0).op == Op::Span && e.operand(0).operands.size() == 3 ? nullptr : runBinder(e);

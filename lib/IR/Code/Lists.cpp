@@ -39,7 +39,7 @@ static ExprRef itemsFrom(DataType type, const ExprRef &sequence, const ExprRef &
   return copied(leastOf(type.part(1)), number(0), atMost(count, type.size()), itemsOf(sequence), first);
 }
 
-ExprRef keptLengthOf(const ExprRef &sequence) {
+ExprRef storedLengthOf(const ExprRef &sequence) {
   return atMost(lengthOf(sequence), sequence->type.size());
 }
 
@@ -55,14 +55,14 @@ ExprRef sequenceOf(DataType type, const ExprRef &length, const ExprRef &items) {
   return make({Op::Aggregate, type, {length, items}});
 }
 
-ExprRef overPlaces(Op binder, const ExprRef &sequence, function_ref<ExprRef(const ExprRef &)> instance) {
+ExprRef overSlots(Op binder, const ExprRef &sequence, function_ref<ExprRef(const ExprRef &)> instance) {
   VariableRef place = newVariable("place", DataType::positions(sequence->type.size()), Storage::Bound);
-  ExprRef places = binary(Op::Span, number(0), plus(keptLengthOf(sequence), -1));
+  ExprRef places = binary(Op::Span, number(0), plus(storedLengthOf(sequence), -1));
   return make({binder, binder < Op::Sum ? DataType::boolean() : DataType(), {places, instance(use(place))}, {}, place});
 }
 
 ExprRef hasItem(const ExprRef &sequence, const ExprRef &value) {
-  return overPlaces(Op::Exists, sequence,
+  return overSlots(Op::Exists, sequence,
                     [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
 }
 
@@ -75,11 +75,11 @@ ExprRef itemsWith(const ExprRef &sequence, const ExprRef &place, const ExprRef &
 }
 
 ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast) {
-  ExprRef first = overPlaces(Op::First, sequence,
+  ExprRef first = overSlots(Op::First, sequence,
                              [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
   return withValue(first, [&](const ExprRef &found) {
     ExprRef isKept = make({Op::HasValue, DataType::boolean(), {found}}), place = valueIfPresent(found);
-    ExprRef length = lengthOf(sequence), items = itemsOf(sequence), last = plus(keptLengthOf(sequence), -1);
+    ExprRef length = lengthOf(sequence), items = itemsOf(sequence), last = plus(storedLengthOf(sequence), -1);
     // If the value might be one of the items that are only counted, the bound must not cut the step for its sake.
     ExprRef isFound = eitherOf(isKept, binary(Op::Less, number(sequence->type.size()), length));
     // The maximum lets the ranges show that the new length is not negative.
@@ -100,7 +100,7 @@ ExprRef appended(const ExprRef &sequence, const ExprRef &value) {
 ExprRef resized(DataType type, const ExprRef &sequence) {
   if (type == sequence->type)
     return sequence;
-  return sequenceOf(type, lengthOf(sequence), itemsFrom(type, sequence, number(0), keptLengthOf(sequence)));
+  return sequenceOf(type, lengthOf(sequence), itemsFrom(type, sequence, number(0), storedLengthOf(sequence)));
 }
 
 ExprRef listOf(DataType type, ArrayRef<ExprRef> items) {
@@ -113,8 +113,8 @@ ExprRef listOf(DataType type, ArrayRef<ExprRef> items) {
 }
 
 ExprRef concatenated(DataType type, const ExprRef &a, const ExprRef &b) {
-  ExprRef front = keptLengthOf(a), at = lengthOf(a);
-  ExprRef count = binary(Op::Lesser, keptLengthOf(b), binary(Op::Subtract, number(type.size()), at));
+  ExprRef front = storedLengthOf(a), at = lengthOf(a);
+  ExprRef count = binary(Op::Lesser, storedLengthOf(b), binary(Op::Subtract, number(type.size()), at));
   return sequenceOf(
       type, binary(Op::Add, at, lengthOf(b)),
       copied(itemsFrom(type, a, number(0), front), at, count, itemsOf(b), binary(Op::Subtract, number(0), at)));

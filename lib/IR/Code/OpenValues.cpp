@@ -42,18 +42,18 @@ bool isSymbol(const Variable &variable) {
   return any_of(allSymbols(), [&](const VariableRef &symbol) { return symbol.get() == &variable; });
 }
 
-bool touchesOpenContainer(const Expr &e) {
-  return isOpenContainer(e.type) ||
-         any_of(e.operands, [](const ExprRef &operand) { return isOpenContainer(operand->type); });
+bool touchesParametricContainer(const Expr &e) {
+  return isParametricContainer(e.type) ||
+         any_of(e.operands, [](const ExprRef &operand) { return isParametricContainer(operand->type); });
 }
 
-int64_t surplusOf(DataType type) {
+int64_t sizeOffsetOf(DataType type) {
   DataType range = type.isSet() ? type.element() : type.isArray() ? type.index() : type;
-  return range.openOffset().value_or(0) - int64_t(range.low()) + 1;
+  return range.parametricOffset().value_or(0) - int64_t(range.low()) + 1;
 }
 
-DataType openPositionsOf(DataType type) {
-  return DataType::openRange(0, surplusOf(type) - 1);
+DataType parametricPositionsOf(DataType type) {
+  return DataType::parametricRange(0, sizeOffsetOf(type) - 1);
 }
 
 ExprRef shifted(const ExprRef &e, int64_t offset) {
@@ -61,7 +61,7 @@ ExprRef shifted(const ExprRef &e, int64_t offset) {
 }
 
 ExprRef lastValueOf(DataType range) {
-  std::optional<int64_t> offset = range.openOffset();
+  std::optional<int64_t> offset = range.parametricOffset();
   return offset ? shifted(use(sizeSymbol()), *offset) : number(range.high());
 }
 
@@ -90,9 +90,9 @@ std::optional<int64_t> offsetFrom(const ExprRef &e, const Variable &variable) {
   return e->op == Op::Add ? *inner + *more : *inner - *more;
 }
 
-std::optional<DataType> openRangeOf(const ExprRef &low, const ExprRef &high) {
+std::optional<DataType> parametricRangeOf(const ExprRef &low, const ExprRef &high) {
   std::optional<int64_t> first = smallConstantOf(*low), offset = offsetFrom(high, *sizeSymbol());
-  return first && offset ? std::optional(DataType::openRange(*first, *offset)) : std::nullopt;
+  return first && offset ? std::optional(DataType::parametricRange(*first, *offset)) : std::nullopt;
 }
 
 std::vector<VariableRef> freeVariablesOf(const Expr &e) {

@@ -145,7 +145,7 @@ private:
     case Op::Fail:
       return word + "(" + quoted(e.text) + ")";
     case Op::Span:
-      return tight[0] + ".." + tight[1] + (plain.size() > 2 && !e.operand(2).isSurely(true) ? " if " + plain[2] : "");
+      return tight[0] + ".." + tight[1] + (plain.size() > 2 && !e.operand(2).isConstantBool(true) ? " if " + plain[2] : "");
     case Op::Every:
       return e.type.name();
     case Op::Do:
@@ -204,7 +204,7 @@ private:
 
   /// All of a statement but its flags and its children.
   std::string headOf(const Stmt &s) {
-    if (s.name || s.meetsPartner() || s.usesQueue())
+    if (s.name || s.isSynchronization() || s.usesQueue())
       return headOfExchange(s);
     std::string head = s.kind == Kind::Assign || s.kind == Kind::Update ? "" : shapeOf(s.kind).word.str();
     auto add = [&](const std::string &more) { head += more.empty() || head.empty() ? more : " " + more; };

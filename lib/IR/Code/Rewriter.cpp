@@ -115,8 +115,8 @@ private:
   ExprRef replaced(const ExprRef &e) {
     if (ExprRef first = e->isLazy ? expression(e->operands.front()) : nullptr; first && first->constant) {
       if (e->op == Op::Conditional)
-        return expression(e->operands[first->isSurely(true) ? 1 : 2]);
-      if (first->isSurely(e->op == Op::Or))
+        return expression(e->operands[first->isConstantBool(true) ? 1 : 2]);
+      if (first->isConstantBool(e->op == Op::Or))
         return placed(folded(first), e->range);
     }
     // A formula can stand within its own argument, and then binds its variables again.

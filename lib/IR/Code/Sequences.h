@@ -20,16 +20,16 @@ inline ExprRef lengthOf(const ExprRef &sequence) {
 // Lists.cpp
 
 /// Returns the number of stored items. Under a bound, a step may add items beyond the capacity, which are only counted.
-ExprRef keptLengthOf(const ExprRef &sequence);
+ExprRef storedLengthOf(const ExprRef &sequence);
 /// Returns the item in a slot, which must be within the capacity.
 ExprRef itemAt(const ExprRef &sequence, const ExprRef &place);
 ExprRef isFilled(const ExprRef &sequence, uint32_t place);
 ExprRef sequenceOf(DataType type, const ExprRef &length, const ExprRef &items);
 /// Returns a binder over the slots of a sequence's stored items.
-ExprRef overPlaces(Op binder, const ExprRef &sequence, llvm::function_ref<ExprRef(const ExprRef &place)> instance);
+ExprRef overSlots(Op binder, const ExprRef &sequence, llvm::function_ref<ExprRef(const ExprRef &place)> instance);
 
 ExprRef hasItem(const ExprRef &sequence, const ExprRef &value);
-/// Returns the items of a sequence with `value` inserted at `place`, which is at most keptLengthOf().
+/// Returns the items of a sequence with `value` inserted at `place`, which is at most storedLengthOf().
 ExprRef itemsWith(const ExprRef &sequence, const ExprRef &place, const ExprRef &value);
 ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast);
 ExprRef appended(const ExprRef &sequence, const ExprRef &value);

@@ -10,7 +10,7 @@ namespace tenon::ir {
 
 /// The two sequences have the same length.
 static ExprRef areItemsBeforeOr(const ExprRef &a, const ExprRef &b, const ExprRef &ifEqual) {
-  ExprRef first = overPlaces(
+  ExprRef first = overSlots(
       Op::First, a, [&](const ExprRef &place) { return binary(Op::NotEqual, itemAt(a, place), itemAt(b, place)); });
   // The uses share one node, because buffers are lowered in a stage that has no `let` any more.
   ExprRef found = valueIfPresent(first);
@@ -26,7 +26,7 @@ static ExprRef areItemsBeforeOr(const ExprRef &a, const ExprRef &b, const ExprRe
 static ExprRef isBeforeOr(const ExprRef &a, const ExprRef &b, ExprRef ifEqual) {
   if (a->type == DataType::boolean())
     return choiceOf(binary(Op::Equal, a, b), ifEqual, b);
-  if (a->type.isScalar() && ifEqual->isSurely(false))
+  if (a->type.isScalar() && ifEqual->isConstantBool(false))
     return binary(Op::Less, a, b);
   if (a->type.isScalar())
     return eitherOf(binary(Op::Less, a, b), bothOf(binary(Op::Equal, a, b), ifEqual));
@@ -44,11 +44,11 @@ ExprRef isBefore(const ExprRef &a, const ExprRef &b) {
 ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts) {
   // A count of the lesser members would be the same place, but diagrams pay more for a sum than for cases.
   ExprRef next =
-      overPlaces(Op::First, set, [&](const ExprRef &place) { return negation(isBefore(itemAt(set, place), value)); });
-  ExprRef lesser = choiceOf(make({Op::HasValue, DataType::boolean(), {next}}), valueIfPresent(next), keptLengthOf(set));
-  return withValue(choiceOf(sorts, lesser, keptLengthOf(set)), [&](const ExprRef &place) {
+      overSlots(Op::First, set, [&](const ExprRef &place) { return negation(isBefore(itemAt(set, place), value)); });
+  ExprRef lesser = choiceOf(make({Op::HasValue, DataType::boolean(), {next}}), valueIfPresent(next), storedLengthOf(set));
+  return withValue(choiceOf(sorts, lesser, storedLengthOf(set)), [&](const ExprRef &place) {
     ExprRef longer = sequenceOf(set->type, binary(Op::Add, lengthOf(set), number(1)), itemsWith(set, place, value));
-    ExprRef isThere = bothOf(binary(Op::Less, place, keptLengthOf(set)), binary(Op::Equal, itemAt(set, place), value));
+    ExprRef isThere = bothOf(binary(Op::Less, place, storedLengthOf(set)), binary(Op::Equal, itemAt(set, place), value));
     return choiceOf(choiceOf(sorts, isThere, hasItem(set, value)), set, longer);
   });
 }

@@ -89,7 +89,7 @@ protected:
     return make(std::move(s));
   }
 
-  RewrittenExprs done;
+  RewriteCache done;
 };
 
 /// Gives the variable of each place a site, while the code still shows its calls and what is atomic.
@@ -103,7 +103,7 @@ public:
   }
 
   StmtRef statement(const StmtRef &s) override {
-    SaveAndRestore fresh(done, RewrittenExprs());
+    SaveAndRestore fresh(done, RewriteCache());
     SaveAndRestore outerStatement(range, s->range.isValid() ? s->range : range);
     SaveAndRestore outerCalls(calls);
     if (auto call = callOf.find(s.get()); call != callOf.end())

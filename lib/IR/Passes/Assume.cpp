@@ -27,7 +27,7 @@ static bool needsOldValues(const Expr &condition) {
   return isInBinder || condition.effects.accesses > 1;
 }
 
-bool startsOver(const Stmt &assumption) {
+bool retriesOnFalse(const Stmt &assumption) {
   const Expr &condition = *assumption.value();
   return condition.effects.accesses > 1 && condition.effects.has(Effects::Acts) && needsOldValues(condition);
 }
@@ -55,7 +55,7 @@ public:
       return rewriteParts(s);
     const ExprRef &condition = s->value();
     StmtRef test = simple(Kind::Test, s->range, nullptr, expression(condition));
-    if (startsOver(*s))
+    if (retriesOnFalse(*s))
       return rounds(*s, test);
     bool retests = !condition->effects.has(Effects::Acts) && condition->effects.has(Effects::ReadsShared);
     return compound(Kind::Await, s->range,

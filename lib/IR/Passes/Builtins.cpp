@@ -86,7 +86,7 @@ public:
 
   ExprRef finish(std::vector<StmtRef> steps) {
     function.body = block(function.range, std::move(steps));
-    function.effects = EffectsOfLending;
+    function.effects = ReferenceCallEffects;
     Expr call{Op::Call, function.result.value_or(DataType()), arguments, function.range};
     call.function = make(function);
     return make(std::move(call));
@@ -132,7 +132,7 @@ static ExprRef checkedSourceOf(const UpdatedPlace &updated) {
   return withValue(source, [&](const ExprRef &read) { return after(updated.valueIn(read), read); });
 }
 
-ExprRef storeAndGive(const ExprRef &place, const ExprRef &value, SMRange range) {
+ExprRef storeAndYield(const ExprRef &place, const ExprRef &value, SMRange range) {
   CallBuilder call("store", range);
   ExprRef target = call.place(place), stored = call.value(value);
   Stmt step = *atomic(range, {assign(target, stored, range), call.returns(stored)});

@@ -129,7 +129,7 @@ private:
                return true;
              return contains(body, [&](const Stmt &s) {
                return (s.target && rootOf(*s.target) == &variable) ||
-                      (variable.storage == Storage::Shared && (s.meetsPartner() || s.usesQueue()));
+                      (variable.storage == Storage::Shared && (s.isSynchronization() || s.usesQueue()));
              });
            });
   }

@@ -81,7 +81,7 @@ public:
   }
 
   StmtRef statement(const StmtRef &s) override {
-    if (!s->meetsPartner() && s->kind != Kind::Reply)
+    if (!s->isSynchronization() && s->kind != Kind::Reply)
       return rewriteParts(s);
     Stmt marked = *rewriteParts(s);
     for (ExprRef &operand : marked.operands)
@@ -90,7 +90,7 @@ public:
   }
 
 private:
-  RewrittenExprs done;
+  RewriteCache done;
 };
 
 class ContainerLowering final : public Rewriter {
@@ -130,7 +130,7 @@ public:
       return result;
     parts.insert(parts.end(),
                  {exists->constant ? nullptr : simple(Kind::Evaluate, s->range, nullptr, expression(exists)), result,
-                  delivery, isValue->constant ? nullptr : testOfMessage(expression(surely(isValue)))});
+                  delivery, isValue->constant ? nullptr : messageCheck(expression(surely(isValue)))});
     return compound(isWithinStep ? Kind::Block : Kind::Atomic, s->range, std::move(parts));
   }
 
@@ -218,7 +218,7 @@ private:
   }
 
   ExprRef sorts = make({Op::Sorts, DataType::boolean()});
-  RewrittenExprs done;
+  RewriteCache done;
 };
 
 } // namespace

@@ -57,7 +57,7 @@ std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *wi
             cases.back().labels.push_back(labels.extended(first, labels.path(second)));
       }
   }
-  if (!isDeclared->isSurely(true))
+  if (!isDeclared->isConstantBool(true))
     cases.push_back({{}, negation(isDeclared)});
   return cases;
 }

@@ -80,8 +80,8 @@ public:
   /// Lays out a statement (LayoutStatements.cpp).
   StmtRef statement(const StmtRef &s);
   /// These two change a parametric array or set (LayoutOpen.cpp, like the private functions for such values).
-  StmtRef openStore(llvm::SMRange range, const ExprRef &target, const ExprRef &value);
-  StmtRef openRemoval(const Stmt &s);
+  StmtRef parametricStore(llvm::SMRange range, const ExprRef &target, const ExprRef &value);
+  StmtRef parametricRemoval(const Stmt &s);
 
 private:
   /// A column of a value that lies within a longer array.
@@ -105,10 +105,10 @@ private:
   std::pair<Domain, ExprRef> opened(const Expr &e);
   ExprRef within(const Expr &computation, const ExprRef &value);
   ExprRef newIndex(llvm::StringRef name, DataType type, Storage storage);
-  static ExprRef openIndex(DataType whole, const ExprRef &row, const ExprRef &index);
-  Domain openDomain(const ExprRef &set, llvm::StringRef name, Storage storage);
-  ExprRef openColumn(const ExprRef &e, uint32_t column);
-  ExprRef openScalar(const Expr &e);
+  static ExprRef parametricIndex(DataType whole, const ExprRef &row, const ExprRef &index);
+  Domain parametricDomain(const ExprRef &set, llvm::StringRef name, Storage storage);
+  ExprRef parametricColumn(const ExprRef &e, uint32_t column);
+  ExprRef parametricScalar(const Expr &e);
 
   ColumnTable table;
   /// Caches of results. Each entry also keeps its key alive.

@@ -20,7 +20,7 @@ static ExprRef scaled(const ExprRef &count, uint32_t factor) {
 }
 
 static ExprRef sumOf(const ExprRef &a, const ExprRef &b) {
-  return a->isSurely(false) ? b : b->isSurely(false) ? a : folded(binary(Op::Add, a, b));
+  return a->isConstantBool(false) ? b : b->isConstantBool(false) ? a : folded(binary(Op::Add, a, b));
 }
 
 static ExprRef copyOf(const ExprRef &whole, const ExprRef &at, const ExprRef &count, const ExprRef &source,

@@ -18,13 +18,13 @@ static ExprRef onlyWithin(const ExprRef &value, DataType range, StringRef why) {
   return after(choiceOf(isWithin(value, range), truth(true), failure(DataType::boolean(), why)), value);
 }
 
-ExprRef ValueLayout::openIndex(DataType whole, const ExprRef &row, const ExprRef &index) {
-  ExprRef tested = onlyWithin(index, row ? DataType::positions(whole.size()) : openPositionsOf(whole),
+ExprRef ValueLayout::parametricIndex(DataType whole, const ExprRef &row, const ExprRef &index) {
+  ExprRef tested = onlyWithin(index, row ? DataType::positions(whole.size()) : parametricPositionsOf(whole),
                               "an index is outside of its array");
   return row ? flatPosition(DynamicAPInt(whole.size()), row, tested) : tested;
 }
 
-ValueLayout::Domain ValueLayout::openDomain(const ExprRef &set, StringRef name, Storage storage) {
+ValueLayout::Domain ValueLayout::parametricDomain(const ExprRef &set, StringRef name, Storage storage) {
   DataType range = set->type.element();
   ExprRef member = newIndex(name, DataType(), storage), index = scalar(member);
   ExprRef counts = elementAt(set, 0, shifted(index, -int64_t(range.low())));
@@ -32,10 +32,10 @@ ValueLayout::Domain ValueLayout::openDomain(const ExprRef &set, StringRef name, 
 }
 
 /// The size of a set, or the comparison of two.
-ExprRef ValueLayout::openScalar(const Expr &e) {
+ExprRef ValueLayout::parametricScalar(const Expr &e) {
   const ExprRef &a = e.operands.front(), &b = e.operands.back();
   auto over = [&](Op op, const ExprRef &set, const ExprRef &value) {
-    Domain all = openDomain(set, "member", Storage::Bound);
+    Domain all = parametricDomain(set, "member", Storage::Bound);
     return make({op, value->type, {all.span, value}, {}, all.index->variable});
   };
   if (e.op == Op::Size)
@@ -49,7 +49,7 @@ ExprRef ValueLayout::openScalar(const Expr &e) {
   return bothOf(negation(hasMore), e.op == Op::Less || e.op == Op::Greater ? lacksSome : truth(true));
 }
 
-ExprRef ValueLayout::openColumn(const ExprRef &e, uint32_t column) {
+ExprRef ValueLayout::parametricColumn(const ExprRef &e, uint32_t column) {
   if (e->op == Op::Variable)
     return columnOf(e, column);
   ExprRef at = newIndex("at", DataType(), Storage::Bound), element;
@@ -59,16 +59,16 @@ ExprRef ValueLayout::openColumn(const ExprRef &e, uint32_t column) {
     element = elementAt(substitute(e->operands[1], {{e->variable.get(), at}}), column, number(0));
   else
     element = elementAt(e, column, at);
-  ExprRef span = make({Op::Span, {}, {number(0), lastValueOf(openPositionsOf(e->type)), truth(true)}});
+  ExprRef span = make({Op::Span, {}, {number(0), lastValueOf(parametricPositionsOf(e->type)), truth(true)}});
   return make({Op::Tabulate, e->type.columns()[column].type, {span, element}, e->range, at->variable});
 }
 
 /// Whoever makes a Tabulate before the layout has tested its elements.
-StmtRef ValueLayout::openStore(SMRange range, const ExprRef &target, const ExprRef &value) {
+StmtRef ValueLayout::parametricStore(SMRange range, const ExprRef &target, const ExprRef &value) {
   Expr places{Op::Tuple, {}}, values{Op::Tuple, {}};
   for (uint32_t column = 0; column < target->type.columns().size(); ++column) {
     places.operands.push_back(columnOf(target, column));
-    values.operands.push_back(openColumn(value, column));
+    values.operands.push_back(parametricColumn(value, column));
   }
   ExprRef &first = values.operands.front();
   if (value->op == Op::Fill)
@@ -79,7 +79,7 @@ StmtRef ValueLayout::openStore(SMRange range, const ExprRef &target, const ExprR
   return simple(Kind::Store, range, make(std::move(places)), make(std::move(values)));
 }
 
-StmtRef ValueLayout::openRemoval(const Stmt &s) {
+StmtRef ValueLayout::parametricRemoval(const Stmt &s) {
   auto [fits, position] = positionOf(s.value(), s.target->type.element());
   return ifElse(s.range, checked(s.value(), fits), assign(elementAt(s.target, 0, position), truth(false), s.range),
                 block(s.range));

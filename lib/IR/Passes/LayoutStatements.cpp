@@ -44,8 +44,8 @@ static ExprRef storedItems(ValueLayout &layout, const ExprRef &target, const Exp
 static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const ExprRef &target, const ExprRef &value) {
   if (target->type.isScalar())
     return simple(kind, range, layout.scalar(target), layout.scalar(value));
-  if (isOpenContainer(target->type))
-    return layout.openStore(range, target, value);
+  if (isParametricContainer(target->type))
+    return layout.parametricStore(range, target, value);
   ValueLayout::Place place = layout.placeOf(target).value_or(ValueLayout::Place());
   std::vector<ExprRef> places, values;
   for (uint32_t column = 0; column < target->type.columns().size(); ++column) {
@@ -72,8 +72,8 @@ static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const 
 }
 
 static StmtRef layOutMemberChange(ValueLayout &layout, const Stmt &s) {
-  if (s.kind == Kind::Remove && isOpenContainer(s.target->type))
-    return layout.openRemoval(s);
+  if (s.kind == Kind::Remove && isParametricContainer(s.target->type))
+    return layout.parametricRemoval(s);
   DataType type = s.target->type.element();
   auto [fits, position] = layout.positionOf(s.value(), type);
   bool adds = s.kind == Kind::Insert;
@@ -82,7 +82,7 @@ static StmtRef layOutMemberChange(ValueLayout &layout, const Stmt &s) {
       layout.elementAt(s.target, 0, adds && !fits->constant ? position : choiceOf(fits, position, number(0)));
   if (!adds)
     return assign(flag, layout.checked(s.value(), bothOf(negation(fits), flag)), s.range);
-  bool isSafe = fits->isSurely(true) && !s.value()->mayFail;
+  bool isSafe = fits->isConstantBool(true) && !s.value()->mayFail;
   return block(
       s.range,
       {isSafe ? nullptr : layout.statement(assign(temporary("member", type, s.value()->range), s.value(), s.range)),
@@ -182,7 +182,7 @@ StmtRef ValueLayout::statement(const StmtRef &s) {
     child = statement(child);
   if (s->target)
     copy.target = layOutReceiver(*this, s->target);
-  if (s->asksFairness() && !s->operands.empty())
+  if (s->isFairnessMark() && !s->operands.empty())
     copy.operands = {layOutDuty(*this, s->operands)};
   else if (s->kind == Kind::Invoke || (s->kind == Kind::Action && !s->operands.empty()))
     copy.operands = {rowOf(*this, s->operands, s->kind == Kind::Invoke ? Row::Sent : Row::Values)};

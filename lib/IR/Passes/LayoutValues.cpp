@@ -19,8 +19,8 @@ static ExprRef pickAmong(const ExprRef &index, uint32_t first, uint32_t count, f
   if (count == 1)
     return at(first);
   ExprRef isLow = binary(Op::Less, index, number(first + count / 2));
-  ExprRef low = isLow->isSurely(false) ? nullptr : pickAmong(index, first, count / 2, at);
-  ExprRef high = isLow->isSurely(true) ? nullptr : pickAmong(index, first + count / 2, count - count / 2, at);
+  ExprRef low = isLow->isConstantBool(false) ? nullptr : pickAmong(index, first, count / 2, at);
+  ExprRef high = isLow->isConstantBool(true) ? nullptr : pickAmong(index, first + count / 2, count - count / 2, at);
   return low && high && low->constant && high->constant && *low->constant == *high->constant
              ? low
              : choiceOf(isLow, low, high);
@@ -50,8 +50,8 @@ std::optional<ValueLayout::Place> ValueLayout::placeOf(const ExprRef &e) {
   if (e->op == Op::Member)
     return Place{place->columns.drop_front(whole.columnOf(e->field)), place->index};
   ExprRef index = scalar(e->operands.back());
-  if (isOpenContainer(rootOf(*e)->type))
-    return Place{place->columns, openIndex(whole, place->index, index)};
+  if (isParametricContainer(rootOf(*e)->type))
+    return Place{place->columns, parametricIndex(whole, place->index, index)};
   // An index outside of its own row must not reach another one, so it becomes one outside of all.
   if (place->index)
     index = choiceOf(isWithin(index, DataType::positions(whole.size())),
@@ -138,8 +138,8 @@ static ExprRef filterOfMembers(const Expr &body, const Variable &index) {
 
 ExprRef ValueLayout::collectedAt(const Expr &set, const ExprRef &position) {
   const ExprRef &whole = set.operands[0];
-  if (ExprRef filter = isOpenContainer(set.type) ? filterOfMembers(set.operand(1), *set.variable) : nullptr;
-      filter && filter->isSurely(true) && whole->op == Op::Span)
+  if (ExprRef filter = isParametricContainer(set.type) ? filterOfMembers(set.operand(1), *set.variable) : nullptr;
+      filter && filter->isConstantBool(true) && whole->op == Op::Span)
     return isInDomain(shifted(position, int64_t(set.type.element().low())), domainOf(whole, {}, Storage::Bound).span);
   if (ExprRef filter =
           memberType(*whole) == set.type.element() ? filterOfMembers(set.operand(1), *set.variable) : nullptr) {
@@ -332,8 +332,8 @@ ValueLayout::Domain ValueLayout::domainOf(const ExprRef &domain, StringRef name,
     ExprRef index = newIndex(name, storedType(*span), storage);
     return {span, scalar(index), index};
   }
-  if (isOpenContainer(domain->type))
-    return openDomain(domain, name, storage);
+  if (isParametricContainer(domain->type))
+    return parametricDomain(domain, name, storage);
   ExprRef members = domain;
   DataType type = memberType(*domain), positions = takeRunOf(members);
   ExprRef index = newIndex(name, positions, storage);
@@ -432,8 +432,8 @@ ExprRef ValueLayout::computeScalar(const ExprRef &e) {
   if (e->operands.empty())
     return e;
   const ExprRef &a = e->operands.front(), &b = e->operands.back();
-  if (isOpenContainer(a->type) && (isComparison(e->op) || e->op == Op::Size))
-    return openScalar(*e);
+  if (isParametricContainer(a->type) && (isComparison(e->op) || e->op == Op::Size))
+    return parametricScalar(*e);
   if (isComparison(e->op) && !a->type.isScalar())
     return checked(a, checked(b, comparison(*e)));
   switch (e->op) {

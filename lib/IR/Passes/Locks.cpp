@@ -56,7 +56,7 @@ private:
     StmtRef take, release;
     if (s.target) {
       auto position = [&](const ExprRef &index, DataType array) {
-        return remember(index, isOpenContainer(array) ? DataType() : DataType::positions(array.size()));
+        return remember(index, isParametricContainer(array) ? DataType() : DataType::positions(array.size()));
       };
       release = releaseMutex(mapIndices(s.target, position), s.range);
       take = takeMutex(s.target, s.range, block(s.range, stores));

@@ -13,22 +13,22 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-static bool holdsOpenContainer(DataType type) {
+static bool holdsParametricContainer(DataType type) {
   if (!type.isOpen() || type.isScalar())
     return false;
-  return isOpenContainer(type) ||
-         (type.isArray() ? holdsOpenContainer(type.element()) : any_of(type.parts(), holdsOpenContainer));
+  return isParametricContainer(type) ||
+         (type.isArray() ? holdsParametricContainer(type.element()) : any_of(type.parts(), holdsParametricContainer));
 }
 
-static bool hasOpenLayout(DataType type) {
-  if (!isOpenContainer(type))
-    return !holdsOpenContainer(type);
+static bool hasParametricLayout(DataType type) {
+  if (!isParametricContainer(type))
+    return !holdsParametricContainer(type);
   DataType element = type.element();
-  return !holdsOpenContainer(element) && !holdsSequence(element) &&
+  return !holdsParametricContainer(element) && !holdsSequence(element) &&
          all_of(element.columns(), [](const Column &column) { return column.length() <= ValueLayout::ShortColumn; });
 }
 
-static bool isKnownOpenUse(const Expr &e) {
+static bool isKnownParametricUse(const Expr &e) {
   if (e.op == Op::Constant)
     return e.type.isArray() || *e.constant == e.type.leastValue();
   if (e.op == Op::Element)
@@ -43,7 +43,7 @@ static bool isKnownOpenUse(const Expr &e) {
                       e.op);
 }
 
-static bool isKnownOpenUse(const Stmt &s) {
+static bool isKnownParametricUse(const Stmt &s) {
   if (s.kind != Kind::Assign && s.kind != Kind::Store)
     return is_contained({Kind::Declare, Kind::Reset, Kind::Insert, Kind::Remove, Kind::Pick, Kind::Evaluate}, s.kind);
   const Expr &value = *s.value();
@@ -53,27 +53,27 @@ static bool isKnownOpenUse(const Stmt &s) {
   return value.op != Op::Variable || value.variable->type == type;
 }
 
-void checkOpenContainers(const Unit &unit, OpenContext &open) {
+void checkParametricContainers(const Unit &unit, ParametricContext &open) {
   SMRange latest;
   auto refuse = [&](SMRange range) {
     open.decline(range.isValid() ? range : latest,
                  "this uses the whole of an array or a set whose size depends on " + open.constant);
   };
   auto checkType = [&](const Variable &variable) {
-    if (!hasOpenLayout(variable.type))
+    if (!hasParametricLayout(variable.type))
       open.decline(variable.range, "'" + variable.name +
                                        "' has one container within another, and one of their sizes depends on " +
                                        open.constant);
   };
   auto checkStatement = [&](const Stmt &s) {
     latest = s.range.isValid() ? s.range : latest;
-    if (any_of(expressionsOf(s), [](const ExprRef &e) { return isOpenContainer(e->type); }) && !isKnownOpenUse(s))
+    if (any_of(expressionsOf(s), [](const ExprRef &e) { return isParametricContainer(e->type); }) && !isKnownParametricUse(s))
       refuse(s.range);
   };
   auto checkExpression = [&](const Expr &e) {
     if (e.variable)
       checkType(*e.variable);
-    if (!hasOpenLayout(e.type) || (touchesOpenContainer(e) && !isKnownOpenUse(e)))
+    if (!hasParametricLayout(e.type) || (touchesParametricContainer(e) && !isKnownParametricUse(e)))
       refuse(e.range);
   };
   for_each(make_pointee_range(unit.shared), checkType);

@@ -41,7 +41,7 @@ std::optional<CountedLoop> asCountedLoop(const Stmt &loop, function_ref<ExprRef(
   // With `!=`, the counter must not start beyond its end at any size.
   if (const Expr &test = *loop.test().value(); first && test.op == Op::NotEqual && increment > 0) {
     last = lastCounted(*binary(Op::Less, test.operands[0], test.operands[1]), *counter, increment);
-    if (std::optional<DataType> all = last ? openRangeOf(first, last) : std::nullopt; !all || surplusOf(*all) < -1)
+    if (std::optional<DataType> all = last ? parametricRangeOf(first, last) : std::nullopt; !all || sizeOffsetOf(*all) < -1)
       return std::nullopt;
   }
   if (!first || !last || counter->storage == Storage::Shared || is_contained(changedBy(*body), counter) ||
@@ -79,9 +79,9 @@ StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef
 /// It is null if the ordinary loop is as good, or is needed.
 static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWithinStep) {
   ExprRef whole = index.values.whole;
-  if (isOpenContainer(whole->type)) { // The loop goes through a copy of the set, unless that stays as it is.
+  if (isParametricContainer(whole->type)) { // The loop goes through a copy of the set, unless that stays as it is.
     bool stays = whole->op == Op::Variable && isWithinStep && !is_contained(changedBy(*body), whole->variable) &&
-                 !reaches(*body, std::mem_fn(&Stmt::meetsPartner));
+                 !reaches(*body, std::mem_fn(&Stmt::isSynchronization));
     ExprRef copy = stays ? whole : use(newHelper("_members", whole->type, range));
     index.filter = bothOf(binary(Op::In, use(index.variable), copy), index.filter ? index.filter : truth(true));
     index.values.whole = spanOf(whole->type.element());
@@ -103,7 +103,7 @@ static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWi
   return isNamed ? nullptr : countingLoop(counter, *whole, counted, range);
 }
 
-StmtRef openForEach(ArrayRef<Loop> indices, const StmtRef &body, SMRange range, LoopTraits traits) {
+StmtRef parametricForEach(ArrayRef<Loop> indices, const StmtRef &body, SMRange range, LoopTraits traits) {
   if (traits.hasBreak && indices.size() > 1)
     return forEach(indices, body, range, traits);
   StmtRef loop = body;

@@ -15,44 +15,44 @@ namespace tenon::ir {
 
 /// Whether the model has it as a variable too, with the type that is written. Only the index of a `for` or a `choose`
 /// is local and has an initial value.
-static bool keepsItsType(const Variable &variable, const OpenUnit &own) {
+static bool keepsItsType(const Variable &variable, const ParametricUnit &own) {
   if (variable.storage == Storage::Local || variable.storage == Storage::Temporary)
     return variable.isAssigned && !variable.initial;
   return (variable.storage == Storage::Own || variable.storage == Storage::Shared) &&
          !is_contained(own.doubtful, &variable);
 }
 
-bool hasSameBounds(const Expr &e, const OpenUnit &own) {
+bool hasSameBounds(const Expr &e, const ParametricUnit &own) {
   return !own.varies || e.constant || (!dependsOnSymbols(e) && all_of(freeVariablesOf(e), [&](const VariableRef &one) {
     return keepsItsType(*one, own);
   }));
 }
 
 /// Whether the bounds that an index has in the model allow all values of an open range.
-static bool allowsAllOf(DataType range, const Expr &index, const OpenUnit &own) {
+static bool allowsAllOf(DataType range, const Expr &index, const ParametricUnit &own) {
   const Variable *root = rootOf(index);
   auto bound = own.indexRanges.find(root ? root->range.Start.getPointer() : nullptr);
   if (!root || (bound == own.indexRanges.end() && !keepsItsType(*root, own)))
     return false;
   DataType type = bound == own.indexRanges.end() ? storedType(index) : bound->second;
-  return type == DataType() || (type.openOffset() >= range.openOffset() && type.low() <= range.low());
+  return type == DataType() || (type.parametricOffset() >= range.parametricOffset() && type.low() <= range.low());
 }
 
-std::optional<DataType> openRangeOfChoice(const Stmt &choice) {
+std::optional<DataType> parametricRangeOfChoice(const Stmt &choice) {
   const ExprRef &domain = choice.value();
   if (choice.target->variable->isAnyPosition)
     return std::nullopt;
-  if (isOpenContainer(domain->type) && rootOf(*domain))
+  if (isParametricContainer(domain->type) && rootOf(*domain))
     return domain->type.element();
-  return domain->op == Op::Span ? openRangeOf(domain->operands[0], domain->operands[1]) : std::nullopt;
+  return domain->op == Op::Span ? parametricRangeOf(domain->operands[0], domain->operands[1]) : std::nullopt;
 }
 
-void noteIndexRanges(const Unit &unit, OpenUnit &own) {
+void noteIndexRanges(const Unit &unit, ParametricUnit &own) {
   auto note = [&](const Stmt &s) {
     if (std::optional<CountedLoop> loop = loopWithOwnCounter(s); loop && loop->counter->initial)
-      if (std::optional<DataType> range = openRangeOf(loop->low, loop->high))
+      if (std::optional<DataType> range = parametricRangeOf(loop->low, loop->high))
         own.indexRanges[loop->counter->range.Start.getPointer()] = *range;
-    if (std::optional<DataType> range = s.kind == Kind::Choose ? openRangeOfChoice(s) : std::nullopt)
+    if (std::optional<DataType> range = s.kind == Kind::Choose ? parametricRangeOfChoice(s) : std::nullopt)
       own.indexRanges[s.target->variable->range.Start.getPointer()] = *range;
   };
   walk(unit, {.statement = note, .entersCalls = true});
@@ -60,9 +60,9 @@ void noteIndexRanges(const Unit &unit, OpenUnit &own) {
 
 namespace {
 
-class OpenNameLowering final : public Rewriter {
+class ParametricNameLowering final : public Rewriter {
 public:
-  OpenNameLowering(LabelTable &labels, OpenContext &open, const OpenUnit &own) : labels(labels), open(open), own(own) {}
+  ParametricNameLowering(LabelTable &labels, ParametricContext &open, const ParametricUnit &own) : labels(labels), open(open), own(own) {}
 
   StmtRef statement(const StmtRef &s) override {
     if (!s->name)
@@ -129,14 +129,14 @@ private:
   }
 
   LabelTable &labels;
-  OpenContext &open;
-  const OpenUnit &own;
+  ParametricContext &open;
+  const ParametricUnit &own;
 };
 
 } // namespace
 
-void lowerOpenNames(Unit &unit, LabelTable &labels, OpenContext &open, const OpenUnit &own) {
-  OpenNameLowering(labels, open, own).run(unit);
+void lowerParametricNames(Unit &unit, LabelTable &labels, ParametricContext &open, const ParametricUnit &own) {
+  ParametricNameLowering(labels, open, own).run(unit);
 }
 
 } // namespace tenon::ir

@@ -16,25 +16,25 @@
 namespace tenon::ir {
 
 // Each has a file of its own, which says what it does.
-void checkOpenUses(const Unit &unit, OpenContext &open, const OpenUnit &own);
-void lowerOpenThreads(Unit &unit, OpenContext &open, OpenUnit &own);
-void lowerOpenSteps(Unit &unit, OpenContext &open);
-void lowerOpenReads(Unit &unit, OpenContext &open);
-void lowerOpenNames(Unit &unit, LabelTable &labels, OpenContext &open, const OpenUnit &own);
-void checkOpenContainers(const Unit &unit, OpenContext &open);
+void checkParametricUses(const Unit &unit, ParametricContext &open, const ParametricUnit &own);
+void lowerParametricThreads(Unit &unit, ParametricContext &open, ParametricUnit &own);
+void lowerParametricSteps(Unit &unit, ParametricContext &open);
+void lowerParametricReads(Unit &unit, ParametricContext &open);
+void lowerParametricNames(Unit &unit, LabelTable &labels, ParametricContext &open, const ParametricUnit &own);
+void checkParametricContainers(const Unit &unit, ParametricContext &open);
 
 /// Returns true if the thread analysis (ThreadPlan.cpp) continues past a statement for every N (OpenPassable.cpp).
-bool isPassable(const Stmt &s);
+bool isAlwaysPassed(const Stmt &s);
 /// Returns the Spawn or Join that a built-in call consists of, or null (OpenThreads.cpp).
 const Stmt *builtinOf(const Expr &e, Kind kind);
 
 // OpenNames.cpp
-/// Fills OpenUnit::indexRanges.
-void noteIndexRanges(const Unit &unit, OpenUnit &own);
+/// Fills ParametricUnit::indexRanges.
+void noteIndexRanges(const Unit &unit, ParametricUnit &own);
 /// Returns the parametric range over which the model unrolls a `choose`, if any.
-std::optional<DataType> openRangeOfChoice(const Stmt &choice);
+std::optional<DataType> parametricRangeOfChoice(const Stmt &choice);
 /// Returns true if a value has the same bounds with symbols as for every concrete N.
-bool hasSameBounds(const Expr &e, const OpenUnit &own);
+bool hasSameBounds(const Expr &e, const ParametricUnit &own);
 
 /// A loop that runs its body for each value from `low` to `high`, provided that the body does not change these bounds.
 struct CountedLoop {
@@ -51,7 +51,7 @@ std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s);
 /// Builds a loop that declares an int `counter` and counts it up over a Span, whose bounds are evaluated once.
 StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, llvm::SMRange range);
 /// Returns a loop-free equivalent of a loop within a step, or null if its iterations are dependent (OpenRounds.cpp).
-StmtRef withoutRounds(const CountedLoop &loop, llvm::SMRange range);
+StmtRef vectorizeLoop(const CountedLoop &loop, llvm::SMRange range);
 
 /// Returns the variables that a statement or its callees may change.
 std::vector<VariableRef> changedBy(const Stmt &s);

@@ -14,7 +14,7 @@ namespace tenon::ir {
 /// The count knows only the types of shared variables.
 static bool mayGiveAtEachSize(bool outcome, const Expr &test) {
   auto isShared = [](const VariableRef &variable) { return variable->storage == Storage::Shared; };
-  return !dependsOnSymbols(test) && all_of(freeVariablesOf(test), isShared) && mayGive(outcome, test);
+  return !dependsOnSymbols(test) && all_of(freeVariablesOf(test), isShared) && mayEvaluateTo(outcome, test);
 }
 
 static bool fitsAtEachSize(const ExprRef &value, const Variable &receiver) {
@@ -23,10 +23,10 @@ static bool fitsAtEachSize(const ExprRef &value, const Variable &receiver) {
     return true;
   // No proof covers N = 0.
   std::optional<int64_t> offset = offsetFrom(value, *sizeSymbol());
-  return offset && offset <= type.openOffset() && type.low() <= *offset + 1;
+  return offset && offset <= type.parametricOffset() && type.low() <= *offset + 1;
 }
 
-static bool isPassable(const Stmt &s, bool isInFunction);
+static bool isAlwaysPassed(const Stmt &s, bool isInFunction);
 
 /// The count lets any argument of a `spawn` pass.
 static bool hasPassableCalls(const ExprRef &e) {
@@ -36,23 +36,23 @@ static bool hasPassableCalls(const ExprRef &e) {
       return;
     for (auto [parameter, argument] : zip(call.function->parameters, call.operands))
       passes = passes && fitsAtEachSize(argument, *parameter);
-    passes = passes && isPassable(*call.function->body, /*isInFunction=*/true);
+    passes = passes && isAlwaysPassed(*call.function->body, /*isInFunction=*/true);
   };
   walk(*e, {.expression = check});
   return passes;
 }
 
 static bool isPassableLoop(const Stmt &loop, bool isInFunction) {
-  if (!isPassable(loop.test(), isInFunction))
+  if (!isAlwaysPassed(loop.test(), isInFunction))
     return false;
   std::optional<CountedLoop> counted = asCountedLoop(loop, [](const Variable &) { return number(0); });
   if (!counted) // A loop over an index has the type of its cursor, which has room for the value that ends it.
     return loop.type.isFinite() || mayGiveAtEachSize(false, *loop.test().value());
   ExprRef end = counted->ascends ? shifted(counted->high, 1) : shifted(counted->low, -1);
-  return fitsAtEachSize(end, *counted->counter) && isPassable(*counted->body, isInFunction);
+  return fitsAtEachSize(end, *counted->counter) && isAlwaysPassed(*counted->body, isInFunction);
 }
 
-static bool isPassable(const Stmt &s, bool isInFunction) {
+static bool isAlwaysPassed(const Stmt &s, bool isInFunction) {
   if (!all_of(expressionsOf(s), hasPassableCalls))
     return false;
   switch (s.kind) {
@@ -70,19 +70,19 @@ static bool isPassable(const Stmt &s, bool isInFunction) {
   case Kind::Return:
     return isInFunction;
   case Kind::Choose: // This is the choice of `any`, which the count does not look at.
-    return isInFunction && s.child(0).kind == Kind::Return && isPassable(s.child(0), isInFunction);
+    return isInFunction && s.child(0).kind == Kind::Return && isAlwaysPassed(s.child(0), isInFunction);
   default:
     return is_contained({Kind::Block,  Kind::Atomic,       Kind::Idle,    Kind::Unfair,   Kind::If,      Kind::Test,
                          Kind::Select, Kind::Confined,     Kind::Prelude, Kind::Evaluate, Kind::Insert,  Kind::Remove,
                          Kind::Action, Kind::Send,         Kind::Receive, Kind::Enqueue,  Kind::Dequeue, Kind::Lock,
                          Kind::Unlock, Kind::Synchronized, Kind::Join},
                         s.kind) &&
-           all_of(s.children, [&](const StmtRef &child) { return isPassable(*child, isInFunction); });
+           all_of(s.children, [&](const StmtRef &child) { return isAlwaysPassed(*child, isInFunction); });
   }
 }
 
-bool isPassable(const Stmt &s) {
-  return isPassable(s, /*isInFunction=*/false);
+bool isAlwaysPassed(const Stmt &s) {
+  return isAlwaysPassed(s, /*isInFunction=*/false);
 }
 
 } // namespace tenon::ir

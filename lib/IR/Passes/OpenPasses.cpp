@@ -9,8 +9,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-DataType OpenContext::admit(DataType range, int64_t count) {
-  leastSize = std::max({leastSize, count - surplusOf(range), -range.openOffset().value_or(0)});
+DataType ParametricContext::admit(DataType range, int64_t count) {
+  leastSize = std::max({leastSize, count - sizeOffsetOf(range), -range.parametricOffset().value_or(0)});
   return range;
 }
 
@@ -80,7 +80,7 @@ ExprRef CallRewriter::expression(const ExprRef &e) {
 }
 
 /// Whether anything in a checked unit may differ with the size or the position.
-static bool variesWithSymbols(const Unit &unit, const OpenUnit &own) {
+static bool variesWithSymbols(const Unit &unit, const ParametricUnit &own) {
   bool varies = !own.doubtful.empty();
   auto note = [&](const Stmt &s) {
     varies = varies || s.kind == Kind::Spawn ||
@@ -92,21 +92,21 @@ static bool variesWithSymbols(const Unit &unit, const OpenUnit &own) {
   return varies;
 }
 
-bool runOpenPasses(Unit &unit, const PassContext &context, OpenContext &open, OpenUnit &own) {
+bool runParametricPasses(Unit &unit, const PassContext &context, ParametricContext &open, ParametricUnit &own) {
   own.varies = variesWithSymbols(unit, own);
   erase_if(unit.shared, std::mem_fn(&Variable::isCond)); // The layout adds those whose indices are tested.
   for (const Pass &pass : allPasses()) {
     if (pass.stage == Stage::Threads) {
-      checkOpenUses(unit, open, own);
+      checkParametricUses(unit, open, own);
       noteIndexRanges(unit, own);
-      lowerOpenThreads(unit, open, own);
-      lowerOpenSteps(unit, open);
+      lowerParametricThreads(unit, open, own);
+      lowerParametricSteps(unit, open);
     } else if (pass.stage == Stage::Inline) {
-      lowerOpenReads(unit, open);
+      lowerParametricReads(unit, open);
     } else if (pass.stage == Stage::Labels) {
       if (context.labels)
-        lowerOpenNames(unit, *context.labels, open, own);
-      checkOpenContainers(unit, open);
+        lowerParametricNames(unit, *context.labels, open, own);
+      checkParametricContainers(unit, open);
     }
     if (context.diagnostics.hasErrors() || !pass.run(unit, context))
       return false;

@@ -46,9 +46,9 @@ static StmtRef loopOfBinder(const ExprRef &e) {
 
 namespace {
 
-class OpenReadLowering final : public CallRewriter {
+class ParametricReadLowering final : public CallRewriter {
 public:
-  explicit OpenReadLowering(OpenContext &open) : open(open) {}
+  explicit ParametricReadLowering(ParametricContext &open) : open(open) {}
 
   ExprRef expression(const ExprRef &e) override {
 
@@ -60,7 +60,7 @@ public:
       open.decline(e->range, "this reads the values of the threads one by one, and is no `forall`, `exists`, `count` "
                              "or `sum` over a range");
     }
-    if (!hasOtherAccesses || !e->type.isScalar() || rootOf(*e) || !touchesOpenContainer(*e))
+    if (!hasOtherAccesses || !e->type.isScalar() || rootOf(*e) || !touchesParametricContainer(*e))
       return CallRewriter::expression(e);
     if (e->op == Op::In && e->operand(0).effects.accesses != 0)
       return withValue(expression(e->operands[0]), [&](const ExprRef &member) {
@@ -75,8 +75,8 @@ public:
 
   StmtRef statement(const StmtRef &s) override {
     if ((s->kind == Kind::Declare || s->kind == Kind::Assign) && !s->operands.empty() &&
-        s->value()->op == Op::Aggregate && isOpenContainer(s->target->type))
-      return simple(s->kind, s->range, s->target, shortList(*s->value(), storedType(*s->target).element()));
+        s->value()->op == Op::Aggregate && isParametricContainer(s->target->type))
+      return simple(s->kind, s->range, s->target, paddedArray(*s->value(), storedType(*s->target).element()));
     // Single reads can do all that a test of the whole can, if the first is not tied to what comes before.
     if (s->kind == Kind::Await && s->children.size() > 1 && s->effects.has(Effects::Loops | Effects::Binds))
       return block(s->range, {atomic(s->range, {}), rewriteParts(withChildren(s, {s->children.front()}))});
@@ -91,7 +91,7 @@ public:
 
 private:
   /// An initializer such as `{true}` gives constants to the first elements. The others have no place in the source.
-  ExprRef shortList(const Expr &list, DataType type) {
+  ExprRef paddedArray(const Expr &list, DataType type) {
     VariableRef at = newVariable("at", DataType(), Storage::Bound);
     ExprRef rest = list.operands.back(), element = rest;
     if (!all_of(list.operands, [&](const ExprRef &one) { return one->constant && staysWithin(*one, type); }) ||
@@ -105,17 +105,17 @@ private:
       if (*value->constant != *rest->constant)
         element = choiceOf(binary(Op::Equal, use(at), number(int64_t(position))), value, element);
     }
-    return make({Op::Tabulate, list.type, {spanOf(openPositionsOf(list.type)), element}, list.range, at});
+    return make({Op::Tabulate, list.type, {spanOf(parametricPositionsOf(list.type)), element}, list.range, at});
   }
 
-  OpenContext &open;
+  ParametricContext &open;
   bool hasOtherAccesses = false;
 };
 
 } // namespace
 
-void lowerOpenReads(Unit &unit, OpenContext &open) {
-  OpenReadLowering(open).run(unit);
+void lowerParametricReads(Unit &unit, ParametricContext &open) {
+  ParametricReadLowering(open).run(unit);
 }
 
 } // namespace tenon::ir

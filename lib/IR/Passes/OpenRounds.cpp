@@ -49,11 +49,11 @@ public:
     if (StmtRef found = search())
       return isGood ? found : nullptr;
     execute(*loop.body);
-    std::vector<StmtRef> parts{failures(), passes->isSurely(true) ? nullptr : assume(over(Op::Forall, passes))}, stores;
+    std::vector<StmtRef> parts{failures(), passes->isConstantBool(true) ? nullptr : assume(over(Op::Forall, passes))}, stores;
     for (const auto &[variable, change] : changes) {
       ExprRef kept = temporary("after", variable->type, range), value = finalValueOf(change);
       // The range of a sum or a flag is tested behind all waits, but a round may leave it before another one waits.
-      isGood &= change.before || passes->isSurely(true) || staysWithin(*value, variable->type);
+      isGood &= change.before || passes->isConstantBool(true) || staysWithin(*value, variable->type);
       parts.push_back(assign(kept, value, range));
       stores.push_back(simple(Kind::Store, range, change.place, kept));
     }
@@ -75,7 +75,7 @@ private:
   StmtRef failures() const { return simple(Kind::Evaluate, range, nullptr, over(Op::Sum, after(tests, number(0)))); }
 
   bool isChangedContainer(const Expr &e) const {
-    return e.op == Op::Variable && isOpenContainer(e.type) && is_contained(changed, e.variable);
+    return e.op == Op::Variable && isParametricContainer(e.type) && is_contained(changed, e.variable);
   }
 
   Change &elementChange(const ExprRef &whole, const ExprRef &position) {
@@ -153,7 +153,7 @@ private:
       passes = bothOf(passes, eitherOf(negation(isActive), valueOf(s.value())));
       return;
     case Kind::Declare:
-      isGood &= !isOpenContainer(s.target->type); // Its elements would count as those of one that outlasts the loop.
+      isGood &= !isParametricContainer(s.target->type); // Its elements would count as those of one that outlasts the loop.
       locals[s.target->variable.get()] = leastOf(s.target->variable->type);
       return s.operands.empty() ? void() : store(s.target, s.value());
     case Kind::Assign:
@@ -252,7 +252,7 @@ private:
     VariableRef at = newVariable("at", DataType(), Storage::Bound);
     ExprRef element = substitute(surely(choiceOf(isVisited, change.value, change.before)),
                                  {{index.get(), shifted(use(at), -change.offset)}});
-    return make({Op::Tabulate, change.place->type, {spanOf(openPositionsOf(change.place->type)), element}, range, at});
+    return make({Op::Tabulate, change.place->type, {spanOf(parametricPositionsOf(change.place->type)), element}, range, at});
   }
 
   const CountedLoop &loop;
@@ -269,7 +269,7 @@ private:
 
 } // namespace
 
-StmtRef withoutRounds(const CountedLoop &loop, SMRange range) {
+StmtRef vectorizeLoop(const CountedLoop &loop, SMRange range) {
   return loop.counter->type == DataType() ? RoundRunner(loop, range).run() : nullptr;
 }
 

@@ -39,7 +39,7 @@ public:
     bool declares = any_of(itemsOf(s), [](const StmtRef &item) { return item->kind == Kind::Declare; });
     if (s->kind == Kind::Test || s->kind == Kind::Case || declares || itemsOf(s).empty() ||
         reaches(*s, loopsOverThreads)) {
-      isGood &= !s->asksFairness() && none_of(s->children, storesTemporary);
+      isGood &= !s->isFairnessMark() && none_of(s->children, storesTemporary);
       return rewriteParts(s->isAtomic() ? block(s->range, s->children) : s);
     }
     return atomic(s->range, {s});
@@ -56,15 +56,15 @@ private:
   }
 };
 
-class OpenStepLowering final : public CallRewriter {
+class ParametricStepLowering final : public CallRewriter {
 public:
-  OpenStepLowering(const Unit &unit, OpenContext &open) : unit(unit), open(open) {}
+  ParametricStepLowering(const Unit &unit, ParametricContext &open) : unit(unit), open(open) {}
 
   StmtRef statement(const StmtRef &s) override {
     StmtRef result = rewriteParts(s);
     if (std::optional<CountedLoop> loop =
             isWithinStep && loopsOverThreads(*result) ? loopWithOwnCounter(*result) : std::nullopt)
-      if (StmtRef closed = withoutRounds(*loop, result->children.back()->range)) {
+      if (StmtRef closed = vectorizeLoop(*loop, result->children.back()->range)) {
         std::vector<StmtRef> parts = result->children;
         parts.back() = atomic(closed->range, {closed});
         return withChildren(result, std::move(parts));
@@ -84,23 +84,23 @@ private:
     StmtRef pieces = splitter.statement(step);
     if (!splitter.isGood || is_contained(unit.operations, written))
       refuse(*step);
-    if (!open.piecesLock) {
+    if (!open.splitStepLock) {
       std::shared_ptr<Variable> lock = newVariable("_isWithinStep", DataType::boolean(), Storage::Shared, step->range);
       lock->initial = truth(false)->constant;
       lock->isCursor = true;
-      open.piecesLock = lock;
+      open.splitStepLock = lock;
     }
-    return make({Kind::Synchronized, step->range, {pieces}, {}, use(open.piecesLock)});
+    return make({Kind::Synchronized, step->range, {pieces}, {}, use(open.splitStepLock)});
   }
 
   const Unit &unit;
-  OpenContext &open;
+  ParametricContext &open;
 };
 
 } // namespace
 
-void lowerOpenSteps(Unit &unit, OpenContext &open) {
-  OpenStepLowering(unit, open).run(unit);
+void lowerParametricSteps(Unit &unit, ParametricContext &open) {
+  ParametricStepLowering(unit, open).run(unit);
 }
 
 } // namespace tenon::ir

@@ -36,7 +36,7 @@ struct SpawnRound {
 /// Finds the sites, in the order of the text.
 class SitePlanner {
 public:
-  SitePlanner(const Unit &unit, OpenContext &open) : open(open), isProvider(!unit.operations.empty()) {
+  SitePlanner(const Unit &unit, ParametricContext &open) : open(open), isProvider(!unit.operations.empty()) {
     for (const VariableRef &variable : stateVariablesOf(unit))
       if (variable->storage == Storage::Own && variable->initial && variable->type.isScalar())
         known[variable.get()] = literal(variable->type, *variable->initial);
@@ -54,7 +54,7 @@ private:
         visit(*child);
       return;
     }
-    isCertain = isCertain && isPassable(s);
+    isCertain = isCertain && isAlwaysPassed(s);
     if (s.isLoop())
       visitLoop(s);
     else if (!s.operands.empty() && builtinOf(*s.value(), Kind::Spawn))
@@ -83,9 +83,9 @@ private:
     std::optional<CountedLoop> counted = asCountedLoop(s, [&](const Variable &one) { return known.lookup(&one); });
     if (loop || !counted || !counted->low->constant || (isProvider && counted->counter->storage == Storage::Own))
       return;
-    std::optional<DataType> all = openRangeOf(counted->low, counted->high);
+    std::optional<DataType> all = parametricRangeOf(counted->low, counted->high);
     if (all)
-      all = openPositionsOf(*all);
+      all = parametricPositionsOf(*all);
     else if (ExprRef last = binary(Op::Subtract, counted->high, counted->low);
              last->constant && abs(counted->low->number()) <= INT32_MAX &&
              staysWithin(*last, DataType::positions(MaxThreads)))
@@ -154,7 +154,7 @@ private:
       open.decline(s.range, "there are too many single threads");
     if (!isFamily || s.kind == Kind::Evaluate)
       return;
-    bool isKept = s.kind == Kind::Assign && s.target->op == Op::Element && isOpenContainer(s.target->operand(0).type);
+    bool isKept = s.kind == Kind::Assign && s.target->op == Op::Element && isParametricContainer(s.target->operand(0).type);
     std::optional<int64_t> offset = isKept ? offsetFrom(s.target->operands[1], *loop->counter) : std::nullopt;
     if (!offset)
       return open.decline(s.range, "the handle of this thread is not kept in an array at the number of its round");
@@ -162,7 +162,7 @@ private:
     round.shift = *offset + int64_t(loop->low->number());
   }
 
-  OpenContext &open;
+  ParametricContext &open;
   bool isProvider, isCertain = true;
   Bindings known; ///< What has last been assigned to a variable. Only constants and symbols are still the same.
   CountedLoop *loop = nullptr;
@@ -172,7 +172,7 @@ private:
 
 class SiteLowering final : public CallRewriter {
 public:
-  SiteLowering(const SitePlanner &plan, OpenContext &open) : sites(plan.sites), rounds(plan.rounds), open(open) {}
+  SiteLowering(const SitePlanner &plan, ParametricContext &open) : sites(plan.sites), rounds(plan.rounds), open(open) {}
 
   ExprRef expression(const ExprRef &e) override {
     if (builtinOf(*e, Kind::Join) && !e->operands.empty() && keepsFamily(e->operand(0)) &&
@@ -257,7 +257,7 @@ private:
   }
 
   ExprRef joinMember(const Expr &call) {
-    Function function{.name = "join", .range = call.range, .effects = EffectsOfLending};
+    Function function{.name = "join", .range = call.range, .effects = ReferenceCallEffects};
     std::vector<ExprRef> arguments;
     ExprRef handle = passPlace(call.operands[0], arguments, function.parameters);
     function.body = join(handle, rootOf(*handle), handle->operands[1], call.range);
@@ -266,12 +266,12 @@ private:
 
   ArrayRef<SpawnSite> sites;
   ArrayRef<SpawnRound> rounds;
-  OpenContext &open;
+  ParametricContext &open;
 };
 
 } // namespace
 
-void lowerOpenThreads(Unit &unit, OpenContext &open, OpenUnit &own) {
+void lowerParametricThreads(Unit &unit, ParametricContext &open, ParametricUnit &own) {
   if (!reaches(*block({}, statementsOf(unit)),
                [](const Stmt &s) { return s.kind == Kind::Spawn || s.kind == Kind::Join; }))
     return;

@@ -19,7 +19,7 @@ static bool holdsHandles(DataType type) {
 }
 
 /// Handles have other values than in the model, so they may only be copied and joined.
-static void checkUsesOfHandles(const Unit &unit, OpenContext &open) {
+static void checkUsesOfHandles(const Unit &unit, ParametricContext &open) {
   auto check = [&](const Expr &e) {
     if (!is_contained({Op::Element, Op::Call, Op::Let, Op::Then, Op::Conditional}, e.op) &&
         any_of(e.operands, [](const ExprRef &operand) { return holdsHandles(operand->type); }))
@@ -29,7 +29,7 @@ static void checkUsesOfHandles(const Unit &unit, OpenContext &open) {
 }
 
 /// A constant takes the width of the bits beside it after it is computed, and any other value before.
-static void checkUsesOfBits(const Unit &unit, OpenContext &open) {
+static void checkUsesOfBits(const Unit &unit, ParametricContext &open) {
   auto check = [&](const Expr &e) {
     if (e.type.is(DataType::Kind::Bits) && is_contained({Op::ShiftLeft, Op::Complement}, e.op) && dependsOnSymbols(e))
       open.decline(e.range, "these bits depend on the thread, or on " + open.constant);
@@ -38,10 +38,10 @@ static void checkUsesOfBits(const Unit &unit, OpenContext &open) {
 }
 
 /// Whether some code adds anything to the alphabet that others can notice.
-template <typename Code> static bool hasSeenLabels(const Code &code, const OpenContext &open) {
+template <typename Code> static bool hasSeenLabels(const Code &code, const ParametricContext &open) {
   bool found = false;
   auto note = [&](const Stmt &s) {
-    found |= (s.meetsPartner() || s.name) && !(s.kind == Kind::Action && open.hasPrivateActions);
+    found |= (s.isSynchronization() || s.name) && !(s.kind == Kind::Action && open.hasPrivateActions);
   };
   walk(code, {note, [&](const Expr &e) { found |= e.name != nullptr; }, /*entersCalls=*/true});
   return found;
@@ -49,7 +49,7 @@ template <typename Code> static bool hasSeenLabels(const Code &code, const OpenC
 
 /// The head of a `choose` belongs to its first step, and so sees what a partner stores in that step. Code that takes no
 /// step in the model may take one with the symbols, and so come between the two.
-static bool mayPartHeadFromPartner(const Stmt &choice, const OpenContext &open) {
+static bool mayPartHeadFromPartner(const Stmt &choice, const ParametricContext &open) {
   auto isReadingHead = [](const Stmt &s) { return s.kind == Kind::Prelude && s.effects.has(Effects::ReadsShared); };
   auto followsPartner = [&](const Stmt &s) {
     return s.kind == Kind::Receive || (s.kind == Kind::Action && !open.hasPrivateActions);
@@ -59,19 +59,19 @@ static bool mayPartHeadFromPartner(const Stmt &choice, const OpenContext &open) 
 }
 
 /// The body of a `choose` counts for the alphabet with each value that the bounds of its domain allow.
-static void checkChoiceWithLabels(const Stmt &choice, OpenContext &open, const OpenUnit &own) {
+static void checkChoiceWithLabels(const Stmt &choice, ParametricContext &open, const ParametricUnit &own) {
   if (mayPartHeadFromPartner(choice, open))
     open.decline(choice.range,
                  "this `choose` reads shared variables, and its first step may depend on the thread, or on " +
                      open.constant);
-  if (std::optional<DataType> range = openRangeOfChoice(choice))
+  if (std::optional<DataType> range = parametricRangeOfChoice(choice))
     open.admit(*range);
   else if (!choice.target->variable->isAnyPosition && !hasSameBounds(*choice.value(), own))
     open.decline(choice.range,
                  "the actions of this `choose` may differ from thread to thread, or with " + open.constant);
 }
 
-static void checkPlacesOfLabels(const Unit &unit, OpenContext &open, const OpenUnit &own) {
+static void checkPlacesOfLabels(const Unit &unit, ParametricContext &open, const ParametricUnit &own) {
   auto checkStatement = [&](const Stmt &s) {
     if (s.kind == Kind::Choose && hasSeenLabels(s, open))
       checkChoiceWithLabels(s, open, own);
@@ -84,7 +84,7 @@ static void checkPlacesOfLabels(const Unit &unit, OpenContext &open, const OpenU
   walk(unit, {checkStatement, checkExpression, /*entersCalls=*/true});
 }
 
-void checkOpenUses(const Unit &unit, OpenContext &open, const OpenUnit &own) {
+void checkParametricUses(const Unit &unit, ParametricContext &open, const ParametricUnit &own) {
   checkUsesOfHandles(unit, open);
   checkUsesOfBits(unit, open);
   if (own.varies)

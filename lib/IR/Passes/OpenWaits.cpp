@@ -14,8 +14,8 @@ static StmtRef testOfIndices(const ExprRef &place, SMRange range) {
   return place && place->mayFail ? simple(Kind::Evaluate, range, nullptr, place) : nullptr;
 }
 
-ExprRef openWait(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
-  Function wait{.name = "wait", .range = range, .effects = EffectsOfLending};
+ExprRef parametricWait(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
+  Function wait{.name = "wait", .range = range, .effects = ReferenceCallEffects};
   std::vector<ExprRef> arguments;
   ExprRef own = cond ? passPlace(cond, arguments, wait.parameters) : nullptr;
   ExprRef lock = passPlace(mutex, arguments, wait.parameters);
@@ -30,8 +30,8 @@ ExprRef openWait(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
   return callOf(std::move(wait), std::move(arguments));
 }
 
-ExprRef openWake(const ExprRef &object, SMRange range) {
-  Function signal{.name = "wake", .range = range, .isSimple = true, .effects = EffectsOfLending};
+ExprRef parametricWake(const ExprRef &object, SMRange range) {
+  Function signal{.name = "wake", .range = range, .isSimple = true, .effects = ReferenceCallEffects};
   std::vector<ExprRef> arguments;
   signal.body = block(range, {atomic(range, {testOfIndices(passPlace(object, arguments, signal.parameters), range)})});
   return callOf(std::move(signal), std::move(arguments));

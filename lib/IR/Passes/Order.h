@@ -17,7 +17,7 @@
 namespace tenon::ir {
 
 /// The context of a statement.
-struct Surroundings {
+struct StatementContext {
   bool isProvider = false; ///< True if operations can change the component's variables between its steps.
   bool isWithinStep = false;
   bool isPlainAccess = false; ///< True inside an Atomic that is Stmt::isPlain, which gets no Read.
@@ -26,10 +26,10 @@ struct Surroundings {
   llvm::SMRange libraryCall = {}; ///< Inside a library function, the call that the user wrote.
 };
 
-StmtRef orderStatement(const StmtRef &s, const Surroundings &around);
+StmtRef orderStatement(const StmtRef &s, const StatementContext &around);
 
 /// Rewrites an expression that is computed within one step: each call becomes a Do, and each Let is eliminated.
-ExprRef settled(const ExprRef &e);
+ExprRef withCallsAsDo(const ExprRef &e);
 
 /// Returns the Read that precedes these values in an atomic step, or null if they read no shared variable.
 StmtRef readOf(llvm::ArrayRef<ExprRef> values);
@@ -47,7 +47,7 @@ enum class Use {
 class Prelude {
 public:
   /// `range` is the source text that its steps show. Subexpressions that never run are added to `unreached`.
-  Prelude(llvm::SMRange range, llvm::ArrayRef<ExprRef> values, Use use, const Surroundings &around,
+  Prelude(llvm::SMRange range, llvm::ArrayRef<ExprRef> values, Use use, const StatementContext &around,
           std::vector<StmtRef> &unreached);
 
   /// Lowers the next value. Each of the values must be passed once, in order.
@@ -78,14 +78,14 @@ private:
   /// Lowers an operand that is evaluated only if the condition equals `when`. The condition may become a variable.
   ExprRef onlyIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail);
   bool hasWork(const Expr &e) const;
-  ExprRef atOnce(const ExprRef &e) const { return substitute(settled(e), bound); }
+  ExprRef atOnce(const ExprRef &e) const { return substitute(withCallsAsDo(e), bound); }
   /// Saves a value at this point of the expression, for later use.
   ExprRef keep(const ExprRef &value);
   ExprRef newScratch(DataType type, llvm::SMRange where);
 
   llvm::SMRange range;
   Use use;
-  Surroundings around;
+  StatementContext around;
   std::vector<StmtRef> &unreached;
   std::vector<StmtRef> parts;
   std::vector<ExprRef> scratches;

@@ -29,7 +29,7 @@ public:
 private:
   ExprRef settle(const ExprRef &e) {
     if (e->op == Op::Conditional && e->operand(0).constant)
-      return expression(e->operands[e->operand(0).isSurely(true) ? 1 : 2]);
+      return expression(e->operands[e->operand(0).isConstantBool(true) ? 1 : 2]);
     if (e->op == Op::Let) {
       ExprRef value = expression(e->operands[0]);
       return placed(after(value, substitute(expression(e->operands[1]), {{e->variable.get(), value}})), e->range);
@@ -51,7 +51,7 @@ private:
 
 } // namespace
 
-ExprRef settled(const ExprRef &e) {
+ExprRef withCallsAsDo(const ExprRef &e) {
   return Settler().expression(e);
 }
 
@@ -65,7 +65,7 @@ static size_t countWithAccesses(ArrayRef<ExprRef> values) {
   return count_if(values, [](const ExprRef &e) { return e->effects.accesses != 0; });
 }
 
-Prelude::Prelude(SMRange range, ArrayRef<ExprRef> values, Use use, const Surroundings &around,
+Prelude::Prelude(SMRange range, ArrayRef<ExprRef> values, Use use, const StatementContext &around,
                  std::vector<StmtRef> &unreached)
     : range(range), use(use), around(around), unreached(unreached), pendingValues(countWithAccesses(values)) {
   bool callsActing = use == Use::Call || hasCall(values, [](const Expr &e) {
@@ -108,9 +108,9 @@ void Prelude::failNow(const ExprRef &value) {
 }
 
 ExprRef Prelude::keep(const ExprRef &value) {
-  auto isLent = [](const Variable &variable) { return variable.isLent; };
+  auto isPassedByReference = [](const Variable &variable) { return variable.isPassedByReference; };
   bool mayChange =
-      isSplit && (value->effects.has(unstable) || ((unstable & Effects::ReadsOwn) != 0 && mentions(*value, isLent)));
+      isSplit && (value->effects.has(unstable) || ((unstable & Effects::ReadsOwn) != 0 && mentions(*value, isPassedByReference)));
   if (!mayChange) {
     failNow(value);
     return value;
@@ -215,12 +215,12 @@ ExprRef Prelude::lowerLazily(const ExprRef &e, bool isTail) {
     operands[i] = onlyIf(operands[0], i == 1 && e->op != Op::Or, operands[i], isTail && pending == 0);
   }
   if (e->op == Op::Conditional && operands[0]->constant)
-    return operands[operands[0]->isSurely(true) ? 1 : 2];
+    return operands[operands[0]->isConstantBool(true) ? 1 : 2];
   return withOperands(e, std::move(operands));
 }
 
 ExprRef Prelude::onlyIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail) {
-  if (condition->isSurely(when))
+  if (condition->isConstantBool(when))
     return lower(operand, isTail);
   std::vector<StmtRef> own = std::exchange(parts, {});
   size_t firstScratch = scratches.size(), accessesBefore = accesses;
@@ -273,7 +273,7 @@ Stmt Prelude::callOf(const Expr &call, SMRange shown, ExprMapper evaluate) {
       value = placed(value, argument->range);
     return result;
   }
-  Surroundings inside = around;
+  StatementContext inside = around;
   inside.isWithinStep |= call.function->form() == Function::Form::Computes;
   inside.followsAccess = result.onlyComputes = call.function->form() == Function::Form::Reads;
   inside.libraryCall = call.function->isLibrary ? written : SMRange();

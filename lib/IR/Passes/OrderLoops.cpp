@@ -71,7 +71,7 @@ private:
     return temporaries.try_emplace(variable.get(), use(copy)).first->second->variable;
   }
 
-  RewrittenExprs done;
+  RewriteCache done;
   Bindings temporaries;
 };
 

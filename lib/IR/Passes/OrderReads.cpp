@@ -29,7 +29,7 @@ public:
   ExprRef of(ArrayRef<ExprRef> values) {
     ExprRef reads = truth(false);
     for (const ExprRef &value : values)
-      if (!reads->isSurely(true))
+      if (!reads->isConstantBool(true))
         reads = eitherOf(of(*value), reads);
     return reads;
   }
@@ -51,7 +51,7 @@ private:
       return truth(true);
     if (!is_contained({Op::And, Op::Or, Op::Conditional}, e.op) || !isKnownBefore(e.operand(0)))
       return of(expressionsOf(e));
-    ExprRef first = settled(e.operands.front());
+    ExprRef first = withCallsAsDo(e.operands.front());
     ExprRef second = of(e.operand(1));
     if (e.op == Op::Conditional)
       return choiceOf(first, second, of(e.operand(2)));
@@ -73,7 +73,7 @@ private:
 StmtRef readOf(ArrayRef<ExprRef> values) {
   bool acts = any_of(values, [](const ExprRef &value) { return value->effects.has(Effects::Acts); });
   ExprRef reads = ReadCondition(!acts).of(values);
-  return reads->isSurely(false) ? nullptr : simple(Kind::Read, {}, nullptr, reads);
+  return reads->isConstantBool(false) ? nullptr : simple(Kind::Read, {}, nullptr, reads);
 }
 
 } // namespace tenon::ir

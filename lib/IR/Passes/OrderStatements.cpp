@@ -18,7 +18,7 @@ static bool changesMember(const Stmt &s) {
 unsigned ownAccessesOf(const Stmt &s) {
   if (s.target && isSharedPlace(*s.target))
     return s.kind == Kind::Update || s.kind == Kind::Receive || changesMember(s) ? 2 : 1;
-  return s.meetsPartner() || s.usesQueue() || s.kind == Kind::Synchronized ? 1 : 0;
+  return s.isSynchronization() || s.usesQueue() || s.kind == Kind::Synchronized ? 1 : 0;
 }
 
 /// Whether a statement within a step looks at the shared place that it changes. There, `+=` on a container only writes.
@@ -54,7 +54,7 @@ namespace {
 /// Orders one statement.
 class StatementOrder {
 public:
-  explicit StatementOrder(const Surroundings &around) : around(around) {}
+  explicit StatementOrder(const StatementContext &around) : around(around) {}
 
   StmtRef run(const StmtRef &s) {
     StmtRef result = lower(s);
@@ -186,7 +186,7 @@ private:
     return needsStep && !around.isWithinStep ? atomic(s->range, {s}) : s;
   }
 
-  StmtRef singleTest(const ExprRef &condition, const Surroundings &where) {
+  StmtRef singleTest(const ExprRef &condition, const StatementContext &where) {
     Prelude prelude(condition->range, condition, Use::Local, where, unreached);
     ExprRef value = prelude.next(condition);
     return make(Stmt{.kind = Kind::Test,
@@ -198,7 +198,7 @@ private:
 
   /// In a condition with several accesses, the operators that can stop early become control. So `a && b` is two steps,
   /// and keeps no value between them.
-  StmtRef test(const ExprRef &condition, Surroundings where) {
+  StmtRef test(const ExprRef &condition, StatementContext where) {
     const ExprRef &inner = condition->op == Op::Not ? condition->operands.front() : condition;
     if (where.isWithinStep || condition->constant || (inner->op != Op::And && inner->op != Op::Or) ||
         inner->effects.accesses <= (where.followsAccess ? 0 : 1))
@@ -288,23 +288,23 @@ private:
     return compound(Kind::Confined, s.range, {block(s.range, {first, orderStatement(s.children.front(), around)})});
   }
 
-  Surroundings around;
+  StatementContext around;
   std::vector<StmtRef> unreached;
 };
 
 class UnitOrder final : public Rewriter {
 public:
   explicit UnitOrder(const Unit &unit) : around{.isProvider = !unit.operations.empty()} {}
-  ExprRef expression(const ExprRef &condition) override { return settled(condition); }
+  ExprRef expression(const ExprRef &condition) override { return withCallsAsDo(condition); }
   StmtRef statement(const StmtRef &s) override { return orderStatement(s, around); }
 
 private:
-  Surroundings around;
+  StatementContext around;
 };
 
 } // namespace
 
-StmtRef orderStatement(const StmtRef &s, const Surroundings &around) {
+StmtRef orderStatement(const StmtRef &s, const StatementContext &around) {
   return StatementOrder(around).run(s);
 }
 

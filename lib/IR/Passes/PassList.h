@@ -17,7 +17,7 @@ bool passArguments(Unit &unit, const PassContext &context);
 bool lowerLocks(Unit &unit, const PassContext &context);
 bool lowerQueues(Unit &unit, const PassContext &context);
 bool resolveLabels(Unit &unit, const PassContext &context);
-bool rememberReadings(Unit &unit, const PassContext &context);
+bool lowerRetryLoops(Unit &unit, const PassContext &context);
 bool shareScratch(Unit &unit, const PassContext &context);
 bool completeRestart(Unit &unit, const PassContext &context);
 /// The first part of lowerContainers().
@@ -31,10 +31,10 @@ using Kind = Stmt::Kind;
 std::optional<std::vector<Thread>> planThreads(const Unit &unit, DiagnosticEngine &diagnostics);
 
 /// Returns true if the bounds of its operands allow a condition to have this outcome.
-bool mayGive(bool outcome, const Expr &e);
+bool mayEvaluateTo(bool outcome, const Expr &e);
 
 /// Returns true if an `assume` between steps starts over when its condition is false, and so repeats its calls.
-bool startsOver(const Stmt &assumption);
+bool retriesOnFalse(const Stmt &assumption);
 
 /// Returns true if a binder's body has effects or takes steps, so that the binder cannot stay an expression.
 inline bool needsStatements(const Expr &instance, bool isWithinStep) {

@@ -74,7 +74,7 @@ static StmtRef lowerQueueUse(const Stmt &s) {
                  ? index
                  : parts.emplace_back(assign(temporary("index", storedType(*index), s.range), index, s.range))->target;
     });
-    for (uint32_t i = 0; i < queue.readablePlaces(); ++i)
+    for (uint32_t i = 0; i < queue.readableSlots(); ++i)
       ways.push_back(block(
           {}, {assume(queue.isFilled(i)), simple(Kind::Store, {}, message, queue.messageAt(i)), queue.remove(i)}));
     parts.insert(parts.end(), {anyOfWays(ways), assign(target, converted(message, target->type), s.range)});

@@ -11,7 +11,7 @@
 
 namespace tenon::ir {
 
-class RewrittenExprs {
+class RewriteCache {
 public:
   /// Returns the result of `rewrite`, which is called only the first time for each node.
   ExprRef once(const ExprRef &e, llvm::function_ref<ExprRef()> rewrite) {

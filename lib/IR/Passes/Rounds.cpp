@@ -78,7 +78,7 @@ struct RoundsLowering final : Rewriter {
 
 } // namespace
 
-bool rememberReadings(Unit &unit, const PassContext &) {
+bool lowerRetryLoops(Unit &unit, const PassContext &) {
   if (hasStatement(unit, Kind::Rounds))
     RoundsLowering().run(unit);
   return true;

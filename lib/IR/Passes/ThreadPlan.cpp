@@ -28,13 +28,13 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-bool mayGive(bool outcome, const Expr &e) {
+bool mayEvaluateTo(bool outcome, const Expr &e) {
   if (e.constant)
-    return e.isSurely(outcome);
+    return e.isConstantBool(outcome);
   if (e.op == Op::Not)
-    return mayGive(!outcome, e.operand(0));
+    return mayEvaluateTo(!outcome, e.operand(0));
   if (e.op == Op::And || e.op == Op::Or) {
-    bool first = mayGive(outcome, e.operand(0)), second = mayGive(outcome, e.operand(1));
+    bool first = mayEvaluateTo(outcome, e.operand(0)), second = mayEvaluateTo(outcome, e.operand(1));
     return outcome == (e.op == Op::And) ? first && second : first || second;
   }
   if (!isComparison(e.op))
@@ -197,7 +197,7 @@ private:
   }
 
   static Ways where(const ExprRef &condition, bool outcome, const Ways &ways) {
-    return changed(ways, [&](Values &values) { return mayGive(outcome, *narrowed(condition, values)); });
+    return changed(ways, [&](Values &values) { return mayEvaluateTo(outcome, *narrowed(condition, values)); });
   }
 
   /// Runs the calls within an expression.
@@ -298,7 +298,7 @@ private:
       return {};
     for (const ExprRef &value : valuesOf(s))
       ways = run(*value, std::move(ways));
-    if (s.kind == Kind::Assume && !isWithinStep && startsOver(s))
+    if (s.kind == Kind::Assume && !isWithinStep && retriesOnFalse(s))
       for (Ways fresh = ways; !fresh.empty();)
         fresh = add(ways, run(*s.value(), where(s.value(), false, fresh)));
     ways = assigned(s, ways);

@@ -47,7 +47,7 @@ public:
 private:
   const Variable &position;
   ExprRef member;
-  RewrittenExprs done;
+  RewriteCache done;
 };
 
 class QuantifierDivision final : public Rewriter {
@@ -98,7 +98,7 @@ private:
     return placed(choiceOf(isSafe, value, e), e->range);
   }
 
-  RewrittenExprs done;
+  RewriteCache done;
 };
 
 } // namespace

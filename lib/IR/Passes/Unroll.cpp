@@ -98,7 +98,7 @@ public:
 
   bool isInLabel = false;
   bool decidesAlphabet = false; ///< Each value has a label of its own, or its bounds would allow other labels.
-  bool decidesSteps = false;    ///< A test would take no step, or a loop have a bound, if it were a constant.
+  bool affectsEnabledness = false;    ///< A test would take no step, or a loop have a bound, if it were a constant.
 
 private:
   bool depends(const ExprRef &e) const {
@@ -118,7 +118,7 @@ private:
     visit(s.name);
     if (s.kind == Kind::Choose && depends(s.value()))
       dependent.insert(s.target->variable.get());
-    decidesSteps |=
+    affectsEnabledness |=
         (s.kind == Kind::Test && !s.takesStep && depends(s.value())) || (s.isAtomic() && s.effects.has(Effects::Loops));
   }
 
@@ -167,7 +167,7 @@ public:
     bool isFixed =
         domain.op == Op::Every || (domain.op == Op::Span && domain.operand(0).constant && domain.operand(1).constant);
     ChosenUses uses(*s);
-    bool needsCopies = uses.decidesAlphabet || (!isSingle && uses.decidesSteps);
+    bool needsCopies = uses.decidesAlphabet || (!isSingle && uses.affectsEnabledness);
     const Variable &bound = *s->target->variable;
     // A position only fetches a member, so its copies would all go on in the same way.
     if (!bound.isAnyPosition && isAtMost(domain, needsCopies                   ? MaxCopies
@@ -208,7 +208,7 @@ private:
   /// The labels and loops of a call may need the constant that a copy has for its value. A copy for a position in a
   /// list has none. An `assume` that starts over needs copies, because it remembers what each has read.
   bool canBeLoopOfStatements(const Expr &binder) const {
-    if (context.writesOutSteps || isInLabel || isInRounds)
+    if (context.unrollsStepQuantifiers || isInLabel || isInRounds)
       return false;
     Effects body = binder.instance().effects;
     return binder.variable->isAnyPosition || (body.isPure() && !body.has(Effects::HasSteps));
@@ -320,7 +320,7 @@ private:
   /// The test whether the domain of a `choose` has a value. It is null if that is sure.
   StmtRef testOf(const Stmt &choice, const ExprRef &value) {
     ExprRef counts = isInDomain(value, choice.value());
-    if (counts->isSurely(true))
+    if (counts->isConstantBool(true))
       return nullptr;
     StmtRef test = statement(atomic(choice.range, {assume(counts)}));
     return isWithinStep ? test : compound(Kind::Prelude, choice.range, {test});

@@ -28,7 +28,7 @@ struct DataType::Node {
   std::vector<DataType> alternatives = {};
   std::vector<std::vector<uint32_t>> fieldsByTag = {};
   std::vector<DynamicAPInt> numbers = {};
-  std::optional<int64_t> openOffset = {};
+  std::optional<int64_t> parametricOffset = {};
 
   // These follow from the others.
   size_t number = 0;
@@ -38,10 +38,10 @@ struct DataType::Node {
 };
 
 /// The size() of an array or a set over an open range. No pass writes out a column of this length.
-static constexpr uint32_t OpenPlaces = 67;
+static constexpr uint32_t ParametricPlaces = 67;
 
-static DataType::Node openArrayNode(DataType element, DataType index, uint32_t size) {
-  std::string name = element.name(), rows = size == OpenPlaces ? "" : " by " + std::to_string(size / OpenPlaces);
+static DataType::Node parametricArrayNode(DataType element, DataType index, uint32_t size) {
+  std::string name = element.name(), rows = size == ParametricPlaces ? "" : " by " + std::to_string(size / ParametricPlaces);
   name.insert(element.innermost().name().size(), "[" + index.name() + rows + "]");
   return {.kind = DataType::Kind::Array, .name = name, .size = size, .element = element, .index = index};
 }
@@ -87,11 +87,11 @@ DataType::DataType(Node described) {
   stored.scalarCount = isScalar() ? 1 : offsetOf(partCount());
   stored.columns = layOutType(*this);
   std::optional<DataType> over = isSet() ? stored.element : stored.index;
-  stored.isOpen = stored.openOffset || (over && over->isOpen()) || (stored.element && stored.element->isOpen()) ||
+  stored.isOpen = stored.parametricOffset || (over && over->isOpen()) || (stored.element && stored.element->isOpen()) ||
                   any_of(stored.fields, std::mem_fn(&DataType::isOpen));
-  if (over && over->openOffset())
+  if (over && over->parametricOffset())
     for (Column &column : stored.columns)
-      column.type = DataType(openArrayNode(column.type.innermost(), *over, column.length()));
+      column.type = DataType(parametricArrayNode(column.type.innermost(), *over, column.length()));
 }
 
 DataType::DataType() {
@@ -128,19 +128,19 @@ DataType DataType::numbered(std::vector<DynamicAPInt> numbers) {
 }
 
 /// Its high() is its value nearest to zero. The least size of a system is so large that the range has that value.
-DataType DataType::openRange(int64_t low, int64_t offset) {
+DataType DataType::parametricRange(int64_t low, int64_t offset) {
   std::string name =
       std::to_string(low) + "..N" + (offset > 0 ? "+" : "") + (offset == 0 ? "" : std::to_string(offset));
   return DataType(
-      {.name = name, .low = DynamicAPInt(low), .high = DynamicAPInt(std::max<int64_t>(low, 0)), .openOffset = offset});
+      {.name = name, .low = DynamicAPInt(low), .high = DynamicAPInt(std::max<int64_t>(low, 0)), .parametricOffset = offset});
 }
 
 bool DataType::isOpen() const {
   return node->isOpen;
 }
 
-std::optional<int64_t> DataType::openOffset() const {
-  return node->openOffset;
+std::optional<int64_t> DataType::parametricOffset() const {
+  return node->parametricOffset;
 }
 
 DataType DataType::positions(uint64_t count) {
@@ -164,8 +164,8 @@ DataType DataType::array(DataType element, uint32_t size) {
 }
 
 DataType DataType::array(DataType element, DataType index) {
-  if (index.openOffset())
-    return DataType(openArrayNode(element, index, OpenPlaces));
+  if (index.parametricOffset())
+    return DataType(parametricArrayNode(element, index, ParametricPlaces));
   auto size = static_cast<uint32_t>(static_cast<int64_t>(index.valueCount()));
   if (index == positions(size))
     return array(element, size);
@@ -224,7 +224,7 @@ DataType DataType::unionOf(StringRef name, std::vector<DataType> alternatives) {
 }
 
 DataType DataType::set(DataType member) {
-  auto size = member.openOffset() ? OpenPlaces : static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
+  auto size = member.parametricOffset() ? ParametricPlaces : static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
   return DataType({.kind = Kind::Set, .name = "set<" + member.name() + ">", .size = size, .element = member});
 }
 
@@ -399,10 +399,10 @@ std::vector<Rational> DataType::leastValue() const {
 }
 
 DataType DataType::valueType() const {
-  if (!innermost().is(Kind::Range) && !innermost().openOffset())
+  if (!innermost().is(Kind::Range) && !innermost().parametricOffset())
     return *this;
-  if (node->index && node->index->openOffset())
-    return DataType(openArrayNode(element().valueType(), index(), size()));
+  if (node->index && node->index->parametricOffset())
+    return DataType(parametricArrayNode(element().valueType(), index(), size()));
   return isArray() ? array(element().valueType(), index()) : DataType();
 }
 

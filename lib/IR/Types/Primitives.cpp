@@ -23,16 +23,16 @@ bool holdsPrimitive(DataType type) {
   return isPrimitive(type) || (type.hasFields() && any_of(type.parts(), holdsPrimitive));
 }
 
-bool isHandOver(DataType message) {
+bool isRendezvous(DataType message) {
   return isPrimitive(message) && !message.find(ShownMember);
 }
 
-bool isHandOver(const MessageType *message) {
-  return message && !message->isOperation && message->parameters.size() == 1 && isHandOver(message->parameters.front());
+bool isRendezvous(const MessageType *message) {
+  return message && !message->isOperation && message->parameters.size() == 1 && isRendezvous(message->parameters.front());
 }
 
 /// The primitive in which a column lies, with the number of steps that lead to it.
-static std::optional<std::pair<DataType, size_t>> findPrimitive(const WrittenVariable &column) {
+static std::optional<std::pair<DataType, size_t>> findPrimitive(const ColumnPath &column) {
   DataType type = column.type;
   for (auto [count, step] : enumerate(column.steps)) {
     if (isPrimitive(type))
@@ -45,7 +45,7 @@ static std::optional<std::pair<DataType, size_t>> findPrimitive(const WrittenVar
   return std::nullopt;
 }
 
-std::optional<ArrayRef<PartStep>> stepsToPrimitive(const WrittenVariable &column) {
+std::optional<ArrayRef<PartStep>> stepsToPrimitive(const ColumnPath &column) {
   auto found = findPrimitive(column);
   return found ? std::optional(ArrayRef(column.steps).take_front(found->second)) : std::nullopt;
 }
@@ -60,12 +60,12 @@ bool isLock(const VariableModel &column) {
   return name == primitiveName("sync", "RWMutex") || name == primitiveName("sync", "ReadWriteLock");
 }
 
-bool isHiddenMember(const WrittenVariable &column) {
+bool isHiddenMember(const ColumnPath &column) {
   std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
   return steps && column.steps[steps->size()].member != ShownMember;
 }
 
-std::string primitiveAt(const WrittenVariable &column, size_t element) {
+std::string primitiveAt(const ColumnPath &column, size_t element) {
   std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
   if (!steps)
     return {};

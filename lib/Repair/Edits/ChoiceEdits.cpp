@@ -66,7 +66,7 @@ private:
     const StepForm &form = system[step];
     if (step.scope.isAtomic || form.stores || (!form.communicates && form.kind != StepForm::Kind::Call))
       return;
-    for (const Vocabulary::Way &way : make_second_range(vocabulary.waysOut)) {
+    for (const Vocabulary::SelectBranch &way : make_second_range(vocabulary.extraBranches)) {
       if (way.firstKey == form.key)
         continue;
       ModelEdit &made = add(form.communicates ? EditKind::Borrow : EditKind::Offer,
@@ -94,7 +94,7 @@ private:
     }
     if (choice.scope.isAtomic || branches.empty())
       return;
-    for (const Vocabulary::Way &way : make_second_range(vocabulary.waysOut))
+    for (const Vocabulary::SelectBranch &way : make_second_range(vocabulary.extraBranches))
       add(EditKind::Borrow, {edit(branches.back().take_back(0), cat(" or ", way.text))},
           cat("the branch ", quote(way.text), " is added"));
   }
@@ -164,7 +164,7 @@ private:
 
   void editOnlyAlternative(const Choice &choice, const ast::Alternative &only) {
     const ast::Action &first = *only.actions.front();
-    if (Contents all(choice.body); only.actions.size() == 1 && !only.guard && !all.stores && !all.communicates)
+    if (CodeContents all(choice.body); only.actions.size() == 1 && !only.guard && !all.stores && !all.communicates)
       add(EditKind::Remove, {edit(choice.text, spellingOf(only.body->range).str())},
           cat(quote(spellingOf(first.range)), " is left out"));
     // A process that has nothing left to do may be meant to end.

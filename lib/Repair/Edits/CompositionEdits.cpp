@@ -84,7 +84,7 @@ private:
         return two(spellingOf(piece.set->range), spellingOf(members[0]->range),
                    members.size() > 2 ? cat("{", rest, "}") : rest.str());
       }
-      if (WrittenType range = system.meanings.typeOf(piece.index); range.low) {
+      if (SourceType range = system.meanings.typeOf(piece.index); range.low) {
         StringRef low = spellingOf(range.low->range);
         return two(spellingOf({piece.index.low->range.Start, piece.index.range.End}),
                    piece.index.variable ? cat(low, "..", low) : low.str(),
@@ -102,7 +102,7 @@ private:
   std::vector<std::string> factorsOf(const ast::LabelElement *prefix) const {
     std::vector<std::string> factors;
     for (const ast::LabelPart &part : prefix ? prefix->parts : ArrayRef<ast::LabelPart>()) {
-      WrittenType type = system.meanings.typeOf(part.index);
+      SourceType type = system.meanings.typeOf(part.index);
       if (const ast::LabelSet *set = part.set ? part.set : type.labels)
         factors.push_back(set->elements.empty() ? keyOf(spellingOf(set->range)) : std::to_string(set->elements.size()));
       else if (type.low)

@@ -14,7 +14,7 @@ namespace {
 /// The sites of one definition.
 class SiteFinder : EditText {
 public:
-  SiteFinder(const EditWords &words, const ast::Definition &own, std::vector<ConditionSite> &sites)
+  SiteFinder(const EditContext &words, const ast::Definition &own, std::vector<ConditionSite> &sites)
       : EditText(words.text), words(words), own(own), termFinder(words, own),
         hasData(!isa<ast::ProcessDefinition>(own)), sites(sites) {}
 
@@ -48,15 +48,15 @@ private:
   SourceEdit after(StringRef place, std::string text) const { return edit(place.take_back(0), std::move(text)); }
 
   /// Begins a site, with its terms.
-  ConditionSite &open(Form form, StringRef text, const Scope &scope, bool hasOtherWay) {
+  ConditionSite &open(Form form, StringRef text, const Scope &scope, bool hasElseBranch) {
     ConditionSite &site = sites.emplace_back();
     site.form = form;
     site.definition = own.name.name;
     site.function = scope.function;
     site.text = site.name = text;
-    site.hasOtherWay = hasOtherWay;
+    site.hasElseBranch = hasElseBranch;
     terms = termFinder.termsIn(SMLoc::getFromPointer(text.begin()), scope,
-                               /*mayCall=*/hasData && hasOtherWay && !scope.isAtomic);
+                               /*mayCall=*/hasData && hasElseBranch && !scope.isAtomic);
     site.terms.assign(terms.begin(), terms.end());
     return site;
   }
@@ -127,7 +127,7 @@ private:
         StringRef condition = spellingOf(branch.condition->range);
         StringRef keyword = codeTokensOf(spellingOf({body->range.Start, branch.condition->range.Start})).back().text;
         if (!isTest)
-          open(Form::Written, conditionOf(*branch.condition), scope, /*hasOtherWay=*/true);
+          open(Form::Written, conditionOf(*branch.condition), scope, /*hasElseBranch=*/true);
         if (!isTest && !hasData)
           addProbe({before(keyword, cat("(", probeAction("probe_free:0..1"), " -> ")), edit(condition, "probe_free"),
                     after(spellingOf(body->range), ")")});
@@ -149,12 +149,12 @@ private:
       StringRef text = spellingOf(action->range),
                 whole = isFirst ? spellingOf({alternative.range.Start, action->range.End}) : text;
       if (hasData && constraintIn(*action)) {
-        open(Form::Written, conditionOf(*constraintIn(*action)), scope, /*hasOtherWay=*/false);
+        open(Form::Written, conditionOf(*constraintIn(*action)), scope, /*hasElseBranch=*/false);
         if (!isFirst || !hasElse)
           addProbe({edit(text, cat("atomic {", probeStatements(), "assume(probe_free); }"))});
       } else if (isFirst && action->kind != ast::Action::Kind::Else) {
         open(guard ? Form::Written : Form::NewGuard, guard ? conditionOf(*guard) : text, within(scope, action, guard),
-             /*hasOtherWay=*/false);
+             /*hasElseBranch=*/false);
         if (hasData && !hasElse)
           addProbe({edit(whole, cat("atomic {", probeStatements(), "assume(probe_free); ", text, "; }"))});
         // Without its guard, an alternative may have an empty range. Then the guard can only be narrowed.
@@ -173,14 +173,14 @@ private:
   //===--------------------------------------------------------------------===//
 
   template <typename Code> bool namesShared(const Code *code) const {
-    return any_of(Contents(code).names, [&](const Contents::Name &use) {
+    return any_of(CodeContents(code).names, [&](const CodeContents::Name &use) {
       const Symbol *symbol = words.meanings->symbolAt({use.start, use.start});
       return symbol && symbol->kind == SymbolKind::SharedVariable;
     });
   }
 
   template <typename Step> Scope within(Scope scope, const Step *step, const ast::Expr *guard = nullptr) const {
-    Contents contents(step);
+    CodeContents contents(step);
     scope.isAtomic = true;
     scope.seesShared &= (contents.calls.empty() && !contents.communicates) || namesShared(guard) ||
                         (ast::Node(step).is<ast::AtomicStatement>() && namesShared(step));
@@ -198,22 +198,22 @@ private:
   /// that an `if` does, its condition is narrowed.
   void addSkips(ArrayRef<const ast::Statement *> statements, const Scope &scope, bool isAllOfIf, bool lacksBraces) {
     constexpr size_t ShortRun = 3;
-    Contents skipped;
+    CodeContents skipped;
     for (auto [i, last] : enumerate(statements)) {
       // Between two calls, a lock may be let go.
-      bool callsAgain = !skipped.calls.empty() && !Contents(last).calls.empty();
+      bool callsAgain = !skipped.calls.empty() && !CodeContents(last).calls.empty();
       if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement>(
               last) ||
-          judgesRun(*last) || callsAgain || Contents(last).spawns)
+          hasAssertOrAccept(*last) || callsAgain || CodeContents(last).spawns)
         return;
       skipped.add(last);
       if (i + 1 == statements.size() ? isAllOfIf : i >= ShortRun)
         continue;
       StringRef run = spellingOf({statements.front()->range.Start, last->range.End});
-      ConditionSite &site = open(Form::NewIf, run, scope, /*hasOtherWay=*/true);
+      ConditionSite &site = open(Form::NewIf, run, scope, /*hasElseBranch=*/true);
       site.isRun = i > 0;
       site.lacksBraces = lacksBraces;
-      site.handlesValues = skipped.stores || skipped.communicates;
+      site.transfersValues = skipped.stores || skipped.communicates;
       addProbe({edit(run, cat("{", probeStatements(), "if (probe_free) { ", run, " } }"))});
     }
   }
@@ -239,7 +239,7 @@ private:
     scope.seesShared = !function.isOperation || namesShared(&function);
     if (function.body && function.isOperation) {
       StringRef body = spellingOf(function.body->range), guard = function.guard ? conditionOf(*function.guard) : body;
-      open(function.guard ? Form::Written : Form::NewGuard, guard, scope, /*hasOtherWay=*/false).name = scope.function;
+      open(function.guard ? Form::Written : Form::NewGuard, guard, scope, /*hasElseBranch=*/false).name = scope.function;
       addProbe({edit(guard.take_front(function.guard ? guard.size() : 0), function.guard ? "true" : ""),
                 after(body.take_front(), cat(probeStatements(), "assume(probe_free); "))});
     }
@@ -251,7 +251,7 @@ private:
       bool decidesOnTest =
           onlyAsserts(branch.body) || (&branch == &conditional.branches.back() && onlyAsserts(conditional.otherwise));
       if (!decidesOnTest) {
-        open(Form::Written, conditionOf(*branch.condition), scope, /*hasOtherWay=*/true);
+        open(Form::Written, conditionOf(*branch.condition), scope, /*hasElseBranch=*/true);
         addProbe({edit(spellingOf(branch.head), cat("{", probeStatements(), "if (probe_free)")),
                   after(spellingOf(conditional.range), "}")});
       }
@@ -263,9 +263,9 @@ private:
 
   void visit(const ast::LoopStatement &loop, const Scope &scope) {
     // The threads are a part of the question, and so is a loop that counts them.
-    if (!isEndlessLoop(loop) && !(loop.form == ast::LoopStatement::Form::For && Contents(loop.body).spawns)) {
+    if (!isEndlessLoop(loop) && !(loop.form == ast::LoopStatement::Form::For && CodeContents(loop.body).spawns)) {
       StringRef condition = conditionOf(*loop.condition);
-      open(Form::Written, condition, scope, /*hasOtherWay=*/true);
+      open(Form::Written, condition, scope, /*hasElseBranch=*/true);
       std::string test = cat(probeStatements(), "if (!probe_free) break; ");
       StringRef body = spellingOf(loop.body->range);
       bool isLast = loop.form == ast::LoopStatement::Form::DoWhile;
@@ -276,8 +276,8 @@ private:
 
   void visit(const ast::Statement &statement, const Scope &scope, bool mayWait) {
     StringRef text = spellingOf(statement.range);
-    if (mayWait && isa<ast::StepStatement, ast::AtomicStatement>(statement) && !Contents(&statement).spawns) {
-      open(Form::NewGuard, text, within(scope, &statement), /*hasOtherWay=*/false).name = withoutSemicolon(text);
+    if (mayWait && isa<ast::StepStatement, ast::AtomicStatement>(statement) && !CodeContents(&statement).spawns) {
+      open(Form::NewGuard, text, within(scope, &statement), /*hasElseBranch=*/false).name = withoutSemicolon(text);
       probeGuarded(text, text);
     }
     if (const auto *function = dyn_cast<ast::FunctionStatement>(&statement)) {
@@ -297,11 +297,11 @@ private:
     } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(&statement)) {
       StringRef step = spellingOf(guarded->step->range);
       open(Form::Written, conditionOf(*guarded->condition), within(scope, guarded->step, guarded->condition),
-           /*hasOtherWay=*/false);
+           /*hasElseBranch=*/false);
       probeGuarded(text, step);
       visit(*guarded->step, scope, /*mayWait=*/false);
     } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement); claim && !claim->isAssert) {
-      open(Form::Written, conditionOf(*claim->condition), scope, /*hasOtherWay=*/false);
+      open(Form::Written, conditionOf(*claim->condition), scope, /*hasElseBranch=*/false);
       probeGuarded(text, ";");
     } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(&statement)) {
       visit(*choice->body, scope, mayWait);
@@ -320,7 +320,7 @@ private:
     }
   }
 
-  const EditWords &words;
+  const EditContext &words;
   const ast::Definition &own;
   SiteTermFinder termFinder;
   bool hasData, isProvider = false;
@@ -349,18 +349,18 @@ ModelEdit ConditionSite::editWith(const std::string &condition, Use use, StringR
     else if (isRun)
       body = cat("{ ", text, " }");
     edit.kind = EditKind::Skip;
-    edit.changesValues = handlesValues;
+    edit.changesValues = transfersValues;
     edit.changes = {
         source.edit(text, cat(lacksBraces ? "{ " : "", "if (", condition, ") ", body, lacksBraces ? " }" : ""))};
     edit.description = cat(quote(withoutSemicolon(text)), " is done only if ", quote(condition));
   } else {
     std::string whole = condition;
     if (use == Use::Narrowing)
-      whole = cat(groupedIfHas(text, "||"), " && ", groupedIfHas(condition, "||"));
+      whole = cat(parenthesizedIfHas(text, "||"), " && ", parenthesizedIfHas(condition, "||"));
     else if (use == Use::Widening)
-      whole = cat(groupedIfHas(text, "&&"), " || ", groupedIfHas(condition, "&&"));
+      whole = cat(parenthesizedIfHas(text, "&&"), " || ", parenthesizedIfHas(condition, "&&"));
     edit.kind = use == Use::Alone                     ? EditKind::Operand
-                : use == Use::Widening || hasOtherWay ? EditKind::Widen
+                : use == Use::Widening || hasElseBranch ? EditKind::Widen
                                                       : EditKind::Narrow;
     edit.changes = {source.edit(text, whole)};
     edit.description = describeReplacement(text, whole);
@@ -369,7 +369,7 @@ ModelEdit ConditionSite::editWith(const std::string &condition, Use use, StringR
   return edit;
 }
 
-std::vector<ConditionSite> conditionSitesOf(const EditWords &words) {
+std::vector<ConditionSite> conditionSitesOf(const EditContext &words) {
   std::vector<ConditionSite> sites;
   for (const ast::Definition *definition : words.editable)
     SiteFinder(words, *definition, sites).run();

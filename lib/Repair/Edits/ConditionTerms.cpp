@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-SiteTermFinder::SiteTermFinder(const EditWords &words, const ast::Definition &own)
+SiteTermFinder::SiteTermFinder(const EditContext &words, const ast::Definition &own)
     : words(words), own(own), hasData(!isa<ast::ProcessDefinition>(own)), contents(&own) {
   for (Outline outline(own, words); const Outline::Expression &expression : outline.expressions)
     collectFormulas(*expression.root);
@@ -34,10 +34,10 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scop
   addMemberships();
   if (mayCall) {
     source = SiteTerm::Source::Call;
-    for (const Contents::Call &call : contents.calls)
+    for (const CodeContents::Call &call : contents.calls)
       addCallsLike(call);
     source = SiteTerm::Source::BorrowedCall;
-    for (const Contents::Call &call : ofOthers.calls)
+    for (const CodeContents::Call &call : ofOthers.calls)
       if (terms.size() < MaxTerms)
         addCallsLike(call);
     source = SiteTerm::Source::Data;
@@ -50,14 +50,14 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scop
 }
 
 /// Returns the variables of the thread that have the type of what a set or an option holds.
-std::vector<StringRef> SiteTermFinder::variablesFor(const WrittenType &member) {
+std::vector<StringRef> SiteTermFinder::variablesFor(const SourceType &member) {
   auto areSame = [&](const ast::Expr *one, const ast::Expr *other) {
     return one && other ? keys.areSame(spellingOf(one->range), spellingOf(other->range)) : one == other;
   };
   std::vector<StringRef> names;
   for (const Symbol *variable : variables)
-    if (WrittenType type = meanings.typeOf(*variable); variable->kind != SymbolKind::SharedVariable &&
-                                                       goTogether(member, type) && areSame(member.low, type.low) &&
+    if (SourceType type = meanings.typeOf(*variable); variable->kind != SymbolKind::SharedVariable &&
+                                                       areInterchangeable(member, type) && areSame(member.low, type.low) &&
                                                        areSame(member.high, type.high))
       names.push_back(variable->name);
   return names;
@@ -73,13 +73,13 @@ void SiteTermFinder::addRelation(StringRef text, StringRef opposite, StringRef i
 /// Adds `x in s` for each set, and each variable of the thread that has the type of its members.
 void SiteTermFinder::addMemberships() {
   for (const Symbol *set : variables)
-    if (WrittenType type = meanings.typeOf(*set); type.type.isSet())
+    if (SourceType type = meanings.typeOf(*set); type.type.isSet())
       for (StringRef name : variablesFor(type.element()))
         addRelation(cat(name, " in ", set->name), cat("!(", name, " in ", set->name, ")"));
 }
 
 /// Processes have no truth values. They use a range between two constants that are 0 and 1.
-bool SiteTermFinder::standsForTruth(const WrittenType &type) const {
+bool SiteTermFinder::standsForTruth(const SourceType &type) const {
   auto isConstant = [&](const ast::Expr *bound, int32_t value) {
     const Symbol *name = isa_and_nonnull<ast::NameExpr>(bound) ? meanings.symbolAt(bound->range) : nullptr;
     const ast::ConstDefinition *constant = name ? name->as<ast::ConstDefinition>() : nullptr;
@@ -89,7 +89,7 @@ bool SiteTermFinder::standsForTruth(const WrittenType &type) const {
 }
 
 /// `isDefined` is the condition under which the term has a value, if there is one.
-void SiteTermFinder::addTerm(StringRef text, const WrittenType &type, Role role, StringRef isDefined) {
+void SiteTermFinder::addTerm(StringRef text, const SourceType &type, Role role, StringRef isDefined) {
   if (type.type.isSet())
     return addTerm(cat("#", text), {}, role, isDefined);
   if (type.type.isOption() && source == SiteTerm::Source::Data) {
@@ -118,12 +118,12 @@ void SiteTermFinder::addTerm(StringRef text, const WrittenType &type, Role role,
   if (!isDefined.empty())
     term.value = cat(isDefined, " ? ", term.value, " : 0");
   for (const ast::Expr *bound : {type.low, type.high})
-    if (bound && !isa<ast::IntegerExpr>(bound) && Contents(bound).freeNames().empty())
+    if (bound && !isa<ast::IntegerExpr>(bound) && CodeContents(bound).freeNames().empty())
       bounds.push_back(bound);
 }
 
 /// Whether some indices or arguments use only plain variables of the scope.
-bool SiteTermFinder::usesOnlyPlainVariables(const Contents &used) const {
+bool SiteTermFinder::usesOnlyPlainVariables(const CodeContents &used) const {
   return used.calls.empty() && all_of(used.freeNames(), [&](StringRef name) {
            return any_of(variables, [&](const Symbol *variable) {
              return variable->name == name && variable->sizes.empty() && variable->kind != SymbolKind::SharedVariable;
@@ -133,11 +133,11 @@ bool SiteTermFinder::usesOnlyPlainVariables(const Contents &used) const {
 
 /// Adds the elements of an array that the definition uses.
 void SiteTermFinder::addElements(const Symbol &array) {
-  for (const Contents::Name &use : contents.names) {
+  for (const CodeContents::Name &use : contents.names) {
     if (use.name != array.name || use.indices.size() < array.sizes.size())
       continue;
     std::string isDefined = "true";
-    Contents indices;
+    CodeContents indices;
     for (auto [size, index] : zip(array.sizes, use.indices)) {
       indices.add(index.first);
       std::string text = spellingOf(index.first->range).str();
@@ -160,14 +160,14 @@ void SiteTermFinder::addElements(const Symbol &array) {
 bool SiteTermFinder::onlyReads(const ast::FunctionStatement &operation) const {
   if (operation.guard || operation.result.kind == ast::TypeName::Kind::Void)
     return false;
-  Contents body(operation.body);
+  CodeContents body(operation.body);
   return EffectFinder(meanings, words.system).of(operation.body).writes.empty() && body.calls.empty() &&
          none_of(body.statements, IsaPred<ast::ClaimStatement, ast::WhenStatement>);
 }
 
 /// Adds the operations of the same provider that only read and need no new arguments.
-void SiteTermFinder::addCallsLike(const Contents::Call &call) {
-  Contents used(call.callee);
+void SiteTermFinder::addCallsLike(const CodeContents::Call &call) {
+  CodeContents used(call.callee);
   if (!usesOnlyPlainVariables(used))
     return;
   for (const ast::Expr *argument : call.arguments)
@@ -180,7 +180,7 @@ void SiteTermFinder::addCallsLike(const Contents::Call &call) {
     for (const ast::FunctionStatement *operation : operationsOf(*provider)) {
       if (!onlyReads(*operation))
         continue;
-      WrittenType type = meanings.typeOf(operation->result);
+      SourceType type = meanings.typeOf(operation->result);
       if (operation->formals.empty())
         addTerm(cat(labelPrefixOf(*call.callee), operation->name.name, "()"), type, Role::Variable);
       else if (isCalled(operation) && usesOnlyPlainVariables(used))
@@ -210,14 +210,14 @@ void SiteTermFinder::addFormula(const ast::Expr &formula) {
     append_range(pending, subexpressionsOf(*part));
     if (const auto *binary = dyn_cast<ast::BinaryExpr>(part)) {
       bool isDivision = binary->op == ast::BinaryOperator::Divide || binary->op == ast::BinaryOperator::Remainder;
-      if (isDivision && !Contents(binary->rhs).freeNames().empty())
+      if (isDivision && !CodeContents(binary->rhs).freeNames().empty())
         return;
       divides |= isDivision;
     } else if (const auto *name = dyn_cast<ast::NameExpr>(part)) {
       auto term = find_if(terms, [&](const SiteTerm &one) { return one.text == name->name; });
       if (term != terms.end())
         role = std::min(role, term->role);
-      else if (!Contents(part).freeNames().empty())
+      else if (!CodeContents(part).freeNames().empty())
         return;
     } else if (!isa<ast::IntegerExpr, ast::ParenExpr, ast::UnaryExpr, ast::ConditionalExpr, ast::SetSizeExpr>(part)) {
       return;
@@ -236,9 +236,9 @@ void SiteTermFinder::addConstants() {
   for (bool mustBeUsed : {true, false})
     for (const ast::Definition *other : words.system) {
       const auto *constant = dyn_cast<ast::ConstDefinition>(other);
-      if (!constant || Contents(constant->value).quotesLabel)
+      if (!constant || CodeContents(constant->value).quotesLabel)
         continue;
-      auto isUse = [&](const Contents::Name &use) { return use.name == constant->name.name; };
+      auto isUse = [&](const CodeContents::Name &use) { return use.name == constant->name.name; };
       if (mustBeUsed ? any_of(contents.names, isUse) : terms.size() < most)
         addTerm(constant->name.name, {}, Role::Constant);
     }

@@ -28,30 +28,30 @@ struct SiteTerm : ConditionTerm {
 /// Finds the terms for the sites of one definition.
 class SiteTermFinder {
 public:
-  SiteTermFinder(const EditWords &words, const ast::Definition &own);
+  SiteTermFinder(const EditContext &words, const ast::Definition &own);
 
   std::vector<SiteTerm> termsIn(llvm::SMLoc place, const SiteScope &scope, bool mayCall);
 
 private:
   using Role = ConditionTerm::Role;
-  void addTerm(llvm::StringRef text, const WrittenType &type, Role role, llvm::StringRef isDefined = {});
-  bool standsForTruth(const WrittenType &type) const;
-  std::vector<llvm::StringRef> variablesFor(const WrittenType &member);
+  void addTerm(llvm::StringRef text, const SourceType &type, Role role, llvm::StringRef isDefined = {});
+  bool standsForTruth(const SourceType &type) const;
+  std::vector<llvm::StringRef> variablesFor(const SourceType &member);
   void addRelation(llvm::StringRef text, llvm::StringRef opposite, llvm::StringRef isDefined = {});
   void addMemberships();
-  bool usesOnlyPlainVariables(const Contents &used) const;
+  bool usesOnlyPlainVariables(const CodeContents &used) const;
   void addElements(const Symbol &array);
   bool onlyReads(const ast::FunctionStatement &operation) const;
-  void addCallsLike(const Contents::Call &call);
+  void addCallsLike(const CodeContents::Call &call);
   void collectFormulas(const ast::Expr &expression);
   void addFormula(const ast::Expr &formula);
   void addConstants();
 
-  const EditWords &words;
+  const EditContext &words;
   const Meanings &meanings = *words.meanings;
   const ast::Definition &own;
   bool hasData;
-  Contents contents, ofOthers;
+  CodeContents contents, ofOthers;
   std::vector<const ast::Expr *> formulas;
   CodeKeys keys;
   // The remaining members describe the current site.

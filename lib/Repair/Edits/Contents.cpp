@@ -49,7 +49,7 @@ const ast::LabelPart &lastWordIn(const ast::LabelElement &label) {
   return label.parts.front();
 }
 
-std::vector<StringRef> Contents::freeNames() const {
+std::vector<StringRef> CodeContents::freeNames() const {
   std::vector<StringRef> found;
   for (const Name &use : names)
     if (!namesDefinition(use.name) && !namesTruthValue(use.name) && !is_contained(bound, use.name))
@@ -57,7 +57,7 @@ std::vector<StringRef> Contents::freeNames() const {
   return found;
 }
 
-void Contents::addNode(ast::Node node) {
+void CodeContents::addNode(ast::Node node) {
   if (const auto *definition = node.as<ast::Definition>())
     return addDefinition(*definition);
   if (const auto *expression = node.as<ast::Expr>())
@@ -82,14 +82,14 @@ void Contents::addNode(ast::Node node) {
 }
 
 /// The label of a callee, a lock or a constant is no action.
-void Contents::addChildren(ast::Node node) {
+void CodeContents::addChildren(ast::Node node) {
   forEachChild(node, [&](ast::Node child) {
     child.is<ast::LabelElement>() && node.is<ast::Expr, ast::Statement>() ? addChildren(child) : addNode(child);
   });
 }
 
 /// Only what says how a system behaves, or should behave, counts as code.
-void Contents::addDefinition(const ast::Definition &definition) {
+void CodeContents::addDefinition(const ast::Definition &definition) {
   if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition))
     add(composite->body);
   else if (const auto *formula = dyn_cast<ast::FormulaDefinition>(&definition))
@@ -100,7 +100,7 @@ void Contents::addDefinition(const ast::Definition &definition) {
     addChildren(&definition);
 }
 
-void Contents::addStep(const ast::SimpleStatement &step) {
+void CodeContents::addStep(const ast::SimpleStatement &step) {
   using Kind = ast::SimpleStatement::Kind;
   bool isStore = step.kind == Kind::Assign || step.kind == Kind::Step;
   stores |= isStore;
@@ -118,7 +118,7 @@ void Contents::addStep(const ast::SimpleStatement &step) {
   });
 }
 
-void Contents::addExpression(const ast::Expr &expression) {
+void CodeContents::addExpression(const ast::Expr &expression) {
   if (const auto *name = dyn_cast<ast::NameExpr>(&expression)) {
     names.push_back({name->name, name->range.Start});
   } else if (const auto *path = dyn_cast<ast::PathExpr>(&expression)) {
@@ -140,7 +140,7 @@ void Contents::addExpression(const ast::Expr &expression) {
   addChildren(&expression);
 }
 
-void Contents::addPlace(const ast::LabelElement &place) {
+void CodeContents::addPlace(const ast::LabelElement &place) {
   names.push_back({place.parts.front().name, place.range.Start});
   for (const ast::LabelPart &part : place.parts.drop_front()) {
     if (!part.index.low)

@@ -9,7 +9,7 @@
 namespace tenon {
 
 /// The nodes below a node of the syntax tree, in the order of the text. Unlike Effects, it does not follow calls.
-struct Contents {
+struct CodeContents {
   /// A variable, constant or parameter that is read or written.
   struct Name {
     llvm::StringRef name;
@@ -23,8 +23,8 @@ struct Contents {
     llvm::SMRange range;
   };
 
-  Contents() = default;
-  template <typename Node> explicit Contents(const Node *node) { add(node); }
+  CodeContents() = default;
+  template <typename Node> explicit CodeContents(const Node *node) { add(node); }
 
   /// Adds the contents of a node, unless it is null.
   template <typename Node> void add(const Node *node) {

@@ -29,7 +29,7 @@ static std::vector<DeclaredRange> rangesDeclaredIn(const ast::Definition &defini
     add(shared->declaration);
   if (const auto *record = dyn_cast<ast::StructDefinition>(&definition))
     for_each(record->members, add);
-  for (Contents all(&definition); const ast::Statement *statement : all.statements)
+  for (CodeContents all(&definition); const ast::Statement *statement : all.statements)
     if (const auto *declare = dyn_cast<ast::DeclareStatement>(statement))
       add(declare->declaration);
   erase_if(ranges, [](const DeclaredRange &range) { return range.type->kind != ast::TypeName::Kind::Range; });

@@ -23,11 +23,11 @@ static std::vector<StringRef> itemsAlsoIn(ArrayRef<StringRef> items, ArrayRef<St
   return common;
 }
 
-std::vector<ListDifference> differencesOf(ArrayRef<StringRef> before, ArrayRef<StringRef> after) {
+std::vector<DiffHunk> diffHunksOf(ArrayRef<StringRef> before, ArrayRef<StringRef> after) {
   std::vector<size_t> oldPositions, newPositions;
   dtl::Diff<StringRef> diff(itemsAlsoIn(before, after, oldPositions), itemsAlsoIn(after, before, newPositions));
   diff.compose();
-  std::vector<ListDifference> differences;
+  std::vector<DiffHunk> differences;
   size_t oldNext = 0, newNext = 0;
   auto keep = [&](size_t oldPosition, size_t newPosition) {
     if (oldPosition > oldNext || newPosition > newNext)

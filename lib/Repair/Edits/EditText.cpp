@@ -46,7 +46,7 @@ StringRef withoutSemicolon(StringRef statement) {
   return between(statement.begin(), codeTokensOf(statement).back().text.end());
 }
 
-std::string groupedIfHas(StringRef condition, StringRef sign) {
+std::string parenthesizedIfHas(StringRef condition, StringRef sign) {
   std::string code = withoutComments(condition);
   return StringRef(code).contains(sign) || is_contained(code, '?') ? cat("(", condition, ")") : condition.str();
 }

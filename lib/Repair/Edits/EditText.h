@@ -41,7 +41,7 @@ std::string oneLineOf(llvm::StringRef code);
 /// Returns a statement up to the last token before its semicolon, or all of it if it has none.
 llvm::StringRef withoutSemicolon(llvm::StringRef statement);
 /// Parenthesizes a condition that contains the operator `sign` or a `?`, so that it can be combined with another.
-std::string groupedIfHas(llvm::StringRef condition, llvm::StringRef sign);
+std::string parenthesizedIfHas(llvm::StringRef condition, llvm::StringRef sign);
 /// Returns the text of an expression plus `by`, which is 1 or -1.
 std::string shiftedByOne(const ast::Expr &expression, int by);
 /// Returns `(i+1)%N` for an `i` that goes from 0 to `N-1`, and `1-i` if it goes to 1.

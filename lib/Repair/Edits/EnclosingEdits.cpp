@@ -58,7 +58,7 @@ private:
               row.lacksBraces ? std::vector{edit(inner, cat("{ ", first, "; ", inner, " ", second, "; }"))}
                               : std::vector{insertion(row, at, first), insertion(row, end, second)},
               cat(quote(first), " and ", quote(second), " are put around ", quoted));
-      if (!opening.shapesAlphabet && !closing.shapesAlphabet)
+      if (!opening.affectsAlphabet && !closing.affectsAlphabet)
         made.probes = {insertion(row, at, ProbeAction)};
     };
     for (auto [first, second] : make_second_range(brackets)) {
@@ -85,7 +85,7 @@ private:
     if (row.alternative || step.scope.isAtomic || !isExposed(step) || !isExposed(last))
       return;
     if (!all_of(ArrayRef(row.steps).slice(at, end - at),
-                [&](const Outline::Step &part) { return system[part].fitsIntoOneStep(); }))
+                [&](const Outline::Step &part) { return system[part].canBeAtomic(); }))
       return;
     bool isOneStep = step.isSimple && ((step.isGuarded && !system[step].effects.callsFunction) ||
                                        system[step].kind == StepForm::Kind::Atomic);

@@ -72,7 +72,7 @@ private:
       return {};
     const Outline::Step &step = row->steps[at];
     bool isTest = isa<ast::IfStatement>(step.core) || isa<ast::LoopStatement>(step.core);
-    if (isa<ast::DeclareStatement>(step.core) || (system[step].shapesAlphabet && !(isTest && where->isCondition)))
+    if (isa<ast::DeclareStatement>(step.core) || (system[step].affectsAlphabet && !(isTest && where->isCondition)))
       return {};
     return {insertion(*row, at, ProbeAction)};
   }
@@ -117,7 +117,7 @@ private:
   /// Treats a value as a hole, or each part of it if it is a record or an array.
   void fillAnew(const ast::Expr &value) {
     constexpr unsigned MaxSize = 3;
-    WrittenType type = system.meanings.typeOf(value);
+    SourceType type = system.meanings.typeOf(value);
     if (!type.type.isScalar()) {
       for (const ast::Expr *part : subexpressionsOf(value))
         fillAnew(*part);
@@ -195,12 +195,12 @@ private:
       return;
     const auto *name = dyn_cast<ast::NameExpr>(&operand);
     const Outline::Variable *variable = name ? where->scope.find(name->name) : nullptr;
-    WrittenType type = variable ? variable->resolved : system.meanings.typeOf(operand);
+    SourceType type = variable ? variable->resolved : system.meanings.typeOf(operand);
     if (!variable)
       for (StringRef value : vocabulary.valuesOf(type))
         put(EditKind::Number, operand, value);
     for (const Outline::Variable &other : where->scope.variables)
-      if (goTogether(type, other.resolved))
+      if (areInterchangeable(type, other.resolved))
         put(EditKind::Operand, operand, other.name);
     if (where->isCondition && variable && !variable->isParameter() && (type.isTruth() || !own.hasData()))
       put(EditKind::Operand, operand, cat("!", variable->name));

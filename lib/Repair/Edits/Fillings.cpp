@@ -17,7 +17,7 @@ constexpr size_t MaxFillingsOfOperator = 1500, MaxFillingPairs = 8000; ///< Thes
 
 struct Fillings::Operator {
   StringRef text;
-  Tightness tightness;
+  FillingPrecedence tightness;
   double (*apply)(double, double);
   bool needsNumbers = true;
 };
@@ -69,7 +69,7 @@ void Fillings::addTerms(DataType sort, unsigned size) {
     if (term.sort() != sort || (term.size != size && !isNegated))
       continue;
     bool hasSign = isNegated || term.text.starts_with("-");
-    Expression expression{(isNegated ? "!" : "") + term.text, hasSign ? Tightness::Negation : Tightness::Word,
+    Expression expression{(isNegated ? "!" : "") + term.text, hasSign ? FillingPrecedence::Negation : FillingPrecedence::Word,
                           term.role, sample(term, number)};
     if (isNegated)
       for (double &value : expression.values)
@@ -80,7 +80,7 @@ void Fillings::addTerms(DataType sort, unsigned size) {
     return;
   for (bool value : {true, false}) {
     std::string text = isa<ast::ProcessDefinition>(hole.definition) ? utostr(value) : toStringRef(value).str();
-    keep(sort, size, {text, Tightness::Word, HoleTerm::Role::Literal, std::vector<double>(FillingValuations, value)});
+    keep(sort, size, {text, FillingPrecedence::Word, HoleTerm::Role::Literal, std::vector<double>(FillingValuations, value)});
   }
 }
 
@@ -89,12 +89,12 @@ void Fillings::combine(const Operator &op, DataType operands, DataType sort, uns
   using Role = HoleTerm::Role;
   const std::vector<Expression> &results = built[{sort.name(), size}];
   size_t most = results.size() + MaxFillingsOfOperator, pairs = 0;
-  auto tighter = static_cast<Tightness>(static_cast<int>(op.tightness) + 1);
+  auto tighter = static_cast<FillingPrecedence>(static_cast<int>(op.tightness) + 1);
   auto fits = [&](const Expression &left, const Expression &right) {
     if (sort == DataType::boolean())
       return left.role < Role::Constant;
     bool isFactor = right.role == Role::Parameter || (right.role > Role::Parameter && right.values.front() > 1);
-    return std::min(left.role, right.role) != Role::Literal && (op.tightness != Tightness::Product || isFactor);
+    return std::min(left.role, right.role) != Role::Literal && (op.tightness != FillingPrecedence::Product || isFactor);
   };
   // The larger operand grows last, because the limits may cut the rest off.
   for (unsigned larger = size / 2; larger + 2 <= size; ++larger)
@@ -114,7 +114,7 @@ void Fillings::combine(const Operator &op, DataType operands, DataType sort, uns
 }
 
 const std::vector<Fillings::Expression> &Fillings::expressions(DataType sort, unsigned size) {
-  using enum Tightness;
+  using enum FillingPrecedence;
   static constexpr Operator Operators[] = {
       {"&&", And, [](double a, double b) { return std::min(a, b); }},
       {"||", Or, [](double a, double b) { return std::max(a, b); }},
@@ -202,8 +202,8 @@ void Fillings::addSteps(unsigned size) {
           texts[size].push_back({step.name + op + value.text});
     } else if (step.form == HoleStep::Form::Channel && size > 2) {
       for (const Expression &value : expressions(step.operands.front(), size - 2)) {
-        texts[size].push_back({step.name + "!" + value.within(Tightness::Word)});
-        if (value.role == HoleTerm::Role::Variable && value.tightness == Tightness::Word)
+        texts[size].push_back({step.name + "!" + value.within(FillingPrecedence::Word)});
+        if (value.role == HoleTerm::Role::Variable && value.tightness == FillingPrecedence::Word)
           texts[size].push_back({step.name + "?" + value.text});
       }
     }

@@ -76,18 +76,18 @@ struct CodeLines {
 } // namespace
 
 /// Within neighboring changed lines, two that begin alike are a change by themselves.
-static std::vector<ListDifference> differencesOfLines(const CodeLines &old, const CodeLines &now) {
-  std::vector<ListDifference> found;
-  for (const ListDifference &block :
-       differencesOf(CodeWords(old.keys.begin(), old.keys.end()), CodeWords(now.keys.begin(), now.keys.end()))) {
+static std::vector<DiffHunk> differencesOfLines(const CodeLines &old, const CodeLines &now) {
+  std::vector<DiffHunk> found;
+  for (const DiffHunk &block :
+       diffHunksOf(CodeWords(old.keys.begin(), old.keys.end()), CodeWords(now.keys.begin(), now.keys.end()))) {
     size_t oldLine = block.oldPosition, newLine = block.newPosition;
     auto add = [&](size_t removed, size_t added) {
       found.push_back({oldLine, removed, newLine, added});
       oldLine += removed;
       newLine += added;
     };
-    for (const ListDifference &unlike :
-         differencesOf(old.headsOf(block.oldPosition, block.removed), now.headsOf(block.newPosition, block.added))) {
+    for (const DiffHunk &unlike :
+         diffHunksOf(old.headsOf(block.oldPosition, block.removed), now.headsOf(block.newPosition, block.added))) {
       while (oldLine < block.oldPosition + unlike.oldPosition)
         add(1, 1);
       add(unlike.removed, unlike.added);
@@ -102,7 +102,7 @@ std::vector<ChangedLines> changedLinesOf(StringRef before, StringRef after) {
   constexpr size_t Context = 3; // So many words that stay are shown on either side, and those that touch them.
   CodeLines old(before), now(after);
   std::vector<ChangedLines> changes;
-  for (const ListDifference &lines : differencesOfLines(old, now)) {
+  for (const DiffHunk &lines : differencesOfLines(old, now)) {
     size_t oldBegin = old.starts[lines.oldPosition], oldEnd = old.starts[lines.oldPosition + lines.removed];
     size_t newBegin = now.starts[lines.newPosition], newEnd = now.starts[lines.newPosition + lines.added];
     ArrayRef<StringRef> removed = ArrayRef(old.words).slice(oldBegin, oldEnd - oldBegin),

@@ -43,11 +43,11 @@ private:
   void extend(const Outline::Expression &written) {
     StringRef text = spellingOf(withoutParentheses(*written.root).range);
     auto narrow = [&](const Condition &more) {
-      replace(written.hasOtherWay ? EditKind::Widen : EditKind::Narrow, text,
-              cat(groupedIfHas(text, "||"), " && ", groupedIfHas(more.text, "||")))
+      replace(written.hasElseBranch ? EditKind::Widen : EditKind::Narrow, text,
+              cat(parenthesizedIfHas(text, "||"), " && ", parenthesizedIfHas(more.text, "||")))
           .condition = more.text;
     };
-    Contents contents(written.root);
+    CodeContents contents(written.root);
     for (const Condition &found : vocabulary.abduced) {
       size_t first = edits.size();
       // A condition about other variables has its own purpose, which no goal may tell.

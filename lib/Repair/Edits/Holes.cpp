@@ -14,14 +14,14 @@ using namespace llvm;
 
 namespace tenon {
 
-static Tightness tightnessWithin(ast::Node user) {
+static FillingPrecedence tightnessWithin(ast::Node user) {
   using enum ast::BinaryOperator;
   if (const auto *binary = user.as<ast::BinaryExpr>())
-    return binary->op == Or                                       ? Tightness::Or
-           : binary->op == And                                    ? Tightness::And
-           : binary->op == In || isComparisonOperator(binary->op) ? Tightness::Sum
-                                                                  : Tightness::Word;
-  return user.is<ast::UnaryExpr, ast::QuantifierExpr, ast::Alternative>() ? Tightness::Word : Tightness::Or;
+    return binary->op == Or                                       ? FillingPrecedence::Or
+           : binary->op == And                                    ? FillingPrecedence::And
+           : binary->op == In || isComparisonOperator(binary->op) ? FillingPrecedence::Sum
+                                                                  : FillingPrecedence::Word;
+  return user.is<ast::UnaryExpr, ast::QuantifierExpr, ast::Alternative>() ? FillingPrecedence::Word : FillingPrecedence::Or;
 }
 
 /// Whether another statement stands right behind that of a hole, so that a jump would cut it off.
@@ -106,7 +106,7 @@ private:
   static constexpr size_t MaxTerms = 500;
 
   /// A bound that depends on a parameter can be any number, since each copy may have another.
-  DataType inAllCopies(const WrittenType &written) const {
+  DataType inAllCopies(const SourceType &written) const {
     DataType type = written.type;
     if (type.isArray())
       return DataType::array(inAllCopies(written.element()), type.size());

@@ -163,7 +163,7 @@ static std::vector<LockBalance::Lock> locksOf(const SyncCode &code) {
   return locks;
 }
 
-LockBalance::LockBalance(const EditWords &words) {
+LockBalance::LockBalance(const EditContext &words) {
   for (const Lock &lock : locksOf(SyncCode(words))) {
     std::vector<std::optional<int>> held;
     held.reserve(words.editable.size());
@@ -181,7 +181,7 @@ LockBalance::LockBalance(const EditWords &words) {
   }
 }
 
-bool LockBalance::isUpsetBy(const ast::Definition &edited) const {
+bool LockBalance::isUnbalancedBy(const ast::Definition &edited) const {
   auto found = balanced.find(edited.name.name);
   return found != balanced.end() && any_of(found->second, [&](const std::pair<Lock, int> &known) {
            std::optional<int> most = HeldCounter(known.first).mostHeldIn(edited);

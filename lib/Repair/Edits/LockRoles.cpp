@@ -284,7 +284,7 @@ bool LockRoles::counts(const OperationCall &call) const {
   return primitiveCallOf(call) ? primitiveCallOf(call)->counts : counting.contains(call.operation);
 }
 
-bool LockRoles::changesTheSame(const OperationCall &one, const OperationCall &other) const {
+bool LockRoles::storesToSameVariables(const OperationCall &one, const OperationCall &other) const {
   return !one.operation || written.at(one.operation) == written.at(other.operation);
 }
 

@@ -41,7 +41,7 @@ public:
   /// Returns true if the operation is not idempotent: calling it twice differs from calling it once.
   bool counts(const OperationCall &call) const;
   /// Returns true if two operations store to the same variables.
-  bool changesTheSame(const OperationCall &one, const OperationCall &other) const;
+  bool storesToSameVariables(const OperationCall &one, const OperationCall &other) const;
   /// Returns the calls in a component or function.
   llvm::ArrayRef<OperationCall> callsIn(const ast::Definition &definition) const { return calls.at(&definition); }
 

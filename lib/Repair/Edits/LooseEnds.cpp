@@ -13,13 +13,13 @@ static std::set<StringRef> initializedVariablesOf(const SystemCode &system, cons
   std::set<StringRef> names;
   auto add = [&](const ast::Declaration &declaration) {
     for (const ast::Declarator &item : declaration.items)
-      if (Contents value(item.initial); item.initial && value.calls.empty() && value.freeNames().empty())
+      if (CodeContents value(item.initial); item.initial && value.calls.empty() && value.freeNames().empty())
         names.insert(item.name.name);
   };
   for (const ast::Definition *definition : system.words.system)
     if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition))
       add(shared->declaration);
-  for (Contents all(&own.definition); const ast::Statement *statement : all.statements)
+  for (CodeContents all(&own.definition); const ast::Statement *statement : all.statements)
     if (const auto *declare = dyn_cast<ast::DeclareStatement>(statement))
       add(declare->declaration);
   return names;
@@ -27,7 +27,7 @@ static std::set<StringRef> initializedVariablesOf(const SystemCode &system, cons
 
 /// The variables without an initial value that the definition names at most in assumptions and assertions.
 static std::set<StringRef> unusedInputsOf(const Outline &own) {
-  Contents all(&own.definition), assumed;
+  CodeContents all(&own.definition), assumed;
   std::set<StringRef> inputs;
   for (const ast::Statement *statement : all.statements) {
     if (const auto *claim = dyn_cast<ast::ClaimStatement>(statement))
@@ -38,8 +38,8 @@ static std::set<StringRef> unusedInputsOf(const Outline &own) {
           inputs.insert(item.name.name);
   }
   std::erase_if(inputs, [&](StringRef input) {
-    return std::ranges::count(all.names, input, &Contents::Name::name) >
-           std::ranges::count(assumed.names, input, &Contents::Name::name);
+    return std::ranges::count(all.names, input, &CodeContents::Name::name) >
+           std::ranges::count(assumed.names, input, &CodeContents::Name::name);
   });
   return inputs;
 }
@@ -74,7 +74,7 @@ static std::map<StringRef, std::string> waysBackIn(const SystemCode &system) {
 
 LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
     : initialized(initializedVariablesOf(system, own)), unchanged(initialized), unusedInputs(unusedInputsOf(own)),
-      waysBack(waysBackIn(system)) {
+      reversingValues(waysBackIn(system)) {
   using Kind = ast::SimpleStatement::Kind;
   std::set<StringRef> sent, received, named, used;
   for (const Outline &outline : system.outlines)
@@ -87,7 +87,7 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
         if (!form.simple)
           continue;
         (form.kind == StepForm::Kind::Message ? used : named).insert(form.word);
-        if (&outline == &own && form.handlesValues())
+        if (&outline == &own && form.transfersValues())
           for (StringRef variable : form.effects.writes)
             afterStores[variable].push_back(
                 between(step.text.end(), row.alternative ? own.definition.range.End.getPointer() : row.text().end()));
@@ -103,7 +103,7 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
   unsent = set_difference(received, sent);
 }
 
-bool LooseEnds::isTiedBy(const StepForm &step) const {
+bool LooseEnds::isResolvedBy(const StepForm &step) const {
   if (step.kind == StepForm::Kind::Message)
     return step.receives() && unreceived.contains(step.word);
   return unchanged.contains(step.target);
@@ -112,8 +112,8 @@ bool LooseEnds::isTiedBy(const StepForm &step) const {
 bool LooseEnds::isSuppliedBy(const StepForm &step) const {
   if (step.kind == StepForm::Kind::Message)
     return !step.receives() && unsent.contains(step.word);
-  auto back = waysBack.find(step.target);
-  return back != waysBack.end() && back->second == step.value;
+  auto back = reversingValues.find(step.target);
+  return back != reversingValues.end() && back->second == step.value;
 }
 
 bool LooseEnds::hasResultAt(StringRef variable, const char *place) const {

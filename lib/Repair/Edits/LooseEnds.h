@@ -15,7 +15,7 @@ public:
 
   /// Returns true if a new step receives from a channel that has no receiver, or stores to a variable that nothing
   /// changes.
-  bool isTiedBy(const StepForm &step) const;
+  bool isResolvedBy(const StepForm &step) const;
   /// Returns true if a new step sends on a channel that has no sender, or reverses a flag or counter that changes in
   /// only one direction. These are weaker signs, because external inputs have no sender, and many variables are meant
   /// to be monotonic.
@@ -26,7 +26,7 @@ public:
 
 private:
   std::set<llvm::StringRef> unreceived, unsent, initialized, unchanged, unusedInputs;
-  std::map<llvm::StringRef, std::string> waysBack; ///< The value that would reverse each monotonic variable.
+  std::map<llvm::StringRef, std::string> reversingValues; ///< The value that would reverse each monotonic variable.
   /// The code that follows each store to a variable in the same block.
   std::map<llvm::StringRef, std::vector<llvm::StringRef>> afterStores;
 };

@@ -20,11 +20,11 @@ using EditFamily = void (*)(const DefinitionEditor &);
 
 static void addFamilies(ArrayRef<EditFamily> families, const SystemCode &system, const Outline &own,
                         std::vector<ModelEdit> &edits) {
-  const EditWords &words = system.words;
+  const EditContext &words = system.words;
   // A composition may take an edited copy of a process that itself has to stay.
   bool mayBeCopied =
       isa<ast::ProcessDefinition>(own.definition) && any_of(words.editable, IsaPred<ast::CompositeDefinition>);
-  if (words.fixed.contains(nameOf(own.definition)) || !system.isUsers(own) ||
+  if (words.fixed.contains(nameOf(own.definition)) || !system.isInEditedFile(own) ||
       !(mayBeCopied || is_contained(words.editableData, &own.definition) ||
         is_contained(words.editable, &own.definition)))
     return;
@@ -75,7 +75,7 @@ static std::vector<ModelEdit> distinctInOrder(std::vector<ModelEdit> edits, cons
   return distinct;
 }
 
-static std::vector<ModelEdit> editsOfFamilies(ArrayRef<EditFamily> families, const EditWords &words) {
+static std::vector<ModelEdit> editsOfFamilies(ArrayRef<EditFamily> families, const EditContext &words) {
   SystemCode system(words);
   std::vector<ModelEdit> edits = words.computed;
   for (bool isComposite : {false, true})
@@ -87,17 +87,17 @@ static std::vector<ModelEdit> editsOfFamilies(ArrayRef<EditFamily> families, con
                    [&](const ast::Definition *own) { return nameOf(*own) == edit.definition; }) ||
            hasNestedChanges(edit) || changesNoCode(edit, system);
   });
-  spareAssertions(edits, system);
+  dropEditsOfAssertions(edits, system);
   return distinctInOrder(std::move(edits), system);
 }
 
-std::vector<ModelEdit> editsOf(const EditWords &words) {
+std::vector<ModelEdit> editsOf(const EditContext &words) {
   return editsOfFamilies({addDeclarationEdits, addExpressionEdits, addGuardEdits, addEnclosingEdits, addAtomicEdits,
                           addStepEdits, addChoiceEdits, addNameEdits, addCompositionEdits},
                          words);
 }
 
-std::vector<ModelEdit> orderingEditsOf(const EditWords &words) {
+std::vector<ModelEdit> orderingEditsOf(const EditContext &words) {
   return editsOfFamilies({addAtomicEdits, addExchangeEdits, addCompositionEdits}, words);
 }
 

@@ -16,7 +16,7 @@ public:
 
   void run() {
     for (const Outline::Expression &expression : own.expressions)
-      for (Contents contents(expression.root); const Contents::Call &call : contents.calls)
+      for (CodeContents contents(expression.root); const CodeContents::Call &call : contents.calls)
         changeCallee(*call.callee);
     for (const ast::LabelElement *callee : own.calledLabels)
       changeCallee(*callee);
@@ -94,7 +94,7 @@ private:
     for (const ast::Definition *other : system.words.system) {
       if (other == &own.definition)
         continue;
-      for (Contents theirs(other); const ast::LabelPart *word : theirs.actionWords) {
+      for (CodeContents theirs(other); const ast::LabelPart *word : theirs.actionWords) {
         known.insert(word->name);
         // A composition gives names to copies, and does no action itself.
         if (!isa<ast::CompositeDefinition>(other))
@@ -102,7 +102,7 @@ private:
       }
     }
     MapVector<StringRef, std::vector<StringRef>> lone;
-    for (Contents contents(&own.definition); const ast::LabelPart *word : contents.actionWords)
+    for (CodeContents contents(&own.definition); const ast::LabelPart *word : contents.actionWords)
       if (!known.contains(word->name))
         lone[word->name].push_back(spellingOf(word->range));
     SmallVector<StringRef> candidates(make_first_range(owners));

@@ -49,7 +49,7 @@ static SMRange headOfState(const ast::LocalProcess &local) {
   return {local.name.range.Start, SMLoc::getFromPointer(bracket.end())};
 }
 
-bool goTogether(const WrittenType &one, const WrittenType &other) {
+bool areInterchangeable(const SourceType &one, const SourceType &other) {
   if (one.labels && other.labels && one.labels != other.labels && one.type.isEnum() && other.type.isEnum())
     return keyOf(spellingOf(one.labels->range)) == keyOf(spellingOf(other.labels->range));
   return one.isNumber() ? other.isNumber() : one.type.valueType() == other.type.valueType();
@@ -69,7 +69,7 @@ Outline::Scope Outline::at(SMLoc place, Scope scope) const {
   return scope;
 }
 
-Outline::Outline(const ast::Definition &definition, const EditWords &words)
+Outline::Outline(const ast::Definition &definition, const EditContext &words)
     : definition(definition), meanings(*words.meanings) {
   const Scope scope;
   auto begin = [&](const auto &own) {
@@ -91,7 +91,7 @@ Outline::Outline(const ast::Definition &definition, const EditWords &words)
     extension = component->extension;
     ArrayRef<const ast::Statement *> items = component->items;
     auto isHead = [&](const ast::Statement *item) {
-      return isa<ast::FunctionStatement>(item) || (isa<ast::DeclareStatement>(item) && Contents(item).calls.empty() &&
+      return isa<ast::FunctionStatement>(item) || (isa<ast::DeclareStatement>(item) && CodeContents(item).calls.empty() &&
                                                    !EffectFinder(meanings, words.system).of(item).readsShared);
     };
     for (Step unused; !items.empty() && (component->isAutomaton || isHead(items.front())); items = items.drop_front())
@@ -157,7 +157,7 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
                   any_of(conditional->branches, [](const auto &branch) { return isErrorBody(branch.body); });
     for (const ast::IfBody::Branch &branch : conditional->branches) {
       if (!isTest)
-        expressions.push_back({branch.condition, at(branch.condition->range.Start, scope), true, /*hasOtherWay=*/true});
+        expressions.push_back({branch.condition, at(branch.condition->range.Start, scope), true, /*hasElseBranch=*/true});
       add(branch.body, scope);
       for (const ast::ProcessBody *way : {branch.body, conditional->otherwise})
         if (way && !isTest)
@@ -293,7 +293,7 @@ void Outline::addFunction(const ast::FunctionStatement &function, Scope scope) {
 void Outline::addIf(const ast::IfStatement &conditional, const Scope &scope) {
   bool asserts = hasAssertion(&conditional);
   for (const ast::IfStatement::Branch &branch : conditional.branches) {
-    expressions.push_back({branch.condition, at(branch.condition->range.Start, scope), true, /*hasOtherWay=*/true});
+    expressions.push_back({branch.condition, at(branch.condition->range.Start, scope), true, /*hasElseBranch=*/true});
     addBody(branch.body, scope);
     for (const ast::Statement *way : {branch.body, conditional.otherwise}) {
       if (way && !asserts)
@@ -311,7 +311,7 @@ void Outline::addLoop(const ast::LoopStatement &loop, const Scope &scope) {
     add(loop.initial->value, scope);
   }
   if (!isEndlessLoop(loop))
-    expressions.push_back({loop.condition, at(loop.condition->range.Start, scope), true, /*hasOtherWay=*/true});
+    expressions.push_back({loop.condition, at(loop.condition->range.Start, scope), true, /*hasElseBranch=*/true});
   addBody(loop.body, scope);
 }
 
@@ -337,7 +337,7 @@ void Outline::add(const ast::Statement &statement, const Scope &scope, Step &ste
   step.core = &statement;
   if (isa<ast::StepStatement, ast::AtomicStatement, ast::JumpStatement>(statement)) {
     step.plain = withoutSemicolon(spellingOf(statement.range));
-    step.isSimple = !judgesRun(statement);
+    step.isSimple = !hasAssertOrAccept(statement);
   }
   if (const auto *simple = dyn_cast<ast::StepStatement>(&statement)) {
     add(simple->step, scope);

@@ -10,11 +10,11 @@ namespace tenon {
 
 /// A definition of any kind, flattened into lists of its editable parts. All strings are slices of the source.
 struct Outline {
-  Outline(const ast::Definition &definition, const EditWords &words);
+  Outline(const ast::Definition &definition, const EditContext &words);
 
   struct Variable {
     llvm::StringRef name, type; ///< `0..N`, `R`, `bool`; empty for a parameter.
-    WrittenType resolved = {};
+    SourceType resolved = {};
     bool isShared = false;
 
     bool isParameter() const { return type.empty(); }
@@ -60,7 +60,7 @@ struct Outline {
     const ast::Expr *root;
     Scope scope;
     bool isCondition;
-    bool hasOtherWay = false; ///< True if another branch runs when the condition is false.
+    bool hasElseBranch = false; ///< True if another branch runs when the condition is false.
     bool isSize = false; ///< True if the expression gives the number of participants in a composition.
     llvm::StringRef subject = {}; ///< The statement, declarator, action or next state that a value belongs to.
   };
@@ -112,7 +112,7 @@ private:
 };
 
 /// Returns true if a value of one type could replace a value of the other.
-bool goTogether(const WrittenType &one, const WrittenType &other);
+bool areInterchangeable(const SourceType &one, const SourceType &other);
 /// Returns true if the body is just ERROR.
 bool isErrorBody(const ast::ProcessBody *body);
 /// Returns true if some alternative begins with `[else]`.

@@ -71,7 +71,7 @@ static std::vector<DiffLine> compareLines(ArrayRef<StringRef> before, ArrayRef<S
       result.push_back({kind, line});
   };
   size_t done = 0;
-  for (const ListDifference &difference : differencesOf(before, after)) {
+  for (const DiffHunk &difference : diffHunksOf(before, after)) {
     add(' ', before.slice(done, difference.oldPosition - done));
     add('-', before.slice(difference.oldPosition, difference.removed));
     add('+', after.slice(difference.newPosition, difference.added));

@@ -14,18 +14,18 @@ bool isAssertion(const ast::Statement *statement) {
 }
 
 bool hasAssertion(const ast::Statement *statement) {
-  return any_of(Contents(statement).statements, isAssertion);
+  return any_of(CodeContents(statement).statements, isAssertion);
 }
 
 bool onlyAsserts(const ast::Statement *statement) {
-  return hasAssertion(statement) && all_of(Contents(statement).statements, [](const ast::Statement *inner) {
+  return hasAssertion(statement) && all_of(CodeContents(statement).statements, [](const ast::Statement *inner) {
            return isAssertion(inner) || isa<ast::BlockStatement, ast::IfStatement, ast::LoopStatement,
                                             ast::WhenStatement, ast::AtomicStatement, ast::EmptyStatement>(inner);
          });
 }
 
-bool judgesRun(const ast::Statement &statement) {
-  return any_of(Contents(&statement).statements, [](const ast::Statement *inner) {
+bool hasAssertOrAccept(const ast::Statement &statement) {
+  return any_of(CodeContents(&statement).statements, [](const ast::Statement *inner) {
     const auto *jump = dyn_cast<ast::JumpStatement>(inner);
     return isAssertion(inner) || (jump && jump->word == ast::JumpStatement::Word::Accept);
   });
@@ -44,19 +44,19 @@ public:
 
   void addAssertions() {
     for (const Outline *outline : editable)
-      for (Contents all(&outline->definition); const ast::Statement *statement : all.statements) {
+      for (CodeContents all(&outline->definition); const ast::Statement *statement : all.statements) {
         if (!onlyAsserts(statement) && !callsOnlyAssertions(*statement))
           continue;
         StringRef text = spellingOf(statement->range);
         tests.push_back({text, /*mayBeEnclosed=*/true});
         // An assertion that looks at nothing says that its place must not be reached.
-        Contents contents(statement);
+        CodeContents contents(statement);
         bool forbidsPlace = isAssertion(statement) && contents.freeNames().empty() && contents.calls.empty();
         auto [condition, way] = innermostCondition(text, all);
         if (condition && (forbidsPlace || way == statement))
           tests.push_back({spellingOf(condition->range), /*mayBeEnclosed=*/true});
         if (condition && forbidsPlace)
-          addCallees(Contents(condition));
+          addCallees(CodeContents(condition));
       }
     addPredicates();
   }
@@ -64,14 +64,14 @@ public:
   /// A forbidden step without a condition is a fault of the model, and may go.
   void addAlarms(const StringSet<> &forbidden) {
     for (const Outline *outline : editable)
-      for (Contents all(&outline->definition); const Outline::Step *step : outline->simpleSteps()) {
+      for (CodeContents all(&outline->definition); const Outline::Step *step : outline->simpleSteps()) {
         const WrittenStep &form = system[*step];
-        if (!step->statement || form.handlesValues() || !forbidden.contains(form.word))
+        if (!step->statement || form.transfersValues() || !forbidden.contains(form.word))
           continue;
         if (const ast::Expr *condition = innermostCondition(step->text, all).first) {
           tests.push_back({step->text});
           tests.push_back({spellingOf(condition->range)});
-          addCallees(Contents(condition));
+          addCallees(CodeContents(condition));
           addCallees(form.contents);
           addRelabellings(form.word);
         }
@@ -102,9 +102,9 @@ private:
           predicates.emplace_back(function, outline);
     if (predicates.empty())
       return;
-    Contents asserted;
+    CodeContents asserted;
     for (const Outline &outline : system.outlines)
-      for (Contents all(&outline.definition); const ast::Statement *statement : all.statements)
+      for (CodeContents all(&outline.definition); const ast::Statement *statement : all.statements)
         if (isAssertion(statement))
           asserted.add(statement);
     while (true) {
@@ -137,12 +137,12 @@ private:
   }
 
   /// Whether all calls of a function are `asserted`, and none tests the function itself, as `assert(has(3))` does.
-  bool isOnlyAsserted(const ast::FunctionStatement &function, const Outline &owner, const Contents &asserted) const {
+  bool isOnlyAsserted(const ast::FunctionStatement &function, const Outline &owner, const CodeContents &asserted) const {
     // The text also has the components of other systems.
     bool isGlobal = isa<ast::FunctionDefinition>(owner.definition);
     std::vector<StringRef> scopes{isGlobal ? system.words.text : spellingOf(owner.definition.range)};
     for (const Outline &outline : system.outlines)
-      if (isGlobal && !system.isUsers(outline))
+      if (isGlobal && !system.isInEditedFile(outline))
         scopes.push_back(spellingOf(outline.definition.range));
     std::vector<StringRef> uses;
     for (StringRef scope : scopes) {
@@ -151,9 +151,9 @@ private:
         if (word.text == function.name.name && next.text == "(" && !isPartOf(word.text, spellingOf(function.range)))
           uses.push_back(word.text);
     }
-    auto isVariable = [](const ast::Expr *argument) { return !Contents(argument).freeNames().empty(); };
+    auto isVariable = [](const ast::Expr *argument) { return !CodeContents(argument).freeNames().empty(); };
     return !uses.empty() && all_of(uses, [&](StringRef use) {
-      return any_of(asserted.calls, [&](const Contents::Call &call) {
+      return any_of(asserted.calls, [&](const CodeContents::Call &call) {
         return isPartOf(use, spellingOf(lastWordIn(*call.callee).range)) &&
                (call.arguments.empty() || any_of(call.arguments, isVariable));
       });
@@ -170,7 +170,7 @@ private:
   }
 
   /// Returns the condition of the innermost `if` around some code, and the way in which the code lies.
-  static std::pair<const ast::Expr *, const ast::Statement *> innermostCondition(StringRef code, const Contents &all) {
+  static std::pair<const ast::Expr *, const ast::Statement *> innermostCondition(StringRef code, const CodeContents &all) {
     for (const ast::Statement *statement : reverse(all.statements))
       if (const auto *conditional = dyn_cast<ast::IfStatement>(statement))
         for (const ast::IfStatement::Branch &branch : reverse(conditional->branches))
@@ -195,8 +195,8 @@ private:
   }
 
   /// What a test calls is part of it.
-  void addCallees(const Contents &test) {
-    for (const Contents::Call &call : test.calls)
+  void addCallees(const CodeContents &test) {
+    for (const CodeContents::Call &call : test.calls)
       for (const Outline *outline : editable)
         for (const ast::FunctionStatement *function : outline->functions)
           if (function->body && function->name.name == lastWordIn(*call.callee).name)
@@ -228,13 +228,13 @@ private:
 
 } // namespace
 
-void spareAssertions(std::vector<ModelEdit> &edits, const SystemCode &system) {
+void dropEditsOfAssertions(std::vector<ModelEdit> &edits, const SystemCode &system) {
   SparedTests tests(system);
   tests.addAssertions();
   tests.spare(edits);
 }
 
-void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const StringSet<> &forbidden) {
+void dropEditsOfTests(std::vector<ModelEdit> &edits, const EditContext &words, const StringSet<> &forbidden) {
   SystemCode system(words);
   SparedTests tests(system);
   tests.addAssertions();

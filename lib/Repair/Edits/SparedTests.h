@@ -14,12 +14,12 @@ bool hasAssertion(const ast::Statement *statement);
 /// Returns true if the statement consists only of assertions, with conditions and loops around them.
 bool onlyAsserts(const ast::Statement *statement);
 /// Returns true if the statement contains an `assert` or an `accept`.
-bool judgesRun(const ast::Statement &statement);
+bool hasAssertOrAccept(const ast::Statement &statement);
 
 class SystemCode;
-/// Removes the edits that change an `assert`, or a condition that is part of one. This is the part of spareTests() that
+/// Removes the edits that change an `assert`, or a condition that is part of one. This is the part of dropEditsOfTests() that
 /// does not depend on the goals.
-void spareAssertions(std::vector<ModelEdit> &edits, const SystemCode &system);
+void dropEditsOfAssertions(std::vector<ModelEdit> &edits, const SystemCode &system);
 
 } // namespace tenon
 

@@ -18,7 +18,7 @@ public:
     for (const Outline &other : system.outlines)
       for (const Outline::Row &row : other.rows)
         for (const Outline::Step &step : row.steps)
-          if (system.isUsers(other) && isBlock(step))
+          if (system.isInEditedFile(other) && isBlock(step))
             blocks.insert({system.keys.of(step.text), &step});
   }
 
@@ -75,8 +75,8 @@ private:
       return;
     ModelEdit &made = add(step.isSimple ? EditKind::Remove : EditKind::Reshape, {removal(row, at)},
                           cat(quoteStep(step), " is left out"));
-    made.changesValues = system[step].handlesValues();
-    if (!row.alternative && !system[step].shapesAlphabet)
+    made.changesValues = system[step].transfersValues();
+    if (!row.alternative && !system[step].affectsAlphabet)
       made.probes = {probe};
   }
 
@@ -107,7 +107,7 @@ private:
 
   /// Whether a step could stand in front of another, with its variables in scope. That saves compiling it there.
   bool fitsBefore(const Outline::Step &step, const Outline::Step &next) const {
-    if (next.scope.isAtomic && !system[step].fitsIntoOneStep())
+    if (next.scope.isAtomic && !system[step].canBeAtomic())
       return false;
     return all_of(system[step].contents.freeNames(),
                   [&](StringRef name) { return !step.scope.find(name) || next.scope.find(name); });
@@ -137,8 +137,8 @@ private:
   /// has elsewhere. The indices may differ, so this is no evidence that the action is missing.
   bool belongsElsewhere(const Row &row, size_t at, const StepForm &action) const {
     auto fits = [&](size_t gap) {
-      return system.followsByWords(row, action, system[row.steps[gap]]) ||
-             (gap > 0 && system.followsByWords(row, system[row.steps[gap - 1]], action));
+      return system.areAdjacentElsewhere(row, action, system[row.steps[gap]]) ||
+             (gap > 0 && system.areAdjacentElsewhere(row, system[row.steps[gap - 1]], action));
     };
     return action.rest != action.word && !fits(at) && any_of(llvm::seq(row.steps.size()), fits);
   }
@@ -146,7 +146,7 @@ private:
   /// A block that begins with an action, a message or an assumption is set off by that, and stores or sends afterwards.
   bool precedesTrigger(const Row &row, const StepForm &step) const {
     const Outline::Step &first = row.steps.front();
-    return !row.alternative && step.handlesValues() && !step.receives() &&
+    return !row.alternative && step.transfersValues() && !step.receives() &&
            (is_contained({StepForm::Kind::Action, StepForm::Kind::Message}, system[first].kind) ||
             (isa_and_nonnull<ast::ClaimStatement>(first.core) && !isAssertion(first.core)));
   }
@@ -161,10 +161,10 @@ private:
         other.kind == StepForm::Kind::Action || other.isPlainCall || (system.hasStep(other) && !other.stores);
     ModelEdit &made = add(isKnown ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other.text())},
                           cat(quote(other.text()), " is put in", place));
-    made.changesValues = other.handlesValues() && !(isKnown && other.receives());
+    made.changesValues = other.transfersValues() && !(isKnown && other.receives());
     // An action that is new to an instance binds it wherever it stands. Parameters may keep one from a step of its
     // text.
-    if (!other.shapesAlphabet || (vocabulary.timesWritten(other.key) > 0 &&
+    if (!other.affectsAlphabet || (vocabulary.timesWritten(other.key) > 0 &&
                                   none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
       made.probes = {probe};
     if (isPassedThrough(row, at))
@@ -173,7 +173,7 @@ private:
     made.misplacedSteps = system.countMisordered(row, at, other) +
                           size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
     // What the model counts on does not bend its values.
-    if (bool isTied = looseEnds.isTiedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
+    if (bool isTied = looseEnds.isResolvedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
       bool sendsResult = other.communicates && looseEnds.hasResultAt(other.value, step.text.begin());
       made.kind = isTied || sendsResult ? EditKind::Partner : EditKind::Insert;
       made.changesValues = false;
@@ -189,7 +189,7 @@ private:
     if (!isSeveral && old.stores == other.stores) {
       ModelEdit &made = replace(EditKind::Replace, step.plain, other.text());
       made.probes = {probe};
-      made.changesValues = old.handlesValues() || other.handlesValues();
+      made.changesValues = old.transfersValues() || other.transfersValues();
     }
     if (!own.hasData())
       replace(EditKind::Offer, step.plain, cat("{", step.plain, ", ", other.text(), "}")).probes = {probe};
@@ -214,7 +214,7 @@ private:
     StringRef target = form.simple->target->parts.front().name;
     if (passed && (passed->reads.contains(target) || passed->writes.contains(target)))
       return true;
-    bool isConstant = !form.contents.counts && Contents(form.simple->value).freeNames().empty();
+    bool isConstant = !form.contents.counts && CodeContents(form.simple->value).freeNames().empty();
     return !form.effects.shared.contains(target) && !(passed && isConstant);
   }
 
@@ -263,13 +263,13 @@ private:
     // The first change lies in the definition that the report names.
     if (!isOwn)
       std::swap(made.changes.front(), made.changes.back());
-    made.changesValues = row.alternative ? system[step].handlesValues() : shiftsValues(step);
+    made.changesValues = row.alternative ? system[step].transfersValues() : shiftsValues(step);
     // An index may fail at one place and not at another.
     if (isPassedThrough(row, at) && isPassedThrough(target, to) && system[step].contents.names.empty())
       made.onlyAction = wordOfAction(system[step]);
     if (&target == &row)
       made.probes = {insertion(row, std::min(to, at), ProbeAction)};
-    else if (!system[step].shapesAlphabet || (isOwn && system[step].contents.names.empty()))
+    else if (!system[step].affectsAlphabet || (isOwn && system[step].contents.names.empty()))
       made.probes = {probe, insertion(target, to, ProbeAction)};
   }
 

@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon {
 
-SyncCode::SyncCode(const EditWords &words)
+SyncCode::SyncCode(const EditContext &words)
     : EditText(words.text), words(words), finder(*words.meanings, words.system), roles(words.system, finder) {
   for (const ast::Definition *definition : words.editable)
     for (const Outline::Row &row : outlines.emplace_back(*definition, words).rows) {
@@ -97,7 +97,7 @@ ArrayRef<const ast::Statement *> statementsUnder(const ast::SynchronizedStatemen
   return braces ? braces->items : ArrayRef(locked.body);
 }
 
-void addSynchronizations(std::vector<ModelEdit> &edits, const EditWords &words) {
+void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &words) {
   SyncCode code(words);
   addReorderEdits(code);
   addPrimitiveEdits(code);
@@ -115,10 +115,10 @@ void addSynchronizations(std::vector<ModelEdit> &edits, const EditWords &words) 
   edits.insert(edits.begin(), code.edits.begin(), code.edits.end());
 }
 
-LockWords lockWordsOf(const EditWords &words) {
+LockOperations lockOperationsOf(const EditContext &words) {
   EffectFinder finder(*words.meanings, words.system);
   LockRoles roles(words.system, finder);
-  LockWords found;
+  LockOperations found;
   for (const ast::Definition *definition : words.system)
     for (const OperationCall &call : roles.callsIn(*definition)) {
       if (roles.of(call) == CallRole::Take)

@@ -13,7 +13,7 @@ namespace tenon {
 /// The editable blocks of a system, with the effects of their statements. Also collects the synchronization edits.
 class SyncCode : public EditText {
 public:
-  explicit SyncCode(const EditWords &words);
+  explicit SyncCode(const EditContext &words);
 
   /// A sequence of statements between which other threads can interleave.
   struct Block {
@@ -47,7 +47,7 @@ public:
   ModelEdit &add(EditKind kind, const Block &block, size_t at, std::vector<SourceEdit> changes,
                  std::string description);
 
-  const EditWords &words;
+  const EditContext &words;
   const EffectFinder finder;
   const LockRoles roles;
   std::vector<Block> blocks;

@@ -11,7 +11,7 @@ namespace tenon {
 /// Whether a statement is a `spawn` of this component, or keeps the result of one.
 static bool startsThread(const ast::Statement &statement, const ast::Definition &component) {
   return isa<ast::StepStatement, ast::DeclareStatement>(statement) &&
-         any_of(Contents(&statement).calls, [&](const Contents::Call &call) {
+         any_of(CodeContents(&statement).calls, [&](const CodeContents::Call &call) {
            return call.callee->form == ast::CallForm::Spawn && call.callee->parts.back().name == component.name.name;
          });
 }
@@ -45,7 +45,7 @@ static void lockForWriting(SyncCode &code, const SyncCode::Block &block, size_t 
   std::string release = textOfCall(code.roles.releaseOf(take));
   std::vector<SourceEdit> changes;
   auto rename = [&](size_t position, StringRef old, StringRef name) {
-    for (const Contents::Call &call : Contents(&block.statement(position)).calls)
+    for (const CodeContents::Call &call : CodeContents(&block.statement(position)).calls)
       if (StringRef word = spellingOf(call.callee->range);
           call.arguments.size() == 1 &&
           keyOf(cat(word, "(", spellingOf(call.arguments.front()->range), ")")) == keyOf(old))

@@ -43,7 +43,7 @@ static void joinBlocks(SyncCode &code, const SyncCode::Block &block, size_t at) 
   EditText within(block.text(at, block.size()));
   std::vector<SourceEdit> unwrapped{within.edit(block.text(at), textUnder(first, code))};
   for (size_t last = at + 1; last < block.size() && !code.waits(block.effects[last]); ++last) {
-    for (Contents contents(&block.statement(last)); const ast::Statement *inner : contents.statements)
+    for (CodeContents contents(&block.statement(last)); const ast::Statement *inner : contents.statements)
       if (const auto *again = dyn_cast<ast::SynchronizedStatement>(inner); again && takeTheSameLock(first, *again)) {
         StringRef whole = spellingOf(again->range);
         if (inner == &block.statement(last)) {
@@ -64,7 +64,7 @@ static void joinBlocks(SyncCode &code, const SyncCode::Block &block, size_t at) 
 static void nestAnew(SyncCode &code, const SyncCode::Block &block, size_t at) {
   const auto &outer = cast<ast::SynchronizedStatement>(block.statement(at));
   StringRef first = spellingOf(outer.head);
-  for (Contents contents(outer.body); const ast::Statement *statement : contents.statements) {
+  for (CodeContents contents(outer.body); const ast::Statement *statement : contents.statements) {
     const auto *inner = dyn_cast<ast::SynchronizedStatement>(statement);
     if (!inner)
       continue;

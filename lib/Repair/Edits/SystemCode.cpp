@@ -17,12 +17,12 @@ const ast::LabelElement *WrittenStep::callee() const {
   return call ? call->label : nullptr;
 }
 
-bool WrittenStep::fitsIntoOneStep() const {
+bool WrittenStep::canBeAtomic() const {
   return !effects.isEndless && (none_of(contents.statements, IsaPred<ast::LoopStatement>) ||
                                 none_of(contents.statements, IsaPred<ast::SelectStatement, ast::ChooseStatement>));
 }
 
-SystemCode::SystemCode(const EditWords &words) : words(words), effects(meanings, words.system) {
+SystemCode::SystemCode(const EditContext &words) : words(words), effects(meanings, words.system) {
   for (const ast::Definition *definition : words.system)
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
       for (const ast::Parameter &parameter : component->parameters)
@@ -86,7 +86,7 @@ WrittenStep SystemCode::describe(const Outline::Step &step) const {
     found.effects = effects.of(&*found.simple);
     found.effects.stores.clear(); // They would point into `found`, which moves.
   }
-  found.shapesAlphabet = !step.core || shapesAlphabet(found.effects);
+  found.affectsAlphabet = !step.core || affectsAlphabet(found.effects);
   // Two assumptions about the same variables are alike, whichever values they select.
   if (const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.core); claim && !claim->isAssert) {
     std::vector<StringRef> variables = found.contents.freeNames();
@@ -121,11 +121,11 @@ StepForm SystemCode::keyed(StepForm step) const {
   return step;
 }
 
-bool SystemCode::shapesAlphabet(const Effects &ofCode) const {
+bool SystemCode::affectsAlphabet(const Effects &ofCode) const {
   return ofCode.isVisible() || any_of(ofCode.writes, [&](StringRef name) { return parameters.contains(name); });
 }
 
-bool SystemCode::isUsers(const Outline &outline) const {
+bool SystemCode::isInEditedFile(const Outline &outline) const {
   return isPartOf(spellingOf(outline.definition.range), words.text);
 }
 
@@ -174,7 +174,7 @@ std::string SystemCode::evidenceFor(const Outline::Row &row, size_t at, size_t c
   if (gain <= 0 || gained.empty())
     return "";
   const Sequence &model = gained.front();
-  std::string place = isUsers(*model.owner) ? words.nameOfPlace(model.start) : nameOf(model.owner->definition).str();
+  std::string place = isInEditedFile(*model.owner) ? words.nameOfPlace(model.start) : nameOf(model.owner->definition).str();
   return place + " has the same sequence";
 }
 
@@ -199,7 +199,7 @@ size_t SystemCode::countMisordered(const Outline::Row &row, size_t at, const Ste
   return count;
 }
 
-bool SystemCode::followsByWords(const Outline::Row &row, const StepForm &first, const StepForm &second) const {
+bool SystemCode::areAdjacentElsewhere(const Outline::Row &row, const StepForm &first, const StepForm &second) const {
   auto rows = neighborWords.find({first.word, second.word});
   return rows != neighborWords.end() && any_of(rows->second, [&](const Outline::Row *other) { return other != &row; });
 }

@@ -28,23 +28,23 @@ struct StepForm {
   std::string value = {}; ///< The value of an inserted store or send.
   /// True if the step may affect an alphabet even where it is unreachable. That is so if it has an action or a message,
   /// possibly in a function that it calls, or if it stores to a parameter, which would otherwise be a constant index.
-  bool shapesAlphabet = true;
+  bool affectsAlphabet = true;
 
   std::string text() const { return prefix + rest; }
   bool receives() const { return kind == Kind::Message && !target.empty(); }
-  bool handlesValues() const { return stores || communicates; }
+  bool transfersValues() const { return stores || communicates; }
 };
 
 /// The analysis of a step that is written in the model.
 struct WrittenStep : StepForm {
   std::optional<ast::SimpleStatement> simple; ///< Set for an action, a message, a call and a store.
-  Contents contents; ///< Both `contents` and `effects` include the guard.
+  CodeContents contents; ///< Both `contents` and `effects` include the guard.
   Effects effects;
 
   bool usesShared() const { return effects.readsShared || effects.writesShared; }
   /// Returns true if the step can be part of an atomic step. An endless step cannot, nor can one with both a loop and a
   /// choice, whose paths would multiply in each iteration.
-  bool fitsIntoOneStep() const;
+  bool canBeAtomic() const;
   /// Returns the callee of `f(x)` or of `y = f(x)`, and null for other steps.
   const ast::LabelElement *callee() const;
 };
@@ -52,17 +52,17 @@ struct WrittenStep : StepForm {
 /// The outlines and step analyses of all definitions of a system, computed once and shared by all edits.
 class SystemCode {
 public:
-  explicit SystemCode(const EditWords &words);
+  explicit SystemCode(const EditContext &words);
 
   const WrittenStep &operator[](const Outline::Step &step) const { return written.at(&step); }
   /// Returns the step with its keys filled in.
   StepForm keyed(StepForm step) const;
   /// Returns true if the definition is in the edited file. Edits do not copy code from the library.
-  bool isUsers(const Outline &outline) const;
+  bool isInEditedFile(const Outline &outline) const;
   bool hasStep(const StepForm &step) const { return rowsWith.contains(step.key); }
 
-  /// Returns StepForm::shapesAlphabet for code with these effects.
-  bool shapesAlphabet(const Effects &ofCode) const;
+  /// Returns StepForm::affectsAlphabet for code with these effects.
+  bool affectsAlphabet(const Effects &ofCode) const;
 
   struct Operation {
     const ast::FunctionStatement *function;
@@ -79,12 +79,12 @@ public:
   /// Counts the steps of `row` that other rows have only on the opposite side of `step`, if that is inserted at `at`.
   size_t countMisordered(const Outline::Row &row, size_t at, const StepForm &step) const;
   /// Returns true if another row has these two actions next to each other, possibly with other indices.
-  bool followsByWords(const Outline::Row &row, const StepForm &first, const StepForm &second) const;
+  bool areAdjacentElsewhere(const Outline::Row &row, const StepForm &first, const StepForm &second) const;
 
   /// Returns a name like `base` that the file does not have.
   std::string freshName(llvm::StringRef base) const;
 
-  const EditWords &words;
+  const EditContext &words;
   const Meanings &meanings = *words.meanings;
   const EffectFinder effects;
   std::deque<Outline> outlines;

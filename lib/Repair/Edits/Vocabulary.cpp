@@ -34,7 +34,7 @@ Vocabulary::Vocabulary(const SystemCode &system, const Outline &own) : system(sy
   findConstants();
   readAbduced();
   if (own.hasData())
-    findWaysOut();
+    findExtraBranches();
 }
 
 void Vocabulary::findConstants() {
@@ -63,14 +63,14 @@ void Vocabulary::readAbduced() {
       continue;
     const ast::Expr *condition = cast<ast::InvariantDefinition>(file.definitions.front())->condition;
     abduced.push_back({.text = text, .opposite = oppositeCondition(*condition), .isAbduced = true});
-    Contents contents(condition);
+    CodeContents contents(condition);
     std::vector<StringRef> names = contents.freeNames();
     for (StringRef name : concat<StringRef>(names, contents.fields))
       abduced.back().operands.push_back(abducedNames.insert(name).first->getKey());
   }
 }
 
-std::vector<StringRef> Vocabulary::valuesOf(const WrittenType &type) const {
+std::vector<StringRef> Vocabulary::valuesOf(const SourceType &type) const {
   if (!type.type.isScalar())
     return {};
   if (type.low)
@@ -85,7 +85,7 @@ std::vector<StringRef> Vocabulary::valuesOf(const WrittenType &type) const {
 }
 
 /// Whether the index variables that some code of a process uses are there. That saves compiling it.
-bool Vocabulary::fits(const Contents &contents, const Scope &scope) const {
+bool Vocabulary::fits(const CodeContents &contents, const Scope &scope) const {
   auto isThere = [&](StringRef name) { return scope.find(name) != nullptr; };
   return own.hasData() || (all_of(contents.freeNames(), isThere) && none_of(contents.bound, isThere));
 }
@@ -106,7 +106,7 @@ std::vector<Vocabulary::Reading> Vocabulary::readingsIn(const Scope &scope) cons
   return readings;
 }
 
-ArrayRef<Fillings::Text> Vocabulary::fillingsFor(const WrittenType &type, const Scope &scope, unsigned size) {
+ArrayRef<Fillings::Text> Vocabulary::fillingsFor(const SourceType &type, const Scope &scope, unsigned size) {
   using Role = HoleTerm::Role;
   if (scope.variables.empty())
     return {};
@@ -157,7 +157,7 @@ void Vocabulary::addRelations(List<Condition> &all, const Scope &scope) const {
       for (StringRef constant : constants)
         compareWith(constant, constant);
     for (const Reading &other : readings)
-      if (goTogether(reading.type, other.type) && (other.variable->isParameter() || &other < &reading))
+      if (areInterchangeable(reading.type, other.type) && (other.variable->isParameter() || &other < &reading))
         compareWith(other.text, other.variable->name);
   }
 }
@@ -171,7 +171,7 @@ Vocabulary::List<Vocabulary::Condition> Vocabulary::conditionsIn(const Scope &sc
   addComparisons(all, scope);
   addRelations(all, scope);
   for (const Outline::Expression &expression : own.expressions) {
-    if (!expression.isCondition || !fits(Contents(expression.root), scope))
+    if (!expression.isCondition || !fits(CodeContents(expression.root), scope))
       continue;
     const ast::Expr &condition = withoutParentheses(*expression.root);
     add(all, {.text = oneLineOf(spellingOf(condition.range))});
@@ -182,13 +182,13 @@ Vocabulary::List<Vocabulary::Condition> Vocabulary::conditionsIn(const Scope &sc
 
 Vocabulary::List<Vocabulary::State> Vocabulary::statesIn(const Scope &scope) const {
   List<State> all;
-  auto note = [&](StringRef text, StringRef name, const Contents &contents) {
+  auto note = [&](StringRef text, StringRef name, const CodeContents &contents) {
     if (fits(contents, scope))
       all.insert({system.keys.of(text), {oneLineOf(text), name}});
   };
   for (const ast::LocalProcess &local : own.locals) {
     std::string text = local.name.name.str();
-    Contents contents;
+    CodeContents contents;
     for (const ast::IndexSpec &index : local.indices) {
       text += cat("[", spellingOf(index.variable ? index.variable->range : index.range), "]");
       if (index.variable)
@@ -199,7 +199,7 @@ Vocabulary::List<Vocabulary::State> Vocabulary::statesIn(const Scope &scope) con
     note(text, local.name.name, contents);
   }
   for (const ast::ReferenceBody *reference : make_first_range(own.references))
-    note(spellingOf(reference->range), reference->target.name, Contents(reference));
+    note(spellingOf(reference->range), reference->target.name, CodeContents(reference));
   return all;
 }
 

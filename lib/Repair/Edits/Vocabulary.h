@@ -32,7 +32,7 @@ public:
     llvm::StringRef name;
   };
   /// A branch that could be added to a `select`.
-  struct Way {
+  struct SelectBranch {
     std::string text;
     llvm::StringRef firstKey; ///< The key of the branch's first step.
   };
@@ -40,13 +40,13 @@ public:
   Vocabulary(const SystemCode &system, const Outline &own);
 
   /// Returns the bounds of a range, the members of a set, or the truth values.
-  std::vector<llvm::StringRef> valuesOf(const WrittenType &type) const;
+  std::vector<llvm::StringRef> valuesOf(const SourceType &type) const;
   /// Returns the abduced conditions. With `guesses`, also returns simple comparisons and the definition's own
   /// conditions.
   List<Condition> conditionsIn(const Scope &scope, bool guesses) const;
   /// Returns the fillings of one size for a hole of this type. They are built from the variables, their fields, 0 and
   /// 1.
-  llvm::ArrayRef<Fillings::Text> fillingsFor(const WrittenType &type, const Scope &scope, unsigned size);
+  llvm::ArrayRef<Fillings::Text> fillingsFor(const SourceType &type, const Scope &scope, unsigned size);
   List<State> statesIn(const Scope &scope) const;
 
   /// Returns the steps that could be inserted in this scope, the definition's own ones first.
@@ -58,7 +58,7 @@ public:
 
   std::vector<llvm::StringRef> constants; ///< The numbers and constants of the definition, and a few of the system.
   std::vector<Condition> abduced;
-  List<Way> waysOut; ///< Branches with other events that a component could wait for.
+  List<SelectBranch> extraBranches; ///< Branches with other events that a component could wait for.
 
 private:
   /// One part of an action label: a name, or the set of numbers that occur at that position.
@@ -70,14 +70,14 @@ private:
   /// A scalar variable, or a scalar field of a variable.
   struct Reading {
     std::string text;
-    WrittenType type;
+    SourceType type;
     const Outline::Variable *variable;
   };
 
   std::vector<Reading> readingsIn(const Scope &scope) const;
   void findConstants();
   void readAbduced();
-  bool fits(const Contents &contents, const Scope &scope) const;
+  bool fits(const CodeContents &contents, const Scope &scope) const;
   void addComparisons(List<Condition> &all, const Scope &scope) const;
   void addRelations(List<Condition> &all, const Scope &scope) const;
   void add(List<Condition> &all, const Condition &condition) const;
@@ -87,8 +87,8 @@ private:
   std::vector<std::vector<ActionPart>> actionFamilies() const;
   std::vector<std::string> indicesFor(const ActionPart &part, const Scope &scope, bool isLast) const;
   bool mayJoinIn(const StepForm &action) const;
-  std::vector<llvm::StringRef> operandsOf(const WrittenType &type, const Scope &scope) const;
-  std::vector<std::string> fieldsOf(const WrittenType &type, const Scope &scope) const;
+  std::vector<llvm::StringRef> operandsOf(const SourceType &type, const Scope &scope) const;
+  std::vector<std::string> fieldsOf(const SourceType &type, const Scope &scope) const;
   std::vector<std::string> membersOf(const ast::LabelElement &channel, const Scope &scope) const;
   StepForm storeOf(llvm::StringRef place, llvm::StringRef value, const Scope &scope) const;
   void addStores(List<StepForm> &all, const Scope &scope) const;
@@ -97,7 +97,7 @@ private:
   void addCalls(List<StepForm> &all, const ast::FunctionStatement &callee, const Scope &scope) const;
   void addStepsOf(List<StepForm> &all, const Outline &other, const Scope &scope) const;
   bool dependsOnOthers(const Outline::Step &step) const;
-  void findWaysOut();
+  void findExtraBranches();
 
   const SystemCode &system;
   const Outline &own;

@@ -127,22 +127,22 @@ bool Vocabulary::mayJoinIn(const StepForm &action) const {
 // Statements
 //===----------------------------------------------------------------------===//
 
-std::vector<StringRef> Vocabulary::operandsOf(const WrittenType &type, const Scope &scope) const {
+std::vector<StringRef> Vocabulary::operandsOf(const SourceType &type, const Scope &scope) const {
   std::vector<StringRef> operands = valuesOf(type);
   if (operands.empty() && type.isNumber())
     operands = {"0"};
   for (const Outline::Variable &variable : scope.variables)
-    if (goTogether(type, variable.resolved))
+    if (areInterchangeable(type, variable.resolved))
       operands.push_back(variable.name);
   return operands;
 }
 
 /// Returns the fields of the records in scope that could stand for a value of this type, such as `message.round`.
-std::vector<std::string> Vocabulary::fieldsOf(const WrittenType &type, const Scope &scope) const {
+std::vector<std::string> Vocabulary::fieldsOf(const SourceType &type, const Scope &scope) const {
   std::vector<std::string> fields;
   for (const Outline::Variable &variable : scope.variables)
     for (const Symbol *member : system.meanings.membersOf(variable.resolved))
-      if (goTogether(type, system.meanings.typeOf(*member)))
+      if (areInterchangeable(type, system.meanings.typeOf(*member)))
         fields.push_back(cat(variable.name, ".", member->name));
   return fields;
 }
@@ -156,7 +156,7 @@ StepForm Vocabulary::storeOf(StringRef place, StringRef value, const Scope &scop
           .stores = true,
           .target = *ofStore.writes.begin(),
           .value = value.str(),
-          .shapesAlphabet = system.shapesAlphabet(ofStore)};
+          .affectsAlphabet = system.affectsAlphabet(ofStore)};
 }
 
 static void collectElementsAndFields(const ast::Expr &expression, std::vector<const ast::Expr *> &places) {
@@ -201,7 +201,7 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
       add(all, storeOf(variable.name, field, scope));
   }
   auto addStoresTo = [&](SMRange place, const ast::Expr *like) {
-    WrittenType type = like ? system.meanings.typeOf(*like) : WrittenType();
+    SourceType type = like ? system.meanings.typeOf(*like) : SourceType();
     if (holdsPrimitive(type.type))
       return;
     for (StringRef value : operandsOf(type, scope))
@@ -233,7 +233,7 @@ void Vocabulary::addPlainCalls(List<StepForm> &all, bool onlyWaiting) const {
                     .rest = cat(name, "()"),
                     .word = name,
                     .isPlainCall = true,
-                    .shapesAlphabet = false});
+                    .affectsAlphabet = false});
 }
 
 static bool isAssignableIn(const Outline::Scope &scope, StringRef operand) {
@@ -245,14 +245,14 @@ static bool isAssignableIn(const Outline::Scope &scope, StringRef operand) {
 /// select, and for a parameter also the next one in a ring.
 std::vector<std::string> Vocabulary::membersOf(const ast::LabelElement &channel, const Scope &scope) const {
   const ast::LabelPart &word = lastWordIn(channel), &end = channel.parts.back();
-  WrittenType range = system.meanings.typeOf(end.index);
+  SourceType range = system.meanings.typeOf(end.index);
   if (!range.low && !range.labels)
     return {spellingOf({word.range.Start, channel.range.End}).str()};
   StringRef name = spellingOf({word.range.Start, end.range.Start});
   std::vector<std::string> members;
   for (const Outline::Variable &variable : scope.variables) {
     if (variable.isParameter() ||
-        ((variable.resolved.low || variable.resolved.labels) && goTogether(range, variable.resolved)))
+        ((variable.resolved.low || variable.resolved.labels) && areInterchangeable(range, variable.resolved)))
       members.push_back(cat(name, "[", variable.name, "]"));
     if (variable.isParameter() && range.low && isNumberLiteral(*range.low, 0))
       members.push_back(cat(name, "[", nextInRing(variable.name, *range.high), "]"));
@@ -287,7 +287,7 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
   if (!callee.formals.empty())
     arguments = operandsOf(system.meanings.typeOf(callee.formals.front().type), scope);
   // The body of an operation belongs to the alphabet of its provider.
-  bool shapesAlphabet = !callee.isOperation && system.shapesAlphabet(system.effects.of(callee.body));
+  bool affectsAlphabet = !callee.isOperation && system.affectsAlphabet(system.effects.of(callee.body));
   for (StringRef argument : arguments) {
     std::string call = cat(callee.name.name, "(", oneLineOf(argument), ")");
     if (callee.result.kind == ast::TypeName::Kind::Void) {
@@ -295,14 +295,14 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
                 .rest = call,
                 .word = callee.name.name,
                 .isPlainCall = callee.formals.empty(),
-                .shapesAlphabet = shapesAlphabet});
+                .affectsAlphabet = affectsAlphabet});
       continue;
     }
     for (StringRef target : operandsOf(system.meanings.typeOf(callee.result), scope)) {
       if (!isAssignableIn(scope, target) || holdsPrimitive(scope.find(target)->resolved.type))
         continue;
       StepForm store = storeOf(target, call, scope);
-      store.shapesAlphabet |= shapesAlphabet;
+      store.affectsAlphabet |= affectsAlphabet;
       add(all, store);
     }
   }
@@ -311,7 +311,7 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
 /// Adds the uses of what a definition declares, and those of its steps that others can notice.
 void Vocabulary::addStepsOf(List<StepForm> &all, const Outline &other, const Scope &scope) const {
   std::vector<const Outline::Step *> steps;
-  if (system.isUsers(other))
+  if (system.isInEditedFile(other))
     steps = other.simpleSteps();
   for (const Outline::Step *step : steps)
     if (const WrittenStep &form = system[*step];
@@ -320,7 +320,7 @@ void Vocabulary::addStepsOf(List<StepForm> &all, const Outline &other, const Sco
   if (scope.isAtomic)
     return;
   if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&other.definition);
-      channel && !isHandOver(system.meanings.typeOf(channel->type).type))
+      channel && !isRendezvous(system.meanings.typeOf(channel->type).type))
     addMessages(all, *channel, scope);
   for (const ast::FunctionStatement *callee : other.functions)
     if (callee->formals.size() <= 1 && (!callee->isOperation || &other != &own))
@@ -353,19 +353,19 @@ bool Vocabulary::dependsOnOthers(const Outline::Step &step) const {
 }
 
 /// These are the branches of the model's `select` statements, and the operations with a guard.
-void Vocabulary::findWaysOut() {
+void Vocabulary::findExtraBranches() {
   auto note = [&](const std::string &text, StringRef firstKey) {
-    waysOut.insert({system.keys.of(text), {text, firstKey}});
+    extraBranches.insert({system.keys.of(text), {text, firstKey}});
   };
   List<StepForm> calls;
   addPlainCalls(calls, /*onlyWaiting=*/true);
-  std::vector<Way> firsts;
+  std::vector<SelectBranch> firsts;
   for (const auto &[key, call] : calls)
     firsts.push_back({call.text() + ";", key});
   for (const Outline &other : system.outlines)
     for (const Outline::Row &row : other.rows) {
       const Outline::Step &first = row.steps.front();
-      if (!row.isBranch || !system.isUsers(other) || !dependsOnOthers(first))
+      if (!row.isBranch || !system.isInEditedFile(other) || !dependsOnOthers(first))
         continue;
       StringRef key = first.isGuarded ? "" : system[first].key;
       if (none_of(row.steps, [&](const Outline::Step &step) { return system[step].effects.asserts; }))
@@ -373,7 +373,7 @@ void Vocabulary::findWaysOut() {
       if (first.isSimple)
         firsts.push_back({oneLineOf(first.text), key});
     }
-  for (const Way &first : firsts)
+  for (const SelectBranch &first : firsts)
     for (StringRef rest : {"", " return;", " break;"})
       note(cat(first.text, rest), first.firstKey);
 }

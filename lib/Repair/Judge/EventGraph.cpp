@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-BitVector passingStatesOf(const EventGraph &graph, PassingEnd end) {
+BitVector passingStatesOf(const EventGraph &graph, PassingCriteria end) {
   auto count = static_cast<StateId>(graph.states.size());
   auto edgesOf = [&](StateId state) {
     return graph.states[state].isViolation ? ArrayRef<EventGraph::Edge>() : graph.edgesOf(state);

@@ -30,7 +30,7 @@ static RunSet allRunsOf(const EventGraph &graph) {
 }
 
 struct FixJudge::Faulty {
-  Faulty(std::vector<EventGraph> given, PassingEnd end, RunEvents &events) : graphs(std::move(given)), events(events) {
+  Faulty(std::vector<EventGraph> given, PassingCriteria end, RunEvents &events) : graphs(std::move(given)), events(events) {
     for (const EventGraph &graph : graphs) {
       Occurrences own(passing.emplace_back(graph, passingStatesOf(graph, end)), events);
       if (ofPassing)
@@ -133,7 +133,7 @@ std::optional<RunComparison::Witness> RunComparison::follow(EventFocus focus, Ar
   isDecided &= result.isDecided;
   if (!result.lost)
     return std::nullopt;
-  return Witness{focus, coreOfLostRun(*result.lost, follower, events), std::move(result.instead)};
+  return Witness{focus, simplifyLostRun(*result.lost, follower, events), std::move(result.instead)};
 }
 
 std::optional<RunComparison::Witness> RunComparison::findAddedRun(EventFocus focus, const Lts &now, ThreadSet leeway) {
@@ -323,7 +323,7 @@ void RunComparison::addTo(Comparison &comparison) {
         missingGoal(passingRuns(withEnds, Schedule::NonPreemptive).front(), lost ? lost : lostPart, added);
 }
 
-FixJudge::FixJudge(std::vector<EventGraph> graphs, PassingEnd end, RunEvents &events)
+FixJudge::FixJudge(std::vector<EventGraph> graphs, PassingCriteria end, RunEvents &events)
     : faulty(std::make_unique<Faulty>(std::move(graphs), end, events)) {}
 
 FixJudge::~FixJudge() = default;

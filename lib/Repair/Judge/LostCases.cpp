@@ -40,7 +40,7 @@ void addLostCases(const EventGraph &faulty, const BitVector &survived, const Occ
         !runs(passing, statement.code) && !runs(version, statement.code))
       lost.push_back(statement.text);
   if (!lost.empty())
-    comparison.add(Difference::Kind::LostCase, "only failing runs had this, and now no run has: " + listOfSome(lost));
+    comparison.add(Difference::Kind::LostCase, "only failing runs had this, and now no run has: " + joinFirstFew(lost));
 }
 
 FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
@@ -90,7 +90,7 @@ void addUntestedCode(const Occurrences &faulty, const Occurrences &version, Comp
         (now.running >= old->second.running && now.idle.size() > old->second.idle.size()))
       append_range(untested, map_range(now.idle, std::mem_fn(&StringRef::str)));
   if (!untested.empty())
-    comparison.add(Difference::Kind::LostCase, "this never runs, so it is not checked: " + listOfSome(untested));
+    comparison.add(Difference::Kind::LostCase, "this never runs, so it is not checked: " + joinFirstFew(untested));
 }
 
 } // namespace tenon

@@ -129,7 +129,7 @@ void Occurrences::intersect(const Occurrences &other) {
   working &= other.working;
 }
 
-std::string listOfSome(ArrayRef<std::string> phrases) {
+std::string joinFirstFew(ArrayRef<std::string> phrases) {
   constexpr size_t Shown = 6;
   std::string text = join(phrases.take_front(Shown), ", ");
   return phrases.size() > Shown ? text + " and " + std::to_string(phrases.size() - Shown) + " more" : text;
@@ -152,7 +152,7 @@ static void addDeadCode(const Occurrences &passing, const Occurrences &version, 
                                                   now.idle.size() > old->second.idle.size())
       append_range(dead, map_range(now.idle, std::mem_fn(&StringRef::str)));
   if (!dead.empty())
-    comparison.add(Difference::Kind::DeadCode, "this can no longer run: " + listOfSome(dead));
+    comparison.add(Difference::Kind::DeadCode, "this can no longer run: " + joinFirstFew(dead));
 }
 
 /// One operation on a lock or a condition variable may take the place of another, as `notifyAll` does for `notify`.
@@ -186,7 +186,7 @@ static void addLostUses(const Occurrences &passing, const Occurrences &version, 
   for (const auto &[lost, threads] : threadsOfPhrase)
     phrasesOfThreads[{lost.first, threads}].push_back(lost.second);
   for (const auto &[group, phrases] : phrasesOfThreads)
-    comparison.add(group.first, events.nameOf(group.second) + " can no longer " + listOfSome(phrases));
+    comparison.add(group.first, events.nameOf(group.second) + " can no longer " + joinFirstFew(phrases));
 }
 
 /// Work that the faulty program lacked has excluded nothing.

@@ -52,7 +52,7 @@ private:
 };
 
 /// Joins the first few phrases into a list.
-std::string listOfSome(llvm::ArrayRef<std::string> phrases);
+std::string joinFirstFew(llvm::ArrayRef<std::string> phrases);
 
 /// Adds differences for what the passing runs had and the version lacks, and for overlaps that the faulty program
 /// lacked.

@@ -189,7 +189,7 @@ bool canDoRun(const Lts &lts, ArrayRef<EventId> run, function_ref<bool(EventId)>
   return !states.empty();
 }
 
-std::vector<EventId> coreOfLostRun(ArrayRef<EventId> run, const Lts &follower, const RunEvents &events) {
+std::vector<EventId> simplifyLostRun(ArrayRef<EventId> run, const Lts &follower, const RunEvents &events) {
   std::set<StringRef> hidden, tried{events[run.back()].topic};
   auto isShown = [&](EventId id) {
     return events[id].kind != RunEvent::Kind::Store || !hidden.contains(events[id].topic);

@@ -32,7 +32,7 @@ bool canDoRun(const Lts &lts, llvm::ArrayRef<EventId> run, llvm::function_ref<bo
 
 /// Simplifies a lost run: drops all stores to each variable as long as the follower still lacks the run without them.
 /// Replays the run once for each variable.
-std::vector<EventId> coreOfLostRun(llvm::ArrayRef<EventId> run, const Lts &follower, const RunEvents &events);
+std::vector<EventId> simplifyLostRun(llvm::ArrayRef<EventId> run, const Lts &follower, const RunEvents &events);
 
 } // namespace tenon
 

@@ -54,7 +54,7 @@ static ThreadSet turnAfter(const EventGraph &graph, const Edge &edge, ThreadSet 
   return goesOn ? (step.threads ? step.threads : turn) & ~target.resting : 0;
 }
 
-Lts RunSet::project(EventView view, Schedule schedule, EventId silence, RunEvents &events, uint64_t &work) const {
+Lts RunSet::project(EventProjection view, Schedule schedule, EventId silence, RunEvents &events, uint64_t &work) const {
   SeenEvents seen;
   for (const EventGraph::Step &step : graph.steps) {
     SmallVector<EventId, 2> &own = seen.emplace_back();

@@ -16,7 +16,7 @@ enum class Schedule : uint8_t {
 };
 
 /// Maps an event to the one that it counts as in a comparison, or to tau if it does not count.
-using EventView = llvm::function_ref<EventId(EventId)>;
+using EventProjection = llvm::function_ref<EventId(EventId)>;
 
 /// The runs of a graph that stay within a subset of its states.
 struct RunSet {
@@ -29,7 +29,7 @@ struct RunSet {
   /// Returns the runs of a schedule, projected by `view`, as a minimal transition system. A step with several events
   /// becomes a chain, and `silence` is enabled where no visible event can follow. Takes O(threads × edges × log states)
   /// time, which is added to `work`.
-  Lts project(EventView view, Schedule schedule, EventId silence, RunEvents &events, uint64_t &work) const;
+  Lts project(EventProjection view, Schedule schedule, EventId silence, RunEvents &events, uint64_t &work) const;
 };
 
 } // namespace tenon

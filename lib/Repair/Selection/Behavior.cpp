@@ -226,7 +226,7 @@ static std::map<LabelId, StateSets> successorsOf(const StateSets &sets, std::arr
   std::map<LabelId, StateSets> next;
   for (size_t side : {0, 1}) {
     std::vector<StateId> states = sets[side];
-    closeSilently(*spaces[side], states);
+    closeUnderSilentSteps(*spaces[side], states);
     for (StateId state : states)
       for (const StateSpace::Edge &edge :
            state == ErrorState ? ArrayRef<StateSpace::Edge>() : spaces[side]->edges(state)) {

@@ -13,7 +13,7 @@ namespace tenon {
 std::optional<ContractInstance> brokenContract(const RepairQuestion &question, const Answer &answer,
                                                const Model &model) {
   if (const Goal *goal = findContract(model, question.system, question.property); goal && answer.counterexample)
-    return ContractInstance{goal, ownArgumentsOf(*goal->contract)};
+    return ContractInstance{goal, isolatedArgumentsOf(*goal->contract)};
   const ContractReport::Premise *last = answer.contracts() ? &answer.contracts()->premises.back() : nullptr;
   if (last && !last->copies.empty() && last->verdict == Verdict::Violated)
     return ContractInstance{&model.goals[last->goal], last->arguments};
@@ -26,7 +26,7 @@ std::optional<ThreadCase> brokenThread(const RepairQuestion &question, const Ans
   std::optional<ContractInstance> broken = brokenContract(question, answer, model);
   if (!broken)
     return std::nullopt;
-  bool isAsked = question.asksTheSame(RepairQuestion::of(*broken->goal));
+  bool isAsked = question.hasSameGoal(RepairQuestion::of(*broken->goal));
   ThreadCase thread{broken->goal->subject.text.str(), {}, broken->arguments};
   bool hasConditions = false;
   for (const Goal *goal : model.goalsAbout(thread.definition))

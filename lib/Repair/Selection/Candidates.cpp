@@ -19,7 +19,7 @@ namespace tenon {
 static constexpr uint64_t GameWork = 5'000'000; ///< For computing the conditions of the faulty model.
 
 /// Where the game is solved, no condition has to be guessed.
-void Candidates::addComputed(EditWords &words) {
+void Candidates::addComputed(EditContext &words) {
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims)
     if (aim.before != Verdict::Unknown)
@@ -33,7 +33,7 @@ void Candidates::addComputed(EditWords &words) {
   faulty.work += computed.work;
   // Whoever selects among the edits may not want the forms that the game has chosen. Unbounded data needs abduction.
   words.guessesConditions = !computed.isComplete || options.allows || faulty.isUnbounded(faulty.question.system);
-  for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.beaten})
+  for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.dominated})
     for (ModelEdit &edit : *edits)
       words.computed.emplace_back(std::move(edit)).isComputed = true;
 }
@@ -112,7 +112,7 @@ void Candidates::dropForeignVariables(std::vector<ModelEdit> &edits, const Strin
 void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
                                       const StringMap<StringSet<>> &users) const {
   const ObserverModel *observer = base->theModel().findObserver(faulty.question.property);
-  if (!faulty.isTraceAim(faulty.question) || faulty.isOnlyVacuous() ||
+  if (!faulty.isRefutableByRun(faulty.question) || faulty.isOnlyVacuous() ||
       !(faulty.question.property.empty() || (observer && observer->isInvariant)))
     return;
   erase_if(edits, [&](const ModelEdit &edit) {
@@ -122,63 +122,63 @@ void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const Actio
   });
 }
 
-bool Candidates::turnTo(LoadedModel &loaded, Mentions &known) {
+bool Candidates::selectBase(LoadedModel &loaded, DefinitionGraph &known) {
   mentions = &known;
   // Only the faulty model is asked about twice. Another text may have the address of one that is gone.
   if (base == &loaded && base == &faulty.original)
     return wordsOfBase.has_value();
   base = &loaded;
-  probings.clear();
+  probeResults.clear();
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims)
     questions.push_back(aim.question);
   // What is lowered here, the versions take over. They get only the components of the last system, so
   // the question comes last.
   for (const Aim &aim : reverse(faulty.aims))
-    if (faulty.isTraceAim(aim.question) || loaded.theModel().findSystem(aim.question.system))
-      faulty.regret.spaceFor(aim.question.system, faulty.isTraceAim(aim.question) ? aim.question.property : "",
+    if (faulty.isRefutableByRun(aim.question) || loaded.theModel().findSystem(aim.question.system))
+      faulty.regret.spaceFor(aim.question.system, faulty.isRefutableByRun(aim.question) ? aim.question.property : "",
                              loaded.lowering());
-  wordsOfBase = expectedToStdOptional(wordsFor(loaded, known, faulty.question, questions, faulty.settings.sema));
+  wordsOfBase = expectedToStdOptional(editContextFor(loaded, known, faulty.question, questions, faulty.settings.sema));
   if (!wordsOfBase)
     return false;
   wordsOfBase->nameOfLine = [this](size_t line) { return faulty.settings.nameOfLine(line, base->text()); };
   wordsOfBase->guessesConditions = false;
   failure.reset();
-  if (BadRun run; faulty.isTraceAim(faulty.question) && faulty.refute(faulty.aims.front(), loaded.lowering(), &run))
+  if (BadRun run; faulty.isRefutableByRun(faulty.question) && faulty.refute(faulty.aims.front(), loaded.lowering(), &run))
     failure = std::move(run);
   locks = LockBalance(*wordsOfBase);
   return true;
 }
 
-std::vector<ModelEdit> Candidates::synchronizationsFor(LoadedModel &loaded, Mentions &known) {
-  if (!turnTo(loaded, known))
+std::vector<ModelEdit> Candidates::synchronizationsFor(LoadedModel &loaded, DefinitionGraph &known) {
+  if (!selectBase(loaded, known))
     return {};
-  std::vector<ModelEdit> edits = sifted(orderingEditsOf(*wordsOfBase), *wordsOfBase);
+  std::vector<ModelEdit> edits = filterAndClassify(orderingEditsOf(*wordsOfBase), *wordsOfBase);
   erase_if(edits, [](const ModelEdit &edit) { return edit.claim != RepairKind::Synchronization; });
   return edits;
 }
 
-std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known, bool withConditions) {
-  if (!turnTo(loaded, known))
+std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, DefinitionGraph &known, bool withConditions) {
+  if (!selectBase(loaded, known))
     return {};
-  EditWords words = *wordsOfBase;
+  EditContext words = *wordsOfBase;
   words.guessesConditions = withConditions;
   if (withConditions && (&loaded == &faulty.original || failure))
     addComputed(words);
   bool abduces = words.guessesConditions || (withConditions && faulty.mayNeedSolver(faulty.question.system));
-  if (&loaded == &faulty.original && abduces && faulty.isTraceAim(faulty.question) &&
+  if (&loaded == &faulty.original && abduces && faulty.isRefutableByRun(faulty.question) &&
       !faulty.question.property.empty() && isAboutSafety(faulty.question, faulty.original.theModel()))
     for (const ast::Definition *definition : words.editable)
       if (StringRef name = definition->name.name; faulty.original.theModel().findComponent(name))
         abduced[name] = abducedConditions(
             faulty.original,
             {faulty.question.system, name.str(), faulty.question.property, faulty.settings.check.meaning.reading},
-            Allowance(faulty.budget, 3 * ProofSeconds, /*isTimed=*/true));
+            SubBudget(faulty.budget, 3 * ProofSeconds, /*isTimed=*/true));
   words.conditions = abduced;
-  return sifted(editsOf(words), words);
+  return filterAndClassify(editsOf(words), words);
 }
 
-std::vector<ModelEdit> Candidates::sifted(std::vector<ModelEdit> edits, const EditWords &words) {
+std::vector<ModelEdit> Candidates::filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words) {
   addSynchronizations(edits, words);
   ActionFacts facts = faulty.regret.factsAbout(faulty.question.system);
   assignClaims(edits, words, facts, faulty.question.system, base->lowering());
@@ -187,7 +187,7 @@ std::vector<ModelEdit> Candidates::sifted(std::vector<ModelEdit> edits, const Ed
   filterEdits(edits, words.text, "that variable belongs to another system",
               [&] { dropForeignVariables(edits, users); });
   filterEdits(edits, words.text, "it would switch a test off",
-              [&] { spareTests(edits, words, faulty.regret.forbiddenWords()); });
+              [&] { dropEditsOfTests(edits, words, faulty.regret.forbiddenWords()); });
   filterEdits(edits, words.text, "it would change which threads are started", [&, spawns = spawnsIn(*base)] {
     erase_if(edits, [&](const ModelEdit &edit) { return changesThreads(edit, words.text, spawns); });
   });
@@ -202,7 +202,7 @@ std::vector<ModelEdit> Candidates::sifted(std::vector<ModelEdit> edits, const Ed
     });
   });
   for (bool areWatched = faulty.looksAtValues(); ModelEdit & edit : edits)
-    edit.bendsValues = areWatched && edit.changesValues;
+    edit.changesCheckedValues = areWatched && edit.changesValues;
   return edits;
 }
 
@@ -221,46 +221,46 @@ static bool mayProbeWait(const StateSpace &space) {
 
 /// A run has no probe among its actions, so it is still possible only if it does not pass the place. That shows nothing
 /// if the probe is hidden or needs a partner. Nor does it for a deadlock in which the probe itself may be waiting.
-Candidates::Probing Candidates::tryProbe(const SourceEdit &probe) {
-  ModelVersion version(*base, *mentions, probe, faulty.settings, faulty.budget, ShortWork);
+Candidates::ProbeResult Candidates::tryProbe(const SourceEdit &probe) {
+  ModelVersion version(*base, *mentions, probe, faulty.settings, faulty.budget, QuickCheckWork);
   std::unique_ptr<StateSpace> space =
       version.lowering() ? faulty.regret.spaceFor(faulty.question.system, faulty.question.property, *version.lowering())
                          : nullptr;
   if (!space)
     return {};
   auto isLoneProbe = [&](const auto &action) { return action.second == 1 && isProbe(action.first, *space); };
-  bool isOffTheRun = any_of(space->partners, isLoneProbe) && !(failure->isDeadlock && mayProbeWait(*space)) &&
-                     goesAsBadly(*space, *failure);
-  return {isOffTheRun, version.work + space->work};
+  bool isAvoidedByRun = any_of(space->partners, isLoneProbe) && !(failure->isDeadlock && mayProbeWait(*space)) &&
+                     reproducesFailure(*space, *failure);
+  return {isAvoidedByRun, version.work + space->work};
 }
 
-void Candidates::expectEdits(ArrayRef<const ModelEdit *> edits) {
+void Candidates::prefetchEdits(ArrayRef<const ModelEdit *> edits) {
   unsigned jobs = faulty.settings.check.jobs;
   if (!failure || jobs == 1 || !hasWorkers())
     return;
   std::vector<const SourceEdit *> probes;
   for (const ModelEdit *edit : edits)
     for (const SourceEdit &probe : edit->probes)
-      if (probings.try_emplace({probe.offset, probe.text}).second)
+      if (probeResults.try_emplace({probe.offset, probe.text}).second)
         probes.push_back(&probe);
-  std::vector<Probing> found = computeInSlices<Probing>(probes.size(), /*sliceSize=*/2, jobs, faulty.budget,
+  std::vector<ProbeResult> found = computeInSlices<ProbeResult>(probes.size(), /*sliceSize=*/2, jobs, faulty.budget,
                                                         [&](size_t i) { return tryProbe(*probes[i]); });
   for (auto [probe, probing] : zip(probes, found))
-    probings[{probe->offset, probe->text}] = probing;
+    probeResults[{probe->offset, probe->text}] = probing;
 }
 
-bool Candidates::isOffTheRun(const SourceEdit &probe) {
-  auto [entry, isNew] = probings.try_emplace({probe.offset, probe.text});
+bool Candidates::isAvoidedByRun(const SourceEdit &probe) {
+  auto [entry, isNew] = probeResults.try_emplace({probe.offset, probe.text});
   if (isNew)
     entry->second = tryProbe(probe);
   faulty.work += std::exchange(entry->second.work, 0);
-  return entry->second.isOffTheRun;
+  return entry->second.isAvoidedByRun;
 }
 
 /// An edit at places that the counterexample does not reach leaves it as it is.
 bool Candidates::canHelp(const ModelEdit &edit) {
   return !failure || edit.probes.empty() ||
-         !all_of(edit.probes, [&](const SourceEdit &probe) { return isOffTheRun(probe); });
+         !all_of(edit.probes, [&](const SourceEdit &probe) { return isAvoidedByRun(probe); });
 }
 
 } // namespace tenon

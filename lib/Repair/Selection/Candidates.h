@@ -17,9 +17,9 @@ public:
 
   /// These four implement the EditJudge functions of the same names. Without `withConditions`, no condition is computed
   /// or guessed.
-  std::vector<ModelEdit> synchronizationsFor(LoadedModel &loaded, Mentions &known);
-  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known, bool withConditions);
-  void expectEdits(llvm::ArrayRef<const ModelEdit *> edits);
+  std::vector<ModelEdit> synchronizationsFor(LoadedModel &loaded, DefinitionGraph &known);
+  std::vector<ModelEdit> editsFor(LoadedModel &loaded, DefinitionGraph &known, bool withConditions);
+  void prefetchEdits(llvm::ArrayRef<const ModelEdit *> edits);
   bool canHelp(const ModelEdit &edit);
   bool hasRepair = false; ///< See EditJudge::hasRepair. Once it is set, less work is spent on conditions.
   /// Returns a counterexample of the text whose edits are being tried, or null.
@@ -27,21 +27,21 @@ public:
 
 private:
   /// The result of a probe (ModelEdit::probes): whether the failing run avoids its place.
-  struct Probing {
-    bool isOffTheRun = false;
+  struct ProbeResult {
+    bool isAvoidedByRun = false;
     /// Charged when the result is first used, so that the number of jobs does not affect the search.
     uint64_t work = 0;
 
-    friend void carryMembers(Parcel &parcel, Probing &probing) { parcel.carry(probing.isOffTheRun, probing.work); }
+    friend void carryMembers(Parcel &parcel, ProbeResult &probing) { parcel.carry(probing.isAvoidedByRun, probing.work); }
   };
 
   /// Selects the text whose edits are tried. Returns false if it has no edits.
-  bool turnTo(LoadedModel &loaded, Mentions &known);
+  bool selectBase(LoadedModel &loaded, DefinitionGraph &known);
   /// Adds the synchronization edits, assigns all claims, and drops the edits that cannot be what the author meant.
-  std::vector<ModelEdit> sifted(std::vector<ModelEdit> edits, const EditWords &words);
-  Probing tryProbe(const SourceEdit &probe);
-  bool isOffTheRun(const SourceEdit &probe);
-  void addComputed(EditWords &words);
+  std::vector<ModelEdit> filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words);
+  ProbeResult tryProbe(const SourceEdit &probe);
+  bool isAvoidedByRun(const SourceEdit &probe);
+  void addComputed(EditContext &words);
   void dropForeignVariables(std::vector<ModelEdit> &edits, const llvm::StringMap<llvm::StringSet<>> &users) const;
   void dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
                             const llvm::StringMap<llvm::StringSet<>> &users) const;
@@ -52,10 +52,10 @@ private:
   llvm::StringMap<std::vector<std::string>> abduced;
   // The remaining members describe the text whose edits are being tried.
   LoadedModel *base = nullptr;
-  Mentions *mentions = nullptr;
-  std::optional<EditWords> wordsOfBase; ///< Without conditions.
+  DefinitionGraph *mentions = nullptr;
+  std::optional<EditContext> wordsOfBase; ///< Without conditions.
   std::optional<BadRun> failure;
-  std::map<std::pair<size_t, std::string>, Probing> probings; ///< By the offset and the text of the probe.
+  std::map<std::pair<size_t, std::string>, ProbeResult> probeResults; ///< By the offset and the text of the probe.
 };
 
 } // namespace tenon

@@ -24,7 +24,7 @@ static bool statesGoal(const ast::Definition &definition) {
 }
 
 /// The names of the definitions that say what has to hold, with all that they are built from.
-static StringSet<> partsOfGoals(const LoadedModel &loaded, const Mentions &mentions, StringRef system) {
+static StringSet<> partsOfGoals(const LoadedModel &loaded, const DefinitionGraph &mentions, StringRef system) {
   StringSet<> parts, repaired = mentions.partsOf(system);
   // A goal may name a thread in a label, as in `Worker.done`.
   auto isThread = [&](StringRef name) { return repaired.contains(name) && loaded.theModel().findComponent(name); };
@@ -189,7 +189,7 @@ private:
       auto isSame = [&](const Goal &other) {
         bool expectsTheSame = goal.expectation == other.expectation ||
                               (isToHold(other) && (isToHold(goal) || goal.expectation == Goal::Expectation::Violated));
-        return question.asksTheSame(RepairQuestion::of(other)) && expectsTheSame &&
+        return question.hasSameGoal(RepairQuestion::of(other)) && expectsTheSame &&
                (!goal.every || goal.every == other.every) &&
                ((!goal.contract && goal.mapping.empty() && other.mapping.empty()) ||
                 statementOf(goal) == statementOf(other));
@@ -434,7 +434,7 @@ private:
   StringRef system;
   const LoadedModel &before = versions.before.loaded, &after = versions.after.loaded;
   const std::vector<const ast::Definition *> newDefinitions = after.definitions();
-  const Mentions mentions{before};
+  const DefinitionGraph mentions{before};
   std::vector<QuestionChange> changes;
 };
 
@@ -446,7 +446,7 @@ std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, con
 }
 
 StringSet<> wordsOfGoals(const LoadedModel &loaded, StringRef system) {
-  StringSet<> parts = partsOfGoals(loaded, Mentions(loaded), system), words;
+  StringSet<> parts = partsOfGoals(loaded, DefinitionGraph(loaded), system), words;
   for (const ast::Definition *definition : loaded.definitions())
     if (isa<ast::GoalDefinition>(definition) || parts.contains(definition->name.name))
       for (const TextToken &token : tokenize(spellingOf(definition->range)))

@@ -22,9 +22,9 @@ static constexpr const char *TooManyStates = "there are too many states or value
 ClaimProver::ClaimProver(FaultyModel &faulty) : faulty(faulty) {
   events.goalWords = wordsOfGoals(faulty.original, faulty.question.system);
   events.judged = faulty.ghosts().judgedVariables();
-  if (std::optional<EditWords> words = expectedToStdOptional(
-          wordsFor(faulty.original, Mentions(faulty.original), faulty.question, {}, faulty.settings.sema)))
-    events.locks = lockWordsOf(*words);
+  if (std::optional<EditContext> words = expectedToStdOptional(
+          editContextFor(faulty.original, DefinitionGraph(faulty.original), faulty.question, {}, faulty.settings.sema)))
+    events.locks = lockOperationsOf(*words);
   for (const Aim &aim : faulty.aims) {
     const RepairQuestion &asked = aim.question;
     if (asked.system != faulty.question.system || aim.before == Verdict::Holds)
@@ -45,7 +45,7 @@ std::optional<EventGraph> ClaimProver::explore(LoadedModel &loaded, StringRef pr
 }
 
 bool ClaimProver::isExplored(uint64_t maxWork) {
-  if (!events.isOfFaulty)
+  if (!events.isFaultyVersion)
     return judge.has_value();
   std::vector<EventGraph> graphs;
   for (const std::string &property : properties)
@@ -53,7 +53,7 @@ bool ClaimProver::isExplored(uint64_t maxWork) {
       graphs.push_back(std::move(*graph));
     else
       break;
-  events.isOfFaulty = false;
+  events.isFaultyVersion = false;
   if (graphs.size() != properties.size())
     return false;
   // A thread that is stuck in all runs is another fault than the one that is asked about.
@@ -70,12 +70,12 @@ bool ClaimProver::canProve() {
 /// A check that is undecided at a larger size says nothing against the fix.
 void ClaimProver::checkLargerSizes(LoadedModel &version, Comparison &comparison) {
   for (const SmallInstance &larger : nextLargerInstances(version, faulty.question.system, faulty.settings)) {
-    Allowance allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
+    SubBudget allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
     LoadedModel loaded(version.text(), faulty.file, larger.settings.sema, allowance);
     for (const Aim &aim : faulty.aims) {
       if (!loaded.isGood() || aim.question.system != faulty.question.system)
         continue;
-      work += ShortWork;
+      work += QuickCheckWork;
       auto fails = [&](LoadedModel &model, const RepairSettings &settings) {
         std::optional<Answer> answer = worstResultOf(aim.question, model.lowering(), settings, false, false);
         return answer && answer->verdict == Verdict::Violated;
@@ -135,7 +135,7 @@ bool ClaimProver::keepsRunsApartFromSlip(const Revision &revision) {
 
 /// An edit with a purpose that loses no passing run is a likelier repair than any other, even if it is not verified. So
 /// it keeps its kind until explain(), unless only verified ones are wanted.
-void ClaimProver::vouch(Revision &revision) {
+void ClaimProver::proveClaim(Revision &revision) {
   using enum Difference::Kind;
   FoundRepair &repair = revision.repair;
   if (repair.kind == RepairKind::Slip) {
@@ -153,7 +153,7 @@ void ClaimProver::vouch(Revision &revision) {
 
 /// If no run passes, the fault may lie in what the model records. A variable that the program only stores to may be
 /// real state, so an edit that reads one stays, as a guess.
-void ClaimProver::weighGhosts(Revision &revision, const LoadedModel &version) {
+void ClaimProver::checkGhostStores(Revision &revision, const LoadedModel &version) {
   Comparison facts;
   faulty.ghosts().compareWith(GhostCode(CodeItems(version)), facts);
   for (const Difference &difference : facts.differences)

@@ -31,9 +31,9 @@ public:
 
   // The remaining functions serve the search for repairs.
   /// Sets the grounds of a revision if the comparison supports its claim, and otherwise demotes it to a guess.
-  void vouch(Revision &revision);
+  void proveClaim(Revision &revision);
   /// Marks a revision that changes the stores to ghost variables (GhostCode.h). This check is syntactic.
-  void weighGhosts(Revision &revision, const LoadedModel &version);
+  void checkGhostStores(Revision &revision, const LoadedModel &version);
   /// Marks a revision that loses too much behavior, and counts the work that it loses.
   void weigh(Revision &revision);
   /// Demotes a repair to a guess unless it is acceptable and verified, and sets the grounds of a guess.
@@ -49,7 +49,7 @@ private:
   /// The properties that a passing run must satisfy, where an empty name means only that ERROR is avoided. Goals that
   /// no finite run violates are omitted. This overapproximates the passing runs, so a fix has to keep more.
   std::vector<std::string> properties;
-  PassingEnd end{.mayDeadlock = true};
+  PassingCriteria end{.mayDeadlock = true};
   bool hasRaces = false;
   ModelEvents events;
   std::optional<FixJudge> judge;

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-std::optional<size_t> CodeItem::wayIn(const CodeItem &head) const {
+std::optional<size_t> CodeItem::branchIndexIn(const CodeItem &head) const {
   for (const CodeItem *inner = this; inner->parent; inner = inner->parent)
     if (inner->parent == &head)
       return inner->way;
@@ -236,7 +236,7 @@ const CodeItem *CodeItems::neighborOf(const CodeItem &item, int direction) const
   using enum CodeItem::Kind;
   for (size_t at = item.position + direction; at < all.size() && item.parent; at += direction) {
     const CodeItem &other = all[at];
-    if (other.wayIn(*item.parent) != item.way)
+    if (other.branchIndexIn(*item.parent) != item.way)
       break;
     if (other.parent == item.parent && !is_contained({Start, Assertion, Bracket, Declaration}, other.kind))
       return &other;
@@ -256,7 +256,7 @@ std::vector<SourceEdit> CodeItems::insertingBefore(const CodeItem &item, StringR
   return {replacing({start, start}, join_items("", "{ ", statement, " ")), replacing({end, end}, " }")};
 }
 
-std::vector<SourceEdit> CodeItems::insertingBehind(const CodeItem &item, StringRef statement) const {
+std::vector<SourceEdit> CodeItems::insertingAfter(const CodeItem &item, StringRef statement) const {
   auto [start, end] = item.whole->range;
   if (item.isInList)
     return {replacing({end, end}, join_items("", " ", statement))};
@@ -285,9 +285,9 @@ static std::vector<StringRef> codesOfItems(ArrayRef<const CodeItem *> items) {
 CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : before(before), after(after) {
   using Items = ArrayRef<const CodeItem *>;
   std::vector<const CodeItem *> old = editableItemsOf(before), now = editableItemsOf(after);
-  std::vector<ListDifference> differences = differencesOf(codesOfItems(old), codesOfItems(now));
+  std::vector<DiffHunk> differences = diffHunksOf(codesOfItems(old), codesOfItems(now));
   differences.push_back({old.size(), 0, now.size(), 0});
-  for (size_t oldNext = 0, newNext = 0; const ListDifference &difference : differences) {
+  for (size_t oldNext = 0, newNext = 0; const DiffHunk &difference : differences) {
     for (; oldNext < difference.oldPosition; ++oldNext, ++newNext) {
       same[old[oldNext]] = now[newNext];
       same[now[newNext]] = old[oldNext];
@@ -308,7 +308,7 @@ CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : 
     return one.code == other.code && one.definition->name.name == other.definition->name.name;
   });
   pairUp(old, now, same, [](const CodeItem &one, const CodeItem &other) { return one.code == other.code; });
-  for (const ListDifference &difference : differences)
+  for (const DiffHunk &difference : differences)
     pairUp(Items(old).slice(difference.oldPosition, difference.removed),
            Items(now).slice(difference.newPosition, difference.added), replaced,
            [](const CodeItem &one, const CodeItem &other) { return one.kind == other.kind; });
@@ -323,7 +323,7 @@ std::vector<SourceEdit> CodeAlignment::restoring(const CodeItem &old, StringRef 
   for (int direction : {1, -1})
     for (const CodeItem *neighbor = &old; (neighbor = before.neighborOf(*neighbor, direction));)
       if (const CodeItem *now = counterpartOf(*neighbor))
-        return direction > 0 ? after.insertingBefore(*now, statement) : after.insertingBehind(*now, statement);
+        return direction > 0 ? after.insertingBefore(*now, statement) : after.insertingAfter(*now, statement);
   return {};
 }
 

@@ -43,7 +43,7 @@ struct CodeItem {
   size_t position = 0; ///< The index in CodeItems::all.
 
   /// Returns the index of the branch of `head` that contains this item at any depth, if any.
-  std::optional<size_t> wayIn(const CodeItem &head) const;
+  std::optional<size_t> branchIndexIn(const CodeItem &head) const;
 };
 
 /// The items of all components and functions of a model, as one list in source order. The model must outlive this.
@@ -60,7 +60,7 @@ public:
   SourceEdit replacing(llvm::SMRange range, std::string code) const;
   /// These return the edits that insert a statement next to an item, adding braces where needed.
   std::vector<SourceEdit> insertingBefore(const CodeItem &item, llvm::StringRef statement) const;
-  std::vector<SourceEdit> insertingBehind(const CodeItem &item, llvm::StringRef statement) const;
+  std::vector<SourceEdit> insertingAfter(const CodeItem &item, llvm::StringRef statement) const;
 
   const LoadedModel &loaded;
   const SymbolTable symbols;
@@ -68,7 +68,7 @@ public:
 };
 
 /// Matches the items of two versions. It matches as many as possible in order, and then pairs the remaining equal ones.
-/// Takes the time of differencesOf().
+/// Takes the time of diffHunksOf().
 class CodeAlignment {
 public:
   CodeAlignment(const CodeItems &before, const CodeItems &after);

@@ -558,7 +558,7 @@ void carryMembers(Parcel &parcel, SiteOutcome &outcome) {
 
 struct SitePlayer {
   LoadedModel &base;
-  Mentions &mentions;
+  DefinitionGraph &mentions;
   ArrayRef<RepairQuestion> aims;
   const RepairSettings &settings;
   const Budget &budget;
@@ -592,7 +592,7 @@ struct SitePlayer {
 
 } // namespace
 
-ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, const EditWords &words,
+ComputedConditions computeConditions(LoadedModel &base, DefinitionGraph &mentions, const EditContext &words,
                                      ArrayRef<RepairQuestion> aims, const RepairSettings &settings,
                                      const Budget &budget, uint64_t maxWork) {
   constexpr size_t MaxRound = 8; // The games of one round do not depend on each other, so they can run side by side.
@@ -639,7 +639,7 @@ ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, cons
       winners, {}, [](const GameWinner &winner) { return std::tuple(winner.lost, winner.isPartial, -winner.kept); });
   for (const GameWinner &winner : winners)
     if (!winner.isPartial || winner.lost < leastLost)
-      (any_of(winners, [&](const GameWinner &other) { return other.beats(winner); }) ? result.beaten : result.edits)
+      (any_of(winners, [&](const GameWinner &other) { return other.beats(winner); }) ? result.dominated : result.edits)
           .push_back(winner.site->editWith(winner.condition, winner.strategy.use, words.text));
   return result;
 }

@@ -21,7 +21,7 @@ namespace tenon {
 bool blamesContract(const RepairQuestion &question, const Answer &answer, LoadedModel &model) {
   std::optional<ContractInstance> broken = brokenContract(question, answer, model.theModel());
   return broken && (question.component.empty() ||
-                    Mentions(model).partsOf(broken->goal->subject.text).contains(question.component));
+                    DefinitionGraph(model).partsOf(broken->goal->subject.text).contains(question.component));
 }
 
 namespace {
@@ -42,7 +42,7 @@ public:
         LoadedModel shrunk(original.text(), file, small->settings.sema, budget);
         const Goal *goal = findContract(shrunk.theModel(), question.system, question.property);
         std::optional<Answer> result =
-            expectedToStdOptional(search(shrunk, {goal, ownArgumentsOf(*goal->contract)}, small->settings));
+            expectedToStdOptional(search(shrunk, {goal, isolatedArgumentsOf(*goal->contract)}, small->settings));
         if (result && result->verdict == Verdict::Holds)
           return foundWith(*small, std::move(*result));
       }
@@ -183,7 +183,7 @@ private:
     for (const Goal *goal : loaded.theModel().goalsAbout(definition))
       if (goal->contract && goal->expectation != Goal::Expectation::Violated)
         add({goal, goal->contract->parameters.empty() || !failing.arguments.empty() ? failing.arguments
-                                                                                    : ownArgumentsOf(*goal->contract)});
+                                                                                    : isolatedArgumentsOf(*goal->contract)});
     for (const Goal &goal : loaded.theModel().goals)
       if (goal.method.text == ContractsMethod)
         if (auto used = argumentsIn(goal.subject.text, definition, loaded.lowering()); !used.empty()) {
@@ -209,7 +209,7 @@ private:
     }
     local.check.method = {};
     // A process may run a composite, and a controllerSpec may name one.
-    Mentions mentions(original);
+    DefinitionGraph mentions(original);
     for (const CompositeModel &composite : model.composites)
       local.sema.leftOut.insert(composite.name.text);
     for (const ast::Definition *user : original.definitions())
@@ -249,7 +249,7 @@ private:
     StringSet<> spellings, changed;
     for (const ast::Definition *now : repaired.definitions())
       spellings.insert(spellingOf(now->range));
-    Mentions mentions(original);
+    DefinitionGraph mentions(original);
     for (const ast::Definition *old : original.definitions())
       if (!spellings.contains(spellingOf(old->range)))
         for (StringRef user : mentions.usersOf(old->name.name).keys())
@@ -279,7 +279,7 @@ private:
       objection = avoids ? asked.system + " never " + asked.aim() : asked.statement();
       Verdict now = isModular ? verdictIn(repaired, goal, settings) : verdictOf(goal, found.source);
       if (repaired.lowering().theDiagnostics().hasErrors() ||
-          (goal.contract && asked.asksTheSame(question) && now != Verdict::Holds))
+          (goal.contract && asked.hasSameGoal(question) && now != Verdict::Holds))
         return false;
       if (now != wanted && (isModular || now != Verdict::Unknown) &&
           (isModular ? verdictIn(original, goal, settings) : verdictOf(goal, original.text())) == wanted)

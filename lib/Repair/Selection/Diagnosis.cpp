@@ -159,7 +159,7 @@ private:
 
   /// Builds the graph on which the checker has found the run again. It numbers its states alike, unless it was reduced.
   bool prepareWhole(const SystemModel &data, const AssertionModel *assertion) {
-    GraphView view{GraphView::Threads::Stuck};
+    GraphOptions view{GraphOptions::Threads::Stuck};
     view.maxStates = settings.check.engines->schedule().openingStates;
     if (assertion) {
       collectLabels(model, *assertion->formula, view.labels);
@@ -292,7 +292,7 @@ private:
     return words.empty() ? "silent steps" : join(words, ", ");
   }
 
-  std::vector<std::string> describeRescue(const TurningPoint::Rescue &rescue, bool isCertainOtherwise) const {
+  std::vector<std::string> describeRescue(const TurningPoint::SuccessfulRun &rescue, bool isCertainOtherwise) const {
     Run run = graph->runAlong(rescue.path);
     locate({&run}, lowering);
     size_t next = rescue.shared, end = rescue.path.size();
@@ -330,7 +330,7 @@ private:
   const RepairSettings &settings;
   std::shared_ptr<const SystemGraph> whole;
   std::unique_ptr<RunSpace> graph;
-  Success success;
+  SuccessCriteria success;
   std::string fatalStep; ///< The words for the step after which the failure is certain.
 };
 

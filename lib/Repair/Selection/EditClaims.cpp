@@ -14,7 +14,7 @@ namespace tenon {
 
 /// A process is a lock if it does nothing by itself, and if one step takes it out of its first state and another brings
 /// it back. Returns whether it is one.
-static bool addProcessLock(const Lts &lts, const StringSet<> &joint, LockWords &locks) {
+static bool addProcessLock(const Lts &lts, const StringSet<> &joint, LockOperations &locks) {
   auto wordOf = [&](const Transition &step) {
     return lastWordOf(lts.alphabet().table()->path(lts.alphabet().label(step.action)));
   };
@@ -34,7 +34,7 @@ static bool addProcessLock(const Lts &lts, const StringSet<> &joint, LockWords &
 }
 
 StringSet<> wordsOfProcessLocks(StringRef system, const StringSet<> &joint, Lowering &lowering) {
-  LockWords locks;
+  LockOperations locks;
   for (const Participant &who : participantsOf(system, lowering))
     if (LtsRef lts = lowering.theModel().findProcess(who.leaf.definition) ? lowering.process(who.leaf) : nullptr;
         lts && lts->stateCount() == 2)
@@ -47,7 +47,7 @@ static bool areAllAmong(ArrayRef<std::string> actions, const StringSet<> &words)
 }
 
 /// In a race each thread is right by itself, so only a synchronization has a claim.
-static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockWords &locks) {
+static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockOperations &locks) {
   if (edit.claim == RepairKind::Synchronization)
     return;
   if (!edit.condition.empty()) {
@@ -71,15 +71,15 @@ static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockWor
     edit.claim = RepairKind::Guess;
 }
 
-void assignClaims(std::vector<ModelEdit> &edits, const EditWords &words, const ActionFacts &facts, StringRef system,
+void assignClaims(std::vector<ModelEdit> &edits, const EditContext &words, const ActionFacts &facts, StringRef system,
                   Lowering &lowering) {
-  LockWords locks = lockWordsOf(words);
+  LockOperations locks = lockOperationsOf(words);
   StringSet<> seen, processLocks;
   for (const Participant &who : participantsOf(system, lowering))
     if (lowering.theModel().findProcess(who.leaf.definition) && seen.insert(who.leaf.definition).second)
       if (LtsRef lts = lowering.process(who.leaf); lts && addProcessLock(*lts, facts.joint, locks))
         processLocks.insert(who.leaf.definition);
-  const LockWords none; // A lock takes no locks.
+  const LockOperations none; // A lock takes no locks.
   for (ModelEdit &edit : edits)
     assignClaim(edit, facts, processLocks.contains(edit.definition) ? none : locks);
   erase_if(edits, [](const ModelEdit &edit) {

@@ -22,7 +22,7 @@ llvm::StringSet<> wordsOfProcessLocks(llvm::StringRef system, const llvm::String
 
 /// Sets the claims that the syntax alone does not show, and withdraws those that the composed system contradicts. Also
 /// removes the edits that copy a thread for any purpose but changing its lock order.
-void assignClaims(std::vector<ModelEdit> &edits, const EditWords &words, const ActionFacts &facts,
+void assignClaims(std::vector<ModelEdit> &edits, const EditContext &words, const ActionFacts &facts,
                   llvm::StringRef system, Lowering &lowering);
 
 } // namespace tenon

@@ -31,19 +31,19 @@ struct Look {
 };
 
 void carryMembers(Parcel &parcel, Look &look) {
-  auto &[outcome, loses, harms, changesQuestion, depth, unmended, against, notes] = look.assessment;
-  parcel.carry(outcome, loses, harms, changesQuestion, depth, unmended, notes, look.work);
-  auto &[missingActions, failures, lostWork, exceedsTypo, bendsValues, tiesNoLooseEnd, misplacedSteps, changedRuns] =
+  auto &[outcome, loses, harms, changesQuestion, depth, stillViolated, against, notes] = look.assessment;
+  parcel.carry(outcome, loses, harms, changesQuestion, depth, stillViolated, notes, look.work);
+  auto &[missingActions, failures, lostWork, exceedsTypo, changesCheckedValues, suppliesNoMissingStep, misplacedSteps, changedRuns] =
       against;
-  parcel.carry(missingActions, failures, lostWork, exceedsTypo, bendsValues, tiesNoLooseEnd, misplacedSteps,
+  parcel.carry(missingActions, failures, lostWork, exceedsTypo, changesCheckedValues, suppliesNoMissingStep, misplacedSteps,
                changedRuns);
 }
 
 /// Says why a text is no edit, if its syntax or its types tell that.
 StringRef objectionTo(const ModelEdit &edit, ModelVersion &version, const Model &base) {
-  if (version.upsetsLock)
+  if (version.unbalancesLock)
     return "it would take a lock again, release it unheld, or keep it on some way out";
-  if (version.joinsSharedWithPartner(base))
+  if (version.sharesInJointStep(base))
     return "it would use shared variables in a step with a partner";
   size_t constantTests =
       version.lowering() && edit.kind != EditKind::Copy ? countConstantTests(version.lowering()->theModel()) : 0;
@@ -67,14 +67,14 @@ public:
                              canGuessWin(edits * (weightOf({}) + 1) - 1);
          ++edits) {
       // A repair that bends the values that the goals watch is no reason to stop.
-      bool isInHand = leader && leader->unmended == 0 && !leader->against.bendsValues;
+      bool isInHand = leader && leader->stillViolated == 0 && !leader->against.changesCheckedValues;
       uint64_t limit =
           isInHand ? workUntilLeader + workOfRivals() : judge.work + options.maxWork / (edits == 2 ? 4 : 12);
       if (mayGoOn(limit))
         goOnFrom(promising(edits - 1), limit);
     }
     std::vector<Revision *> best = ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/true);
-    if (best.empty() && options.takesTrivial)
+    if (best.empty() && options.allowsTrivial)
       best = ranking.proveBest(1, /*counts=*/false, /*isPatient=*/false);
     ranking.logOrder(best, result.candidates);
     result.proved = ranking.proofs;
@@ -105,18 +105,18 @@ private:
   /// Whether guesses are sought even beside a repair that is clearly better.
   bool wantsGuessesAnyway() const { return options.listsAll || lacksSecond; }
   /// Whether the repair in hand is a guess that a larger one could beat, by keeping closer to the passing runs.
-  bool hasLooseGuess() const { return leader && leader->isGuess() && leader->departure > Departure(); }
+  bool hasLooseGuess() const { return leader && leader->isGuess() && leader->departure > RunDistance(); }
   /// Whether further edits could make a better guess. A thread that does its own work as before needs none.
   bool canGuessWin(unsigned weight) const {
     return settings.allowsGuess &&
-           (!leader || (leader->isGuess() && (weight <= leader->weight || leader->departure >= Departure{true, 0})));
+           (!leader || (leader->isGuess() && (weight <= leader->weight || leader->departure >= RunDistance{true, 0})));
   }
 
   /// Conditions take long to compute, so they are left out if a synchronization is sure to beat them.
   void trySingleEdits(const Revision &unchanged, uint64_t limit) {
-    Mentions mentions(original);
+    DefinitionGraph mentions(original);
     std::vector<ModelEdit> first;
-    if (judge.canVouch())
+    if (judge.canProveClaims())
       first = judge.synchronizationsFor(original, mentions);
     bool hasSynchronized = !first.empty();
     bool hasTriedAll = tryEdits(std::move(first), unchanged, original, mentions, limit);
@@ -140,7 +140,7 @@ private:
           base.isGood()) {
         logRepair([&] { return "going on from: " + describeRevision(parent); });
         uint64_t ownLimit = judge.work + (limit - judge.work) / (parent.isGuess() ? 3 : 8);
-        Mentions mentions(base);
+        DefinitionGraph mentions(base);
         tryEdits(candidatesFor(parent, base, mentions), parent, base, mentions, ownLimit);
       }
     }
@@ -189,7 +189,7 @@ private:
     return std::exchange(judge.work, before) - before;
   }
 
-  Look lookAtOne(const ModelEdit &edit, const Revision &parent, LoadedModel &base, Mentions &mentions) {
+  Look lookAtOne(const ModelEdit &edit, const Revision &parent, LoadedModel &base, DefinitionGraph &mentions) {
     Look look;
     ModelVersion version(base, mentions, edit.changes, settings, budget, judge.maxStates, &judge.locks);
     StringRef objection = objectionTo(edit, version, base.theModel());
@@ -207,7 +207,7 @@ private:
 
   /// Looks at each edit. If there are workers, each takes some of the slices.
   std::vector<Look> lookAt(ArrayRef<const ModelEdit *> batch, const Revision &parent, LoadedModel &base,
-                           Mentions &mentions) {
+                           DefinitionGraph &mentions) {
     std::vector<Look> looks =
         computeInSlices<Look>(batch.size(), SliceSize, settings.check.jobs, budget, [&](size_t i) {
           if (i % SliceSize == 0)
@@ -225,12 +225,12 @@ private:
   bool isSatisfied(unsigned weight, bool isGuess) {
     if (!leader || wantsAll())
       return false;
-    if (judge.work > options.workForRivals && weight >= leader->weight && leader->unmended == 0 &&
+    if (judge.work > options.workForRivals && weight >= leader->weight && leader->stillViolated == 0 &&
         leader->against.lostWork == 0)
       return true;
     auto hasUsed = [&](uint64_t work) { return judge.work - workUntilLeader > work; };
     // An edit of any size may mend more. But a large one is no better for hiding a flaw that nobody has asked about.
-    if (leader->unmended > 0 || (!leader->isFlawless() && weight <= SmallWeight))
+    if (leader->stillViolated > 0 || (!leader->isFlawless() && weight <= SmallWeight))
       return hasUsed(options.maxWork / 5);
     if (hasUsed(workOfRivals()))
       return true;
@@ -245,14 +245,14 @@ private:
 
   /// Whether a synchronization mends all goals. Only a typo is a likelier cause then.
   bool isSynchronized() const {
-    return leader && leader->repair.kind == RepairKind::Synchronization && leader->unmended == 0 &&
+    return leader && leader->repair.kind == RepairKind::Synchronization && leader->stillViolated == 0 &&
            !wantsGuessesAnyway() && !wantsAll();
   }
 
   /// A value that is made up can fit any one model. So it is no rival of a repair that could not be closer to the good
   /// runs, and a large one is no rival at all.
   bool isFarFetched(const ModelEdit &edit) const {
-    if (!leader || leader->unmended > 0 || wantsGuessesAnyway() || wantsAll())
+    if (!leader || leader->stillViolated > 0 || wantsGuessesAnyway() || wantsAll())
       return false;
     if (isSynchronized() && edit.claim != RepairKind::Synchronization)
       return edit.weight() > weightOf({});
@@ -268,7 +268,7 @@ private:
   }
 
   /// Returns the edits of a text that go with the edits that it has already.
-  std::vector<ModelEdit> candidatesFor(const Revision &parent, LoadedModel &base, Mentions &mentions) {
+  std::vector<ModelEdit> candidatesFor(const Revision &parent, LoadedModel &base, DefinitionGraph &mentions) {
     std::vector<ModelEdit> edits = parent.isGuess()
                                        ? judge.editsFor(base, mentions, /*withConditions=*/!isSynchronized())
                                        : judge.synchronizationsFor(base, mentions);
@@ -288,7 +288,7 @@ private:
     if (parent.outcome >= Outcome::Passes)
       leaveOut("a text that passes is edited only in the same definition",
                [&](const ModelEdit &edit) { return edit.definition != parent.repair.changes.back().definition; });
-    if (!parent.repair.changes.empty() || !judge.canVouch())
+    if (!parent.repair.changes.empty() || !judge.canProveClaims())
       for (ModelEdit &edit : edits)
         edit.claim = RepairKind::Guess;
     // The smallest guesses are tried anyway, since they can make a slip doubtful.
@@ -309,7 +309,7 @@ private:
   }
 
   /// Returns whether no edit was left untried.
-  bool tryEdits(std::vector<ModelEdit> edits, const Revision &parent, LoadedModel &base, Mentions &mentions,
+  bool tryEdits(std::vector<ModelEdit> edits, const Revision &parent, LoadedModel &base, DefinitionGraph &mentions,
                 uint64_t limit) {
     if (edits.empty())
       return true;
@@ -331,7 +331,7 @@ private:
       unsigned weight = weightAfter(parent, rest.front().weight());
       bool wantsGuesses =
           (!isFirst && parent.isGuess() && canGuessWin(weight)) || !isSatisfied(weight, /*isGuess=*/true);
-      bool wantsClaims = wantsGuesses || (judge.canVouch() && !isSatisfied(weight, /*isGuess=*/false));
+      bool wantsClaims = wantsGuesses || (judge.canProveClaims() && !isSatisfied(weight, /*isGuess=*/false));
       auto isWanted = [&](const ModelEdit &edit) {
         return ((edit.claim == RepairKind::Guess ? wantsGuesses : wantsClaims) && !isFarFetched(edit)) ||
                canDisplaceLeader(edit);
@@ -341,7 +341,7 @@ private:
       for (const ModelEdit &edit : rest.take_front(BatchSize).take_while(isInTurn))
         if (isWanted(edit))
           coming.push_back(&edit);
-      judge.expectEdits(coming);
+      judge.prefetchEdits(coming);
       std::vector<const ModelEdit *> batch;
       for (; !rest.empty() && isInTurn(rest.front()) && batch.size() < size; rest = rest.drop_front()) {
         hasTriedAll &= isWanted(rest.front());
@@ -368,7 +368,7 @@ private:
       lacksSecond = leader && !leader->isGuess() && settings.alternatives > 1 &&
                     ranking.proveBest(2, /*counts=*/true, /*isPatient=*/false).size() < 2;
       if (leader)
-        judge.expectWinner(*leader);
+        judge.announceBest(*leader);
       budget.progress({.text = std::to_string(result.candidates) + " edits tried, " +
                                (leader ? "a repair found" : "no repair so far")});
     }
@@ -384,10 +384,10 @@ private:
       Revision revision = revised(parent, edit, changed);
       static_cast<Assessment &>(revision) = look.assessment;
       revision.against.misplacedSteps = parent.against.misplacedSteps + edit.misplacedSteps;
-      revision.against.bendsValues = edit.bendsValues;
+      revision.against.changesCheckedValues = edit.changesCheckedValues;
       revision.against.exceedsTypo =
           revision.weight >= SmallWeight || !revision.has({EditKind::Operator, EditKind::Sibling, EditKind::Exchange});
-      revision.against.tiesNoLooseEnd = !revision.has(EditKind::Partner);
+      revision.against.suppliesNoMissingStep = !revision.has(EditKind::Partner);
       return revision;
     };
     logRepair([&] { return "tried: " + describeRevision(assessed()); });

@@ -23,7 +23,7 @@ static const std::string &shownNameOf(const Program &program) {
 }
 
 void ModelEvents::matchThreads(ArrayRef<std::string> threads) {
-  if (isOfFaulty)
+  if (isFaultyVersion)
     oldThreads = threads;
   auto added = make_filter_range(threads, [&](const std::string &name) { return !is_contained(oldThreads, name); });
   auto dropped = make_filter_range(oldThreads, [&](const std::string &name) { return !is_contained(threads, name); });
@@ -187,7 +187,7 @@ void EventRecorder::addHiddenUses(Mover mover, Part &part) {
 
 /// Whether a variable only says who waits. The messages in the buffer of a primitive are data.
 static bool isLockState(const ProgramVariable &variable) {
-  const WrittenVariable *written = variable.written.get();
+  const ColumnPath *written = variable.written.get();
   return written &&
          (written->isMutex || (stepsToPrimitive(*written) &&
                                (isHiddenMember(*written) || !written->type.columns()[written->column].isInVariant)));
@@ -253,7 +253,7 @@ std::vector<EventRecorder::Part> EventRecorder::partsOf(ArrayRef<Mover> movers, 
           {.kind = EventKind::End, .name = "", .threads = bits[mover.first], .text = "its end", .isOrdered = false}));
   }
   if (const ProgramAction &lead = transitionAt(*system, movers.front()).action;
-      edge.target != ErrorState && lead.label != LabelTable::Tau && !isHandOver(lead.message.get()))
+      edge.target != ErrorState && lead.label != LabelTable::Tau && !isRendezvous(lead.message.get()))
     addCommunication(movers, edge, parts);
   return parts;
 }

@@ -16,8 +16,8 @@ struct ModelEvents {
   RunEvents table;
   llvm::StringSet<> goalWords; ///< The words that occur in the goals.
   llvm::StringSet<> judged; ///< The variables whose values flow into goals or assertions.
-  LockWords locks;
-  bool isOfFaulty = true; ///< True while the graph being built is one of the faulty model.
+  LockOperations locks;
+  bool isFaultyVersion = true; ///< True while the graph being built is one of the faulty model.
 
   /// Starts a graph with these threads. An edit can rename a thread, as when it becomes the only copy of its component.
   /// So the threads that only this version has are matched, in order, with those that only the faulty model has.
@@ -26,9 +26,9 @@ struct ModelEvents {
     return table.bitOf(formerNames.contains(thread) ? formerNames[thread] : thread, shownName);
   }
 
-  /// Returns true if the faulty model lacks this variable, provider or condition. While `isOfFaulty` is set, the call
+  /// Returns true if the faulty model lacks this variable, provider or condition. While `isFaultyVersion` is set, the call
   /// records the name instead, so it must be made for each name of the faulty model.
-  bool isNew(llvm::StringRef name) { return isOfFaulty ? (oldNames.insert(name), false) : !oldNames.contains(name); }
+  bool isNew(llvm::StringRef name) { return isFaultyVersion ? (oldNames.insert(name), false) : !oldNames.contains(name); }
 
 private:
   llvm::StringSet<> oldNames;
@@ -90,7 +90,7 @@ private:
   const LabelTable &labels;
   const ProgramSystem *system = nullptr;
   std::optional<StepStores> stores;
-  std::optional<WaitingState> waiting;
+  std::optional<SyncVariables> waiting;
   bool hasArguments = false; ///< True if some `step` has arguments. Their variables may be read nowhere else.
   std::vector<ThreadSet> bits; ///< The thread bit of each component, or 0 if it never moves on its own.
   llvm::BitVector isProvider, isNewProvider, isNewVariable;

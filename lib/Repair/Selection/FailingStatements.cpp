@@ -61,7 +61,7 @@ std::optional<std::string> describeFailingStatements(FaultyModel &faulty) {
   constexpr size_t MaxNamed = 10;
   const RepairQuestion &asked = faulty.question;
   std::unique_ptr<StateSpace> space =
-      faulty.isTraceAim(asked) ? faulty.regret.spaceFor(asked.system, asked.property, faulty.original.lowering())
+      faulty.isRefutableByRun(asked) ? faulty.regret.spaceFor(asked.system, asked.property, faulty.original.lowering())
                                : nullptr;
   std::optional<StateId> count = space && space->programs() ? exploreWhole(*space, WholeSystemWork) : std::nullopt;
   if (!count)

@@ -37,9 +37,9 @@ Error FaultyModel::prepare(const Answer *known) {
   std::vector<RepairQuestion> all{goal};
   append_range(all, questionsOf(original.lowering(), settings));
   for (const RepairQuestion &one : all) {
-    if (any_of(aims, [&](const Aim &aim) { return one.asksTheSame(aim.question); }))
+    if (any_of(aims, [&](const Aim &aim) { return one.hasSameGoal(aim.question); }))
       continue;
-    std::optional<Answer> answer = !aims.empty() ? answerInPassing(one, original.lowering(), settings)
+    std::optional<Answer> answer = !aims.empty() ? quickAnswerOf(one, original.lowering(), settings)
                                    : known       ? *known
                                                  : answerOf(one, original.lowering(), settings);
     if (!answer)
@@ -61,7 +61,7 @@ Error FaultyModel::prepare(const Answer *known) {
       return Error::success();
   }
   numbers = numbersOf(question.system, original.lowering(),
-                      isTraceAim(question) && !regret.processOf(question.property) ? question.property : "");
+                      isRefutableByRun(question) && !regret.processOf(question.property) ? question.property : "");
   learn(aims.front(), asWritten, /*takesValues=*/true);
   for (const Aim &aim : aims)
     if (aim.before == Verdict::Violated)
@@ -83,7 +83,7 @@ const GhostCode &FaultyModel::ghosts() {
   return ghostCode ? *ghostCode : ghostCode.emplace(items());
 }
 
-bool FaultyModel::isTraceAim(const RepairQuestion &asked) const {
+bool FaultyModel::isRefutableByRun(const RepairQuestion &asked) const {
   const Model &model = original.theModel();
   return asked.kind == Goal::Kind::DeadlockFree || asked.kind == Goal::Kind::ErrorFree ||
          (asked.kind == Goal::Kind::Satisfies &&
@@ -92,7 +92,7 @@ bool FaultyModel::isTraceAim(const RepairQuestion &asked) const {
 }
 
 bool FaultyModel::failsByStep(const RepairQuestion &asked) const {
-  return isTraceAim(asked) && asked.kind != Goal::Kind::DeadlockFree;
+  return isRefutableByRun(asked) && asked.kind != Goal::Kind::DeadlockFree;
 }
 
 bool FaultyModel::isOnlyVacuous() const {
@@ -158,7 +158,7 @@ std::string FaultyModel::describeSteps(const Run &run) const {
 
 void FaultyModel::learn(Aim &aim, const Answer &answer, bool takesValues) {
   constexpr size_t MaxNumbers = 12, MaxKnown = 8;
-  if (!answer.counterexample || !isTraceAim(aim.question))
+  if (!answer.counterexample || !isRefutableByRun(aim.question))
     return;
   aim.known.resize(std::min(aim.known.size(), MaxKnown));
   aim.known.insert(aim.known.begin(), badRunOf(*answer.counterexample, aim.question));
@@ -176,13 +176,13 @@ static Refutation refutationOf(size_t depth, function_ref<std::string()> describ
 }
 
 std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadRun *found, const BadRun *same) {
-  if (!isTraceAim(aim.question)) {
+  if (!isRefutableByRun(aim.question)) {
     // To find out that the components are small by themselves takes longer than to search their system.
     lowering.setMaxStates(aim.question.kind == Goal::Kind::Satisfies ? 1 : DefaultMaxStates);
     std::optional<Answer> answer = worstResultOf(aim.question, lowering, alone, false, false);
     lowering.setMaxStates(DefaultMaxStates);
     // Components take longer to lower than processes do.
-    work += ShortWork / (lowering.theModel().findSystem(aim.question.system) ? 2 : 10) +
+    work += QuickCheckWork / (lowering.theModel().findSystem(aim.question.system) ? 2 : 10) +
             (answer ? answer->statistics.transitions : 0);
     if (!answer)
       return refutationOf(0, [] { return "it does not compile"; });
@@ -196,13 +196,13 @@ std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadR
     return refutationOf(0, [] { return "it does not compile"; });
   if (!space)
     return std::nullopt;
-  bool isSame = same && goesAsBadly(*space, *same);
+  bool isSame = same && reproducesFailure(*space, *same);
   std::optional<BadRun> run;
   for (const BadRun &known : concat<const BadRun>(aim.recent, aim.known))
-    if (!isSame && !run && goesAsBadly(*space, known, ShortWork))
+    if (!isSame && !run && reproducesFailure(*space, known, QuickCheckWork))
       run = known;
   // Neighboring edits fail alike.
-  if (!isSame && !run && (run = findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, ShortWork)))
+  if (!isSame && !run && (run = findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, QuickCheckWork)))
     aim.recent.insert(aim.recent.begin(), *run);
   work += space->work;
   if (found && run)
@@ -227,7 +227,7 @@ bool FaultyModel::checkTargets(Revision &revision, Lowering &lowering, const Rep
         isDropped(target, lowering.theModel()))
       continue;
     std::optional<Answer> answer = worstResultOf(target, lowering, how, false, false);
-    work += ShortWork / 10 + (answer ? std::min(answer->statistics.transitions, 2 * ProofWork) : 0);
+    work += QuickCheckWork / 10 + (answer ? std::min(answer->statistics.transitions, 2 * ProofWork) : 0);
     isDecided &= answer && answer->verdict != Verdict::Unknown;
     if (answer && answer->verdict == Verdict::Holds) {
       revision.harms = true;

@@ -12,13 +12,13 @@
 namespace tenon {
 
 // The limits of the search. Work is in the units of StateSpace::work, a few million of which take a second.
-constexpr uint64_t ShortWork = 30'000; ///< The limit for a quick check of one version.
+constexpr uint64_t QuickCheckWork = 30'000; ///< The limit for a quick check of one version.
 constexpr uint64_t ProofWork = 1'500'000; ///< The limit for comparing a proved version with the faulty model.
 constexpr double ProofSeconds = 2; ///< The time for a first proof attempt, since a solver does not count its work.
 
 /// A budget that ends with `outer`, or after some seconds. Unless `isTimed`, the seconds are converted to a work limit.
-struct Allowance : Budget {
-  Allowance(const Budget &outer, double seconds, bool isTimed) {
+struct SubBudget : Budget {
+  SubBudget(const Budget &outer, double seconds, bool isTimed) {
     inherit(outer);
     isTimed ? limitTo(seconds) : limitWork(static_cast<Work>(seconds * 1000) * WorkPerMillisecond);
   }
@@ -60,7 +60,7 @@ public:
   const GhostCode &ghosts();
 
   /// Returns true if a single run to ERROR or to a deadlock is a counterexample to the question.
-  bool isTraceAim(const RepairQuestion &asked) const;
+  bool isRefutableByRun(const RepairQuestion &asked) const;
   bool failsByStep(const RepairQuestion &asked) const;
   bool isOnlyVacuous() const;
   bool looksAtValues() const;

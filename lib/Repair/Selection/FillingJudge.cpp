@@ -16,7 +16,7 @@ namespace tenon {
 /// What an answer has cost, as StateSpace::work.
 static uint64_t workForFilling(const Answer &answer) {
   constexpr uint64_t WorkPerUnit = 200;
-  return FillingLookWork / 30 + answer.work / WorkPerUnit;
+  return FillingCheckWork / 30 + answer.work / WorkPerUnit;
 }
 
 /// A filling has to pass `tenon check`, which also looks for ERROR where no goal does.
@@ -31,7 +31,7 @@ static std::vector<RepairQuestion> questionsForFilling(Lowering &lowering, const
 FillingJudge::FillingJudge(LoadedModel &draft, const RepairSettings &settings, const Budget &budget)
     : model(draft.theModel()), settings(settings), budget(budget) {
   for (const RepairQuestion &question : questionsForFilling(draft.lowering(), settings)) {
-    if (any_of(questions, [&](const RepairQuestion &other) { return other.asksTheSame(question); }))
+    if (any_of(questions, [&](const RepairQuestion &other) { return other.hasSameGoal(question); }))
       continue;
     questions.push_back(question);
     if (!is_contained(systems, question.system)) {
@@ -51,14 +51,14 @@ FillingJudge::FillingJudge(LoadedModel &draft, const RepairSettings &settings, c
 
 bool FillingJudge::expectsViolation(const RepairQuestion &question) const {
   return any_of(model.goals, [&](const Goal &goal) {
-    return goal.expectation == Goal::Expectation::Violated && question.asksTheSame(RepairQuestion::of(goal));
+    return goal.expectation == Goal::Expectation::Violated && question.hasSameGoal(RepairQuestion::of(goal));
   });
 }
 
 Verdict FillingJudge::wantedFor(const RepairQuestion &question) const {
   bool isToHold = any_of(model.goals, [&](const Goal &goal) {
     return is_contained({Goal::Expectation::None, Goal::Expectation::Holds}, goal.expectation) &&
-           question.asksTheSame(RepairQuestion::of(goal));
+           question.hasSameGoal(RepairQuestion::of(goal));
   });
   return !isToHold && expectsViolation(question) ? Verdict::Violated : Verdict::Holds;
 }
@@ -70,9 +70,9 @@ bool FillingJudge::hasBadRun(Aim &aim, Lowering &version) {
               {aim.question.property, /*showsHidden=*/true, settings.check.meaning.reading, aim.numbers});
   if (!space)
     return false;
-  bool isKnown = any_of(aim.known, [&](const BadRun &run) { return goesAsBadly(*space, run); });
+  bool isKnown = any_of(aim.known, [&](const BadRun &run) { return reproducesFailure(*space, run); });
   std::optional<BadRun> run =
-      isKnown ? std::nullopt : findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, FillingLookWork);
+      isKnown ? std::nullopt : findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, FillingCheckWork);
   if (run) {
     aim.known.insert(aim.known.begin(), *run);
     aim.known.resize(std::min(aim.known.size(), MaxKnown));
@@ -123,7 +123,7 @@ std::vector<std::unique_ptr<StateSpace>> FillingJudge::spacesOf(Lowering &versio
 }
 
 void FillingJudge::addFlaws(StateSpace &space, FillingFlaws &flaws) {
-  Behavior behavior = behaviorOf(space, 4 * FillingLookWork, budget);
+  Behavior behavior = behaviorOf(space, 4 * FillingCheckWork, budget);
   work += space.work;
   size_t told = flaws.sentences.size();
   if (behavior.reachesError)
@@ -182,7 +182,7 @@ Answer FillingJudge::askAll(LoadedModel &filled, bool certifies) {
 Verdict FillingJudge::prove(StringRef text, StringRef file) {
   constexpr unsigned Seconds = 8;
   // A solver does not count its work.
-  constexpr uint64_t SolverWork = 10 * FillingLookWork, UndecidedWork = 500 * FillingLookWork;
+  constexpr uint64_t SolverWork = 10 * FillingCheckWork, UndecidedWork = 500 * FillingCheckWork;
   Budget allowance;
   allowance.inherit(budget);
   if (isUnbounded)

@@ -8,7 +8,7 @@
 namespace tenon {
 
 /// The work limit for a quick check of one filling, in the units of StateSpace::work.
-constexpr uint64_t FillingLookWork = 30'000;
+constexpr uint64_t FillingCheckWork = 30'000;
 
 /// The defects in the systems of a filled model, regardless of the goals.
 struct FillingFlaws {

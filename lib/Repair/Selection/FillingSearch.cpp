@@ -86,7 +86,7 @@ private:
   }
 
   std::unique_ptr<ModelVersion> versionWith(ArrayRef<SourceEdit> edits) {
-    auto version = std::make_unique<ModelVersion>(*sketch.draft, mentions, edits, settings, budget, FillingLookWork);
+    auto version = std::make_unique<ModelVersion>(*sketch.draft, mentions, edits, settings, budget, FillingCheckWork);
     judge.work += VersionWork + version->work;
     return version;
   }
@@ -128,7 +128,7 @@ private:
     for (const std::unique_ptr<StateSpace> &space : candidate.spaces)
       if (space)
         judge.addFlaws(*space, candidate.flaws);
-    candidate.flaws.dead += count_if(candidate.texts, std::mem_fn(&Fillings::Text::cutsCodeOff));
+    candidate.flaws.dead += count_if(candidate.texts, std::mem_fn(&Fillings::Text::skipsCode));
     return true;
   }
 
@@ -137,8 +137,8 @@ private:
     for (auto [one, other] : zip(first.spaces, second.spaces)) {
       if (!one || !other)
         continue;
-      std::optional<RunDifference> run = shortestDifference(*one, *other, 4 * FillingLookWork);
-      judge.work += std::min(other->work, 4 * FillingLookWork);
+      std::optional<RunDifference> run = shortestDifference(*one, *other, 4 * FillingCheckWork);
+      judge.work += std::min(other->work, 4 * FillingCheckWork);
       if (run) {
         onlyAdds = !run->isOfFirst && compareRuns(*one, *other, run->steps.size() + RunCounts::Length).lost == 0;
         return run;
@@ -151,7 +151,7 @@ private:
   std::optional<RunDifference> differenceToReport(const Candidate &first, const Candidate &second) const {
     Lowering *left = first.version->lowering(), *right = second.version->lowering();
     auto between = [](const std::unique_ptr<StateSpace> &one, const std::unique_ptr<StateSpace> &other) {
-      return one && other ? shortestDifference(*one, *other, 4 * FillingLookWork) : std::nullopt;
+      return one && other ? shortestDifference(*one, *other, 4 * FillingCheckWork) : std::nullopt;
     };
     for (auto [i, system, one, other] : enumerate(judge.systems, first.spaces, second.spaces)) {
       std::optional<RunDifference> run = between(one, other);
@@ -209,8 +209,8 @@ private:
   FillingJudge &judge;
   const RepairSettings &settings;
   const Budget &budget;
-  Mentions mentions;
-  IdleFillings idleFillings{sketch, judge, settings, budget};
+  DefinitionGraph mentions;
+  TrivialFillings idleFillings{sketch, judge, settings, budget};
   unsigned size = 0;
   HoleFilling chosen;
   DenseMap<const Fillings::Text *, bool> isIllFormed;

@@ -10,7 +10,7 @@ bool hasForbiddenTarget(const RepairQuestion &question, const Model &model) {
   if (question.kind != Goal::Kind::Reaches)
     return false;
   auto goals =
-      make_filter_range(model.goals, [&](const Goal &goal) { return question.asksTheSame(RepairQuestion::of(goal)); });
+      make_filter_range(model.goals, [&](const Goal &goal) { return question.hasSameGoal(RepairQuestion::of(goal)); });
   return !goals.empty() &&
          all_of(goals, [](const Goal &goal) { return goal.expectation == Goal::Expectation::Violated; });
 }

@@ -52,7 +52,7 @@ static std::optional<Monitor> monitorFor(StringRef property, ProgramSystem &syst
   LtsRef watcher = watcherNamed(property, lowering);
   if (!watcher)
     return std::nullopt;
-  Monitor monitor = monitorOf(data ? *watcher : *network->seenPartOf(*network->overRules(watcher)), *system.terms);
+  Monitor monitor = monitorOf(data ? *watcher : *network->restrictToVisible(*network->overRules(watcher)), *system.terms);
   if (data)
     followValues(monitor.program, *data, lowering.theModel(), *system.terms);
   return monitor;
@@ -86,7 +86,7 @@ std::unique_ptr<GameArena> GameArena::of(const ConditionSite &site, Lowering &lo
                     (onlyWatches(*monitor, *system) && (monitors.empty() || onlyWatches(monitors.front(), *system)))))
       monitors.push_back(std::move(*monitor));
   }
-  if (auto joint = monitors.size() > 1 ? watchedByAll(*system, monitors, MaxMonitorTransitions) : std::nullopt)
+  if (auto joint = monitors.size() > 1 ? withJointMonitor(*system, monitors, MaxMonitorTransitions) : std::nullopt)
     system = std::move(joint);
   else if (!monitors.empty())
     system->monitor = std::move(monitors.front());
@@ -175,7 +175,7 @@ GameArena::Decision GameArena::decisionIn(LabelPath label) {
 // Moves
 //===----------------------------------------------------------------------===//
 
-FiniteStates::Loose GameArena::stateOf(StateId state) const {
+FiniteStates::UnstoredState GameArena::stateOf(StateId state) const {
   StateKey key = numbers.keyOf(state);
   auto *values = key.begin() + system.components.size() + size_t(system.monitor.has_value());
   return {Place(key.begin(), values), {values, key.end()}};
@@ -192,11 +192,11 @@ Extent GameArena::expand(StateId state, std::vector<GameMove> &moves) {
   if (state == 0) {
     tried = start();
   } else {
-    Partial from{stateOf(state)};
+    PartialMove from{stateOf(state)};
     advance(from);
   }
   while (!pending.empty() && work <= maxWork) {
-    Partial next = std::move(pending.back());
+    PartialMove next = std::move(pending.back());
     pending.pop_back();
     if (!advance(next) && next.revealed.empty())
       finish(next);
@@ -217,16 +217,16 @@ Extent GameArena::start() {
     });
     return Extent::Whole;
   }
-  if (Partial first; states.start([](SmallDomain d) { return std::clamp<int64_t>(0, d.low, d.high); }, first.state))
+  if (PartialMove first; states.start([](SmallDomain d) { return std::clamp<int64_t>(0, d.low, d.high); }, first.state))
     settle(std::move(first));
   return Extent::Sampled;
 }
 
 /// Takes each step that can go on with a move. Returns false if there is none.
-bool GameArena::advance(Partial &from) {
+bool GameArena::advance(PartialMove &from) {
   bool isStuck = true, mayDecide = false;
   for (auto [own, location] : zip(stations, from.state.place))
-    mayDecide |= site.hasOtherWay && own[location].decides;
+    mayDecide |= site.hasElseBranch && own[location].decides;
   for (bool choice : {true, false}) {
     if (!choice && !mayDecide)
       break;
@@ -253,10 +253,10 @@ bool GameArena::advance(Partial &from) {
   return !isStuck;
 }
 
-void GameArena::take(const Partial &from, const FiniteStates::Offer &offer, ArrayRef<DataValue> inputs, bool choice) {
+void GameArena::take(const PartialMove &from, const FiniteStates::Offer &offer, ArrayRef<DataValue> inputs, bool choice) {
   constexpr uint64_t StepWork = 3;
   work += StepWork;
-  Partial next{{}, from.move, Nobody, {}, from.passedHash};
+  PartialMove next{{}, from.move, Nobody, {}, from.passedHash};
   if (!states.follow(offer, inputs, next.state))
     return;
   for (auto [who, mover] : enumerate(offer.movers)) {
@@ -319,7 +319,7 @@ void GameArena::reveal(const FiniteStates::Offer &offer, size_t who, ArrayRef<Da
 }
 
 /// Takes processes through their probes, and then ends the move or lets a component go on with it.
-void GameArena::settle(Partial next) {
+void GameArena::settle(PartialMove next) {
   constexpr size_t MaxNeeds = 64;
   for (VariableId id : make_first_range(termOf))
     next.state.row[layout.offset(id)] = 0;
@@ -329,7 +329,7 @@ void GameArena::settle(Partial next) {
       continue;
     for (auto [decision, target] : stations[i][place[i]].probe)
       if (!is_contained(next.move.needs, decision ^ 1) && next.move.needs.size() < MaxNeeds && ++work <= maxWork) {
-        Partial way = next;
+        PartialMove way = next;
         way.state.place[i] = target;
         way.move.needs.push_back(decision);
         settle(std::move(way));
@@ -352,7 +352,7 @@ void GameArena::settle(Partial next) {
     pending.push_back(std::move(next));
 }
 
-void GameArena::finish(Partial &next) {
+void GameArena::finish(PartialMove &next) {
   for (VariableId id : choices)
     next.state.row[layout.offset(id)] = 0;
   StateKey key(next.state.place.begin(), next.state.place.end());

@@ -49,14 +49,14 @@ private:
   using Decision = GameMove::Decision;
   static constexpr uint32_t Nobody = ~0U;
   /// The role of one location of a component.
-  struct Station {
+  struct LocationRole {
     bool isPrivate = false; ///< True if no other component can observe the location's steps.
     bool decides = false; ///< True if one of the location's steps reads the probe's choice.
     llvm::SmallVector<std::pair<Decision, Location>, 0> probe = {}; ///< The branches of a probe in a process.
   };
   /// A move that is still being extended.
-  struct Partial {
-    FiniteStates::Loose state;
+  struct PartialMove {
+    FiniteStates::UnstoredState state;
     GameMove move = {};
     uint32_t mover = Nobody; ///< The only component that may continue the move.
     Valuation revealed = {}; ///< The term values seen so far. Non-empty while `mover` is inside a probe.
@@ -69,14 +69,14 @@ private:
   bool decides(std::pair<uint32_t, uint32_t> mover) const { return deciding.contains(&transitionAt(system, mover)); }
   Extent expand(StateId state, std::vector<GameMove> &moves) override;
   bool isAtRest(StateId state) override;
-  FiniteStates::Loose stateOf(StateId state) const;
+  FiniteStates::UnstoredState stateOf(StateId state) const;
   Extent start();
-  bool advance(Partial &from);
-  void take(const Partial &from, const FiniteStates::Offer &offer, llvm::ArrayRef<DataValue> inputs, bool choice);
+  bool advance(PartialMove &from);
+  void take(const PartialMove &from, const FiniteStates::Offer &offer, llvm::ArrayRef<DataValue> inputs, bool choice);
   void reveal(const FiniteStates::Offer &offer, size_t who, llvm::ArrayRef<DataValue> inputs, ValueRow row,
               Valuation &valuation);
-  void settle(Partial next);
-  void finish(Partial &next);
+  void settle(PartialMove next);
+  void finish(PartialMove &next);
 
   const ConditionSite &site;
   ProgramSystem system;
@@ -85,7 +85,7 @@ private:
   RowLayout layout{system.variables};
   PlacesOfRest rest{system};
 
-  std::vector<std::vector<Station>> stations;
+  std::vector<std::vector<LocationRole>> stations;
   llvm::DenseMap<VariableId, size_t> termOf; ///< The variables of the probe, with their positions in a valuation.
   std::vector<VariableId> choices;
   llvm::DenseSet<const ProgramTransition *> deciding;
@@ -93,7 +93,7 @@ private:
   StateNumbers numbers{/*first=*/1};
   std::map<Valuation, uint32_t> valuationNumbers;
   llvm::DenseMap<std::pair<uint32_t, uint32_t>, GameMove::Kind> kinds;
-  std::vector<Partial> pending;
+  std::vector<PartialMove> pending;
   std::vector<GameMove> found;
   std::vector<FiniteStates::Offer> offers;
 };

@@ -12,7 +12,7 @@ namespace tenon {
 
 /// Whether a text violates a goal that is appended to it.
 static bool violates(StringRef text, StringRef goal, FaultyModel &faulty) {
-  Allowance allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
+  SubBudget allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
   LoadedModel loaded((text + "\n" + goal + "\n").str(), faulty.file, faulty.settings.sema, allowance);
   if (!loaded.isGood())
     return false;

@@ -72,7 +72,7 @@ private:
 
   /// Each hole has to be judged by a goal, and may not be a part of what judges.
   bool checkGoals() {
-    Mentions mentions(*sketch.draft);
+    DefinitionGraph mentions(*sketch.draft);
     DiagnosticEngine &diagnostics = sketch.frontend.diagnosticEngine();
     for (const Fillings &fillings : sketch.holes) {
       const Hole &hole = fillings.hole;

@@ -42,17 +42,17 @@ static std::vector<PlainText> plainTextsFor(const Hole &hole, const std::string 
   return {};
 }
 
-IdleFillings::Spaces IdleFillings::spacesOf(Lowering &version) const {
+TrivialFillings::Spaces TrivialFillings::spacesOf(Lowering &version) const {
   Spaces spaces;
   for (const std::string &system : judge.systems) {
     SpaceOptions options = judge.optionsFor(system);
-    options.observer = makeChangeNamer();
+    options.observer = makeStoreLabeler();
     spaces.push_back(spaceOf(system, version, options));
   }
   return spaces;
 }
 
-const IdleFillings::Plain &IdleFillings::plainOf(const HoleFilling &filling, StringRef replaced,
+const TrivialFillings::TrivialVersion &TrivialFillings::trivialVersionOf(const HoleFilling &filling, StringRef replaced,
                                                  const std::string &text) {
   constexpr size_t MaxKnown = 16;
   auto editOf = [&](StringRef old, const std::string &now) {
@@ -74,8 +74,8 @@ const IdleFillings::Plain &IdleFillings::plainOf(const HoleFilling &filling, Str
   return entry->second;
 }
 
-std::optional<std::string> IdleFillings::objectionTo(const HoleFilling &filling, Lowering &version) {
-  constexpr uint64_t ComparisonWork = 10 * FillingLookWork;
+std::optional<std::string> TrivialFillings::objectionTo(const HoleFilling &filling, Lowering &version) {
+  constexpr uint64_t ComparisonWork = 10 * FillingCheckWork;
   Spaces filled;
   auto areAlike = [&](const std::unique_ptr<StateSpace> &own, const std::unique_ptr<StateSpace> &other) {
     if (!own || !other)
@@ -86,7 +86,7 @@ std::optional<std::string> IdleFillings::objectionTo(const HoleFilling &filling,
   };
   for (auto [fillings, chosen] : zip(sketch.holes, filling))
     for (const PlainText &text : plainTextsFor(fillings.hole, chosen->text)) {
-      const Plain &plain = plainOf(filling, text.replaced, text.text);
+      const TrivialVersion &plain = trivialVersionOf(filling, text.replaced, text.text);
       if (plain.spaces.empty())
         continue;
       if (filled.empty())

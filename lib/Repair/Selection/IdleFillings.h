@@ -9,10 +9,10 @@
 namespace tenon {
 
 /// Detects, by comparing runs, whether a text in a filling is only a disguised `true`, `false` or empty statement.
-class IdleFillings {
+class TrivialFillings {
 public:
   /// All arguments must outlive this.
-  IdleFillings(const HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings, const Budget &budget)
+  TrivialFillings(const HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings, const Budget &budget)
       : sketch(sketch), judge(judge), settings(settings), budget(budget) {}
 
   /// Returns a sentence about a hole if such a trivial text in it meets the goals too, and the systems then do the same
@@ -22,19 +22,19 @@ public:
 private:
   using Spaces = std::vector<std::unique_ptr<StateSpace>>;
   /// A version of the model in which one hole has a trivial text.
-  struct Plain {
+  struct TrivialVersion {
     std::unique_ptr<LoadedModel> model; ///< Null if the version misses a goal.
     Spaces spaces;
   };
 
   Spaces spacesOf(Lowering &version) const;
-  const Plain &plainOf(const HoleFilling &filling, llvm::StringRef replaced, const std::string &text);
+  const TrivialVersion &trivialVersionOf(const HoleFilling &filling, llvm::StringRef replaced, const std::string &text);
 
   const HoleSketch &sketch;
   FillingJudge &judge;
   const RepairSettings &settings;
   const Budget &budget;
-  llvm::StringMap<Plain> known;
+  llvm::StringMap<TrivialVersion> known;
 };
 
 } // namespace tenon

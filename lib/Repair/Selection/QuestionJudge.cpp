@@ -31,18 +31,18 @@ bool QuestionJudge::meetsGoalsWithout(ArrayRef<const QuestionChange *> some) {
       return false;
     append_range(edits, change->undo);
   }
-  Allowance allowance(faulty.budget, 4 * ProofSeconds, faulty.mayNeedSolver(faulty.goal.system));
+  SubBudget allowance(faulty.budget, 4 * ProofSeconds, faulty.mayNeedSolver(faulty.goal.system));
   LoadedModel undone(applyEdits(version.text(), withoutOverlaps(std::move(edits))), faulty.file, faulty.settings.sema,
                      allowance);
   if (!undone.isGood())
     return false;
   auto holds = [&](const RepairQuestion &question) {
-    faulty.work += ShortWork;
+    faulty.work += QuickCheckWork;
     std::optional<Answer> answer = worstResultOf(question, undone.lowering(), faulty.settings, false, false);
     return answer && answer->verdict == Verdict::Holds;
   };
   // A known counterexample is quickly replayed. A fix could also hide a fault that it has made itself.
-  return (faulty.aims.empty() || !faulty.isTraceAim(faulty.goal) ||
+  return (faulty.aims.empty() || !faulty.isRefutableByRun(faulty.goal) ||
           !faulty.refute(faulty.aims.front(), undone.lowering())) &&
          holds(faulty.goal) &&
          all_of(faulty.aims, [&](const Aim &aim) { return aim.before != Verdict::Holds || holds(aim.question); });

@@ -18,7 +18,7 @@ bool isAboutSafety(const RepairQuestion &question, const Model &model) {
 }
 
 bool hasGoal(const RepairQuestion &question, const Model &model) {
-  return any_of(model.goals, [&](const Goal &goal) { return question.asksTheSame(RepairQuestion::of(goal)); });
+  return any_of(model.goals, [&](const Goal &goal) { return question.hasSameGoal(RepairQuestion::of(goal)); });
 }
 
 Error checkNames(const RepairQuestion &question, const Model &model) {
@@ -38,11 +38,11 @@ Error checkNames(const RepairQuestion &question, const Model &model) {
 RepairQuestion withNamedSideFirst(RepairQuestion question, LoadedModel &loaded) {
   if (question.kind != Goal::Kind::Simulates || question.component.empty() || !loaded.isGood())
     return question;
-  Mentions mentions(loaded);
+  DefinitionGraph mentions(loaded);
   auto hasComponent = [&](const RepairQuestion &side) {
     // The name is that of a definition, or of one of its copies.
     return mentions.partsOf(side.system).contains(side.component) ||
-           !errorToBool(wordsFor(loaded, mentions, side, {}).takeError());
+           !errorToBool(editContextFor(loaded, mentions, side, {}).takeError());
   };
   RepairQuestion other = question;
   std::swap(other.system, other.property);

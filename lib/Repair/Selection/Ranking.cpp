@@ -19,7 +19,7 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
     });
   };
   auto leadsOnlyByFlaws = [&](const Revision &other) {
-    return revision.isGuess() && revision.unmended == other.unmended && revision.faults() < other.faults() &&
+    return revision.isGuess() && revision.stillViolated == other.stillViolated && revision.faults() < other.faults() &&
            revision.departure >= other.departure;
   };
   return all.size() > 1 && any_of(revisions, [&](const Revision &part) {
@@ -40,7 +40,7 @@ bool Ranking::isOutclassed(const Revision &revision, ArrayRef<Revision *> chosen
     return chosen.size() > 1 || settings.alternatives == 1;
   // A guess that keeps all passing runs of the sample has only its equals beside it.
   if (isClose(best))
-    return revision.weight > best.weight || revision.departure > Departure();
+    return revision.weight > best.weight || revision.departure > RunDistance();
   // The departure of a typo is not counted, so the sample of its runs has to agree.
   return best.departure && revision.departure > best.departure && revision.weight >= best.weight &&
          (best.against.exceedsTypo || revision.against.changedRuns >= best.against.changedRuns);
@@ -108,16 +108,16 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
     if (!revision.isGuess() && revision.repair.grounds.empty()) {
       // What gives up too much is a guess, whatever it keeps.
       if (counts && !isDoubtfulSlip(revision) && !onlyDisablesBranch(revision))
-        judge.vouch(revision);
+        judge.proveClaim(revision);
       else
         revision.repair.kind = RepairKind::Guess;
       logRepair([&] { return "claim checked: " + describeRevision(revision); });
       continue;
     }
-    if (revision.isGuess() && !revision.departure && revision.against.tiesNoLooseEnd && counts &&
+    if (revision.isGuess() && !revision.departure && revision.against.suppliesNoMissingStep && counts &&
         settings.allowsGuess) {
       // Half of the work is kept for the proofs. What is not measured by then comes last.
-      revision.departure = mayGoOn(limit - maxWork / 2) ? judge.departureOf(revision) : Departure{true, SIZE_MAX};
+      revision.departure = mayGoOn(limit - maxWork / 2) ? judge.runDistanceOf(revision) : RunDistance{true, SIZE_MAX};
       if (!revision.against.exceedsTypo)
         revision.departure->steps = 0;
       continue;

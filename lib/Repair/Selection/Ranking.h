@@ -19,7 +19,7 @@ public:
 
   /// Returns true if the repair has a claim, or is a guess that does not depart from the passing runs.
   bool isClose(const Revision &revision) const {
-    return !revision.isGuess() || (judge.hasGoodRuns() && revision.departure == Departure());
+    return !revision.isGuess() || (judge.knowsPassingRuns() && revision.departure == RunDistance());
   }
 
   /// Returns the best revisions that are proved and differ in behavior. `counts` selects the acceptable revisions or

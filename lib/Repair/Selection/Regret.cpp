@@ -106,7 +106,7 @@ void Regret::allowFor(const RepairQuestion &violated) {
   if (violated.kind == Goal::Kind::Simulates || violated.kind == Goal::Kind::Reaches)
     return;
   const Model &model = faulty.theModel();
-  Concessions &allowed = allowances[violated.system];
+  AllowedLosses &allowed = allowances[violated.system];
   allowed.wantsNoneStuck |= violated.kind == Goal::Kind::StuckFree;
   bool isWatched = model.findObserver(violated.property) || processOf(violated.property) ||
                    (violated.kind == Goal::Kind::Satisfies && model.findDefinition(violated.property));
@@ -240,7 +240,7 @@ const Behavior &Regret::behaviorWithout(const std::set<LabelId> &avoided, const 
 bool Regret::hasDeadlock(const BadRun &run, const std::string &system) {
   auto [entry, isNew] = baselineOf(system).deadlocks.try_emplace({run.steps, run.turns});
   if (auto fresh = isNew ? spaceFor(system, "", faulty.lowering()) : nullptr)
-    entry->second = goesAsBadly(*fresh, run);
+    entry->second = reproducesFailure(*fresh, run);
   return entry->second;
 }
 
@@ -422,7 +422,7 @@ static bool passesFault(StateSpace &space, const Behavior &behavior, const BadRu
     return true;
   std::vector<StateId> states{0};
   for (LabelId step : passed) {
-    closeSilently(space, states);
+    closeUnderSilentSteps(space, states);
     for (StateId state : std::exchange(states, {}))
       for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state))
         if (edge.label == step || edge.action == step)
@@ -522,7 +522,7 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   for (const std::string &cost : costs)
     revision.repair.costs.push_back(isAsked ? cost : join_items("", "in ", system, ", ", cost));
   revision.repair.isCompared &= told.isCertain;
-  if (isAsked && (measuresLosers || !revision.loses)) {
+  if (isAsked && (countsRunsAfterLoss || !revision.loses)) {
     revision.against.missingActions = dead.size() + countLone(before, after) + countAbsent(before, after);
     revision.against.failures =
         unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + stuckAtWork(after, *space).size();

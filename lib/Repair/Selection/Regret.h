@@ -16,7 +16,7 @@
 namespace tenon {
 
 /// The behavior that the violated goals ask a repair to remove, and whose loss is therefore no cost.
-struct Concessions {
+struct AllowedLosses {
   /// The actions that a goal never allows, and those that it allows only a bounded number of times.
   llvm::DenseSet<LabelId> forbidden, limited;
   llvm::DenseSet<LabelId> late; ///< The values of an action that occur only after a violation.
@@ -58,13 +58,13 @@ public:
   std::unique_ptr<StateSpace> spaceFor(llvm::StringRef system, llvm::StringRef property, Lowering &lowering,
                                        bool showsStores = false) const;
 
-  bool measuresLosers = true; ///< If true, the changed runs are counted even for a version that has lost behavior.
+  bool countsRunsAfterLoss = true; ///< If true, the changed runs are counted even for a version that has lost behavior.
   bool trustsSamples = true; ///< If true, an action that a sample of the states lacks counts as lost.
 
 private:
   struct Baseline {
     std::unique_ptr<StateSpace> space;
-    Concessions allowed;
+    AllowedLosses allowed;
     llvm::DenseSet<LabelId> lone; ///< The actions done alone, although others with the same word are joint.
     llvm::DenseSet<LabelId> stray; ///< The `lone` actions that differ from joint ones only in their values.
     llvm::DenseSet<LabelId> clearing; ///< The actions that empty a buffer.
@@ -104,7 +104,7 @@ private:
   const RepairSettings &settings;
   const std::vector<Rational> &numbers;
   const Budget &budget;
-  std::map<std::string, Concessions> allowances; ///< By the systems of the goals.
+  std::map<std::string, AllowedLosses> allowances; ///< By the systems of the goals.
   std::map<std::string, Baseline> baselines;
   /// The violated invariants of each system, with their numbers of cases (InvariantCases.h).
   std::map<std::string, std::map<std::string, size_t>> invariants;

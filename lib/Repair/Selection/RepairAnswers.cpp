@@ -94,7 +94,7 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
   for (Answer &result : results)
     if (result.counterexample && result.counterexample->word)
       result.counterexample = runOfWord(*result.counterexample->word);
-  erase_if(results, [&](const Answer &result) { return isDefault && !question.asksTheSame(questionOf(result)); });
+  erase_if(results, [&](const Answer &result) { return isDefault && !question.hasSameGoal(questionOf(result)); });
   if (lowering.theDiagnostics().hasErrors())
     return std::nullopt;
   if (question.property == DefaultProgress)
@@ -121,17 +121,17 @@ std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowerin
   return answer;
 }
 
-bool isAskedBriefly(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings) {
+bool getsQuickCheck(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   auto shares = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->isShared; };
   return settings.method <= RepairMethod::Aggressive && data && any_of(data->leaves, shares) &&
          !whyUnbounded(*data, lowering).empty();
 }
 
-std::optional<Answer> answerInPassing(const RepairQuestion &question, Lowering &lowering,
+std::optional<Answer> quickAnswerOf(const RepairQuestion &question, Lowering &lowering,
                                       const RepairSettings &settings) {
   constexpr double Seconds = 0.5;
-  if (!isAskedBriefly(question, lowering, settings))
+  if (!getsQuickCheck(question, lowering, settings))
     return answerOf(question, lowering, settings);
   Budget limits;
   limits.inherit(lowering.theBudget());
@@ -157,7 +157,7 @@ std::map<std::string, Verdict> defaultVerdictsOf(StringRef system, Lowering &low
 void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits) {
   for (const Goal &written : loaded.theModel().goals)
     if (StringRef text = spellingOf(written.range), word = "violated";
-        held.asksTheSame(RepairQuestion::of(written)) && written.expectation == Goal::Expectation::Violated &&
+        held.hasSameGoal(RepairQuestion::of(written)) && written.expectation == Goal::Expectation::Violated &&
         text.begin() >= loaded.text().begin() && text.end() <= loaded.text().end())
       edits.push_back(
           {static_cast<size_t>(text.begin() - loaded.text().begin()) + text.rfind(word), word.size(), "holds"});

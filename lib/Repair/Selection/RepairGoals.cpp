@@ -91,7 +91,7 @@ public:
       endedBy = budget.exceeded();
     if (!holds(attempt) && asWritten.verdict == Verdict::Violated) {
       attempt.report.diagnosis = diagnosis();
-      if (std::string names = join(editableInIncludes(), ", "); !names.empty() && readerHasCommandLine)
+      if (std::string names = join(editableInIncludes(), ", "); !names.empty() && userHasCommandLine)
         advice.push_back("--edit-includes lets a repair change included files, which define " + names);
     }
     if (asWritten.verdict == Verdict::Unknown && lacksController())
@@ -146,9 +146,9 @@ private:
     if (!joined.hasIncludes())
       return {};
     LoadedModel whole(joined.text(), file, settings.sema, budget);
-    std::optional<EditWords> words =
+    std::optional<EditContext> words =
         whole.isGood()
-            ? expectedToStdOptional(wordsFor(whole, Mentions(whole), withNamedSideFirst(question, whole), {}))
+            ? expectedToStdOptional(editContextFor(whole, DefinitionGraph(whole), withNamedSideFirst(question, whole), {}))
             : std::nullopt;
     std::vector<std::string> names;
     for (const ast::Definition *definition : words ? ArrayRef(words->editable) : ArrayRef<const ast::Definition *>())
@@ -212,7 +212,7 @@ private:
   Expected<RepairSearchResult> searchIfNeeded(const RepairSearchOptions &options) {
     if (asWritten.verdict == Verdict::Violated)
       return searchBothSides(options);
-    Expected<EditWords> words = wordsFor(original, Mentions(original), withNamedSideFirst(question, original), {});
+    Expected<EditContext> words = editContextFor(original, DefinitionGraph(original), withNamedSideFirst(question, original), {});
     if (!words)
       return words.takeError();
     RepairSearchResult result;

@@ -67,7 +67,7 @@ void logUntried(ArrayRef<ModelEdit> edits, StringRef text, StringRef why) {
     });
 }
 
-static bool changesTheSame(const ModelEdit &one, const ModelEdit &other) {
+static bool storesToSameVariables(const ModelEdit &one, const ModelEdit &other) {
   auto membersOf = [](const SourceEdit &change) { return std::tie(change.offset, change.length, change.text); };
   return one.kind == other.kind && std::ranges::equal(one.changes, other.changes, {}, membersOf, membersOf);
 }
@@ -79,7 +79,7 @@ void filterEdits(std::vector<ModelEdit> &edits, StringRef text, StringRef why, f
   filter();
   ArrayRef<ModelEdit> kept = edits;
   for (const ModelEdit &edit : before)
-    if (!kept.empty() && changesTheSame(edit, kept.front()))
+    if (!kept.empty() && storesToSameVariables(edit, kept.front()))
       kept = kept.drop_front();
     else
       logUntried(edit, text, why);
@@ -112,14 +112,14 @@ static std::string describeKeys(const Revision &revision) {
   if (revision.outcome == Assessment::Outcome::FailsLater)
     return formatv("{0}, depth {1}", ofEdits, revision.depth);
   std::string kind = repairKindName(revision.repair.kind).str();
-  if (const std::optional<Departure> &departure = revision.departure)
+  if (const std::optional<RunDistance> &departure = revision.departure)
     kind += formatv("{0}, departure {1}", departure->changesThread ? ", changes a thread" : "", departure->steps);
   const Preferences &against = revision.against;
-  ofEdits += against.bendsValues ? ", bends-values" : against.exceedsTypo ? "" : ", typo";
-  ofEdits += against.tiesNoLooseEnd ? "" : ", loose-end";
+  ofEdits += against.changesCheckedValues ? ", bends-values" : against.exceedsTypo ? "" : ", typo";
+  ofEdits += against.suppliesNoMissingStep ? "" : ", loose-end";
   return formatv("unmended {0}, missing-actions {1}, failures {2}, lost-work {3}, {4}, {5}, misplaced-steps {6}, "
                  "changed-runs {7:f3}",
-                 revision.unmended, against.missingActions, against.failures, against.lostWork, kind, ofEdits,
+                 revision.stillViolated, against.missingActions, against.failures, against.lostWork, kind, ofEdits,
                  against.misplacedSteps, against.changedRuns);
 }
 

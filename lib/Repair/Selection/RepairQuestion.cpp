@@ -12,7 +12,7 @@ RepairQuestion RepairQuestion::of(const Goal &goal) {
           isRepair ? Goal::Kind::Satisfies : goal.kind, goal.fairness};
 }
 
-bool RepairQuestion::asksTheSame(const RepairQuestion &other) const {
+bool RepairQuestion::hasSameGoal(const RepairQuestion &other) const {
   return kind == other.kind && system == other.system && property == other.property && fairness == other.fairness;
 }
 

@@ -27,14 +27,14 @@ public:
   RepairJudge(StringRef text, StringRef file, const RepairQuestion &goal, RepairSettings given,
               const RepairSearchOptions &options, const Budget &budget)
       : options(options), faulty(text, file, goal, std::move(given), budget, work, options.editsOtherSide) {
-    maxStates = ShortWork;
+    maxStates = QuickCheckWork;
   }
 
   Expected<RepairSearchResult> run() {
     if (Error error = faulty.prepare(options.asWritten))
       return error;
-    Expected<EditWords> words =
-        wordsFor(faulty.original, Mentions(faulty.original), faulty.question, {}, faulty.settings.sema);
+    Expected<EditContext> words =
+        editContextFor(faulty.original, DefinitionGraph(faulty.original), faulty.question, {}, faulty.settings.sema);
     if (!words)
       return words.takeError();
     RepairSearchResult result;
@@ -52,7 +52,7 @@ public:
       result.undecided += std::erase_if(result.repairs, [&](FoundRepair &repair) {
         return (!hasCertified || options.listsAll) && !(hasCertified = prover.certify(repair));
       });
-      if (const std::optional<Run> &run = faulty.asWritten.counterexample; run && faulty.isTraceAim(faulty.question))
+      if (const std::optional<Run> &run = faulty.asWritten.counterexample; run && faulty.isRefutableByRun(faulty.question))
         result.why.push_back(faulty.question.system +
                              (faulty.question.kind == Goal::Kind::DeadlockFree ? " deadlocks"
                               : run->condition || run->culprit == faulty.question.property ||
@@ -80,7 +80,7 @@ private:
   bool canSearch() {
     Revision unchanged;
     return faulty.asWritten.verdict == Verdict::Violated &&
-           faulty.regret.weigh(unchanged, faulty.question.system, faulty.original.lowering(), ShortWork, true, work);
+           faulty.regret.weigh(unchanged, faulty.question.system, faulty.original.lowering(), QuickCheckWork, true, work);
   }
 
   /// In a deadlock all threads are stuck. So the search that has just failed for it would have found any repair.
@@ -144,34 +144,34 @@ private:
     return result;
   }
 
-  std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions, bool withConditions) override {
+  std::vector<ModelEdit> editsFor(LoadedModel &base, DefinitionGraph &mentions, bool withConditions) override {
     candidates.hasRepair = hasRepair;
     return candidates.editsFor(base, mentions, withConditions);
   }
-  std::vector<ModelEdit> synchronizationsFor(LoadedModel &base, Mentions &mentions) override {
+  std::vector<ModelEdit> synchronizationsFor(LoadedModel &base, DefinitionGraph &mentions) override {
     return candidates.synchronizationsFor(base, mentions);
   }
   bool isRace() override { return faulty.regret.factsAbout(faulty.question.system).isRace; }
-  void expectEdits(ArrayRef<const ModelEdit *> edits) override { candidates.expectEdits(edits); }
-  void expectWinner(const Revision &revision) override {
+  void prefetchEdits(ArrayRef<const ModelEdit *> edits) override { candidates.prefetchEdits(edits); }
+  void announceBest(const Revision &revision) override {
     if (isAtRealSize)
-      prover.beginToCertify(revision.repair);
+      prover.startCertification(revision.repair);
   }
   bool canHelp(const ModelEdit &edit) override { return candidates.canHelp(edit); }
-  bool canVouch() override { return faulty.claims().canProve(); }
+  bool canProveClaims() override { return faulty.claims().canProve(); }
 
   /// Takes a step on the way to the first repair, with its certificate under way as long as it may win.
   void besideCertificate(const Revision &revision, function_ref<bool()> staysAhead) {
     bool mayWin = !hasRepair && revision.counts();
     if (mayWin)
-      expectWinner(revision);
+      announceBest(revision);
     if (!staysAhead() && mayWin)
-      prover.ceaseToCertify();
+      prover.cancelCertification();
   }
 
-  void vouch(Revision &revision) override {
+  void proveClaim(Revision &revision) override {
     besideCertificate(revision, [&] {
-      faulty.claims().vouch(revision);
+      faulty.claims().proveClaim(revision);
       return !revision.isGuess();
     });
   }
@@ -184,7 +184,7 @@ private:
   Assessment look(Lowering &version, const Revision &edited) override {
     Revision revision = edited;
     Assessment failed;
-    faulty.regret.measuresLosers = !hasRepair;
+    faulty.regret.countsRunsAfterLoss = !hasRepair;
     if (std::optional<Refutation> refuted =
             faulty.refute(faulty.aims.front(), version, nullptr, candidates.failingRun())) {
       failed.outcome = refuted->depth == 0 ? Outcome::Fails : Outcome::FailsLater;
@@ -193,7 +193,7 @@ private:
       return failed;
     }
     std::optional<Behavior> behavior =
-        faulty.regret.weigh(revision, faulty.question.system, version, ShortWork, true, work);
+        faulty.regret.weigh(revision, faulty.question.system, version, QuickCheckWork, true, work);
     if (behavior && behavior->deadlock && faulty.question.kind == Goal::Kind::DeadlockFree) {
       noteForLog(failed, [&] {
         return "it deadlocks after " + describeRun(*behavior->deadlock, *faulty.settings.sema.labels);
@@ -212,7 +212,7 @@ private:
       if (fails)
         noteForLog(revision, [&] { return refuted ? refuted->forLog : aim.describeUntouched(); });
       revision.harms |= fails && aim.before == Verdict::Holds;
-      revision.unmended += fails;
+      revision.stillViolated += fails;
     }
     if (!revision.loses)
       faulty.checkTargets(revision, version, faulty.alone);
@@ -233,17 +233,17 @@ private:
       return;
     revision.changesQuestion |= countThreads(loaded) != countThreads(faulty.original);
     if (!revision.changesQuestion)
-      faulty.regret.weigh(revision, faulty.question.system, loaded.lowering(), ShortWork, true, work);
+      faulty.regret.weigh(revision, faulty.question.system, loaded.lowering(), QuickCheckWork, true, work);
   }
 
-  bool hasGoodRuns() override {
+  bool knowsPassingRuns() override {
     const RepairQuestion &asked = faulty.question;
     if (!sample && !faulty.isOnlyVacuous()) {
       bool failsByStep = faulty.failsByStep(asked);
       if (EffectSpace watched(faulty.regret, asked.system, failsByStep ? asked.property : "", faulty.original);
           watched.space)
         sample.emplace(watched,
-                       PassingEnd{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree},
+                       PassingCriteria{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree},
                        /*isTooLarge=*/!faulty.claims().isExplored());
     }
     return sample && !sample->empty();
@@ -251,21 +251,21 @@ private:
 
   template <typename Result>
   Result compareWithSample(const Revision &revision, Result (RunSample::*compare)(const EffectSpace &) const) {
-    if (!hasGoodRuns())
+    if (!knowsPassingRuns())
       return {};
     LoadedModel loaded = faulty.load(revision.repair.text);
     EffectSpace version(faulty.regret, faulty.question.system, "", loaded);
     if (!version.space)
       return {};
     Result result = std::invoke(compare, *sample, version);
-    work += ShortWork / 2 + version.space->work;
+    work += QuickCheckWork / 2 + version.space->work;
     return result;
   }
 
-  Departure departureOf(const Revision &revision) override {
-    Departure departure = compareWithSample(revision, &RunSample::departureOf);
+  RunDistance runDistanceOf(const Revision &revision) override {
+    RunDistance departure = compareWithSample(revision, &RunSample::runDistanceOf);
     // If no finite run violates the goal, the sample may have the fault in it, and any repair has to change some steps.
-    if (!faulty.isTraceAim(faulty.question))
+    if (!faulty.isRefutableByRun(faulty.question))
       departure.steps = 0;
     return departure;
   }
@@ -280,26 +280,26 @@ private:
 
   std::unique_ptr<StateSpace> spaceWithAllChanges(LoadedModel &loaded) const {
     SpaceOptions withChanges = faulty.regret.optionsFor("");
-    withChanges.observer = makeChangeNamer();
+    withChanges.observer = makeStoreLabeler();
     return loaded.isGood() ? spaceOf(faulty.question.system, loaded.lowering(), withChanges) : nullptr;
   }
 
   std::optional<std::string> difference(const Revision &better, const Revision &other) override {
     LoadedModel first = faulty.load(better.repair.text), second = faulty.load(other.repair.text);
     std::unique_ptr<StateSpace> one = spaceWithStores(first), two = spaceWithStores(second);
-    std::optional<RunDifference> found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
-    work += ShortWork + (two ? two->work : 0);
+    std::optional<RunDifference> found = one && two ? shortestDifference(*one, *two, 10 * QuickCheckWork) : std::nullopt;
+    work += QuickCheckWork + (two ? two->work : 0);
     if (found && (overlooksStores(faulty.question.system, first.lowering(), *two) ||
                   overlooksStores(faulty.question.system, second.lowering(), *one))) {
       one = faulty.regret.spaceFor(faulty.question.system, "", first.lowering());
       two = faulty.regret.spaceFor(faulty.question.system, "", second.lowering());
-      found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
+      found = one && two ? shortestDifference(*one, *two, 10 * QuickCheckWork) : std::nullopt;
     }
     // Under a goal that tests variables, two guesses may differ in nothing but a thread's own values.
     if (!found && better.isGuess() && other.isGuess() && faulty.looksAtValues()) {
       one = spaceWithAllChanges(first);
       two = spaceWithAllChanges(second);
-      found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
+      found = one && two ? shortestDifference(*one, *two, 10 * QuickCheckWork) : std::nullopt;
       work += two ? two->work : 0;
     }
     if (!found)
@@ -315,7 +315,7 @@ private:
     // Distances can be compared only if they are measured alike, and the other texts have had only a look.
     SaveAndRestore distance(revision.against.changedRuns);
     besideCertificate(revision, [&] {
-      prover.proveWithin(revision, Allowance(faulty.budget, seconds, faulty.mayNeedSolver(faulty.question.system)));
+      prover.proveWithin(revision, SubBudget(faulty.budget, seconds, faulty.mayNeedSolver(faulty.question.system)));
       return revision.outcome == Outcome::Proved && revision.counts();
     });
     if (revision.outcome == Outcome::Undecided)

@@ -25,7 +25,7 @@ constexpr uint64_t SequenceWork = 200'000;
 
 class GoodWalker {
 public:
-  GoodWalker(const EffectSpace &faulty, PassingEnd ending, bool isTooLarge)
+  GoodWalker(const EffectSpace &faulty, PassingCriteria ending, bool isTooLarge)
       : faulty(faulty), space(*faulty.space), ending(ending) {
     if (std::optional<StateId> count = isTooLarge ? std::nullopt : exploreWhole(space, WholeSystemWork))
       good = passingStatesOf(graphOfMoves(space, *count), ending);
@@ -81,7 +81,7 @@ private:
 
   const EffectSpace &faulty;
   StateSpace &space;
-  PassingEnd ending;
+  PassingCriteria ending;
   std::optional<BitVector> good;
   std::mt19937 random;
 };
@@ -169,23 +169,23 @@ std::vector<LabelId> actionsIn(const Events &run, uint64_t threads) {
 
 } // namespace
 
-RunSample::RunSample(const EffectSpace &faulty, PassingEnd ending, bool isTooLarge) : threads(faulty.space->threads) {
+RunSample::RunSample(const EffectSpace &faulty, PassingCriteria ending, bool isTooLarge) : threads(faulty.space->threads) {
   constexpr unsigned StepsPerTurn = 8;
   GoodWalker walker(faulty, ending, isTooLarge);
-  calm = walker.sample(StepsPerTurn);
-  hectic = walker.sample(1);
-  for (const Events &run : concat<Events>(calm, hectic))
+  fewSwitchRuns = walker.sample(StepsPerTurn);
+  anySwitchRuns = walker.sample(1);
+  for (const Events &run : concat<Events>(fewSwitchRuns, anySwitchRuns))
     for (const Event &event : run)
       if (event.action != LabelTable::Tau)
-        doers[event.action] |= event.movers;
+        threadsOfAction[event.action] |= event.movers;
 }
 
-Departure RunSample::departureOf(const EffectSpace &version) const {
+RunDistance RunSample::runDistanceOf(const EffectSpace &version) const {
   StateSpace &space = *version.space;
   std::map<Events, unsigned> distances;
   std::vector<const Events *> changed;
   unsigned sum = 0;
-  for (const Events &run : calm) {
+  for (const Events &run : fewSwitchRuns) {
     auto [entry, isNew] = distances.try_emplace(run);
     if (isNew)
       entry->second = editDistance(version, run);
@@ -194,13 +194,13 @@ Departure RunSample::departureOf(const EffectSpace &version) const {
     sum += entry->second;
   }
   // The mean of a small sample is too uncertain for its fraction to count.
-  Departure departure{false, sum / calm.size()};
+  RunDistance departure{false, sum / fewSwitchRuns.size()};
   if (space.threads != threads)
     return departure;
   uint64_t maxWork = space.work + SequenceWork;
   for (size_t number = 0; number < threads.size() && !departure.changesThread; ++number) {
     uint64_t thread = uint64_t(1) << number;
-    auto isOwn = [&](const Edge &edge) { return (edge.movers & thread & doers.lookup(version.actionOf(edge))) != 0; };
+    auto isOwn = [&](const Edge &edge) { return (edge.movers & thread & threadsOfAction.lookup(version.actionOf(edge))) != 0; };
     departure.changesThread = any_of(
         changed, [&](const Events *run) { return lacksSequence(version, actionsIn(*run, thread), isOwn, maxWork); });
   }
@@ -209,8 +209,8 @@ Departure RunSample::departureOf(const EffectSpace &version) const {
 
 size_t RunSample::countLostOrders(const EffectSpace &version) const {
   StateSpace &space = *version.space;
-  auto isKnown = [&](const Edge &edge) { return (edge.movers & doers.lookup(version.actionOf(edge))) != 0; };
-  return count_if(hectic, [&](const Events &run) {
+  auto isKnown = [&](const Edge &edge) { return (edge.movers & threadsOfAction.lookup(version.actionOf(edge))) != 0; };
+  return count_if(anySwitchRuns, [&](const Events &run) {
     return lacksSequence(version, actionsIn(run, UINT64_MAX), isKnown, space.work + SequenceWork / 4);
   });
 }

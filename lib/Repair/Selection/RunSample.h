@@ -15,12 +15,12 @@ class RunSample {
 public:
   /// `faulty` must be monitored by the violated goal. If it is too large to compute the passing states, a run is
   /// sampled if it does not fail within its length. `isTooLarge` says that this is already known.
-  RunSample(const EffectSpace &faulty, PassingEnd ending, bool isTooLarge);
+  RunSample(const EffectSpace &faulty, PassingCriteria ending, bool isTooLarge);
 
-  bool empty() const { return calm.empty(); }
+  bool empty() const { return fewSwitchRuns.empty(); }
   /// Compares a version with the sampled runs that have few context switches and few crashes. The work is bounded, and
   /// is added to the version's.
-  Departure departureOf(const EffectSpace &version) const;
+  RunDistance runDistanceOf(const EffectSpace &version) const;
   /// Counts the sampled runs with arbitrary context switches whose actions the version cannot do in the same order.
   size_t countLostOrders(const EffectSpace &version) const;
 
@@ -36,9 +36,9 @@ public:
 
 private:
   /// The runs with few context switches, and those with any number.
-  std::vector<Events> calm, hectic;
+  std::vector<Events> fewSwitchRuns, anySwitchRuns;
   std::vector<std::string> threads;
-  llvm::DenseMap<LabelId, uint64_t> doers; ///< The threads that take part in each action of the runs.
+  llvm::DenseMap<LabelId, uint64_t> threadsOfAction; ///< The threads that take part in each action of the runs.
 };
 
 } // namespace tenon

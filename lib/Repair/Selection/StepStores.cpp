@@ -189,7 +189,7 @@ class ChangeNamer final : public StepObserver {
 
 } // namespace
 
-std::shared_ptr<StepObserver> makeChangeNamer() {
+std::shared_ptr<StepObserver> makeStoreLabeler() {
   return std::make_shared<ChangeNamer>();
 }
 

@@ -50,7 +50,7 @@ private:
 };
 
 /// Returns an observer that appends the values that each edge changes to the edge's label.
-std::shared_ptr<StepObserver> makeChangeNamer();
+std::shared_ptr<StepObserver> makeStoreLabeler();
 
 } // namespace tenon
 

@@ -30,13 +30,13 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   if (!loaded.isGood())
     return noteForLog(revision, [] { return "it does not compile"; });
   if (std::optional<Refutation> refuted =
-          faulty.isTraceAim(faulty.question) ? faulty.refute(faulty.aims.front(), loaded.lowering()) : std::nullopt)
+          faulty.isRefutableByRun(faulty.question) ? faulty.refute(faulty.aims.front(), loaded.lowering()) : std::nullopt)
     return noteForLog(revision, [&] { return refuted->forLog; });
   repair.costs.clear();
   repair.isCompared = true;
   revision.loses = revision.harms = revision.changesQuestion = false;
   QuestionJudge(faulty, loaded).judgeChanges(revision);
-  faulty.claims().weighGhosts(revision, loaded);
+  faulty.claims().checkGhostStores(revision, loaded);
   if (!revision.counts())
     return;
   checkGoals(revision, loaded);
@@ -57,7 +57,7 @@ static bool isChangedBy(const Revision &revision, StringRef name) {
 void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
   FoundRepair &repair = revision.repair;
   revision.outcome = Outcome::Fails;
-  revision.unmended = 0;
+  revision.stillViolated = 0;
   auto isChanged = [&](StringRef name) { return isChangedBy(revision, name); };
   std::vector<SourceEdit> expectations;
   for (Aim &aim : faulty.aims) {
@@ -65,13 +65,13 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
     if (faulty.isDropped(aim.question, loaded.theModel()))
       continue;
     if (!isAsked && !isChanged(aim.question.system) && !isChanged(aim.question.property)) {
-      revision.unmended += aim.before == Verdict::Violated;
+      revision.stillViolated += aim.before == Verdict::Violated;
       if (aim.before == Verdict::Violated)
         noteForLog(revision, [&] { return aim.describeUntouched(); });
       continue;
     }
     if (!isAsked && aim.before == Verdict::Unknown &&
-        isAskedBriefly(aim.question, loaded.lowering(), faulty.settings)) {
+        getsQuickCheck(aim.question, loaded.lowering(), faulty.settings)) {
       repair.costs.push_back("it was not checked again whether " + aim.question.statement());
       continue;
     }
@@ -82,13 +82,13 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
     if (answer->verdict != Verdict::Holds)
       noteForLog(revision, [&] { return describeFailure(aim.question, *answer); });
     // A decision diagram counts transitions that it has never taken.
-    faulty.work += ShortWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
+    faulty.work += QuickCheckWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
     faulty.learn(aim, *answer, /*takesValues=*/false);
     if (answer->verdict == Verdict::Unknown && (isAsked || aim.before == Verdict::Holds))
       revision.outcome = Outcome::Undecided;
     if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))
       return;
-    revision.unmended += answer->verdict == Verdict::Violated;
+    revision.stillViolated += answer->verdict == Verdict::Violated;
     if (answer->vacuous && (isAsked || !aim.wasVacuous)) {
       revision.loses = true;
       bool wantsNothing = expectsVacuous(loaded.theModel(), aim.question.system, aim.question.property);
@@ -130,9 +130,9 @@ void TextProver::compareSystems(Revision &revision) {
 /// Nobody has asked for these, so they get little work.
 void TextProver::compareSystem(Revision &revision, const std::string &system) {
   bool isAsked = system == faulty.question.system, isSampled = faulty.isUnbounded(system);
-  Allowance allowance(faulty.budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, faulty.mayNeedSolver(system));
+  SubBudget allowance(faulty.budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, faulty.mayNeedSolver(system));
   LoadedModel loaded(revision.repair.editedText, faulty.file, faulty.settings.sema, allowance);
-  uint64_t effort = isSampled || !isAsked ? 8 * ShortWork : ProofWork;
+  uint64_t effort = isSampled || !isAsked ? 8 * QuickCheckWork : ProofWork;
   std::optional<Behavior> behavior =
       faulty.regret.weigh(revision, system, loaded.lowering(), effort, isAsked, faulty.work);
   if (!behavior) {
@@ -143,18 +143,18 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
   const Model &model = loaded.theModel();
   auto isUnasked = [&](const ObserverModel &observer) {
     return observer.isInvariant && none_of(faulty.aims, [&](const Aim &aim) {
-             return aim.question.asksTheSame({system, "", observer.name});
+             return aim.question.hasSameGoal({system, "", observer.name});
            });
   };
   bool hasMore = !model.progressTests.empty() || !model.assertions.empty() || any_of(model.observers, isUnasked);
   if (isSampled || !revision.counts() || (behavior->isComplete && !hasMore))
     return;
   auto verdictsIn = [&](StringRef text) {
-    Allowance brief(faulty.budget, ProofSeconds / 4, /*isTimed=*/false);
+    SubBudget brief(faulty.budget, ProofSeconds / 4, /*isTimed=*/false);
     LoadedModel version(text, faulty.file, faulty.settings.sema, brief);
     // Searching the system is quicker than finding out whether its components are small by themselves.
     version.lowering().setMaxStates(1);
-    faulty.work += ShortWork;
+    faulty.work += QuickCheckWork;
     return defaultVerdictsOf(system, version.lowering(), faulty.settings);
   };
   for (const auto &[statement, verdict] : verdictsIn(revision.repair.editedText)) {
@@ -180,7 +180,7 @@ TextProver::Certification TextProver::certificationOf(StringRef text, const Budg
   return {answer->certified.has_value(), answer->certified == true, answer->isAfterTranslation};
 }
 
-void TextProver::beginToCertify(const FoundRepair &repair) {
+void TextProver::startCertification(const FoundRepair &repair) {
   if (faulty.settings.check.jobs == 1 || std::exchange(textOfCertifier, repair.text) == repair.text)
     return;
   certifier.abandonAll();
@@ -191,7 +191,7 @@ void TextProver::beginToCertify(const FoundRepair &repair) {
   });
 }
 
-void TextProver::ceaseToCertify() {
+void TextProver::cancelCertification() {
   certifier.abandonAll();
   textOfCertifier.clear();
 }
@@ -201,7 +201,7 @@ std::optional<TextProver::Certification> TextProver::awaitCertification(StringRe
   std::optional<EndedJob> ended;
   if (text == textOfCertifier)
     ended = certifier.wait([&] { return faulty.budget.exceeded() != Budget::Limit::None; });
-  ceaseToCertify();
+  cancelCertification();
   return ended ? unpackParcel<Certification>(ended->answer) : std::nullopt;
 }
 

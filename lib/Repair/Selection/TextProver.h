@@ -21,8 +21,8 @@ public:
   /// a goal.
   void checkGoals(Revision &revision, LoadedModel &loaded);
   /// Starts the work of certify() in a worker, if there are several jobs. Abandons any certification started earlier.
-  void beginToCertify(const FoundRepair &repair);
-  void ceaseToCertify();
+  void startCertification(const FoundRepair &repair);
+  void cancelCertification();
   /// Returns true if the repaired text passes the independent check, where one exists and the budget allows it.
   bool certify(FoundRepair &repair);
 

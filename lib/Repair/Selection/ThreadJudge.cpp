@@ -49,13 +49,13 @@ ThreadJudge::ThreadJudge(LoadedModel &faulty, StringRef file, const RepairQuesti
   maxStates = UINT64_MAX;
   ChargedBudget share(budget, work);
   before = surveyThread(thread, /*despiteFault=*/true, faulty.lowering(), share);
-  workOfLook = 4 * share.used + 1000 * WorkPerMillisecond;
+  quickCheckWork = 4 * share.used + 1000 * WorkPerMillisecond;
   work = 0;
 }
 
 Expected<EditSearchResult> ThreadJudge::search(unsigned alternatives, unsigned guesses) {
   constexpr uint64_t WorkOfSearch = 90'000'000, WorkForRivals = 3'000'000;
-  if (Error error = wordsOf(faulty, Mentions(faulty)).takeError())
+  if (Error error = wordsOf(faulty, DefinitionGraph(faulty)).takeError())
     return error;
   EditSearchOptions options{alternatives, guesses, /*maxEdits=*/2, WorkOfSearch / (settings.hasFailed ? 6 : 1)};
   if (alternatives == 1)
@@ -64,14 +64,14 @@ Expected<EditSearchResult> ThreadJudge::search(unsigned alternatives, unsigned g
 }
 
 /// The other threads of its system lend their words, but only the thread and its functions are edited.
-Expected<EditWords> ThreadJudge::wordsOf(LoadedModel &base, const Mentions &mentions) const {
+Expected<EditContext> ThreadJudge::wordsOf(LoadedModel &base, const DefinitionGraph &mentions) const {
   const Model &model = base.theModel();
   auto host = find_if(model.goals, [&](const Goal &goal) {
     return !goal.contract && mentions.partsOf(goal.subject.text).contains(thread.definition);
   });
   RepairQuestion asked{host == model.goals.end() ? thread.definition : host->subject.text.str(), question.component,
                        ""};
-  Expected<EditWords> words = wordsFor(base, mentions, asked, {}, settings.sema);
+  Expected<EditContext> words = editContextFor(base, mentions, asked, {}, settings.sema);
   if (!words)
     return words;
   StringSet<> own = mentions.partsOf(thread.definition);
@@ -82,16 +82,16 @@ Expected<EditWords> ThreadJudge::wordsOf(LoadedModel &base, const Mentions &ment
   return words;
 }
 
-std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, Mentions &mentions, bool /*withConditions*/) {
+std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, DefinitionGraph &mentions, bool /*withConditions*/) {
   current = &base;
   currentMentions = &mentions;
   isAvoidable.clear();
-  std::optional<EditWords> words = expectedToStdOptional(wordsOf(base, mentions));
+  std::optional<EditContext> words = expectedToStdOptional(wordsOf(base, mentions));
   if (!words)
     return {};
   std::vector<ModelEdit> edits = editsOf(*words);
   addSynchronizations(edits, *words);
-  filterEdits(edits, words->text, "it would switch a test off", [&] { spareTests(edits, *words, {}); });
+  filterEdits(edits, words->text, "it would switch a test off", [&] { dropEditsOfTests(edits, *words, {}); });
   filterEdits(edits, words->text, "the contract or the options do not allow it", [&] {
     erase_if(edits, [&](const ModelEdit &edit) {
       return is_contained({EditKind::NewLock, EditKind::Recast, EditKind::Mirror}, edit.kind) ||
@@ -122,7 +122,7 @@ bool ThreadJudge::canHelp(const ModelEdit &edit) {
   auto [entry, isNew] = isAvoidable.try_emplace({barrier.offset, barrier.text}, false);
   if (isNew) {
     barrier.text.replace(word, ProbeAction.size(), "assume(false)");
-    ChargedBudget share(budget, work, workOfLook);
+    ChargedBudget share(budget, work, quickCheckWork);
     if (ModelVersion version(*current, *currentMentions, barrier, settings, budget, maxStates); version.lowering()) {
       ThreadSurvey barred = surveyThread(thread, /*despiteFault=*/false, *version.lowering(), share);
       entry->second = barred.verdict == Verdict::Violated && (current != &faulty || barred.fault == before.fault);
@@ -132,12 +132,12 @@ bool ThreadJudge::canHelp(const ModelEdit &edit) {
 }
 
 Assessment ThreadJudge::look(Lowering &version, const Revision &edited) {
-  ChargedBudget share(budget, work, workOfLook);
+  ChargedBudget share(budget, work, quickCheckWork);
   ThreadSurvey after = surveyThread(thread, /*despiteFault=*/false, version, share);
   Revision revision = edited;
   if (after.verdict == Verdict::Holds) {
     revision.outcome = Outcome::Passes;
-    weighThread(revision, thread.definition, faulty.text(), before, after);
+    assessThreadRegret(revision, thread.definition, faulty.text(), before, after);
     if (isRepairLogged())
       revision.notes = revision.repair.costs;
     return revision;
@@ -189,7 +189,7 @@ void ThreadJudge::askGoals(Revision &revision) {
   for (const Goal &goal : model.goals) {
     RepairQuestion asked = RepairQuestion::of(goal);
     if ((!revision.changed.empty() && !revision.changed.contains(asked.system)) ||
-        any_of(done, [&](const RepairQuestion &other) { return other.asksTheSame(asked); }))
+        any_of(done, [&](const RepairQuestion &other) { return other.hasSameGoal(asked); }))
       continue;
     done.push_back(asked);
     Verdict wanted = mustAvoidTarget(question, asked, model) ? Verdict::Violated : Verdict::Holds;
@@ -199,9 +199,9 @@ void ThreadJudge::askGoals(Revision &revision) {
     if (now == wanted || (now == Verdict::Unknown && !isProvedByContracts(goal)))
       continue;
     noteForLog(revision, [&] { return "the goal '" + asked.statement() + "' is not met"; });
-    if (goal.contract && asked.asksTheSame(question))
+    if (goal.contract && asked.hasSameGoal(question))
       return;
-    ++revision.unmended;
+    ++revision.stillViolated;
     if (!verdicts.contains(&goal))
       verdicts[&goal] = verdictOf(goal, faulty.text());
     if (verdicts[&goal] != wanted)
@@ -242,7 +242,7 @@ void ThreadJudge::assess(Revision &revision) {
   const ThreadSurvey &after = surveyOf(revision);
   if (after.verdict != Verdict::Holds)
     return;
-  weighThread(revision, thread.definition, faulty.text(), before, after);
+  assessThreadRegret(revision, thread.definition, faulty.text(), before, after);
   askGoals(revision);
   revision.repair.counts = revision.counts();
   revision.repair.grounds = {thread.definition +

@@ -30,13 +30,13 @@ private:
   using Outcome = Assessment::Outcome;
 
   void prove(Revision &revision, bool isPatient) override;
-  std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions, bool withConditions) override;
+  std::vector<ModelEdit> editsFor(LoadedModel &base, DefinitionGraph &mentions, bool withConditions) override;
   bool canHelp(const ModelEdit &edit) override;
   Assessment look(Lowering &version, const Revision &edited) override;
   void forget() override {}
   std::optional<std::string> difference(const Revision &better, const Revision &other) override;
 
-  llvm::Expected<EditWords> wordsOf(LoadedModel &base, const Mentions &mentions) const;
+  llvm::Expected<EditContext> wordsOf(LoadedModel &base, const DefinitionGraph &mentions) const;
   const ThreadSurvey &surveyOf(const Revision &revision);
   Verdict verdictOf(const Goal &goal, llvm::StringRef text);
   bool changesQuestion(llvm::StringRef text) const;
@@ -49,12 +49,12 @@ private:
   RepairSettings settings;
   const Budget &budget;
   ThreadSurvey before;
-  Work workOfLook = 0;
+  Work quickCheckWork = 0;
   llvm::StringMap<ThreadSurvey> surveys;    ///< By the texts of the revisions.
   std::map<const Goal *, Verdict> verdicts; ///< The verdicts of the faulty text.
   // The remaining members describe the text whose edits are being tried.
   LoadedModel *current = nullptr;
-  Mentions *currentMentions = nullptr;
+  DefinitionGraph *currentMentions = nullptr;
   std::map<std::pair<size_t, std::string>, bool> isAvoidable; ///< Keyed by the offset and text of a probe.
 };
 

@@ -17,21 +17,21 @@ public:
 
   /// A deed that no passing run has may be the fault itself, so it may be left out. It may not be left dead.
   void compareDeeds() {
-    for (const Deed &deed : before.written.deeds) {
-      if (after.taken.deeds.contains(deed)) {
+    for (const ThreadEffect &deed : before.written.effects) {
+      if (after.taken.effects.contains(deed)) {
         if (before.written.repeated.contains(deed) && !after.taken.repeated.contains(deed))
           charge("can no longer " + wordsOf(deed) + " again and again", true);
         continue;
       }
       ++revision.against.lostWork;
-      if (before.taken.deeds.contains(deed))
+      if (before.taken.effects.contains(deed))
         charge("can no longer " + wordsOf(deed), true);
       else
-        charge("cannot " + wordsOf(deed), after.taken.deeds.empty() || deed.kind == Deed::Kind::End);
+        charge("cannot " + wordsOf(deed), after.taken.effects.empty() || deed.kind == ThreadEffect::Kind::End);
     }
     if (after.taken.statements.empty())
       charge("takes no step", true);
-    if (after.taken.deeds.contains({Deed::Kind::End}) && !before.written.deeds.contains({Deed::Kind::End}))
+    if (after.taken.effects.contains({ThreadEffect::Kind::End}) && !before.written.effects.contains({ThreadEffect::Kind::End}))
       charge("can now end", true);
   }
 
@@ -102,15 +102,15 @@ private:
     return ("`" + StringRef(statement).split('\n').first.rtrim(" \r;{") + "`").str();
   }
 
-  static std::string wordsOf(const Deed &deed) {
+  static std::string wordsOf(const ThreadEffect &deed) {
     switch (deed.kind) {
-    case Deed::Kind::Action:
+    case ThreadEffect::Kind::Action:
       return "do " + deed.name;
-    case Deed::Kind::Change:
+    case ThreadEffect::Kind::Change:
       return "change " + deed.name;
-    case Deed::Kind::Assertion:
+    case ThreadEffect::Kind::Assertion:
       return "pass an assertion";
-    case Deed::Kind::End:
+    case ThreadEffect::Kind::End:
       return "end";
     }
     llvm_unreachable("all deeds have words");
@@ -123,7 +123,7 @@ private:
 
 } // namespace
 
-void weighThread(Revision &revision, StringRef thread, StringRef faulty, const ThreadSurvey &before,
+void assessThreadRegret(Revision &revision, StringRef thread, StringRef faulty, const ThreadSurvey &before,
                  const ThreadSurvey &after) {
   revision.repair.costs.clear();
   revision.loses = false;

@@ -10,7 +10,7 @@ namespace tenon {
 
 /// Compares a thread under its assumptions before and after a revision of the text `faulty`. Sets the revision's costs
 /// and preferences, and whether it is acceptable.
-void weighThread(Revision &revision, llvm::StringRef thread, llvm::StringRef faulty, const ThreadSurvey &before,
+void assessThreadRegret(Revision &revision, llvm::StringRef thread, llvm::StringRef faulty, const ThreadSurvey &before,
                  const ThreadSurvey &after);
 
 } // namespace tenon

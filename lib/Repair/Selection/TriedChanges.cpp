@@ -23,7 +23,7 @@ static std::string ownerOfCode(StringRef code, const LoadedModel &loaded) {
   return "";
 }
 
-std::vector<FoundRepair::Change> changesOfTried(const LoadedModel &original, const LoadedModel &given) {
+std::vector<FoundRepair::Change> describeTriedChanges(const LoadedModel &original, const LoadedModel &given) {
   std::vector<FoundRepair::Change> changes;
   for (const ChangedLines &lines : changedLinesOf(original.text(), given.text()))
     changes.push_back({lines.before.empty() ? ownerOfCode(lines.after, given) : ownerOfCode(lines.before, original),

@@ -9,7 +9,7 @@
 namespace tenon {
 
 /// Describes the lines in which a text differs from the original.
-std::vector<FoundRepair::Change> changesOfTried(const LoadedModel &original, const LoadedModel &given);
+std::vector<FoundRepair::Change> describeTriedChanges(const LoadedModel &original, const LoadedModel &given);
 
 } // namespace tenon
 

@@ -79,7 +79,7 @@ public:
         return reject(RepairOutcome::Unrepairable, "the new text expects a violation, but " + added.statement());
     }
     revision.repair.text = tried.text;
-    revision.repair.changes = changesOfTried(original, given);
+    revision.repair.changes = describeTriedChanges(original, given);
     if (isTarget)
       return judgeTarget();
     if (std::optional<ThreadCase> thread = brokenThread(question, *before, original.lowering(), settings);
@@ -185,7 +185,7 @@ private:
 
   /// To judge a thread under its assumptions is not enough for a system in which something else has changed, too.
   bool isAllThatChanged(const ThreadCase &thread) {
-    StringSet<> own = Mentions(given).partsOf(thread.definition);
+    StringSet<> own = DefinitionGraph(given).partsOf(thread.definition);
     auto asksOther = [](const QuestionChange &change) { return change.effect == QuestionChange::Effect::Other; };
     return question.kind == Goal::Kind::Contract || any_of(QuestionJudge(faulty, given).changes(), asksOther) ||
            all_of(revision.repair.changes,
@@ -239,7 +239,7 @@ private:
   void compareAtLargerSizes(Comparison &facts) {
     using enum Difference::Kind;
     for (const SmallInstance &larger : nextLargerInstances(faulty.original, question.system, faulty.settings)) {
-      Allowance allowance(budget, ProofSeconds, faulty.mayNeedSolver(question.system));
+      SubBudget allowance(budget, ProofSeconds, faulty.mayNeedSolver(question.system));
       FaultyModel inner(faulty.original.text(), faulty.file, question, larger.settings, allowance, work);
       if (errorToBool(inner.prepare()))
         continue;
@@ -256,7 +256,7 @@ private:
       if (aim.before == Verdict::Violated)
         done.insert(aim.question.system);
     for (const Aim &aim : faulty.aims) {
-      StringSet<> parts = Mentions(given).partsOf(aim.question.system);
+      StringSet<> parts = DefinitionGraph(given).partsOf(aim.question.system);
       auto isOfSystem = [&](const FoundRepair::Change &one) {
         return one.definition.empty() || parts.contains(one.definition);
       };

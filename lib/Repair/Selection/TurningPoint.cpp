@@ -19,7 +19,7 @@ namespace {
 /// Searches the product of a graph and the automaton of a formula. A run that ends goes on by silent links.
 class RescueSearch {
 public:
-  RescueSearch(RunSpace &graph, const Success &success, const Budget &budget)
+  RescueSearch(RunSpace &graph, const SuccessCriteria &success, const Budget &budget)
       : graph(graph), success(success), budget(budget), start(graph.work) {}
 
   std::optional<TurningPoint> run(const RunSpace::Path &counterexample, size_t stemLength) {
@@ -33,7 +33,7 @@ public:
       after.emplace_back(next.begin(), next.end());
     }
     for (size_t steps = after.size(); steps-- > 0;) {
-      std::optional<TurningPoint::Rescue> rescue = searchFrom(after[steps]);
+      std::optional<TurningPoint::SuccessfulRun> rescue = searchFrom(after[steps]);
       if (rescue && !result.certainAfter && steps != stemLength)
         rescue = searchFrom(after[steps = stemLength]);
       if (rescue) {
@@ -138,7 +138,7 @@ private:
   }
 
   /// Without a result, either all that the roots reach is doomed, or `isFirst` has become false.
-  std::optional<TurningPoint::Rescue> searchFrom(ArrayRef<uint32_t> roots) {
+  std::optional<TurningPoint::SuccessfulRun> searchFrom(ArrayRef<uint32_t> roots) {
     constexpr size_t FirstRound = 4096;
     region.clear();
     for (uint32_t root : roots)
@@ -151,7 +151,7 @@ private:
       if (next < region.size())
         walkFrom(region[random() % rootCount], end / 2);
       bool starves = false;
-      if (std::optional<TurningPoint::Rescue> rescue = rescueInRegion(rootCount, starves))
+      if (std::optional<TurningPoint::SuccessfulRun> rescue = rescueInRegion(rootCount, starves))
         return rescue;
       if (next == region.size()) {
         result.byStarving |= starves;
@@ -232,10 +232,10 @@ private:
     return {};
   }
 
-  std::optional<TurningPoint::Rescue> rescueInRegion(size_t rootCount, bool &starves) {
+  std::optional<TurningPoint::SuccessfulRun> rescueInRegion(size_t rootCount, bool &starves) {
     std::vector<Arcs> arcs = arcsOfRegion(), fair = arcs;
     keepFairCycles(fair, starves);
-    TurningPoint::Rescue rescue;
+    TurningPoint::SuccessfulRun rescue;
     auto roots = to_vector(seq<uint32_t>(rootCount));
     const uint32_t *onCycle = find_if(roots, [&](uint32_t root) { return !fair[root].empty(); });
     uint32_t at = onCycle == roots.end() ? 0 : *onCycle;
@@ -272,7 +272,7 @@ private:
   }
 
   RunSpace &graph;
-  const Success &success;
+  const SuccessCriteria &success;
   const Budget &budget;
   const Work start;
   std::deque<Node> nodes;
@@ -285,7 +285,7 @@ private:
 } // namespace
 
 std::optional<TurningPoint> findTurningPoint(RunSpace &graph, const RunSpace::Path &counterexample, size_t stemLength,
-                                             const Success &success, const Budget &budget) {
+                                             const SuccessCriteria &success, const Budget &budget) {
   return RescueSearch(graph, success, budget).run(counterexample, stemLength);
 }
 

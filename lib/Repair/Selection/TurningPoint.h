@@ -13,7 +13,7 @@ namespace tenon {
 
 /// The conditions for a successful run. It must always avoid ErrorState and crashes, and terminate properly or cycle.
 /// Each enabled thread must move on the cycle, because starving a thread would postpone nearly any failure.
-struct Success {
+struct SuccessCriteria {
   bool mayDeadlock = false;
   bool needsAllThreads = false; ///< If true, each thread must act or rest on the cycle, even if it is not enabled.
   std::optional<BuchiAutomaton> formula = {}; ///< An automaton that must accept the run.
@@ -31,12 +31,12 @@ struct TurningPoint {
 
   /// The nearest successful run. Its first `shared` steps are the counterexample's, and those from `cycleStart` on
   /// repeat forever. A finite run has none of the latter.
-  struct Rescue {
+  struct SuccessfulRun {
     RunSpace::Path path;
     size_t shared = 0, cycleStart = 0;
     bool deadlocks = false;
   };
-  std::optional<Rescue> rescue;
+  std::optional<SuccessfulRun> rescue;
 };
 
 /// Walks backward along a counterexample, and searches from each state for a successful run. A state without one is not
@@ -45,7 +45,7 @@ struct TurningPoint {
 /// time. The search ends after about a second's work, or with the budget, and returns nullopt if it knows nothing by
 /// then.
 std::optional<TurningPoint> findTurningPoint(RunSpace &graph, const RunSpace::Path &counterexample, size_t stemLength,
-                                             const Success &success, const Budget &budget);
+                                             const SuccessCriteria &success, const Budget &budget);
 
 } // namespace tenon
 

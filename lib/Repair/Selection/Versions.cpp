@@ -38,7 +38,7 @@ static DenseSet<const char *> placesOfLocalNames(const LoadedModel &loaded) {
   return places;
 }
 
-Mentions::Mentions(const LoadedModel &loaded) {
+DefinitionGraph::DefinitionGraph(const LoadedModel &loaded) {
   DenseSet<const char *> localNames = placesOfLocalNames(loaded);
   for (const ast::Definition *definition : loaded.definitions()) {
     std::vector<TextToken> tokens = tokenize(spellingOf(definition->range));
@@ -69,12 +69,12 @@ Mentions::Mentions(const LoadedModel &loaded) {
     mentioned[composite.name.text].insert(spellingOf(composite.name.range));
 }
 
-size_t Mentions::positionOf(StringRef word) const {
+size_t DefinitionGraph::positionOf(StringRef word) const {
   auto found = positions.find(word);
   return found == positions.end() ? positions.size() : found->second;
 }
 
-StringSet<> Mentions::partsOf(StringRef name, function_ref<bool(StringRef)> isLeftOut) const {
+StringSet<> DefinitionGraph::partsOf(StringRef name, function_ref<bool(StringRef)> isLeftOut) const {
   StringSet<> parts{name};
   for (SmallVector<StringRef> pending{name}; !pending.empty();)
     if (auto found = mentioned.find(pending.pop_back_val()); found != mentioned.end())
@@ -84,7 +84,7 @@ StringSet<> Mentions::partsOf(StringRef name, function_ref<bool(StringRef)> isLe
   return parts;
 }
 
-const StringSet<> &Mentions::usersOf(StringRef name) {
+const StringSet<> &DefinitionGraph::usersOf(StringRef name) {
   if (!users.contains(name))
     for (StringRef user : mentioned.keys())
       if (!mentioned.contains(name) || partsOf(user).contains(name))
@@ -97,7 +97,7 @@ static bool liesIn(const SourceEdit &change, const ast::Definition &definition, 
   return place > definition.range.Start.getPointer() && place <= definition.range.End.getPointer();
 }
 
-StringSet<> Mentions::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit> changes) {
+StringSet<> DefinitionGraph::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit> changes) {
   StringSet<> changed;
   for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
     if (any_of(changes, [&](const SourceEdit &change) { return liesIn(change, *definition, loaded.text()); }))
@@ -136,7 +136,7 @@ static std::string allowancesAround(const ast::Definition &definition, const Dia
   return comments;
 }
 
-ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<SourceEdit> changes,
+ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRef<SourceEdit> changes,
                            const RepairSettings &settings, const Budget &outer, uint64_t maxStates,
                            const LockBalance *locks)
     : changed(mentions.changedBy(base, changes)) {
@@ -157,7 +157,7 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     for (const ast::Definition *definition : parseSource(sources, id, context, diagnostics).definitions)
       if (definition->range.Start.getPointer() >= start) {
         files.back().definitions.push_back(definition);
-        upsetsLock |= locks && !diagnostics.hasErrors() && locks->isUpsetBy(*definition);
+        unbalancesLock |= locks && !diagnostics.hasErrors() && locks->isUnbalancedBy(*definition);
       }
   };
   size_t gap = 0; // Here begins the space in front of a definition, where a change adds another one.
@@ -183,7 +183,7 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
   options.readFile = [&](StringRef path) {
     return find_if(base.theModel().imports, [&](const ImportModel &import) { return import.path == path; })->text;
   };
-  if (!diagnostics.hasErrors() && !upsetsLock)
+  if (!diagnostics.hasErrors() && !unbalancesLock)
     model = analyzeAfterEdit(to_vector_of<const ast::SourceFile *>(make_pointer_range(files)), options, diagnostics,
                              base.theModel());
   if (!model)
@@ -218,7 +218,7 @@ static bool usesSharedWithPartner(const ComponentModel &component) {
   return isFound;
 }
 
-bool ModelVersion::joinsSharedWithPartner(const Model &base) const {
+bool ModelVersion::sharesInJointStep(const Model &base) const {
   return model && any_of(model->components, [&](const ComponentModel &component) {
            auto didSo = [&](const ComponentModel &old) {
              return old.declaredName == component.declaredName && usesSharedWithPartner(old);
@@ -237,7 +237,7 @@ std::string ModelVersion::firstError() const {
 
 /// Sorts labels by where their words first stand in the text, and by their numbers.
 static std::vector<LabelPath> inOrderOfText(const std::set<LabelId> &actions, const LabelTable &labels,
-                                            const Mentions &mentions) {
+                                            const DefinitionGraph &mentions) {
   std::map<std::pair<std::vector<std::pair<size_t, int64_t>>, StringRef>, LabelPath> sorted;
   for (LabelId label : actions) {
     std::vector<std::pair<size_t, int64_t>> key;
@@ -308,7 +308,7 @@ static StringSet<> functionsOf(const LoadedModel &loaded) {
 }
 
 /// What is given may call or spawn the user's code, as a test does. That code stays only if it is given itself.
-static void addGiven(const LoadedModel &loaded, const Mentions &mentions, StringSet<> &fixed) {
+static void addGiven(const LoadedModel &loaded, const DefinitionGraph &mentions, StringSet<> &fixed) {
   StringSet<> functions = functionsOf(loaded), code = functions;
   for (const ast::Definition *definition : loaded.definitions())
     if (isa<ast::ComponentDefinition>(definition))
@@ -327,7 +327,7 @@ static std::shared_ptr<const Meanings> checkedMeaningsOf(const Frontend &fronten
   return meanings;
 }
 
-Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, const RepairQuestion &question,
+Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph &mentions, const RepairQuestion &question,
                              ArrayRef<RepairQuestion> others, const SemaOptions &options) {
   const Model &model = loaded.theModel();
   StringSet<> parts = mentions.partsOf(question.system), specification = mentions.partsOf(question.property),
@@ -364,7 +364,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
   if (!model.isolated.empty())
     dropMessages(actions, participants, *model.labels);
 
-  EditWords words{loaded.text(), {}, {}, fixed, {}, {}};
+  EditContext words{loaded.text(), {}, {}, fixed, {}, {}};
   words.meanings = checkedMeaningsOf(loaded.frontend(), options);
   for (StringRef name : specification.keys())
     words.fixed.insert(name);

@@ -68,7 +68,7 @@ static BitVector ticketsOf(const DenseSet<LabelId> &calls, const ProgramSystem &
   return passed.reset(usedOtherwise);
 }
 
-WaitingState::WaitingState(const ProgramSystem &system) {
+SyncVariables::SyncVariables(const ProgramSystem &system) {
   std::vector<const ProgramAction *> operations;
   for (const Program &component : system.components)
     for (const ProgramTransition &transition : component.transitions)

@@ -10,8 +10,8 @@
 namespace tenon {
 
 /// Separates a system's synchronization variables from its data, by what its steps read and write.
-struct WaitingState {
-  explicit WaitingState(const ProgramSystem &system);
+struct SyncVariables {
+  explicit SyncVariables(const ProgramSystem &system);
 
   /// The provider variables that decide whether a call blocks, unless an operation simply returns them or anything else
   /// uses them. Includes a caller's variable that only carries a ticket from one of the `calls` to the next.

@@ -21,7 +21,7 @@ public:
   ErrorSearch(const ProgramSystem &system, uint32_t component, ProgramCheckOptions options, const Budget &budget,
               uint64_t maxWork = UINT64_MAX)
       : trial(system), component(component), options(options), budget(budget), workLeft(maxWork) {
-    this->options.describesFewStates = false;
+    this->options.wantsSmallInvariant = false;
   }
 
   /// With `program` as the component. Data is looked at only where locations alone lead to a violation.

@@ -34,10 +34,10 @@ struct GuardChange {
 struct GuardRound {
   bool run(RepairedText &written);
   Error listStates();
-  std::optional<GuardedRest> bestRest(BitVector usable) const;
-  std::vector<GuardView> viewsAt(uint32_t site, const BitVector &among) const;
-  std::optional<GuardChange> changeAt(uint32_t site, const GuardedRest &rest);
-  void report(uint32_t site, const GuardChange &change, const GuardedRest &rest, RepairedText &written);
+  std::optional<RemainingBehavior> bestRest(BitVector usable) const;
+  std::vector<GuardValuation> viewsAt(uint32_t site, const BitVector &among) const;
+  std::optional<GuardChange> changeAt(uint32_t site, const RemainingBehavior &rest);
+  void report(uint32_t site, const GuardChange &change, const RemainingBehavior &rest, RepairedText &written);
 
   LoadedModel &loaded;
   ArrayRef<GuardSite> places; ///< They are in the text of `loaded`.
@@ -49,15 +49,15 @@ struct GuardRound {
   const Budget &budget;
   RemovalResult &removal;
   FiniteStates states{target.system};
-  GuardViews guards{searched, target, *searched.theModel().findSystem(question.system), states};
+  GuardValuations guards{searched, target, *searched.theModel().findSystem(question.system), states};
   GuardedRuns runs{target.system, guards};
   std::string obstacle = {}; ///< Why the first site that was given up cannot have its guard.
 };
 
 } // namespace
 
-std::vector<GuardView> GuardRound::viewsAt(uint32_t site, const BitVector &among) const {
-  std::vector<GuardView> found;
+std::vector<GuardValuation> GuardRound::viewsAt(uint32_t site, const BitVector &among) const {
+  std::vector<GuardValuation> found;
   for (unsigned view : among.set_bits())
     if (guards.views[view].site == site)
       found.push_back(guards.views[view].values);
@@ -65,9 +65,9 @@ std::vector<GuardView> GuardRound::viewsAt(uint32_t site, const BitVector &among
 }
 
 /// Placement::Early moves guards away from where they stall a component or never hold, unless more code is lost then.
-std::optional<GuardedRest> GuardRound::bestRest(BitVector usable) const {
-  std::optional<GuardedRest> best;
-  while (std::optional<GuardedRest> rest = runs.remove(usable, /*avoidsStalls=*/false, budget)) {
+std::optional<RemainingBehavior> GuardRound::bestRest(BitVector usable) const {
+  std::optional<RemainingBehavior> best;
+  while (std::optional<RemainingBehavior> rest = runs.remove(usable, /*avoidsStalls=*/false, budget)) {
     if (options.loop.place == Placement::End)
       return rest;
     if (auto early = runs.remove(usable, /*avoidsStalls=*/true, budget); early && early->moves >= rest->moves)
@@ -82,8 +82,8 @@ std::optional<GuardedRest> GuardRound::bestRest(BitVector usable) const {
   return best;
 }
 
-std::optional<GuardChange> GuardRound::changeAt(uint32_t number, const GuardedRest &rest) {
-  const GuardViews::Site &site = guards.sites[number];
+std::optional<GuardChange> GuardRound::changeAt(uint32_t number, const RemainingBehavior &rest) {
+  const GuardValuations::Site &site = guards.sites[number];
   auto refuse = [&](const std::string &why) {
     if (obstacle.empty())
       obstacle = "the traces cannot be removed at " + site.name() + " in '" + target.definition + "': " + why;
@@ -107,7 +107,7 @@ std::optional<GuardChange> GuardRound::changeAt(uint32_t number, const GuardedRe
   return change;
 }
 
-void GuardRound::report(uint32_t site, const GuardChange &change, const GuardedRest &rest, RepairedText &written) {
+void GuardRound::report(uint32_t site, const GuardChange &change, const RemainingBehavior &rest, RepairedText &written) {
   std::vector<std::string> trace;
   for (GuardedMove move : rest.traces.at(site))
     if (SMRange range = transitionAt(target.system, move).range; range.isValid())
@@ -129,7 +129,7 @@ Error GuardRound::listStates() {
   bool isEndless = findInfiniteVariable(target.system.variables) && findGrowingVariable(target.system, budget);
   if (isEndless && !runs.hasViolation()) {
     ProgramSystem system = target.system;
-    if (LoweredInPlace copied = writeOut(system, searched.lowering()); !copied)
+    if (LoweredInPlace copied = expandWithinBudget(system, searched.lowering()); !copied)
       return searched.failure(copied.failure());
     ProgramAnswer answer = checkProgram(system, options.loop.check, budget);
     if (answer.verdict != Verdict::Violated)
@@ -155,7 +155,7 @@ bool GuardRound::run(RepairedText &written) {
     return false;
   }
   BitVector usable(guards.sites.size(), true);
-  while (std::optional<GuardedRest> rest = bestRest(usable)) {
+  while (std::optional<RemainingBehavior> rest = bestRest(usable)) {
     // A guard makes its statement one step, which changes what the other guards have to prevent.
     auto isJoined = [&](const auto &entry) { return guards.sites[entry.first].hasSeveralSteps; };
     bool joins = any_of(rest->traces, isJoined);

@@ -32,7 +32,7 @@ struct GuardComparison {
 
 class GuardWriter {
 public:
-  GuardWriter(ArrayRef<GuardOperand> operands, ArrayRef<GuardView> kept, ArrayRef<GuardView> removed);
+  GuardWriter(ArrayRef<GuardOperand> operands, ArrayRef<GuardValuation> kept, ArrayRef<GuardValuation> removed);
   std::optional<GuardText> run(const Budget &budget);
 
 private:
@@ -66,12 +66,12 @@ static bool fitsAsIndex(DataType type, DataType index) {
                            type.low() >= index.low() && type.high() <= index.high());
 }
 
-GuardWriter::GuardWriter(ArrayRef<GuardOperand> operands, ArrayRef<GuardView> kept, ArrayRef<GuardView> removed)
+GuardWriter::GuardWriter(ArrayRef<GuardOperand> operands, ArrayRef<GuardValuation> kept, ArrayRef<GuardValuation> removed)
     : isKept(kept.size(), true) {
   isKept.resize(kept.size() + removed.size());
   for (size_t offset = 0; const GuardOperand &operand : operands) {
     roots.push_back({operand.name, operand.type, {}});
-    for (const GuardView &view : concat<const GuardView>(kept, removed))
+    for (const GuardValuation &view : concat<const GuardValuation>(kept, removed))
       roots.back().values.push_back(ArrayRef(view).slice(offset, operand.type.scalarCount()));
     offset += operand.type.scalarCount();
   }
@@ -246,8 +246,8 @@ std::optional<GuardText> GuardWriter::run(const Budget &budget) {
   return GuardText{join(map_range(clauses, grouped), " && ")};
 }
 
-std::optional<GuardText> separatingGuard(ArrayRef<GuardOperand> operands, ArrayRef<GuardView> kept,
-                                         ArrayRef<GuardView> removed, const Budget &budget) {
+std::optional<GuardText> separatingGuard(ArrayRef<GuardOperand> operands, ArrayRef<GuardValuation> kept,
+                                         ArrayRef<GuardValuation> removed, const Budget &budget) {
   return kept.empty() ? GuardText{"false"} : GuardWriter(operands, kept, removed).run(budget);
 }
 

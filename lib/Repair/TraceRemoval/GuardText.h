@@ -16,7 +16,7 @@ struct GuardOperand {
 };
 
 /// The values of a guard's operands, as the scalars of one operand after another.
-using GuardView = std::vector<int64_t>;
+using GuardValuation = std::vector<int64_t>;
 
 struct GuardText {
   std::string text;
@@ -26,8 +26,8 @@ struct GuardText {
 /// Returns a conjunction of disjunctions of comparisons that holds for all `kept` valuations and for no `removed` one.
 /// The search is greedy, and prefers earlier operands. Returns nullopt if it needs more than 64 comparisons, or if the
 /// budget ends. Each comparison costs one pass over the valuations for each candidate.
-std::optional<GuardText> separatingGuard(llvm::ArrayRef<GuardOperand> operands, llvm::ArrayRef<GuardView> kept,
-                                         llvm::ArrayRef<GuardView> removed, const Budget &budget);
+std::optional<GuardText> separatingGuard(llvm::ArrayRef<GuardOperand> operands, llvm::ArrayRef<GuardValuation> kept,
+                                         llvm::ArrayRef<GuardValuation> removed, const Budget &budget);
 
 } // namespace tenon
 

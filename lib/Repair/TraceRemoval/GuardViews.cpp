@@ -31,13 +31,13 @@ static bool callsOtherSites(StringRef code, const ir::Unit &unit) {
   return isFound;
 }
 
-GuardViews::GuardViews(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states)
+GuardValuations::GuardValuations(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states)
     : system(target.system), source(source), states(states), meanings(loaded.frontend().files()) {
   for (size_t position = 0; const GuardSite &site : guardSitesOf(loaded.frontend().files().back(), target.definition))
     addSite({site, position++}, target.definition);
 }
 
-void GuardViews::addSite(Site site, StringRef repaired) {
+void GuardValuations::addSite(Site site, StringRef repaired) {
   auto linksThreads = [&](VariableId id) { return system.variables[declaredVariable(id)].linksThreads; };
   for (auto [component, program] : enumerate(system.components))
     for (auto [position, step] : enumerate(program.transitions)) {
@@ -100,7 +100,7 @@ static std::optional<int64_t> fixedNumberOf(StringRef name, const ComponentModel
 }
 
 /// Its type is the range of its values in all copies, so that it can be an index.
-std::optional<GuardViews::Source> GuardViews::parameterOf(StringRef name, const Site &site, GuardedMove move) const {
+std::optional<GuardValuations::Source> GuardValuations::parameterOf(StringRef name, const Site &site, GuardedMove move) const {
   auto numberIn = [&](GuardedMove some) {
     return fixedNumberOf(name, *source.leaves[some.first].component, *site.definition);
   };
@@ -120,11 +120,11 @@ static size_t widthInDuty(DataType type) {
   return typesOfRow(type, /*inColumns=*/true).size();
 }
 
-std::optional<GuardViews::Source> GuardViews::indexOf(StringRef name, GuardedMove move) const {
+std::optional<GuardValuations::Source> GuardValuations::indexOf(StringRef name, GuardedMove move) const {
   const std::vector<StepDuty> &duties = transitionAt(system, move).action.duties;
   std::optional<Source> found;
   auto visit = [&](const ir::Stmt &s) {
-    if (!s.asksFairness() || s.range.Start != duties.back().site)
+    if (!s.isFairnessMark() || s.range.Start != duties.back().site)
       return;
     for (int64_t offset = 0; const ir::ExprRef &index : s.operands) {
       if (const ir::Variable *variable = rootOf(*index);
@@ -138,7 +138,7 @@ std::optional<GuardViews::Source> GuardViews::indexOf(StringRef name, GuardedMov
   return found;
 }
 
-std::optional<GuardViews::Source> GuardViews::sourceOf(const Symbol &symbol, const Site &site, GuardedMove move) const {
+std::optional<GuardValuations::Source> GuardValuations::sourceOf(const Symbol &symbol, const Site &site, GuardedMove move) const {
   const ProgramTransition &step = transitionAt(system, move);
   std::string name = symbol.name.str();
   if (int64_t offset = 0; site.operation && step.action.message)
@@ -161,7 +161,7 @@ std::optional<GuardViews::Source> GuardViews::sourceOf(const Symbol &symbol, con
 }
 
 /// The innermost names come first, and before all those that the step itself uses.
-std::vector<GuardViews::Source> GuardViews::sourcesOf(const Site &site, GuardedMove move) const {
+std::vector<GuardValuations::Source> GuardValuations::sourcesOf(const Site &site, GuardedMove move) const {
   std::vector<Source> sources;
   std::vector<const Symbol *> symbols =
       meanings.variablesAt(SMLoc::getFromPointer(site.guarded.begin()), *site.definition);
@@ -193,7 +193,7 @@ static ArrayRef<Term> indicesIn(const SystemStep &step, GuardedMove move, const 
   return own.choices.empty() ? ArrayRef(own.duties.back().values) : ArrayRef<Term>();
 }
 
-std::optional<uint32_t> GuardViews::viewOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row) {
+std::optional<uint32_t> GuardValuations::valuationOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row) {
   auto found = readers.find(move);
   if (found == readers.end())
     return std::nullopt;
@@ -206,7 +206,7 @@ std::optional<uint32_t> GuardViews::viewOf(const FiniteStates::Successor &step, 
   if (failsOwnTest || (looksBack && hasNoResult))
     return std::nullopt;
   std::vector<int64_t> after = looksBack ? states.row(step.state) : std::vector<int64_t>();
-  GuardView values;
+  GuardValuation values;
   for (const Source &from : reader.sources) {
     DataType type = from.operand.type;
     values.resize(values.size() + type.scalarCount(), from.number);

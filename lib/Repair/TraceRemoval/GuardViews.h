@@ -20,7 +20,7 @@ using GuardedMove = std::pair<uint32_t, uint32_t>;
 
 /// Maps the steps of a system to guard sites: those of the repaired definition, and of the functions that only it
 /// calls.
-class GuardViews {
+class GuardValuations {
 public:
   struct Site : GuardSite {
     size_t position = 0; ///< The index in the result of guardSitesOf().
@@ -29,20 +29,20 @@ public:
     bool hasSeveralSteps = false;
   };
   /// A site, with one valuation of its operands.
-  struct View {
+  struct SiteValuation {
     uint32_t site = 0;
-    GuardView values;
+    GuardValuation values;
   };
 
   /// All arguments must outlive this. `states` are those of the target's system, which was lowered from `source`.
-  GuardViews(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states);
+  GuardValuations(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states);
 
   /// Returns the index in `views` of what the guard of `move` sees in a step from the state `row`. Returns nullopt if
   /// no guard can block the step, or if the step is the failure of that component's own assertion.
-  std::optional<uint32_t> viewOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row);
+  std::optional<uint32_t> valuationOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row);
 
   std::vector<Site> sites;
-  std::vector<View> views;
+  std::vector<SiteValuation> views;
 
 private:
   struct Source {
@@ -70,7 +70,7 @@ private:
   DeclaredVariables declared{system};
   RowLayout layout{system.variables};
   llvm::DenseMap<GuardedMove, Reader> readers;
-  std::map<std::pair<uint32_t, GuardView>, uint32_t> numbers;
+  std::map<std::pair<uint32_t, GuardValuation>, uint32_t> numbers;
 };
 
 } // namespace tenon

@@ -22,8 +22,8 @@ std::vector<GuardedRuns::Edge> GuardedRuns::edgesOf(const FiniteStates::Successo
     return {};
   Edge edge{from, step.state, {}};
   for (GuardedMove move : step.step.movers)
-    edge.movers.push_back({move, guards.viewOf(step, move, row)});
-  if (edge.hasView() || step.action.label == LabelTable::Tau || !is_contained(states.place(step.state), ErrorLocation))
+    edge.movers.push_back({move, guards.valuationOf(step, move, row)});
+  if (edge.hasValuation() || step.action.label == LabelTable::Tau || !is_contained(states.place(step.state), ErrorLocation))
     return {edge};
   Place place = states.place(from);
   for (uint32_t component = 0; component < system.components.size(); ++component) {
@@ -32,9 +32,9 @@ std::vector<GuardedRuns::Edge> GuardedRuns::edgesOf(const FiniteStates::Successo
       const ProgramAction &event = system.components[component].transitions[position].action;
       if (!event.choices.empty() || states.evaluator().holds(event.guard, row))
         ways.emplace_back(edge).movers.push_back(
-            {{component, position}, guards.viewOf(step, {component, position}, row)});
+            {{component, position}, guards.valuationOf(step, {component, position}, row)});
     }
-    if (any_of(ways, [](const Edge &way) { return way.hasView(); }))
+    if (any_of(ways, [](const Edge &way) { return way.hasValuation(); }))
       return ways;
   }
   return {edge};
@@ -68,7 +68,7 @@ Error GuardedRuns::explore(FiniteStates &states, uint64_t horizon, const Budget 
     std::vector<int64_t> row = states.row(state);
     auto add = [&](const FiniteStates::Successor &step) {
       for (Edge &edge : edgesOf(step, states, state, row)) {
-        isLost |= !edge.hasView() && isViolation(system, states.place(edge.to));
+        isLost |= !edge.hasValuation() && isViolation(system, states.place(edge.to));
         edges.push_back(std::move(edge));
       }
     };
@@ -95,12 +95,12 @@ Error GuardedRuns::explore(FiniteStates &states, uint64_t horizon, const Budget 
 }
 
 /// A state near the horizon may only seem harmless, because the failure behind it has not been listed.
-bool GuardedRuns::isWellKnown(uint32_t state) const {
+bool GuardedRuns::isFarFromFrontier(uint32_t state) const {
   return isComplete() || depths[state] <= depths[found.back()] / 2;
 }
 
 /// The first mover whose guard could hold the step back, or null.
-const GuardedRuns::Mover *GuardedRuns::holderOf(const Edge &edge, const BitVector &usable) const {
+const GuardedRuns::Mover *GuardedRuns::blockerOf(const Edge &edge, const BitVector &usable) const {
   const Mover *holder =
       find_if(edge.movers, [&](const Mover &mover) { return mover.view && usable[guards.views[*mover.view].site]; });
   return holder == edge.movers.end() ? nullptr : holder;
@@ -124,7 +124,7 @@ bool GuardedRuns::addStalls(BitVector &doomed, const BitVector &usable) const {
       if (doomed[edge.from])
         break;
       if (doomed[edge.to])
-        waits[holderOf(edge, usable)->move.first].set(edge.from);
+        waits[blockerOf(edge, usable)->move.first].set(edge.from);
       else
         for (const Mover &mover : edge.movers)
           moves[mover.move.first].set(edge.from);
@@ -151,8 +151,8 @@ std::vector<const GuardedRuns::Edge *> GuardedRuns::search(function_ref<bool(con
   return arrivals;
 }
 
-GuardedRest GuardedRuns::restWithout(const BitVector &removed, const BitVector &doomed) const {
-  GuardedRest rest;
+RemainingBehavior GuardedRuns::restWithout(const BitVector &removed, const BitVector &doomed) const {
+  RemainingBehavior rest;
   rest.kept = rest.removed = rest.harmless = BitVector(removed.size());
   DenseSet<GuardedMove> taken;
   std::map<uint32_t, std::pair<const Edge *, uint32_t>> firstHeld;
@@ -160,14 +160,14 @@ GuardedRest GuardedRuns::restWithout(const BitVector &removed, const BitVector &
     for (const Mover &mover : edge.movers)
       if (mover.view && removed[*mover.view]) {
         rest.removed.set(*mover.view);
-        if (!doomed[edge.to] && isWellKnown(edge.from))
+        if (!doomed[edge.to] && isFarFromFrontier(edge.from))
           rest.harmless.set(*mover.view);
         firstHeld.try_emplace(guards.views[*mover.view].site, &edge, mover.move.first);
         return false;
       }
     for (const Mover &mover : edge.movers) {
       taken.insert(mover.move);
-      if (mover.view && isWellKnown(edge.from))
+      if (mover.view && isFarFromFrontier(edge.from))
         rest.kept.set(*mover.view);
     }
     return true;
@@ -184,10 +184,10 @@ GuardedRest GuardedRuns::restWithout(const BitVector &removed, const BitVector &
   return rest;
 }
 
-std::optional<GuardedRest> GuardedRuns::remove(const BitVector &usable, bool avoidsStalls, const Budget &budget) const {
+std::optional<RemainingBehavior> GuardedRuns::remove(const BitVector &usable, bool avoidsStalls, const Budget &budget) const {
   BitVector doomed = violations;
   do {
-    closeBackwards(doomed, [&](const Edge &edge) { return !holderOf(edge, usable); });
+    closeBackwards(doomed, [&](const Edge &edge) { return !blockerOf(edge, usable); });
     if (any_of(initial, [&](uint32_t state) { return doomed[state]; }) || budget.exceeded() != Budget::Limit::None)
       return std::nullopt;
   } while (avoidsStalls && addStalls(doomed, usable));
@@ -197,8 +197,8 @@ std::optional<GuardedRest> GuardedRuns::remove(const BitVector &usable, bool avo
     search([&](const Edge &edge) {
       if (!doomed[edge.to])
         return none_of(edge.movers, [&](const Mover &mover) { return mover.view && known[*mover.view]; });
-      known.set(*holderOf(edge, usable)->view);
-      needed.set(*holderOf(edge, usable)->view);
+      known.set(*blockerOf(edge, usable)->view);
+      needed.set(*blockerOf(edge, usable)->view);
       return false;
     });
     return needed;

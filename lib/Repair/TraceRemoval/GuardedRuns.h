@@ -17,8 +17,8 @@
 namespace tenon {
 
 /// What remains of a system after its error traces are removed.
-struct GuardedRest {
-  llvm::BitVector kept, removed; ///< Indexed like GuardViews::views. A valuation in neither set no longer occurs.
+struct RemainingBehavior {
+  llvm::BitVector kept, removed; ///< Indexed like GuardValuations::views. A valuation in neither set no longer occurs.
   llvm::BitVector harmless; ///< The removed valuations that also block a step that leads to no failure.
   size_t moves = 0; ///< The number of program transitions that are still taken.
   /// The moves of the component up to the first blocked step, for each site that blocks one.
@@ -31,7 +31,7 @@ llvm::Error tooLargeForGuards(const Budget &budget);
 
 class GuardedRuns {
 public:
-  GuardedRuns(const ProgramSystem &system, GuardViews &guards) : system(system), guards(guards) {}
+  GuardedRuns(const ProgramSystem &system, GuardValuations &guards) : system(system), guards(guards) {}
 
   /// Enumerates the states breadth first, up to the violations, and pauses once it knows more than `horizon`. Fails if
   /// one state has too many steps, or if the budget ends.
@@ -42,7 +42,7 @@ public:
   /// Removes all error traces by guards at the `usable` sites. Returns nullopt if some trace passes none of them. With
   /// `avoidsStalls`, a state also counts as a failure if a guard would block a component there forever. Each iteration
   /// of that takes time linear in the steps.
-  std::optional<GuardedRest> remove(const llvm::BitVector &usable, bool avoidsStalls, const Budget &budget) const;
+  std::optional<RemainingBehavior> remove(const llvm::BitVector &usable, bool avoidsStalls, const Budget &budget) const;
 
 private:
   struct Mover {
@@ -53,21 +53,21 @@ private:
     uint32_t from = 0, to = 0;
     llvm::SmallVector<Mover, 1> movers;
 
-    bool hasView() const {
+    bool hasValuation() const {
       return llvm::any_of(movers, [](const Mover &mover) { return mover.view.has_value(); });
     }
   };
 
   std::vector<Edge> edgesOf(const FiniteStates::Successor &step, FiniteStates &states, uint32_t from, ValueRow row);
-  bool isWellKnown(uint32_t state) const;
-  const Mover *holderOf(const Edge &edge, const llvm::BitVector &usable) const;
+  bool isFarFromFrontier(uint32_t state) const;
+  const Mover *blockerOf(const Edge &edge, const llvm::BitVector &usable) const;
   void closeBackwards(llvm::BitVector &states, llvm::function_ref<bool(const Edge &)> follows) const;
   bool addStalls(llvm::BitVector &doomed, const llvm::BitVector &usable) const;
   std::vector<const Edge *> search(llvm::function_ref<bool(const Edge &)> takes) const;
-  GuardedRest restWithout(const llvm::BitVector &removed, const llvm::BitVector &doomed) const;
+  RemainingBehavior restWithout(const llvm::BitVector &removed, const llvm::BitVector &doomed) const;
 
   const ProgramSystem &system;
-  GuardViews &guards;
+  GuardValuations &guards;
   std::vector<uint32_t> initial;
   llvm::SetVector<uint32_t> found;
   size_t expanded = 0;

@@ -222,7 +222,7 @@ static std::vector<QuantityRow> quantityRows(SmtContext &context, ArrayRef<Term>
   return rows;
 }
 
-std::vector<Term> continuationsOf(ArrayRef<Term> regions, SmtContext &context, const Budget &budget) {
+std::vector<Term> extrapolateRegions(ArrayRef<Term> regions, SmtContext &context, const Budget &budget) {
   TermContext &terms = context.terms();
   std::vector<QuantityRow> rows = quantityRows(context, regions, budget);
   std::vector<Term> bounds, guesses;

@@ -10,7 +10,7 @@ namespace tenon {
 /// Guesses what a sequence of regions will cover if it continues its pattern. Returns the smaller guesses first. They
 /// consist of bounds and remainders of integers, and of their pairwise sums and differences. Each bound takes a few
 /// solver queries.
-std::vector<Term> continuationsOf(llvm::ArrayRef<Term> regions, SmtContext &context, const Budget &budget);
+std::vector<Term> extrapolateRegions(llvm::ArrayRef<Term> regions, SmtContext &context, const Budget &budget);
 
 } // namespace tenon
 

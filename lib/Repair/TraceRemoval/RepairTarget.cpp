@@ -169,10 +169,10 @@ Expected<RepairTarget> targetOf(LoadedModel &loaded, const RemovalQuestion &ques
   Expected<RepairTarget> target = loaded.isGood() ? TargetFinder(loaded, question).run() : loaded.failure();
   if (!target || !loaded.theModel().findSystem(question.system) || (mayKeepChoices && target->needsGuards()))
     return target;
-  LoweredInPlace copied = writeOut(target->system, loaded.lowering());
+  LoweredInPlace copied = expandWithinBudget(target->system, loaded.lowering());
   for (Program &own : target->own)
     if (copied)
-      copied = writeOut(own, *target->system.terms, loaded.lowering());
+      copied = expandWithinBudget(own, *target->system.terms, loaded.lowering());
   if (!copied)
     return loaded.failure(copied.failure());
   return target;

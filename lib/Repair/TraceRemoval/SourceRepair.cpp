@@ -79,7 +79,7 @@ static bool beginsBranch(const ir::Stmt &statement, SMLoc position) {
   return any_of(statement.children, [&](const ir::StmtRef &child) {
     if (statement.kind == ir::Stmt::Kind::Select) {
       const ir::Stmt *first = firstOf(child.get());
-      bool isStep = first->meetsPartner() || is_contained({ir::Stmt::Kind::Assign, ir::Stmt::Kind::Assume,
+      bool isStep = first->isSynchronization() || is_contained({ir::Stmt::Kind::Assign, ir::Stmt::Kind::Assume,
                                                            ir::Stmt::Kind::Atomic, ir::Stmt::Kind::If},
                                                           first->kind);
       if (isStep && first->range.Start == position)

@@ -43,7 +43,7 @@ ComponentRepair TraceBlocker::with(const Site &site) {
   return changed;
 }
 
-Verdict TraceBlocker::glanceAt(const Program &program) const {
+Verdict TraceBlocker::quickCheck(const Program &program) const {
   ProgramCheckOptions glance = options.check;
   glance.maxSets = 150;
   return ErrorSearch(system, component, glance, budget).check(program).verdict;
@@ -55,14 +55,14 @@ bool TraceBlocker::isPassed(const Site &site) {
   Program program = changed.program();
   for (uint32_t gate : changed.lastInserted())
     program.transitions[gate].to = ErrorLocation;
-  return glanceAt(program) != Verdict::Holds;
+  return quickCheck(program) != Verdict::Holds;
 }
 
 /// The first with which the property holds. Where each error trace is a little longer than the one before, the row of
 /// their constraints is continued.
 std::optional<TraceBlocker::Site> TraceBlocker::sufficient(ArrayRef<Site> sites) {
   constexpr size_t RowLength = 3;
-  auto isEnough = [&](const Site &site) { return glanceAt(with(site).program()) == Verdict::Holds; };
+  auto isEnough = [&](const Site &site) { return quickCheck(with(site).program()) == Verdict::Holds; };
   if (const Site *found = find_if(sites, isEnough); found != sites.end())
     return *found;
   for (Site site : sites) {
@@ -72,7 +72,7 @@ std::optional<TraceBlocker::Site> TraceBlocker::sufficient(ArrayRef<Site> sites)
     row.push_back(context.terms().notOf(site.condition));
     if (row.size() < RowLength)
       continue;
-    for (Term region : continuationsOf(ArrayRef(row).take_back(RowLength), context, budget)) {
+    for (Term region : extrapolateRegions(ArrayRef(row).take_back(RowLength), context, budget)) {
       site.condition = readable(context, context.terms().notOf(region), sourceNumbers(system), budget);
       if (isEnough(site) && isPassed(site))
         return site;

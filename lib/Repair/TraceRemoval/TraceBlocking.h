@@ -33,7 +33,7 @@ private:
   };
   Site siteOf(llvm::ArrayRef<SystemStep> run, const AbducedConstraint &constraint) const;
   ComponentRepair with(const Site &site);
-  Verdict glanceAt(const Program &program) const;
+  Verdict quickCheck(const Program &program) const;
   bool isPassed(const Site &site);
   std::optional<Site> sufficient(llvm::ArrayRef<Site> sites);
 

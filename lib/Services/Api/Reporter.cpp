@@ -56,7 +56,7 @@ static api::Result published(const Answer &answer) {
   result.property = answer.property;
   result.verdict = published(answer.verdict);
   result.isVacuous = answer.vacuous;
-  result.isAsWanted = answer.asWanted();
+  result.isAsWanted = answer.meetsExpectation();
   result.reason = answer.reason;
   if (const std::optional<Run> &run = answer.counterexample; run && run->word)
     result.trace = {{}, published(runOfWord(*run->word).trace), {}};

@@ -37,8 +37,8 @@ static SavedFile fileOfEntry(const std::string &archive, const ZipEntry &entry) 
   SavedFile file{archive, entry.time, entry.isFolder};
   for (StringRef part : parts) {
     file.path += "/" + canonicalName(part);
-    file.isLitter = isLitter(part);
-    if (file.isLitter)
+    file.isJunk = isJunk(part);
+    if (file.isJunk)
       break;
   }
   return file;
@@ -60,7 +60,7 @@ static Error readEntry(ZipReader &zip, const ZipEntry &entry, SavedFile &file, u
   if (!bytes)
     return bytes.takeError();
   return isArchive ? listArchive(file.path, *bytes, depth + 1, OfStudent, left, files)
-                   : savedText(*bytes).moveInto(file.text);
+                   : decodeSavedText(*bytes).moveInto(file.text);
 }
 
 /// It stops without an error once the allowance is used up.
@@ -77,7 +77,7 @@ static Error listEntries(const std::string &path, StringRef bytes, unsigned dept
       break;
     SavedFile file = fileOfEntry(path, *entry);
     left.bytes -= int64_t(file.path.size());
-    if (!file.isFolder && !file.isLitter &&
+    if (!file.isFolder && !file.isJunk &&
         (isArchiveName(file.path) || isModelName(file.path) || file.path.ends_with(".aut")))
       file.problem = toString(readEntry(*zip, *entry, file, depth, left, found));
     file.isFolder |= isArchiveName(file.path) && file.problem.empty();

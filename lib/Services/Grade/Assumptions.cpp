@@ -28,7 +28,7 @@ static bool isBoundDefinition(const ast::Definition *definition) {
   return restriction && restriction->isBound;
 }
 
-std::vector<const ast::Definition *> restrictionsOfOthers(const LoadedModel &exercise, ArrayRef<GradedSystem> graded) {
+std::vector<const ast::Definition *> ungradedRestrictions(const LoadedModel &exercise, ArrayRef<GradedSystem> graded) {
   std::vector<const ast::Definition *> all = exercise.definitions();
   erase_if(all, [&](const ast::Definition *one) {
     return !isa<ast::RestrictionDefinition>(one) || restrictsAny(one, graded, exercise.theModel());
@@ -116,7 +116,7 @@ static void removeExcessIdle(const LoadedModel &submission, const Exercise &exer
     for (const ast::IdleStatement *idle : idleStatementsIn(definition))
       locksIdly |= isLocking(idle->marked);
   }
-  Mentions mentions(reference);
+  DefinitionGraph mentions(reference);
   auto isIdle = [&](const StringSet<> &parts) {
     return any_of(parts.keys(), [&](StringRef part) { return idleNames.contains(part); });
   };
@@ -137,7 +137,7 @@ static void removeExcessIdle(const LoadedModel &submission, const Exercise &exer
     }
 }
 
-std::vector<Overwrite> withoutExcuses(const LoadedModel &submission, const Exercise &exercise) {
+std::vector<Overwrite> withoutWaitAnnotations(const LoadedModel &submission, const Exercise &exercise) {
   std::vector<Overwrite> words;
   if (!submission.isGood())
     return words;

@@ -15,7 +15,7 @@ namespace tenon {
 /// Returns the `bound` and `initially` definitions that apply to a system.
 std::vector<const ast::Definition *> restrictionsOf(llvm::StringRef system, const Model &model);
 /// Returns the exercise's `bound` and `initially` definitions that apply to no graded system.
-std::vector<const ast::Definition *> restrictionsOfOthers(const LoadedModel &exercise,
+std::vector<const ast::Definition *> ungradedRestrictions(const LoadedModel &exercise,
                                                           llvm::ArrayRef<GradedSystem> graded);
 /// Returns the bounds of the exercise that apply to a graded system.
 std::vector<const ast::Definition *> boundsOfReference(const Exercise &exercise);
@@ -29,7 +29,7 @@ struct Overwrite {
 std::vector<Overwrite> withoutExcessFairness(const LoadedModel &submission, const Exercise &exercise);
 /// Returns edits that remove the annotations with which a submission would excuse a thread that waits forever, unless
 /// the reference has them too: `idle`, `or crash`, `or restart` and `// tenon: allow open-channel`.
-std::vector<Overwrite> withoutExcuses(const LoadedModel &submission, const Exercise &exercise);
+std::vector<Overwrite> withoutWaitAnnotations(const LoadedModel &submission, const Exercise &exercise);
 /// Returns edits that remove the bounds of a submission.
 std::vector<Overwrite> withoutBounds(const LoadedModel &submission);
 /// Returns true if a system has an `unfair` statement.

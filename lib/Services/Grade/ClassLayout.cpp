@@ -23,7 +23,7 @@ struct FolderEntry : NamedEntry {
 
 /// The entries of a folder, dealt out to students.
 struct Division {
-  std::vector<StudentShare> shares;
+  std::vector<StudentFiles> shares;
   std::vector<FolderEntry> strays;
   bool isExport = false;
 };
@@ -95,23 +95,23 @@ static bool isHiddenAndNoWork(const FolderEntry &entry) {
 }
 
 /// Outside of exports, `ada`, `ada.lts` and `ada.zip` in one folder belong to the student `ada`.
-static StudentShare shareByOwnName(const FolderEntry &entry) {
+static StudentFiles shareByOwnName(const FolderEntry &entry) {
   StringRef name = entry.isFile && !sys::path::stem(entry.name).empty() ? sys::path::stem(entry.name) : entry.name;
   std::string key = (entry.path.drop_back(entry.name.size()) + name).str();
   return {{FileOwner::Source::Plain, key, name.str()}, entry.path.str(), entry.files};
 }
 
 /// Counts the different values of a member among the owners that exports have named.
-static size_t countExported(ArrayRef<StudentShare> shares, std::string FileOwner::*member) {
+static size_t countExported(ArrayRef<StudentFiles> shares, std::string FileOwner::*member) {
   std::set<StringRef> values;
-  for (const StudentShare &share : shares)
+  for (const StudentFiles &share : shares)
     if (share.owner.source != FileOwner::Source::Plain)
       values.insert(share.owner.*member);
   return values.size();
 }
 
-static bool hasShareFrom(ArrayRef<StudentShare> shares, FileOwner::Source source) {
-  return any_of(shares, [&](const StudentShare &share) { return share.owner.source == source; });
+static bool hasShareFrom(ArrayRef<StudentFiles> shares, FileOwner::Source source) {
+  return any_of(shares, [&](const StudentFiles &share) { return share.owner.source == source; });
 }
 
 /// Whether a folder holds the exported work of several students and no other work, which no student's folder does.
@@ -145,10 +145,10 @@ static FolderOfSolutions solutionsIn(const FolderEntry &folder, const Division &
   auto isOtherModel = [&](const SavedFile &file) { return isWhole(file) && !leadsToSystem(file, folder.files); };
   FolderOfSolutions found{folder.name};
   std::set<StringRef> seen;
-  for (const StudentShare &share : inner.shares)
+  for (const StudentFiles &share : inner.shares)
     if (any_of(share.files, isSolution) && seen.insert(share.owner.key).second)
       found.solutions.push_back(share.owner.name + " " + share.owner.id);
-  for (const StudentShare &share : inner.shares)
+  for (const StudentFiles &share : inner.shares)
     if (!seen.contains(share.owner.key) && any_of(share.files, isOtherModel))
       found.otherModels.push_back(share.owner.name);
   return found;
@@ -182,8 +182,8 @@ static void addByOwnNames(ArrayRef<DividedEntry> entries, const Gradebook &book,
       addSection(folder->inner, division);
     } else {
       division.shares.push_back(shareByOwnName(folder->entry));
-      division.shares.back().mayBeOfSeveral =
-          role == FolderRole::Doubtful || any_of(folder->inner.shares, std::mem_fn(&StudentShare::mayBeOfSeveral));
+      division.shares.back().mayHaveSeveralAuthors =
+          role == FolderRole::Doubtful || any_of(folder->inner.shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors));
     }
 }
 
@@ -209,7 +209,7 @@ static Division divideEntries(ArrayRef<FolderEntry> entries, const Gradebook &bo
     else
       others.push_back({entry, std::move(inner)});
   }
-  std::vector<StudentShare> all = division.shares;
+  std::vector<StudentFiles> all = division.shares;
   for (const DividedEntry &section : sections)
     append_range(all, section.inner.shares);
   size_t students = countExported(all, &FileOwner::key);
@@ -256,7 +256,7 @@ static const FolderEntry *wrapperAmong(ArrayRef<FolderEntry> entries, StringRef 
   return folder->isFolder && wraps ? folder : nullptr;
 }
 
-std::vector<StudentShare> divideClass(std::vector<SavedFile> &files, Gradebook &book) {
+std::vector<StudentFiles> assignFilesToStudents(std::vector<SavedFile> &files, Gradebook &book) {
   sortAsTree(files, book);
   std::vector<FolderEntry> entries = entriesOf(files, 0), strays;
   while (const FolderEntry *wrapper = wrapperAmong(entries, book.system)) {

@@ -9,11 +9,11 @@
 namespace tenon {
 
 /// A file, folder or archive that belongs to one student, with all its contents.
-struct StudentShare {
+struct StudentFiles {
   FileOwner owner;
   std::string place;
   llvm::ArrayRef<SavedFile> files;
-  bool mayBeOfSeveral = false; ///< True if its solutions are named like those of different students.
+  bool mayHaveSeveralAuthors = false; ///< True if its solutions are named like those of different students.
 };
 
 /// Returns true if a file is a model, or an archive that has not been read.
@@ -21,7 +21,7 @@ bool mayBeSubmission(const SavedFile &file);
 
 /// Divides the files of a class among its students (docs/teaching.md). Each file ends up with one student, or is
 /// recorded in `book` as skipped. The result points into `files`, which this sorts.
-std::vector<StudentShare> divideClass(std::vector<SavedFile> &files, Gradebook &book);
+std::vector<StudentFiles> assignFilesToStudents(std::vector<SavedFile> &files, Gradebook &book);
 
 } // namespace tenon
 

@@ -90,7 +90,7 @@ void DriverChannels::connect(const Member &owner, const GradedChannel &channel, 
   if (own.empty() && messagesAmong(owner.system->reference.shown.labels(), channel, labels).empty())
     return;
   std::vector<LabelId> names = labelsInSystem(channel.label, owner.leaf, labels), candidates;
-  for (const LongerLabel &longer : longerLabels(channel.label, owner.leaf, labels))
+  for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, owner.leaf, labels))
     candidates.push_back(labels.extended(channel.label, longer.parts));
   DenseSet<LabelId> named;
   for (LabelId action : other.actions)
@@ -108,17 +108,17 @@ void DriverChannels::connect(const Member &owner, const GradedChannel &channel, 
       blocked[owner.system->name].insert(message);
 }
 
-void DriverChannels::spellOut(Lowering &lowering) const {
+void DriverChannels::expandWholeChannels(Lowering &lowering) const {
   for (const auto &entry : drivers) {
     const Driver &driver = entry.second;
-    auto overValues = [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+    auto expandChannels = [&](LabelId label, SmallVectorImpl<LabelId> &images) {
       if (auto found = driver.values.find(label); found != driver.values.end())
         append_range(images, found->second);
       else
         images.push_back(label);
     };
     if (LtsRef lts = judge.process(driver.leaf))
-      lowering.substitute(entry.first, networkOfOne(std::make_shared<const Lts>(mapLabels(*lts, overValues))), {},
+      lowering.substitute(entry.first, networkOfOne(std::make_shared<const Lts>(mapLabels(*lts, expandChannels))), {},
                           ChannelNames(labels), /*restMatters=*/true);
   }
 }

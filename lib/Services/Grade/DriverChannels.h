@@ -24,7 +24,7 @@ public:
   /// Returns the messages that other parts use, and that the system must block because this version lacks them.
   std::set<LabelId> blockedBy(const GradedSystem &system) const { return blocked.lookup(system.name); }
   /// Replaces each process that names a whole channel by one that names its single values.
-  void spellOut(Lowering &lowering) const;
+  void expandWholeChannels(Lowering &lowering) const;
 
 private:
   struct Member;

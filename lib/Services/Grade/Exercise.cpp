@@ -91,7 +91,7 @@ Error Exercise::refuse(SMRange place, const Twine &message) {
   return written->failure();
 }
 
-std::pair<StringRef, StringRef> sidesOf(const Goal &goal) {
+std::pair<StringRef, StringRef> subjectAndPropertyOf(const Goal &goal) {
   if (goal.kind == Goal::Kind::Simulates)
     return {goal.property.text, goal.subject.text};
   return {goal.subject.text, goal.property.text};
@@ -109,13 +109,13 @@ static bool isAbout(const Goal &goal, const StringSet<> &names) {
 /// parts of a system, a specification, or the surroundings in which a system that the exercise names is checked.
 void Exercise::chooseSystems() {
   const Model &model = written->theModel();
-  auto subjectOf = [](const Goal &goal) { return isCheck(goal) ? sidesOf(goal).first : systemOf(goal); };
+  auto subjectOf = [](const Goal &goal) { return isCheck(goal) ? subjectAndPropertyOf(goal).first : systemOf(goal); };
   auto isAboutOwn = [&](const Goal &goal) {
     return !subjectOf(goal).empty() && written->definitionOf(subjectOf(goal));
   };
   if (auto first = find_if(model.goals, isAboutOwn); systems.empty())
     systems.emplace_back().name = first == model.goals.end() ? "" : subjectOf(*first);
-  Mentions mentions(*written);
+  DefinitionGraph mentions(*written);
   StringSet<> covered, means;
   auto addTo = [](StringSet<> &all, const StringSet<> &more) { all.insert(more.keys().begin(), more.keys().end()); };
   auto cover = [&](StringRef system) {
@@ -125,12 +125,12 @@ void Exercise::chooseSystems() {
   for (const GradedSystem &system : systems)
     cover(system.name);
   for (const Goal &goal : model.goals) {
-    addTo(means, mentions.partsOf(sidesOf(goal).second));
+    addTo(means, mentions.partsOf(subjectAndPropertyOf(goal).second));
     if (systemPlace.isValid() && isAbout(goal, covered))
-      addTo(means, mentions.partsOf(sidesOf(goal).first));
+      addTo(means, mentions.partsOf(subjectAndPropertyOf(goal).first));
   }
   for (const Goal &goal : model.goals)
-    if (StringRef name = sidesOf(goal).first;
+    if (StringRef name = subjectAndPropertyOf(goal).first;
         isCheck(goal) && !isAbout(goal, covered) && !means.contains(name) && written->definitionOf(name))
       cover(systems.emplace_back().name = name);
   for (GradedSystem &system : systems) {
@@ -145,7 +145,7 @@ void Exercise::chooseSystems() {
 static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise, const std::string &system) {
   const Model &model = exercise.theModel();
   StringRef text = exercise.text();
-  auto isInner = [&](const Goal &goal) { return looksInside(goal, model); };
+  auto isInner = [&](const Goal &goal) { return needsInternalState(goal, model); };
   std::vector<SourceEdit> edits;
   for (ArrayRef<Goal> rest = model.goals, parts; !rest.empty(); rest = rest.drop_front(parts.size())) {
     parts = rest.take_while([&](const Goal &goal) { return goal.range.Start == rest.front().range.Start; });
@@ -209,14 +209,14 @@ Error Exercise::loadJudge(const Budget &budget) {
                     "goals see the actions of a submission, but not its parameters or variables: " + error.message);
     }
   // A driver or a specification keeps its restrictions, unless they also read the variables of a graded system.
-  for (const ast::Definition *restriction : restrictionsOfOthers(*written, systems)) {
+  for (const ast::Definition *restriction : ungradedRestrictions(*written, systems)) {
     kept.push_back(restriction);
     if (std::unique_ptr<LoadedModel> next = load(); next->isGood())
       judge = std::move(next);
     else
       kept.pop_back();
   }
-  Mentions mentions(*judge);
+  DefinitionGraph mentions(*judge);
   for (GradedSystem &system : systems) {
     system.users = mentions.usersOf(system.name);
     users.insert(system.users.keys().begin(), system.users.keys().end());
@@ -340,7 +340,7 @@ Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering
 
 void Exercise::leaveUngraded(size_t number) {
   const Goal &goal = written->theModel().goals[number];
-  StringRef name = sidesOf(goal).first;
+  StringRef name = subjectAndPropertyOf(goal).first;
   std::string why = "only 'check' goals are graded";
   if (isCheck(goal)) {
     why = "students are not asked to define " + name.str();
@@ -370,7 +370,7 @@ bool Exercise::comparesSteps(const Goal &goal) const {
 void Exercise::chooseGoals(Lowering &lowering) {
   const Model &model = judge->theModel();
   for (auto [number, source] : enumerate(written->theModel().goals)) {
-    const Goal &goal = looksInside(source, written->theModel()) ? source : model.goals[number];
+    const Goal &goal = needsInternalState(source, written->theModel()) ? source : model.goals[number];
     if (!isAbout(goal, users)) {
       leaveUngraded(number);
       continue;
@@ -530,7 +530,7 @@ Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
   return {labels, shown};
 }
 
-GradedSystem GradedSystem::facing(const SystemVersion &own) const {
+GradedSystem GradedSystem::forComparisonWith(const SystemVersion &own) const {
   GradedSystem fitted = *this;
   for (LabelId step : optionalArguments)
     if (!own.hasValuesOf(step))
@@ -545,7 +545,7 @@ static Mark compareRefusals(const Lts &own, const Lts &reference) {
   if (found.equivalent)
     return {Mark::Verdict::Holds};
   if (!found.refused)
-    return {Mark::Verdict::Violated, found.trace, {}, found.leftHas ? IsTooMuch : IsTooLittle};
+    return {Mark::Verdict::Violated, found.trace, {}, found.leftHas ? ExtraStepReason : MissingStepReason};
   std::string refused = "refuse {" + join(*found.refused, ", ") + "}";
   return {Mark::Verdict::Violated,
           found.trace,
@@ -563,7 +563,7 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
             runs.leftHas ? "it is in ERROR" : "this should lead to ERROR",
             /*isAboutState=*/runs.leftHas};
   if (!runs.equivalent)
-    return {Mark::Verdict::Violated, runs.trace, {}, runs.leftHas ? IsTooMuch : IsTooLittle};
+    return {Mark::Verdict::Violated, runs.trace, {}, runs.leftHas ? ExtraStepReason : MissingStepReason};
   auto stuck = [&](const Lts &lts) {
     return runToFailure(*options.check.engines, networkOfOne(std::make_shared<Lts>(lts)), true, Budget());
   };
@@ -599,7 +599,7 @@ static Mark markOfMissing(const GradedSystem &system) {
 }
 
 Mark Exercise::compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const {
-  SystemVersion reference = system.facing(own).reference;
+  SystemVersion reference = system.forComparisonWith(own).reference;
   if (own.network.components.size() > 1 && haveSameParts(own.network, reference.network))
     return {Mark::Verdict::Holds};
   findVisible(system, own, seesChoices(), lowering);
@@ -687,7 +687,7 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   std::vector<Answer> results = ask(asked, erring != nullptr, lowering, budget);
   if (results.empty())
     return {Mark::Verdict::Unknown};
-  auto result = find_if_not(results, std::mem_fn(&Answer::asWanted));
+  auto result = find_if_not(results, std::mem_fn(&Answer::meetsExpectation));
   // An ERROR violates every property, so it does not show that what is expected can happen.
   bool needsRun = goal.expectation == Goal::Expectation::Violated && goal.kind != Goal::Kind::Reaches;
   if (erring && (needsRun || (result != results.end() && result->verdict == Verdict::Unknown)))
@@ -739,7 +739,7 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
 bool Exercise::hasInnerGoal(const GradedSystem &system) const {
   return any_of(goals, [&](Goal goal) {
     goal.fairness = Goal::Fairness::On; // A formula about actions says nothing about threads, whatever it assumes.
-    return isAbout(goal, system.users) && looksInside(goal, written->theModel());
+    return isAbout(goal, system.users) && needsInternalState(goal, written->theModel());
   });
 }
 
@@ -755,7 +755,7 @@ std::vector<Diagnostic> Exercise::refusalsOf(StringRef system, Lowering &lowerin
   return found;
 }
 
-void Exercise::refuseSlips(const GradedSystem &system, Lowering &lowering) const {
+void Exercise::reportModelErrors(const GradedSystem &system, Lowering &lowering) const {
   // An action without a partner is no slip in a submission, whose actions are compared with the reference's.
   for (const Diagnostic &refusal : refusalsOf(system.called, lowering))
     if (refusal.name != warningName(Warning::LoneAction) && !system.refusals.contains(refusal.name) &&
@@ -823,14 +823,14 @@ std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &l
   const SourceMgr &sources = loaded.frontend().sourceManager();
   StringRef file = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
   // A variable of the submission does not fit a copy of its type, so a goal that passes it on needs the type itself.
-  std::vector<GoalFit> fits{{false, {}, blocked}, {true, {}, blocked}};
+  std::vector<GoalAdaptation> fits{{false, {}, blocked}, {true, {}, blocked}};
   // The variables of drivers are added only if need be, because their names may clash with others of the submission.
   std::vector<const ast::Definition *> variables = variablesOfDrivers(*written, systems, loaded);
   if (!variables.empty())
     for (bool sharesTypes : {false, true})
       fits.push_back({sharesTypes, variables, blocked});
-  for (const GoalFit &fit : fits) {
-    std::string added = textToAdd(goal, *written, systems, settings.sema, fit);
+  for (const GoalAdaptation &fit : fits) {
+    std::string added = goalTextToAdd(goal, *written, systems, settings.sema, fit);
     StringSet<> hidden = builtinsHiddenBy(loaded, added, *written);
     auto overlay = [hidden, inner = loaded.frontend().overlay](StringRef name) {
       std::optional<std::string> included = inner ? inner(name) : std::nullopt;
@@ -855,7 +855,7 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
     if (!version)
       return markOfMissing(system);
     if (system.name != goal.subject.text && !system.isProperty)
-      if (std::string lacking = lackingActionsOf(system.facing(*version), *version, meetsComponents, drivers);
+      if (std::string lacking = lackingActionsOf(system.forComparisonWith(*version), *version, meetsComponents, drivers);
           !lacking.empty())
         blocked[system.name] = std::move(lacking);
   }
@@ -882,7 +882,7 @@ bool Exercise::forcesUnfairSteps(const Goal &goal, const Model &submission) cons
     return false;
   const Model &model = written->theModel();
   if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
-    return looksInside(goal, model) || !isSafety(model, *assertion->formula);
+    return needsInternalState(goal, model) || !isSafety(model, *assertion->formula);
   return !model.findProgressTests(goal.property.text).empty();
 }
 
@@ -946,7 +946,7 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
     Lowering lowering(judge->theModel(), unheard, budget, settings.sema.language);
     if (drivers.empty())
       lowering.reuse(judge->lowering(), users);
-    drivers.spellOut(lowering);
+    drivers.expandWholeChannels(lowering);
     for (auto [system, version] : zip(systems, versions))
       if (version) {
         std::vector<LabelId> blocked = labelsBlockedBy(system, meetsComponents);
@@ -961,7 +961,7 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
         Goal weak = goal;
         weak.fairness = Goal::Fairness::Weak;
         marks[position] = checkInside(weak, versions, loaded, text, budget);
-      } else if (looksInside(goal, written->theModel()) || comparesSteps(goal)) {
+      } else if (needsInternalState(goal, written->theModel()) || comparesSteps(goal)) {
         marks[position] = checkInside(goal, versions, loaded, text, budget);
       } else {
         marks[position] = checkGoal(goal, goal, versions, lowering, budget);

@@ -23,7 +23,7 @@ struct GradedSystem {
   /// Returns the graded labels in `all`, and those that extend them.
   Alphabet visiblePart(const Alphabet &all) const;
   /// Returns the system for a comparison with `own`: its reference drops the optional arguments that `own` lacks.
-  GradedSystem facing(const SystemVersion &own) const;
+  GradedSystem forComparisonWith(const SystemVersion &own) const;
 
   std::string name;
   /// The current submission's name for the system, and the definition that gives it the actions of the exercise.
@@ -74,7 +74,7 @@ public:
   /// Reports the errors that `tenon check` would report in a submission's system, such as an open channel. An error
   /// does not count if the exercise allows it, or the reference would get it without its driver. `lowering` must come
   /// from unwatched().
-  void refuseSlips(const GradedSystem &system, Lowering &lowering) const;
+  void reportModelErrors(const GradedSystem &system, Lowering &lowering) const;
   /// Returns the system that a file must define to be a submission.
   const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
@@ -86,7 +86,7 @@ public:
   std::vector<GradedSystem> systems;
   std::vector<Criterion> criteria;
   std::vector<std::string> notes; ///< The notes for Gradebook::notes.
-  std::vector<std::string> handedIn;     ///< The real paths of all files that are graded.
+  std::vector<std::string> submittedPaths;     ///< The real paths of all files that are graded.
   std::set<llvm::StringRef> numbers; ///< The numbers that occur in the exercise's text.
   std::vector<std::string> files; ///< The real paths of all files of the exercise.
   llvm::StringMap<std::string> handouts; ///< The texts that submissions may include, by file name.
@@ -138,7 +138,7 @@ private:
 };
 
 /// Returns the subject of a check, and the property or specification that it is checked against.
-std::pair<llvm::StringRef, llvm::StringRef> sidesOf(const Goal &goal);
+std::pair<llvm::StringRef, llvm::StringRef> subjectAndPropertyOf(const Goal &goal);
 
 } // namespace tenon
 

@@ -45,7 +45,7 @@ static Submission undecidedBecause(std::string reason) {
 }
 
 /// In a worker, whose end also ends the thread. Time is that of the processor, so that other work has no say.
-static Submission markWithinLimits(Exercise &exercise, const HandedFile &file, HintLevel level) {
+static Submission markWithinLimits(Exercise &exercise, const SubmittedFile &file, HintLevel level) {
   constexpr size_t GiB = size_t(1) << 30;
   const GradeOptions &options = exercise.options;
   Budget wording;
@@ -53,10 +53,10 @@ static Submission markWithinLimits(Exercise &exercise, const HandedFile &file, H
   wording.setMaxMemory(options.memory);
   double maxBytes = double(Budget::residentBytes()) + options.memory * GiB;
   auto task = std::make_shared<std::packaged_task<Submission()>>(
-      [&exercise, &file, level] { return markFile(exercise, file, level, Budget()); });
+      [&exercise, &file, level] { return gradeFile(exercise, file, level, Budget()); });
   std::future<Submission> result = task->get_future();
   if (!startWithLargeStack([task] { (*task)(); }))
-    failBySystem("cannot start a thread", std::make_error_code(std::errc::resource_unavailable_try_again));
+    reportSystemFailure("cannot start a thread", std::make_error_code(std::errc::resource_unavailable_try_again));
   while (result.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) {
     if (double(std::clock()) / CLOCKS_PER_SEC > options.seconds)
       return undecidedBecause(wording.describe(Budget::Limit::Time));
@@ -70,14 +70,14 @@ static Submission markWithinLimits(Exercise &exercise, const HandedFile &file, H
 using MarkedFiles = std::vector<std::optional<Submission>>;
 
 /// Without workers, only the steps that ask a budget can be limited. Returns why it has stopped early, or nothing.
-static std::string markHere(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level, const Budget &budget,
+static std::string markHere(Exercise &exercise, ArrayRef<SubmittedFile> files, HintLevel level, const Budget &budget,
                             MarkedFiles &results) {
   for (auto [file, result] : zip(files, results)) {
     Budget limits;
     limits.inherit(budget);
     limits.setTimeout(exercise.options.seconds);
     limits.setMaxMemory(exercise.options.memory);
-    Submission marked = markFile(exercise, file, level, limits);
+    Submission marked = gradeFile(exercise, file, level, limits);
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
       return budget.describe(limit);
     result = std::move(marked);
@@ -86,7 +86,7 @@ static std::string markHere(Exercise &exercise, ArrayRef<HandedFile> files, Hint
 }
 
 /// Returns why it has stopped early, or nothing.
-static std::string markApart(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level, const Budget &budget,
+static std::string markApart(Exercise &exercise, ArrayRef<SubmittedFile> files, HintLevel level, const Budget &budget,
                              MarkedFiles &results) {
   std::string stopped;
   auto mark = [&](size_t job) {
@@ -105,7 +105,7 @@ static std::string markApart(Exercise &exercise, ArrayRef<HandedFile> files, Hin
 }
 
 /// The results are in the order of the files. After a stop, which the book notes, nothing more is marked.
-static std::vector<Submission> markAll(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level,
+static std::vector<Submission> markAll(Exercise &exercise, ArrayRef<SubmittedFile> files, HintLevel level,
                                        const Budget &budget, Gradebook &book) {
   MarkedFiles results(files.size());
   if (book.stopped.empty())
@@ -121,11 +121,11 @@ static std::vector<Submission> markAll(Exercise &exercise, ArrayRef<HandedFile> 
 }
 
 /// Hints are a second round, so that a search that is too long costs no verdict. Partial credit needs them, too.
-static void addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vector<Submission> &all, const Budget &budget,
+static void addHints(Exercise &exercise, ArrayRef<SubmittedFile> files, std::vector<Submission> &all, const Budget &budget,
                      Gradebook &book) {
   if (exercise.options.hints < HintLevel::Place && !exercise.modes.partialCredit)
     return;
-  std::vector<HandedFile> failed;
+  std::vector<SubmittedFile> failed;
   std::vector<Submission *> places;
   for (auto [file, submission] : zip(files, all))
     if (submission.status == Submission::Status::Failed ||
@@ -200,7 +200,7 @@ Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, c
   exercise.modes.byStudent |= paths.size() == 1 && isArchiveName(paths.front());
   Gradebook book{exerciseFile.str(), exercise.mainSystem(), options.hints, exercise.criteria, {}, {},
                  exercise.notes,     exercise.modes};
-  std::vector<HandedFile> files;
+  std::vector<SubmittedFile> files;
   if (Error error = findSubmissions(paths, exercise.files, book).moveInto(files))
     return error;
   if (Error error = book.modes.byStudent ? findStudents(files, paths, book).moveInto(files) : Error::success())
@@ -208,11 +208,11 @@ Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, c
   for (const auto &[path, skipped] : book.skipped)
     if (skipped.mayBeSubmission)
       book.notes.push_back("'" + path + "' is not graded: " + skipped.reason);
-  for (const HandedFile &file : files) {
-    exercise.handedIn.push_back(realPathOf(file.path));
+  for (const SubmittedFile &file : files) {
+    exercise.submittedPaths.push_back(realPathOf(file.path));
     noteInput(file.path);
   }
-  if (Error error = options.beforeMarking ? options.beforeMarking() : Error::success())
+  if (Error error = options.beforeGrading ? options.beforeGrading() : Error::success())
     return error;
   std::vector<Submission> all = markAll(exercise, files, std::min(options.hints, HintLevel::Run), budget, book);
   addHints(exercise, files, all, budget, book);

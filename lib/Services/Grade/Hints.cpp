@@ -60,7 +60,7 @@ private:
   }
 
   /// Slips that only a reference can show: another number than the task has, and another name for an action.
-  std::vector<ModelEdit> editsTowardReference(const EditWords &words) const {
+  std::vector<ModelEdit> editsTowardReference(const EditContext &words) const {
     std::vector<ModelEdit> edits;
     auto replace = [&](ArrayRef<StringRef> places, StringRef text) {
       ModelEdit &edit = edits.emplace_back();
@@ -95,7 +95,7 @@ private:
     return edits;
   }
 
-  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &mentions, bool /*withConditions*/) override {
+  std::vector<ModelEdit> editsFor(LoadedModel &loaded, DefinitionGraph &mentions, bool /*withConditions*/) override {
     constexpr uint64_t MaxGrowth = 4;
     base = &loaded;
     before.emplace(exercise.unwatched(loaded.lowering(), system));
@@ -105,7 +105,7 @@ private:
     known = exercise.compare(visiblePart(*original), reference);
     maxStates = MaxGrowth * std::max(original->stateCount(), reference.stateCount());
     forget();
-    EditWords words = cantFail(wordsFor(loaded, mentions, {system.own, "", ""}, {}, exercise.settings.sema));
+    EditContext words = cantFail(editContextFor(loaded, mentions, {system.own, "", ""}, {}, exercise.settings.sema));
     if (system.own != system.called) {
       erase(words.system, loaded.definitionOf(system.own));
       erase(words.editable, loaded.definitionOf(system.own));
@@ -187,9 +187,9 @@ private:
     Mark mark = exercise.compare(visible, reference);
     keepDifference(mark);
     bool mayPass = mark.holds() || (!exercise.needsSameBehavior() &&
-                                    set_is_subset(labelsDoneBy(reference, false), labelsDoneBy(visible, false)));
+                                    set_is_subset(transitionLabelsOf(reference, false), transitionLabelsOf(visible, false)));
     if (mayPass && passes(lowering, revision.repair.text))
-      return {.outcome = Outcome::Passes, .unmended = !mark.holds()};
+      return {.outcome = Outcome::Passes, .stillViolated = !mark.holds()};
     if (mark.trace.size() < known.trace.size() || mark.trace == known.trace)
       return {};
     ComposedSpace wanted(reference), found(visible);
@@ -203,7 +203,7 @@ private:
   /// A look has composed the version, and asked all goals.
   void prove(Revision &revision, bool) override {
     revision.outcome = Outcome::Proved;
-    passing[revision.repair.text] = {revision.weight, revision.unmended > 0};
+    passing[revision.repair.text] = {revision.weight, revision.stillViolated > 0};
   }
 
   Exercise &exercise;
@@ -219,7 +219,7 @@ private:
 
 } // namespace
 
-std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
+std::optional<HintedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
                                     StringRef file) {
   HintJudge judge(exercise, system);
   RepairSettings settings = exercise.settings;
@@ -229,7 +229,7 @@ std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &syst
       searchEdits(submission, file, judge, settings, {.maxEdits = 2, .maxWork = MaxHintWork}, unlimited);
   if (found.repairs.empty())
     return std::nullopt;
-  MendedText mended{std::move(found.repairs.front().text), {}};
+  HintedText mended{std::move(found.repairs.front().text), {}};
   HintJudge::Passing passing = judge.passing.lookup(mended.text);
   mended.isSmall = passing.weight <= SmallWeight;
   mended.needsReview = passing.behavesOtherwise;

@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-struct MendedText {
+struct HintedText {
   std::string text;
   std::vector<GradeHint> hints;
   bool isSmall = false; ///< True if only one word or one step has changed.
@@ -16,7 +16,7 @@ struct MendedText {
 
 /// Runs the repair search for up to two edits, with the reference as its judge. Its limit counts work, not time. It
 /// composes each version, and needs the `visible` LTS of the reference.
-std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
+std::optional<HintedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
                                     llvm::StringRef file);
 
 } // namespace tenon

@@ -21,7 +21,7 @@ static bool readsVariables(const TemporalFormula &formula, const Model &model) {
          (formula.lhs && readsVariables(*formula.lhs, model)) || (formula.rhs && readsVariables(*formula.rhs, model));
 }
 
-bool looksInside(const Goal &goal, const Model &model) {
+bool needsInternalState(const Goal &goal, const Model &model) {
   const ObserverModel *observer = model.findObserver(goal.property.text);
   const AssertionModel *assertion = model.findAssertion(goal.property.text);
   // Only the text of a submission tells its threads and its crashes from other steps.
@@ -107,10 +107,10 @@ namespace {
 /// Copies pieces of the exercise and the definitions that they need. The names of these get a suffix.
 class Lender {
 public:
-  Lender(const LoadedModel &exercise, ArrayRef<GradedSystem> graded, const GoalFit &fit, std::string suffix)
+  Lender(const LoadedModel &exercise, ArrayRef<GradedSystem> graded, const GoalAdaptation &fit, std::string suffix)
       : all(exercise.definitions()), definedNames(placesOfDefinedNames(exercise)), fit(fit), suffix(std::move(suffix)),
         needed(fit.variables.begin(), fit.variables.end()) {
-    Mentions mentions(exercise);
+    DefinitionGraph mentions(exercise);
     StringSet<> parts;
     for (const GradedSystem &system : graded) {
       systems[system.name] = &system;
@@ -178,7 +178,7 @@ public:
 private:
   std::vector<const ast::Definition *> all;
   DenseSet<const char *> definedNames;
-  const GoalFit &fit;
+  const GoalAdaptation &fit;
   std::string suffix;
   StringMap<const GradedSystem *> systems;
   StringMap<SmallVector<const ast::Definition *, 1>> lent;
@@ -187,11 +187,11 @@ private:
 
 } // namespace
 
-std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<GradedSystem> graded,
-                      const SemaOptions &options, const GoalFit &fit) {
+std::string goalTextToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<GradedSystem> graded,
+                      const SemaOptions &options, const GoalAdaptation &fit) {
   Lender lender(exercise, graded, fit, "_");
   std::string last;
-  for (const ast::Definition *restriction : restrictionsOfOthers(exercise, graded))
+  for (const ast::Definition *restriction : ungradedRestrictions(exercise, graded))
     if (is_contained(restrictionsOf(goal.subject.text, exercise.theModel()), restriction) ||
         is_contained(restrictionsOf(goal.property.text, exercise.theModel()), restriction))
       last += lender.renamed(spellingOf(restriction->range));
@@ -206,7 +206,7 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<Gr
 }
 
 std::string boundToAdd(const ast::Definition &bound, size_t number, const LoadedModel &exercise,
-                       ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalFit &fit) {
+                       ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalAdaptation &fit) {
   Lender lender(exercise, graded, fit, "_bound" + std::to_string(number));
   std::string last = lender.renamed(spellingOf(bound.range));
   return lender.definitions(options) + last + "\n";

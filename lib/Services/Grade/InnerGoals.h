@@ -13,13 +13,13 @@
 namespace tenon {
 
 /// Returns true if a goal is about stuck threads, weak fairness, an invariant, a condition, or a fluent in brackets.
-bool looksInside(const Goal &goal, const Model &model);
+bool needsInternalState(const Goal &goal, const Model &model);
 
 /// Returns the source of a goal. A part of `check S;` is printed as a separate goal.
 std::string sourceOfGoal(const Goal &goal);
 
 /// How a goal is adapted to a submission.
-struct GoalFit {
+struct GoalAdaptation {
   /// True to leave out the enumerations and records that variables may have as types.
   bool sharesTypes = false;
   /// The declarations of shared variables to add. They keep their names.
@@ -31,11 +31,11 @@ struct GoalFit {
 /// Returns the source of the goal and of the definitions of `exercise` that it needs, renamed so that a submission
 /// cannot override them. The `graded` systems and their components are left out, and referred to by the submission's
 /// names.
-std::string textToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
-                      const SemaOptions &options, const GoalFit &fit);
-/// Like textToAdd(), but for a bound. The new names differ from those for a goal, and from those for another `number`.
+std::string goalTextToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
+                      const SemaOptions &options, const GoalAdaptation &fit);
+/// Like goalTextToAdd(), but for a bound. The new names differ from those for a goal, and from those for another `number`.
 std::string boundToAdd(const ast::Definition &bound, size_t number, const LoadedModel &exercise,
-                       llvm::ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalFit &fit);
+                       llvm::ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalAdaptation &fit);
 
 /// Returns the built-in functions that the `added` text calls, and that the submission shadows with its own.
 llvm::StringSet<> builtinsHiddenBy(const LoadedModel &submission, llvm::StringRef added, const LoadedModel &exercise);

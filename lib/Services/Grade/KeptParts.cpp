@@ -173,7 +173,7 @@ static StringRef mainFileOf(const LoadedModel &loaded) {
 }
 
 static std::vector<const ast::Definition *> definitionsOfSystem(StringRef system, const LoadedModel &loaded) {
-  StringSet<> parts = Mentions(loaded).partsOf(system);
+  StringSet<> parts = DefinitionGraph(loaded).partsOf(system);
   std::vector<const ast::Definition *> definitions;
   for (const ast::SourceFile &file : loaded.frontend().files())
     if (!file.isLibrary)

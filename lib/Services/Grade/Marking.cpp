@@ -39,7 +39,7 @@ namespace {
 /// Marks one reading of a file.
 class Marking {
 public:
-  Marking(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget)
+  Marking(Exercise &exercise, const SubmittedFile &file, HintLevel level, const Budget &budget)
       : exercise(exercise), file(file), level(std::min(level, exercise.options.hints)) {
     limits.inherit(budget);
     limits.setMaxStates(exercise.options.searchStates);
@@ -56,7 +56,7 @@ public:
       loaded = load();
     if (overwrite(withoutExcessFairness(*loaded, exercise)))
       loaded = load();
-    if (overwrite(withoutExcuses(*loaded, exercise)))
+    if (overwrite(withoutWaitAnnotations(*loaded, exercise)))
       loaded = load();
     exchangeBounds();
     spelledSteps = exercise.settings.sema.spelledSteps;
@@ -187,7 +187,7 @@ private:
       return true;
     bool isBeside = sys::path::parent_path(real) == file.home;
     return none_of(
-        isBeside ? exercise.handedIn : modelsBelow(file.home, exercise.files), [&](const std::string &other) {
+        isBeside ? exercise.submittedPaths : modelsBelow(file.home, exercise.files), [&](const std::string &other) {
           if (!isWithin(other, file.home) || other == realPathOf(file.path) || is_contained(exercise.files, other))
             return false;
           std::string text = expectedToStdOptional(readSavedText(other)).value_or("");
@@ -333,7 +333,7 @@ private:
       if (version) {
         std::vector<Participant> own = participantsOf(system.own, lowering);
         refuseHiding(system, version->network.visibleAlphabet(), own);
-        exercise.refuseSlips(system, lowering);
+        exercise.reportModelErrors(system, lowering);
         append_range(participants, own);
       }
     if (diagnostics().hasErrors())
@@ -378,7 +378,7 @@ private:
     for (auto [system, version] : zip(exercise.systems, versions))
       if (!mended && (isAnySuspect || !exercise.compare(system, *version, lowering).holds()) &&
           system.reference.compose(UINT64_MAX, lowering))
-        mended = findHints(exercise, system.facing(*version), *loaded, file.path);
+        mended = findHints(exercise, system.forComparisonWith(*version), *loaded, file.path);
     if (!mended || level < HintLevel::Place)
       return;
     for (const GradeHint &hint : mended->hints)
@@ -399,7 +399,7 @@ private:
     for (auto [system, version] : zip(exercise.systems, versions))
       if (version && !version->compose(FewStates, *unwatched))
         sum += 1;
-      else if (SystemVersion reference = version ? system.facing(*version).reference : SystemVersion();
+      else if (SystemVersion reference = version ? system.forComparisonWith(*version).reference : SystemVersion();
                version && reference.compose(ManyStates, *unwatched))
         sum += closenessOf(*version->visible, *reference.visible);
     return sum / double(versions.size());
@@ -425,7 +425,7 @@ private:
   }
 
   Exercise &exercise;
-  const HandedFile &file;
+  const SubmittedFile &file;
   HintLevel level;
   Budget limits;
   Reading reading;
@@ -439,13 +439,13 @@ private:
   StringMap<std::string> paths; ///< For each file in memory, the path by which it was first included.
   std::optional<Lowering> unwatched;
   SystemVersions versions;
-  std::optional<MendedText> mended;
+  std::optional<HintedText> mended;
 };
 
 } // namespace
 
 /// A lenient reading never costs points, except with partial credit, where it is nearer to the solution.
-static Submission markText(Exercise &exercise, const HandedFile &file, const std::string &text, unsigned slips,
+static Submission markText(Exercise &exercise, const SubmittedFile &file, const std::string &text, unsigned slips,
                            HintLevel level, const Budget &budget) {
   auto mark = [&](const Reading &reading) {
     auto marking = std::make_unique<Marking>(exercise, file, level, budget);
@@ -475,18 +475,18 @@ static Submission markText(Exercise &exercise, const HandedFile &file, const std
 }
 
 /// A text with errors stays one, but earns what it would with the best correction of one word or sign.
-static void creditSlip(Submission &result, Exercise &exercise, const HandedFile &file, HintLevel level,
+static void creditSlip(Submission &result, Exercise &exercise, const SubmittedFile &file, HintLevel level,
                        const Budget &budget) {
   auto first = std::ranges::find(result.diagnostics, PlacedDiagnostic::Error, &PlacedDiagnostic::severity);
   if (first == result.diagnostics.end() || first->file != file.path)
     return;
-  for (const std::string &text : textsWithoutSlip(result.text, *first))
+  for (const std::string &text : singleTokenFixes(result.text, *first))
     if (Marking(exercise, file, level, budget).compile({text}).isGood())
       if (Submission next = markText(exercise, file, text, 1, level, budget); next.points > result.points)
         std::tie(result.points, result.remarks) = std::tie(next.points, next.remarks);
 }
 
-Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget) {
+Submission gradeFile(Exercise &exercise, const SubmittedFile &file, HintLevel level, const Budget &budget) {
   auto saved = std::ranges::find(file.own, file.path, &SavedFile::path);
   Expected<std::string> text = saved == file.own.end()  ? readSavedText(file.path)
                                : saved->problem.empty() ? Expected<std::string>(saved->text)

@@ -57,7 +57,7 @@ static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Ex
   const Model &model = loaded.theModel();
   if (model.findDefinition(system.name))
     return {system.name};
-  Mentions mentions(loaded);
+  DefinitionGraph mentions(loaded);
   StringSet<> means;
   std::vector<StringRef> names;
   for (const ast::Definition *definition : loaded.definitions()) {
@@ -75,7 +75,7 @@ static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Ex
   }
   for (const Goal &goal : model.goals)
     if (!system.isProperty)
-      means.insert(sidesOf(goal).second);
+      means.insert(subjectAndPropertyOf(goal).second);
   auto isAlike = [&](StringRef name) { return name.equals_insensitive(system.name); };
   erase_if(names, [&](StringRef name) {
     return !isAlike(name) &&
@@ -99,7 +99,7 @@ static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRe
     std::vector<Renaming> found;
     if (version) {
       version->shown = version->network.visibleAlphabet();
-      found = findRenamings(exercise, system.facing(*version), version->network, gaveUp);
+      found = findRenamings(exercise, system.forComparisonWith(*version), version->network, gaveUp);
     }
     // Without a search, the names of the actions have to be right. Grading tells whether they are.
     if (found.empty())
@@ -149,7 +149,7 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
     if (round == MaxRounds || plain.assumed.size() == before)
       return {};
   }
-  Mentions mentions(*loaded);
+  DefinitionGraph mentions(*loaded);
   auto isBroken = [&](StringRef name) { return broken.contains(name); };
   std::vector<std::vector<NamedRenaming>> meanings;
   for (const GradedSystem &system : exercise.systems) {
@@ -188,7 +188,7 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
   return readings;
 }
 
-std::vector<std::string> textsWithoutSlip(StringRef text, const PlacedDiagnostic &error) {
+std::vector<std::string> singleTokenFixes(StringRef text, const PlacedDiagnostic &error) {
   size_t line = 0;
   for (size_t number = 1; number < error.begin.line; ++number)
     line = text.find('\n', line) + 1;

@@ -43,7 +43,7 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
 
 /// Returns the variants of the text with one word or symbol inserted, deleted or replaced at an error. Most do not
 /// compile.
-std::vector<std::string> textsWithoutSlip(llvm::StringRef text, const PlacedDiagnostic &error);
+std::vector<std::string> singleTokenFixes(llvm::StringRef text, const PlacedDiagnostic &error);
 
 /// Overwrites a part of a text with spaces, and keeps its line breaks.
 void blankOut(std::string &text, size_t offset, size_t size);

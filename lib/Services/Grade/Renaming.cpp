@@ -123,7 +123,7 @@ public:
   /// `wanted` is the reference with only the actions that are to be found.
   RenamingSearch(const Exercise &exercise, const GradedSystem &system, const Lts &own, const Lts &wanted)
       : exercise(exercise), system(system), own(own), runs(runsOf(wanted)), ownOrders(ordersOf(runsOf(own))),
-        wantedOrders(ordersOf(runs)), wantedLabels(labelsDoneBy(runs, false)) {
+        wantedOrders(ordersOf(runs)), wantedLabels(transitionLabelsOf(runs, false)) {
     std::set<NamePattern> knownPatterns;
     for (const GradedSystem &one : exercise.systems)
       for (const auto &labels :
@@ -133,7 +133,7 @@ public:
           for (const PathPart &word : system.labels->path(label))
             knownWords.insert(word.text());
         }
-    DenseSet<LabelId> done = labelsDoneBy(own, false);
+    DenseSet<LabelId> done = transitionLabelsOf(own, false);
     for (Action action : own.alphabet().actions())
       if (LabelPath label = own.alphabet().path(action); knownPatterns.contains(patternOf(label)))
         knownLoss += match(action, label);

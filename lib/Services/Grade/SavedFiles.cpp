@@ -21,10 +21,10 @@ Expected<std::string> readSavedText(StringRef path) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFile(path);
   if (!buffer)
     return problem("cannot read '" + path + "': " + buffer.getError().message());
-  return savedText((*buffer)->getBuffer());
+  return decodeSavedText((*buffer)->getBuffer());
 }
 
-Expected<std::string> savedText(StringRef bytes) {
+Expected<std::string> decodeSavedText(StringRef bytes) {
   if (bytes.starts_with("PK\3\4"))
     return problem("a ZIP file is read only with --by-student, or if nothing else is named, and must end in .zip");
   ErrorOr<DecodedText> decoded = decodedText(bytes, Decoding::Lenient);
@@ -39,7 +39,7 @@ Expected<std::string> savedText(StringRef bytes) {
   return text;
 }
 
-bool isLitter(StringRef name) {
+bool isJunk(StringRef name) {
   return is_contained({"__macosx", ".ds_store", "thumbs.db", "desktop.ini", ".git", ".hg", ".svn", ".history",
                        ".ipynb_checkpoints", "meta-inf"},
                       name.lower());
@@ -68,16 +68,16 @@ static void passOverLink(const std::string &path, ArrayRef<std::string> ofExerci
 
 /// Each folder right below the one that was named is the home of all that it holds.
 static void addFolder(const std::string &folder, const std::string &home, ArrayRef<std::string> ofExercise,
-                      Gradebook &book, std::vector<HandedFile> &found) {
+                      Gradebook &book, std::vector<SubmittedFile> &found) {
   if (book.modes.byStudent)
     found.push_back({StringRef(folder).rtrim('/').str()});
   std::error_code error;
   for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
     const std::string &path = entry->path();
     StringRef name = sys::path::filename(path);
-    if (isLitter(name)) {
+    if (isJunk(name)) {
       if (book.modes.byStudent)
-        book.skip(path, LitterReason);
+        book.skip(path, JunkReason);
     } else if (sys::fs::is_symlink_file(path))
       passOverLink(path, ofExercise, book);
     else if (name.starts_with(".") && !book.modes.byStudent)
@@ -97,10 +97,10 @@ static void addFolder(const std::string &folder, const std::string &home, ArrayR
 
 std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::string> ofExercise) {
   Gradebook unused;
-  std::vector<HandedFile> found;
+  std::vector<SubmittedFile> found;
   addFolder(folder, "", ofExercise, unused, found);
   std::vector<std::string> paths;
-  transform(found, std::back_inserter(paths), std::mem_fn(&HandedFile::path));
+  transform(found, std::back_inserter(paths), std::mem_fn(&SubmittedFile::path));
   return paths;
 }
 
@@ -129,16 +129,16 @@ static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std:
   return false;
 }
 
-Expected<std::vector<HandedFile>> findSubmissions(ArrayRef<std::string> paths, ArrayRef<std::string> ofExercise,
+Expected<std::vector<SubmittedFile>> findSubmissions(ArrayRef<std::string> paths, ArrayRef<std::string> ofExercise,
                                                   Gradebook &book) {
-  std::vector<HandedFile> found;
+  std::vector<SubmittedFile> found;
   for (const std::string &path : paths) {
     if (passesStudentsLink(path, book.exercise, paths)) {
       passOverLink(path, ofExercise, book);
       continue;
     }
-    if (book.modes.byStudent && isLitter(sys::path::filename(path))) { // A shell expands `class/*` to `__MACOSX`, too.
-      book.skip(path, LitterReason);
+    if (book.modes.byStudent && isJunk(sys::path::filename(path))) { // A shell expands `class/*` to `__MACOSX`, too.
+      book.skip(path, JunkReason);
       continue;
     }
     if (std::error_code error = sys::fs::access(path, sys::fs::AccessMode::Exist))
@@ -148,9 +148,9 @@ Expected<std::vector<HandedFile>> findSubmissions(ArrayRef<std::string> paths, A
     else
       found.push_back({path, sys::path::parent_path(realPathOf(path)).str(), /*isLoose=*/true});
   }
-  std::ranges::stable_sort(found, {}, &HandedFile::path);
+  std::ranges::stable_sort(found, {}, &SubmittedFile::path);
   StringSet<> seen;
-  erase_if(found, [&](const HandedFile &file) { return !seen.insert(realPathOf(file.path)).second; });
+  erase_if(found, [&](const SubmittedFile &file) { return !seen.insert(realPathOf(file.path)).second; });
   if (found.empty() && !paths.empty() && book.skipped.contains(paths.front()))
     return problem("there are no submissions: '" + paths.front() +
                    "' is skipped: " + book.skipped[paths.front()].reason);

@@ -16,7 +16,7 @@ struct SavedFile {
   int64_t time = 0; ///< The modification time, in seconds since 1970.
   bool isFolder = false;
   std::string text = {}, problem = {};
-  bool isLitter = false;
+  bool isJunk = false;
   bool isModel = false; ///< True if its name or text says that it is a model. It may have errors.
   bool definesSystem = false; ///< True if it seems to define the system of the exercise.
   std::string name = {}; ///< The author's original name for the file.
@@ -26,7 +26,7 @@ struct SavedFile {
   bool includes(llvm::StringRef other) const { return llvm::StringRef(text).contains((other + "\"").str()); }
 };
 
-struct HandedFile {
+struct SubmittedFile {
   std::string path;
   std::string home = {}; ///< The real path of the folder from which it may include files.
   bool isLoose = false; ///< True if that folder is not known to belong to one student.
@@ -37,8 +37,8 @@ struct HandedFile {
 };
 
 /// Returns true for the name of a file or folder that a desktop, an editor or version control leaves behind.
-bool isLitter(llvm::StringRef name);
-inline constexpr llvm::StringLiteral LitterReason = "a tool has left it behind";
+bool isJunk(llvm::StringRef name);
+inline constexpr llvm::StringLiteral JunkReason = "a tool has left it behind";
 /// Returns true if the name is one that only models have. Other text files may be models, too.
 bool isSourceName(llvm::StringRef path);
 bool isModelName(llvm::StringRef path);
@@ -47,12 +47,12 @@ bool isArchiveName(llvm::StringRef path);
 /// Reads a regular file in UTF-8, UTF-16 or Latin-1 with any line endings, and returns it as UTF-8 with line feeds.
 llvm::Expected<std::string> readSavedText(llvm::StringRef path);
 /// Converts the bytes of a file as readSavedText() does.
-llvm::Expected<std::string> savedText(llvm::StringRef bytes);
+llvm::Expected<std::string> decodeSavedText(llvm::StringRef bytes);
 
 /// Returns the given files and the models in the given folders, each once and sorted by name. Other files below the
 /// folders, including the exercise's, are recorded in `book` as skipped, as are links that a student may have made.
 /// When grading by student, all files and folders are listed, even hidden ones.
-llvm::Expected<std::vector<HandedFile>> findSubmissions(llvm::ArrayRef<std::string> paths,
+llvm::Expected<std::vector<SubmittedFile>> findSubmissions(llvm::ArrayRef<std::string> paths,
                                                         llvm::ArrayRef<std::string> ofExercise, Gradebook &book);
 
 /// Returns the paths of the files below a folder that findSubmissions() would take for models.
@@ -60,7 +60,7 @@ std::vector<std::string> modelsBelow(const std::string &folder, llvm::ArrayRef<s
 
 /// Reads exports of Moodle and Canvas, or a folder or file for each student (docs/teaching.md). Returns one model for
 /// each student, or else a file whose `problem` says that there is none. Fails if there are no students.
-llvm::Expected<std::vector<HandedFile>> findStudents(llvm::ArrayRef<HandedFile> listed,
+llvm::Expected<std::vector<SubmittedFile>> findStudents(llvm::ArrayRef<SubmittedFile> listed,
                                                      llvm::ArrayRef<std::string> paths, Gradebook &book);
 
 /// Lists an archive and its nested archives in memory, as if they were folders. Only models and automata are unpacked.

@@ -65,18 +65,18 @@ static void passOverLitter(std::vector<SavedFile> &files, Gradebook &book) {
     StringRef name = sys::path::filename(file.path), folder = StringRef(file.path).drop_back(name.size());
     bool hasAttributes =
         !file.isFolder && name.consume_front("._") && (!file.problem.empty() || paths.contains((folder + name).str()));
-    if (!file.isLitter && !hasAttributes)
+    if (!file.isJunk && !hasAttributes)
       continue;
-    book.skip(file.path, LitterReason);
+    book.skip(file.path, JunkReason);
     file = {.path = folder.rtrim('/').str(), .isFolder = true};
   }
   erase_if(files, [](const SavedFile &file) { return file.path.empty(); });
 }
 
 /// Adds the files of a student's shares to the work. Hidden ones count only if no other file is a model.
-static void collectFiles(ArrayRef<StudentShare> shares, HandedFile &work, Gradebook &book) {
+static void collectFiles(ArrayRef<StudentFiles> shares, SubmittedFile &work, Gradebook &book) {
   std::vector<SavedFile> hidden;
-  for (const StudentShare &share : shares)
+  for (const StudentFiles &share : shares)
     for (SavedFile file : share.files) {
       const FileOwner &owner = share.owner;
       if (file.isFolder)
@@ -92,12 +92,12 @@ static void collectFiles(ArrayRef<StudentShare> shares, HandedFile &work, Gradeb
     append_range(work.own, hidden);
   else
     for (const SavedFile &file : hidden)
-      book.skip(file.path, "it is hidden", file.isModel && any_of(shares, std::mem_fn(&StudentShare::mayBeOfSeveral)));
+      book.skip(file.path, "it is hidden", file.isModel && any_of(shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors)));
 }
 
 /// Chooses the latest model that defines the system, or else the latest one that no other includes. Returns null if
 /// there is no model.
-static const SavedFile *chooseModel(HandedFile &work) {
+static const SavedFile *chooseModel(SubmittedFile &work) {
   std::ranges::sort(work.own, std::greater(), [](const SavedFile &one) {
     return std::tuple(one.upload, one.time, sys::path::stem(one.name), StringRef(one.path));
   });
@@ -128,12 +128,12 @@ static const SavedFile *chooseModel(HandedFile &work) {
 }
 
 /// Chooses the file that is graded for a student, and notes all others in the book.
-static HandedFile workOf(ArrayRef<StudentShare> shares, Gradebook &book) {
-  const StudentShare &last = shares.back();
-  HandedFile work{.path = last.place, .student = last.owner.name, .id = last.owner.id};
+static SubmittedFile workOf(ArrayRef<StudentFiles> shares, Gradebook &book) {
+  const StudentFiles &last = shares.back();
+  SubmittedFile work{.path = last.place, .student = last.owner.name, .id = last.owner.id};
   collectFiles(shares, work, book);
   const SavedFile *chosen = chooseModel(work);
-  bool mayBeSeveral = any_of(shares, std::mem_fn(&StudentShare::mayBeOfSeveral));
+  bool mayBeSeveral = any_of(shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors));
   for (const SavedFile &file : work.own) {
     if (&file == chosen)
       continue;
@@ -157,37 +157,37 @@ static HandedFile workOf(ArrayRef<StudentShare> shares, Gradebook &book) {
 }
 
 /// A link in a student's folder cannot stand for another student, so it matters only if its name is that of a model.
-static void excuseLinks(ArrayRef<StudentShare> shares, Gradebook &book) {
+static void excuseLinks(ArrayRef<StudentFiles> shares, Gradebook &book) {
   for (auto &[path, skipped] : book.skipped)
     if (skipped.mayBeSubmission && !isSourceName(path) && sys::fs::is_symlink_file(path))
       skipped.mayBeSubmission =
-          none_of(shares, [&link = path](const StudentShare &share) { return isWithin(link, share.place); });
+          none_of(shares, [&link = path](const StudentFiles &share) { return isWithin(link, share.place); });
 }
 
-Expected<std::vector<HandedFile>> findStudents(ArrayRef<HandedFile> listed, ArrayRef<std::string> paths,
+Expected<std::vector<SubmittedFile>> findStudents(ArrayRef<SubmittedFile> listed, ArrayRef<std::string> paths,
                                                Gradebook &book) {
   std::vector<SavedFile> files;
-  for (const HandedFile &file : listed)
+  for (const SubmittedFile &file : listed)
     files.push_back(savedFileAt(file.path, is_contained(paths, file.path), files));
   if (listed.size() == 1 && !files.back().problem.empty())
     return problem("cannot read '" + files.back().path + "': " + files.back().problem);
   passOverLitter(files, book);
   for (SavedFile &file : files)
     recognizeModel(file, book.system);
-  std::vector<StudentShare> shares = divideClass(files, book);
+  std::vector<StudentFiles> shares = assignFilesToStudents(files, book);
   excuseLinks(shares, book);
-  std::map<std::pair<std::string, FileOwner::Source>, std::vector<StudentShare>> students;
-  for (const StudentShare &share : shares)
+  std::map<std::pair<std::string, FileOwner::Source>, std::vector<StudentFiles>> students;
+  for (const StudentFiles &share : shares)
     if (share.owner.isFeedback)
       book.skip(share.place, "it is a teacher's feedback");
     else
       students[{share.owner.key, share.owner.source}].push_back(share);
-  std::vector<HandedFile> found;
-  for (const std::vector<StudentShare> &own : make_second_range(students))
+  std::vector<SubmittedFile> found;
+  for (const std::vector<StudentFiles> &own : make_second_range(students))
     found.push_back(workOf(own, book));
   if (found.empty())
     return problem("there are no submissions: no file or folder belongs to a student");
-  std::ranges::stable_sort(found, {}, &HandedFile::student);
+  std::ranges::stable_sort(found, {}, &SubmittedFile::student);
   return found;
 }
 

@@ -63,7 +63,7 @@ bool doesAnyOf(const EngineTable &engines, StringRef system, Lowering &lowering,
       return !run.holds();
   }
   LtsRef whole = lowering.ltsNamed(system);
-  return whole && any_of(labelsDoneBy(*whole, /*isProperty=*/false), matches);
+  return whole && any_of(transitionLabelsOf(*whole, /*isProperty=*/false), matches);
 }
 
 /// It is null, and has no limit, if the product has more states.
@@ -216,8 +216,8 @@ Mark compareParts(const EngineTable &engines, const SystemVersion &own, const Sy
                   const Budget &budget) {
   if (!reference.error.holds() || !own.plainSteps.empty() || !reference.plainSteps.empty())
     return {Mark::Verdict::Unknown};
-  Mark more = runBeyond(engines, own, reference, IsTooMuch, budget);
-  Mark less = own.error.holds() ? runBeyond(engines, reference, own, IsTooLittle, budget) : more;
+  Mark more = runBeyond(engines, own, reference, ExtraStepReason, budget);
+  Mark less = own.error.holds() ? runBeyond(engines, reference, own, MissingStepReason, budget) : more;
   auto stuck = [&](const SystemVersion &one) {
     return runToFailure(engines, one.network, true, budget, {}, ManyStates);
   };

@@ -43,8 +43,8 @@ bool haveSameParts(const Network &left, const Network &right);
 Mark compareParts(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference, bool isWeak,
                   const Budget &budget);
 
-constexpr const char *IsTooMuch = "the last step should not be possible";
-constexpr const char *IsTooLittle = "the last step should be possible";
+constexpr const char *ExtraStepReason = "the last step should not be possible";
+constexpr const char *MissingStepReason = "the last step should be possible";
 
 } // namespace tenon
 

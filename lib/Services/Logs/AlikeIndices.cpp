@@ -40,14 +40,14 @@ static std::vector<GraphStep> allStepsOf(Subject &subject) {
   };
   subject.stepper.omission = nullptr;
   for (Row &row : subject.stepper.initialRows()) {
-    if (Stepper::firstOpen(subject.rules.watched, row))
+    if (Stepper::firstUnspecified(subject.rules.watched, row))
       return {};
     subject.watch.begin(row);
     steps.push_back({0, numberOf(row), nullptr, {}});
   }
   for (StateId from = 1; from < rows.size(); ++from)
     for (const StepRule *rule : rulesAt(subject.rules, rows[from])) {
-      if (steps.size() > MaxSteps || Stepper::firstOpen(rule->access.reads, rows[from]))
+      if (steps.size() > MaxSteps || Stepper::firstUnspecified(rule->access.reads, rows[from]))
         return {};
       subject.stepper.take(*rule, rows[from], {}, [&](const Move &move) {
         if (!move.step.fails)
@@ -58,7 +58,7 @@ static std::vector<GraphStep> allStepsOf(Subject &subject) {
   return subject.stepper.omission ? std::vector<GraphStep>() : steps;
 }
 
-bool treatsIndicesAlike(Subject &subject, const NumberRange &family) {
+bool isSymmetricIn(Subject &subject, const NumberRange &family) {
   std::vector<GraphStep> steps = allStepsOf(subject);
   NameParts prefix = partsOf(family.family);
   auto labels = std::make_shared<LabelTable>();

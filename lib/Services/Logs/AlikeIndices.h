@@ -10,7 +10,7 @@ namespace tenon::logs {
 /// Returns true if the system's runs are invariant under all permutations of a family's indices. Compares the system
 /// with itself under a swap and a rotation, which generate all permutations. Returns false for a system with more than
 /// some ten thousand transitions.
-bool treatsIndicesAlike(Subject &subject, const NumberRange &family);
+bool isSymmetricIn(Subject &subject, const NumberRange &family);
 
 } // namespace tenon::logs
 

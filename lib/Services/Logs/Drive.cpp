@@ -31,12 +31,12 @@ public:
   Expected<DriveResult> run();
 
 private:
-  Trial begin() { return {subject, inputs, adapter}; }
-  LogResult judge(const Trial &trial) {
+  TestRun begin() { return {subject, inputs, adapter}; }
+  LogResult judge(const TestRun &trial) {
     SaveAndRestore tally(subject.parser.tally); // It is about the replies of all tests.
     return follower.follow(LogSource{options.testName, trial.log});
   }
-  void finish(Trial trial);
+  void finish(TestRun trial);
   void testTransitions();
   void testRandomly();
   void testExit();
@@ -54,8 +54,8 @@ private:
   Inputs inputs;
   std::mt19937_64 random;
   DriveResult result;
-  std::optional<Trial> failure;
-  std::optional<Trial> last; ///< The last test that this process of the program has passed.
+  std::optional<TestRun> failure;
+  std::optional<TestRun> last; ///< The last test that this process of the program has passed.
   std::deque<Test> passed;   ///< The latest tests, among which the cause of a bad exit is sought.
   bool isSound = false;      ///< The program still replies, so that a reset is enough.
 };
@@ -63,7 +63,7 @@ private:
 } // namespace
 
 /// A difference counts only if the search of the whole log confirms it.
-void Campaign::finish(Trial trial) {
+void Campaign::finish(TestRun trial) {
   constexpr size_t MaxPassed = 1 << 16;
   ++result.tests;
   result.calls += trial.sent.size();
@@ -95,8 +95,8 @@ void Campaign::testTransitions() {
     for (const TestPlan::Edge *edge : std::exchange(pending, {})) {
       if (failure || result.calls >= share)
         return;
-      Trial trial = begin();
-      Test way = plan.wayThrough(*edge);
+      TestRun trial = begin();
+      Test way = plan.pathThrough(*edge);
       trial.sendAll(way);
       result.tested += round == 0 && trial.sent == way;
       ArrayRef<Test> identifiers = trial.showsState ? ArrayRef<Test>() : plan.identifiers(edge->to);
@@ -117,7 +117,7 @@ void Campaign::testRandomly() {
   auto isPicked = [&](double weight, double &sum) {
     return std::ldexp(random() >> 11, -53) * (sum += weight) < weight;
   };
-  Trial trial = begin();
+  TestRun trial = begin();
   for (uint64_t left = std::min(ShortestRun << random() % Doublings, options.calls - result.calls);
        left > 0 && !trial.offers().empty(); --left) {
     SmallMapVector<const NamedAction *, std::pair<Input, double>, 16> picks;
@@ -152,7 +152,7 @@ void Campaign::testExit() {
 Error Campaign::repeat(const SavedTest &test) {
   if (Error error = adapter.restart())
     return error;
-  Trial trial = begin();
+  TestRun trial = begin();
   for (const SavedTest::Call &call : test.calls) {
     if (!trial.passes())
       break;
@@ -183,7 +183,7 @@ Error Campaign::repeatAll() {
 bool Campaign::failsAgain(const Test &test) {
   if (!isSound && errorToBool(adapter.restart()))
     return false;
-  Trial trial = begin();
+  TestRun trial = begin();
   trial.sendAll(test);
   trial.checkLastSteps();
   if (failure->endsInReset)
@@ -229,7 +229,7 @@ void Campaign::findCauseOfExit() {
   auto exitsBadly = [&](size_t first, size_t end) {
     if (errorToBool(adapter.restart()))
       return false;
-    Trial trial = begin();
+    TestRun trial = begin();
     for (size_t test = first; test < end && trial.passes(); ++test) {
       trial.sendAll(passed[test]);
       if (trial.passes())
@@ -272,7 +272,7 @@ void Campaign::isolate() {
         "the test did not fail again in a new process: it depends on timing, or the reset leaves something behind");
     return;
   }
-  Trial whole = *failure;
+  TestRun whole = *failure;
   shorten();
   if (failure->sent.size() < whole.sent.size() && (failure->answer == DriveResult::Answer::Hangs || failsAlone()))
     result.notes.push_back("the test was shortened from " + countOf(whole.sent.size(), "call"));

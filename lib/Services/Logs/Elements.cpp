@@ -17,7 +17,7 @@ const json::Value *partOf(const json::Value &value, StringRef step) {
   return value.getAsObject() ? value.getAsObject()->get(step) : nullptr;
 }
 
-static const Outline *outlineOfPart(const json::Value &whole, const Outline *outline, const json::Value &part,
+static const RecordPositions *outlineOfPart(const json::Value &whole, const RecordPositions *outline, const json::Value &part,
                                     StringRef step) {
   if (!outline || &part == &whole)
     return outline;
@@ -27,7 +27,7 @@ static const Outline *outlineOfPart(const json::Value &whole, const Outline *out
   return index < outline->parts.size() ? &outline->parts[index] : nullptr;
 }
 
-static void collectElements(ArrayRef<std::string> path, const json::Value &value, const Outline *outline, Element outer,
+static void collectElements(ArrayRef<std::string> path, const json::Value &value, const RecordPositions *outline, Element outer,
                             std::vector<Element> &found) {
   if (path.empty() || value.getAsNull()) {
     outer.isEmptyArray = !path.empty() && path.front() == EachElement; // Go writes an empty slice as null.
@@ -47,7 +47,7 @@ static void collectElements(ArrayRef<std::string> path, const json::Value &value
     return found.push_back(std::move(outer));
   }
   for (const json::Value &element : elements) {
-    const Outline *place = outlineOfPart(value, outline, element, step);
+    const RecordPositions *place = outlineOfPart(value, outline, element, step);
     Element inner = outer;
     inner.values.push_back(&element);
     if (place) {
@@ -58,7 +58,7 @@ static void collectElements(ArrayRef<std::string> path, const json::Value &value
   }
 }
 
-std::vector<Element> elementsAlong(ArrayRef<std::string> path, const json::Value &record, const Outline &outline) {
+std::vector<Element> elementsAlong(ArrayRef<std::string> path, const json::Value &record, const RecordPositions &outline) {
   std::vector<Element> found;
   collectElements(path, record, &outline, {}, found);
   return found;

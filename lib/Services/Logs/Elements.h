@@ -26,7 +26,7 @@ const llvm::json::Value *partOf(const llvm::json::Value &value, llvm::StringRef 
 /// Returns the bindings of the path's stars in text order, at least one. A value that is not an array counts as an
 /// array of one element, since XML converters write it that way. `outline` may be empty.
 std::vector<Element> elementsAlong(llvm::ArrayRef<std::string> path, const llvm::json::Value &record,
-                                   const Outline &outline);
+                                   const RecordPositions &outline);
 
 } // namespace tenon::logs
 

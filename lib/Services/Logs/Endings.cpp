@@ -75,7 +75,7 @@ std::optional<Row> Endings::afterForcedStep(uint32_t component, const Row &row) 
     const StepRule &rule = subject.rules.all[number];
     if (rule.action)
       continue;
-    if (Stepper::firstOpen(rule.access.reads, row) || any_of(drop_begin(rule.partners), chooses))
+    if (Stepper::firstUnspecified(rule.access.reads, row) || any_of(drop_begin(rule.partners), chooses))
       return std::nullopt;
     subject.stepper.take(rule, row, {}, [&](const Move &move) {
       if (!move.step.fails && moves++ == 0)
@@ -111,7 +111,7 @@ bool Endings::isAtStart(uint32_t component, const Row &row) const {
   auto here = make_range(starts.lower_bound({now.front()}), starts.lower_bound({now.front() + 1}));
   return starts.contains(now) || any_of(here, [&](const Numbers &start) {
            return std::ranges::equal(start, now,
-                                     [](int64_t first, int64_t value) { return first == Open || first == value; });
+                                     [](int64_t first, int64_t value) { return first == Unspecified || first == value; });
          });
 }
 
@@ -155,7 +155,7 @@ Ending Endings::of(ArrayRef<NodeRef> states) {
   auto visit = [&](const NodeRef &, const Row &next, bool isStable) {
     isFinished = isFinished || (!subject.watch.broken(next) && rests(next, hasHalted(next, isStable)));
   };
-  bool isComplete = visitSurroundings(subject, hopeful, MostStatesAroundEnd, visit, nullptr, /*followsWatchers=*/true);
+  bool isComplete = visitUnloggedClosure(subject, hopeful, MostStatesAroundEnd, visit, nullptr, /*followsWatchers=*/true);
   if (isFinished)
     return Ending::Finished;
   return isComplete && knowsAllStarts && !subject.stepper.omission ? Ending::Unfinished : Ending::Unknown;

@@ -82,19 +82,19 @@ static bool isNameInTraces(std::string who, const Program &component) {
 /// `who` is the whole prefix, or else its end, or else a component that takes part.
 Error EventKinds::resolve(EventKind &kind) const {
   NameParts who = partsOf(kind.who), name = partsOf(kind.action);
-  std::array<std::vector<Reading>, 3> found;
+  std::array<std::vector<ActionReading>, 3> found;
   std::set<std::string> families;
   auto isWho = [&](uint32_t component) {
     NameParts own = partsOf(rules.system.components[component].name);
     return ArrayRef(own).take_back(who.size()).equals(who) || ArrayRef(own).take_front(who.size()).equals(who) ||
            isNameInTraces(kind.who, rules.system.components[component]);
   };
-  std::vector<Reading> named;
+  std::vector<ActionReading> named;
   for (const auto &[key, action] : rules.actions)
     for (ArrayRef<std::string> rest = action.parts; !rest.empty() && !name.empty(); rest = rest.drop_front()) {
       if (!rest.take_front(name.size()).equals(name))
         continue;
-      const Reading &reading = named.emplace_back(Reading{&action, rest.drop_front(name.size()), action.rules});
+      const ActionReading &reading = named.emplace_back(ActionReading{&action, rest.drop_front(name.size()), action.rules});
       ArrayRef<std::string> prefix = ArrayRef(action.parts).drop_back(rest.size());
       if (prefix.take_back(who.size()).equals(who)) {
         found[prefix.size() != who.size()].push_back(reading);
@@ -103,12 +103,12 @@ Error EventKinds::resolve(EventKind &kind) const {
     }
   if (found[0].empty() && !who.empty() && families.size() > 1)
     return problem("'" + kind.who + "' could be " + join(families, " or ") + "; write the whole prefix");
-  for (Reading &reading : families.empty() ? MutableArrayRef(named) : MutableArrayRef<Reading>()) {
+  for (ActionReading &reading : families.empty() ? MutableArrayRef(named) : MutableArrayRef<ActionReading>()) {
     llvm::erase_if(reading.rules, [&](uint32_t rule) { return none_of(rules.all[rule].partners, isWho); });
     if (!reading.rules.empty())
       found[2].push_back(reading);
   }
-  for (std::vector<Reading> &readings : found)
+  for (std::vector<ActionReading> &readings : found)
     if (!readings.empty()) {
       kind.readings = std::move(readings);
       complete(kind);
@@ -119,16 +119,16 @@ Error EventKinds::resolve(EventKind &kind) const {
 }
 
 void EventKinds::complete(EventKind &kind) const {
-  std::map<NameParts, const Reading *> byLabel;
+  std::map<NameParts, const ActionReading *> byLabel;
   std::set<std::string> prefixes;
   size_t nameLength = partsOf(kind.action).size();
-  for (const Reading &reading : kind.readings) {
+  for (const ActionReading &reading : kind.readings) {
     byLabel[reading.action->parts] = &reading;
     prefixes.insert(writtenName(ArrayRef(reading.action->parts).drop_back(nameLength + reading.indices.size())));
   }
   if (prefixes.size() == 1)
     kind.prefix = *prefixes.begin();
-  for (Reading &reading : kind.readings) {
+  for (ActionReading &reading : kind.readings) {
     for (size_t cut = reading.indices.size(); cut > 0; --cut)
       if (auto shorter = byLabel.find(ArrayRef(reading.action->parts).drop_back(cut)); shorter != byLabel.end())
         reading.fewestValues = reading.indices.size() - cut + shorter->second->action->type->argumentScalars + 1;
@@ -145,7 +145,7 @@ void EventKinds::complete(EventKind &kind) const {
   if (kind.leaders.size() != 1)
     return;
   kind.sources.resize(rules.components[kind.leaders.front()].at.size());
-  for (const Reading &reading : kind.readings)
+  for (const ActionReading &reading : kind.readings)
     for (uint32_t rule : reading.rules)
       kind.sources.set(rules.all[rule].transition->from);
   kind.approaches = rules.leadingTo(kind.leaders.front(), kind.sources);
@@ -186,9 +186,9 @@ std::set<std::string> EventKinds::allParameters() const {
 }
 
 void EventKinds::describeValues(EventKind &kind) const {
-  const Reading &first = kind.readings.front();
+  const ActionReading &first = kind.readings.front();
   kind.parameters = parametersOf(*first.action);
-  for (Reading &reading : kind.readings) {
+  for (ActionReading &reading : kind.readings) {
     reading.type = declaredTypeOf(*reading.action);
     kind.hasValues |= !reading.indices.empty() || !reading.type->parameters.empty();
     kind.hasResult |= reading.type->result.has_value();

@@ -13,7 +13,7 @@
 namespace tenon::logs {
 
 /// One interpretation of an event's names as an action of the model.
-struct Reading {
+struct ActionReading {
   const NamedAction *action = nullptr;
   llvm::ArrayRef<std::string> indices; ///< The end of the action's label, which the event's first values must match.
   std::vector<uint32_t> rules;
@@ -24,7 +24,7 @@ struct Reading {
 /// What all events with the same `who` and `action` have in common.
 struct EventKind {
   std::string who, action;
-  std::vector<Reading> readings;
+  std::vector<ActionReading> readings;
   std::string prefix; ///< The label prefix before the action, if all readings have the same.
   std::string owner; ///< The component in which an unqualified name in `state` is looked up first.
   bool isIgnored = false;

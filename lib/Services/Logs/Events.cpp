@@ -61,7 +61,7 @@ Error EventParser::configure(const FollowOptions &options) {
   forms.mayBeTable = options.patterns.empty() || (options.arePatternsOfModel && !options.ignoresOthers);
   forms.skipsOthers = options.ignoresOthers;
   forms.areArrays = fields.readsArrays();
-  forms.needOutlines = !fields.pathToElements().empty();
+  forms.needPositions = !fields.pathToElements().empty();
   if (!options.skew.empty()) {
     std::optional<WrittenTime> duration = readDuration(options.skew);
     if (!duration)
@@ -97,7 +97,7 @@ bool EventParser::forget(StringRef session) {
   auto memory = sessions.find(session);
   if (memory == sessions.end())
     return true;
-  if (any_of(memory->second.slots, [](std::optional<int64_t> process) { return process && process != Open; }))
+  if (any_of(memory->second.slots, [](std::optional<int64_t> process) { return process && process != Unspecified; }))
     return false;
   sessions.erase(memory);
   return true;
@@ -149,7 +149,7 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
                      "', and was skipped");
     if (forms.skipsOthers)
       return "";
-    FewNames members;
+    NameSample members;
     fields.visitUnread(nullptr, [&](const UnreadField &field) { members.add(field.path); });
     return problem("an event needs a string in its field '" + fields.pathsOf(Fields::Action) + "'" +
                    (members.names.empty() ? "" : ", but this one has " + members.text()) +
@@ -242,7 +242,7 @@ Error EventParser::assignSlot(const json::Object &operation, SessionMemory &memo
   } else if (slot == memory.slots.end()) {
     return problem("process " + Twine(*process) + " ends a call that it has not begun");
   } else {
-    *slot = type == "info" ? std::optional(Open) : std::nullopt;
+    *slot = type == "info" ? std::optional(Unspecified) : std::nullopt;
   }
   fields.setSlot(slot - memory.slots.begin());
   return Error::success();
@@ -312,7 +312,7 @@ EventParser::LoggedValues EventParser::valuesOf(const EventKind &kind, LoggedVal
       (kind.hasResult ? value : result).value = nullptr;
   if (none_of(values, std::mem_fn(&LoggedValue::value)))
     return valuesByName(kind, {});
-  const Reading &first = kind.readings.front();
+  const ActionReading &first = kind.readings.front();
   size_t places = first.indices.size() + first.type->parameters.size();
   if (values.size() > 1) {
     if (values.size() != places)
@@ -340,18 +340,18 @@ EventParser::LoggedValues EventParser::valuesOf(const EventKind &kind, LoggedVal
   return values;
 }
 
-Error EventParser::findWays(ArrayRef<LoggedValue> values, LoggedValue result, Event &event) {
+Error EventParser::findMatches(ArrayRef<LoggedValue> values, LoggedValue result, Event &event) {
   SmallVector<std::optional<std::string>, 4> labels;
   for (size_t i = 0; i < std::min(values.size(), event.kind->indexRanges.size()); ++i) {
     auto isIndex = [&](StringRef text) {
       return any_of(event.kind->readings,
-                    [&](const Reading &one) { return i < one.indices.size() && one.indices[i] == text; });
+                    [&](const ActionReading &one) { return i < one.indices.size() && one.indices[i] == text; });
     };
     if (Error error = reader.readIndex(values[i], event.kind->indexRanges[i], isIndex, labels.emplace_back()))
       return error;
   }
   std::string mistake;
-  for (const Reading &reading : event.kind->readings) {
+  for (const ActionReading &reading : event.kind->readings) {
     size_t indices = std::min(values.size(), reading.indices.size());
     bool fits = values.size() >= reading.fewestValues && !reading.rules.empty();
     for (size_t i = 0; fits && i < indices; ++i)
@@ -393,7 +393,7 @@ Error EventParser::readValues(Event &event) {
       value.isNumbered |= fields.isNumbered(name);
   reader.definiteNulls.clear();
   reader.lacksOption = lacksValues = lacksResult = false;
-  if (Error error = findWays(values, result, event))
+  if (Error error = findMatches(values, result, event))
     return error;
   uint64_t nulls = tally.nulls;
   for (LoggedValue value : values)
@@ -409,10 +409,10 @@ Error EventParser::readValues(Event &event) {
                    "--null=null lets it match any value");
   if (event.ways.empty())
     return Error::success();
-  const Event::Way &way = event.ways.front();
+  const Event::ActionMatch &way = event.ways.front();
   lacksValues =
       values.size() < way.reading->indices.size() || !all_of(values, std::mem_fn(&LoggedValue::value)) ||
-      (!hasNullValue && is_contained(ArrayRef(way.message).take_front(way.reading->type->argumentScalars), Open));
+      (!hasNullValue && is_contained(ArrayRef(way.message).take_front(way.reading->type->argumentScalars), Unspecified));
   lacksResult = way.reading->type->result && !result.value;
   if (lacksValues)
     fields.noteLack(Fields::Values);
@@ -446,10 +446,10 @@ bool EventParser::fitsAsValues(const json::Value &value, const EventKind &kind) 
       values.push_back({&element});
   Event trial;
   trial.kind = &kind;
-  if (!values.empty() && !errorToBool(findWays(values, {}, trial)) && !trial.ways.empty())
+  if (!values.empty() && !errorToBool(findMatches(values, {}, trial)) && !trial.ways.empty())
     return true;
   std::string text = plainText(value);
-  return any_of(kind.readings, [&](const Reading &reading) {
+  return any_of(kind.readings, [&](const ActionReading &reading) {
     return is_contained(reading.indices, text) ||
            any_of(reading.type->parameters, [&](const DataType &type) { return isValueOrMemberOf(type, value); });
   });
@@ -471,7 +471,7 @@ StrayFields::Fit EventParser::fitOf(const UnreadField &field, StrayFields::Part 
            : fitsAsValues(field.value, kind)                     ? ByValue
                                                                  : No;
   if (part == StrayFields::Result) {
-    auto returnsIt = [&](const Reading &one) {
+    auto returnsIt = [&](const ActionReading &one) {
       return one.type->result && isValueOrMemberOf(*one.type->result, field.value);
     };
     return isNamed("result") ? ByName : any_of(kind.readings, returnsIt) ? ByValue : No;

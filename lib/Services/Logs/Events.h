@@ -13,11 +13,11 @@ namespace tenon::logs {
 
 struct Event {
   const EventKind *kind = nullptr;
-  struct Way {
-    const Reading *reading;
+  struct ActionMatch {
+    const ActionReading *reading;
     Numbers message;
   };
-  llvm::SmallVector<Way, 1> ways;
+  llvm::SmallVector<ActionMatch, 1> ways;
   std::string unmatched; ///< The event's values as text, if no action matches them.
   std::string originals; ///< The log's names for the numbers that `--number` assigned.
   std::string session;
@@ -40,7 +40,7 @@ struct LogTally {
   uint64_t lackedOptions = 0; ///< The number of events that lack a value that could be `none`.
   uint64_t uncovered = 0; ///< The number of events whose lines have text that the pattern did not match.
   std::string firstUncovered;
-  FewNames unread, otherActions;
+  NameSample unread, otherActions;
   StrayFields strays;
 
   /// The first place that may have been misread, which keeps the log from being accepted.
@@ -103,7 +103,7 @@ private:
   llvm::Error readKind(llvm::StringRef action, Event &event);
   LoggedValues valuesByName(const EventKind &kind, LoggedValue object);
   LoggedValues valuesOf(const EventKind &kind, LoggedValue &result);
-  llvm::Error findWays(llvm::ArrayRef<LoggedValue> values, LoggedValue result, Event &event);
+  llvm::Error findMatches(llvm::ArrayRef<LoggedValue> values, LoggedValue result, Event &event);
   void count(const llvm::json::Value *value);
   llvm::Error readValues(Event &event);
   llvm::Error readState(Event &event);

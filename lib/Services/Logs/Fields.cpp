@@ -11,7 +11,7 @@ using namespace llvm;
 namespace tenon::logs {
 
 /// The least names stay, so that the order of a record's hash table does not matter.
-void FewNames::add(StringRef name) {
+void NameSample::add(StringRef name) {
   constexpr size_t Few = 16;
   if (names.contains(std::string_view(name)))
     return;
@@ -22,7 +22,7 @@ void FewNames::add(StringRef name) {
   }
 }
 
-std::string FewNames::text() const {
+std::string NameSample::text() const {
   return "'" + join(names, "', '") + (hasMore ? "', ..." : "'");
 }
 

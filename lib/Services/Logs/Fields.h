@@ -17,7 +17,7 @@ namespace tenon::logs {
 struct EventKind;
 
 /// Keeps the first few of any number of names.
-class FewNames {
+class NameSample {
 public:
   void add(llvm::StringRef name);
   /// Returns the names as `'a', 'b', ...`.

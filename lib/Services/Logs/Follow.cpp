@@ -153,7 +153,7 @@ static void surveyLiterals(Subject &subject, LogReader &reader) {
 /// It returns false, with the reader rewound, if the log has to be followed again.
 static bool followAsOneRun(Subject &subject, LogReader &reader, LogResult &result) {
   EventOrder order(reader, subject.parser.skew.time);
-  if (judge(subject, order, {}, reader.sources, result).isBlurred && reader.rewind())
+  if (judge(subject, order, {}, reader.sources, result).needsSecondSearch && reader.rewind())
     return false;
   if (result.lastSteps || !result.runs.empty())
     append_range(result.notes, subject.parser.numberingOf("").legend());
@@ -191,7 +191,7 @@ LogResult Follower::follow(ArrayRef<LogSource> sources) {
   return result;
 }
 
-std::vector<LogResult> unfollowedLogs(ArrayRef<LogSource> sources, const FollowOptions &options) {
+std::vector<LogResult> placeholderResults(ArrayRef<LogSource> sources, const FollowOptions &options) {
   size_t together = options.merge ? sources.size() : 1;
   std::vector<LogResult> results;
   for (; !sources.empty(); sources = sources.drop_front(together)) {
@@ -204,7 +204,7 @@ std::vector<LogResult> unfollowedLogs(ArrayRef<LogSource> sources, const FollowO
 std::vector<LogResult> Follower::followAll(ArrayRef<LogSource> sources,
                                            function_ref<void(size_t, const LogResult &)> onResult) {
   const Budget &budget = parts->lowering.theBudget();
-  std::vector<LogResult> results = unfollowedLogs(sources, parts->options);
+  std::vector<LogResult> results = placeholderResults(sources, parts->options);
   for (auto [number, result] : enumerate(results)) {
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
       result.reason = budget.describe(limit);

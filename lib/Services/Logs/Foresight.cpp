@@ -6,8 +6,8 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-void Foresight::enter(const Event &event) {
-  for (const Event::Way &way : event.ways)
+void Lookahead::enter(const Event &event) {
+  for (const Event::ActionMatch &way : event.ways)
     for (uint32_t rule : way.reading->rules)
       for (uint32_t partner : rules.all[rule].partners) {
         std::deque<uint64_t> &ranks = upcoming[partner];
@@ -18,23 +18,23 @@ void Foresight::enter(const Event &event) {
       }
 }
 
-uint64_t Foresight::nextEventOf(uint32_t component, uint64_t rank) {
+uint64_t Lookahead::nextEventOf(uint32_t component, uint64_t rank) {
   constexpr uint64_t Horizon = 4096;
   const std::deque<uint64_t> &ranks = upcoming[component];
   for (entered = std::max(entered, firstRank); ranks.empty() || ranks.back() < rank; ++entered) {
     const Event *event = entered < rank + Horizon ? order.peek(entered) : nullptr;
     if (!event)
-      return Never;
+      return NoRank;
     enter(*event);
   }
   return *lower_bound(ranks, rank);
 }
 
-bool Foresight::isPredictable(const StepRule &rule, const Row &state) const {
-  return rule.readsOnlyOwn && !Stepper::firstOpen(rule.access.reads, state);
+bool Lookahead::isPredictable(const StepRule &rule, const Row &state) const {
+  return rule.readsOnlyOwn && !Stepper::firstUnspecified(rule.access.reads, state);
 }
 
-bool Foresight::mayGive(const StepRule &rule, const Event::Way &way, const Row &state) {
+bool Lookahead::mayGive(const StepRule &rule, const Event::ActionMatch &way, const Row &state) {
   if (!isPredictable(rule, state))
     return true;
   bool isPossible = false;
@@ -42,8 +42,8 @@ bool Foresight::mayGive(const StepRule &rule, const Event::Way &way, const Row &
   return isPossible;
 }
 
-/// A step that depends on others counts as possible, and what it writes becomes `Open`.
-bool Foresight::mayArriveBy(const StepRule &rule, Walk &walk, const Row &state) {
+/// A step that depends on others counts as possible, and what it writes becomes `Unspecified`.
+bool Lookahead::mayArriveBy(const StepRule &rule, Walk &walk, const Row &state) {
   Location target = rule.transition->to;
   if (target == ErrorLocation || !walk.event.kind->approaches[target]) {
     walk.isPrivate &= target == ErrorLocation;
@@ -60,34 +60,34 @@ bool Foresight::mayArriveBy(const StepRule &rule, Walk &walk, const Row &state) 
     Row &next = targets.emplace_back(state);
     for (unsigned slot : rule.access.writes.set_bits())
       if (slot >= rules.components.size())
-        next[slot] = Open;
+        next[slot] = Unspecified;
     next[walk.component] = target;
   }
   return any_of(targets, [&](const Row &next) { return mayArrive(walk, next); });
 }
 
-bool Foresight::mayArrive(Walk &walk, const Row &state) {
+bool Lookahead::mayArrive(Walk &walk, const Row &state) {
   const Rules::AtLocation &at = rules.components[walk.component].at[state[walk.component]];
   if (walk.stepsLeft == 0 || at.mayBeLed)
     return true;
   --walk.stepsLeft;
   for (uint32_t number : at.led) {
     const StepRule &rule = rules.all[number];
-    for (const Event::Way &way : walk.event.ways)
+    for (const Event::ActionMatch &way : walk.event.ways)
       if (binary_search(way.reading->rules, number) && mayGive(rule, way, state))
         return true;
-    if (rule.isUnseen && mayArriveBy(rule, walk, state))
+    if (rule.isUnlogged && mayArriveBy(rule, walk, state))
       return true;
   }
   return false;
 }
 
-Foresight::Outlook Foresight::outlookOf(uint32_t component, const Row &state, uint64_t rank) {
+Lookahead::LookaheadResult Lookahead::lookAhead(uint32_t component, const Row &state, uint64_t rank) {
   constexpr unsigned MaxSteps = 16;
   if (rules.components[component].at[state[component]].isRetired)
     return {};
   uint64_t deadline = nextEventOf(component, rank);
-  const Event *event = deadline == Never ? nullptr : order.at(0, deadline);
+  const Event *event = deadline == NoRank ? nullptr : order.at(0, deadline);
   if (!event || event->kind->leaders.size() != 1 || event->kind->leaders.front() != component)
     return {};
   Walk walk{component, *event, MaxSteps};
@@ -95,7 +95,7 @@ Foresight::Outlook Foresight::outlookOf(uint32_t component, const Row &state, ui
   const char *earlier = std::exchange(subject.stepper.omission, nullptr);
   bool isPossible = mayArrive(walk, state) || subject.stepper.omission;
   subject.stepper.omission = earlier;
-  return isPossible ? Outlook() : Outlook{deadline, walk.isPrivate};
+  return isPossible ? LookaheadResult() : LookaheadResult{deadline, walk.isPrivate};
 }
 
 } // namespace tenon::logs

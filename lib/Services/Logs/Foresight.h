@@ -13,26 +13,26 @@ namespace tenon::logs {
 /// A lookahead for logs with one chain of events. Runs one component alone up to its next event, and assumes the best
 /// of all others. So a thread that has read a value is ruled out at once if the log will show another value, and not
 /// only when it returns.
-class Foresight {
+class Lookahead {
 public:
-  Foresight(Subject &system, EventOrder &events)
+  Lookahead(Subject &system, EventOrder &events)
       : subject(system), rules(system.rules), order(events), upcoming(rules.components.size()) {}
 
-  /// Returns the rank of the first event from `rank` on in which the component may take part, or `Never` if none is
+  /// Returns the rank of the first event from `rank` on in which the component may take part, or `NoRank` if none is
   /// near.
   uint64_t nextEventOf(uint32_t component, uint64_t rank);
 
-  struct Outlook {
-    uint64_t deadline = Never; ///< The rank of an event that no run from the state explains.
+  struct LookaheadResult {
+    uint64_t deadline = NoRank; ///< The rank of an event that no run from the state explains.
     bool isPrivate = false; ///< True if the component can do nothing before then that affects another.
   };
   /// Looks ahead for a bounded number of steps. `rank` is that of the first event whose step has not been taken.
-  Outlook outlookOf(uint32_t component, const Row &state, uint64_t rank);
+  LookaheadResult lookAhead(uint32_t component, const Row &state, uint64_t rank);
   /// Discards the data on earlier ranks, which must not be requested again.
   void forgetBefore(uint64_t rank) { firstRank = rank; }
 
 private:
-  /// The search of one call of outlookOf().
+  /// The search of one call of lookAhead().
   struct Walk {
     uint32_t component;
     const Event &event;
@@ -44,7 +44,7 @@ private:
   bool isPredictable(const StepRule &rule, const Row &state) const;
   bool mayArrive(Walk &walk, const Row &state);
   bool mayArriveBy(const StepRule &rule, Walk &walk, const Row &state);
-  bool mayGive(const StepRule &rule, const Event::Way &way, const Row &state);
+  bool mayGive(const StepRule &rule, const Event::ActionMatch &way, const Row &state);
 
   Subject &subject;
   const Rules &rules;

@@ -47,7 +47,7 @@ Inputs::Inputs(Subject &system, uint64_t seed)
 
 bool Inputs::isSent(const StepRule &rule) const {
   const Program &program = subject.programs.components[rule.leader()];
-  return rule.isInput && !rule.isUnseen && (!program.isLibrary || subject.programs.components.size() == 1) &&
+  return rule.isInput && !rule.isUnlogged && (!program.isLibrary || subject.programs.components.size() == 1) &&
          !(program.isBuffer && rule.transition->action.isOperation());
 }
 
@@ -99,9 +99,9 @@ Inputs::Abilities Inputs::abilitiesIn(const Row &row, std::string &output) {
   Abilities own;
   own.hasCrashed = any_of(afterCrash, [&](const auto &crashed) { return row[crashed.first] == crashed.second; });
   for (const StepRule *rule : rulesAt(subject.rules, row))
-    if ((rule->isUnseen || !rule->isInput || isSent(*rule)) && !crashes.contains(rule->transition->action.label))
+    if ((rule->isUnlogged || !rule->isInput || isSent(*rule)) && !crashes.contains(rule->transition->action.label))
       stepper.take(*rule, row, {}, [&](const Move &move) {
-        if (rule->isUnseen) {
+        if (rule->isUnlogged) {
           (rule->action || move.step.fails ? own.acts : own.movesSilently) = true;
         } else if (!rule->isInput) {
           own.acts = true;
@@ -142,8 +142,8 @@ Inputs::Offers Inputs::findOffers(ArrayRef<NodeRef> states) {
       any.insert(own.inputs.begin(), own.inputs.end());
   };
   SilentSteps silent;
-  bool isComplete = visitSurroundings(subject, states, MaxStates, visit, &silent);
-  for (const std::vector<uint32_t> &cycle : finalCycles(silent)) {
+  bool isComplete = visitUnloggedClosure(subject, states, MaxStates, visit, &silent);
+  for (const std::vector<uint32_t> &cycle : terminalCycles(silent)) {
     Abilities own;
     for (uint32_t state : cycle)
       own.add(abilities[state]);

@@ -147,9 +147,9 @@ Error ValueReader::readScalar(DataType type, const json::Value &value, Numbers &
       return given.takeError();
     number = *given ? *given : number;
   }
-  if (number == Open)
+  if (number == Unspecified)
     return problem(shortened(jsonText(value)) + " is too small: the least integer in a log is " +
-                   std::to_string(Open + 1));
+                   std::to_string(Unspecified + 1));
   if (!number)
     return problem(shortened(jsonText(value)) + " is not an integer of 64 bits" +
                    (value.getAsString() && !isWithinNull ? adviceOnString(*value.getAsString()) : ""));
@@ -246,7 +246,7 @@ Error ValueReader::readNull(const DataType &type, const json::Value &value, Numb
   else if (type.isOption() || !member->empty())
     meant = type.isOption() ? "none" : *member;
   if (meant.getAsNull()) {
-    numbers.append(type.scalarCount(), Open);
+    numbers.append(type.scalarCount(), Unspecified);
     return Error::success();
   }
   definiteNulls.insert(&value);
@@ -298,7 +298,7 @@ Error ValueReader::read(const DataType &type, LoggedValue logged, Numbers &numbe
   if (logged.value)
     return readValue(type, *logged.value, numbers);
   lacksOption |= type.isOption();
-  numbers.append(type.scalarCount(), Open);
+  numbers.append(type.scalarCount(), Unspecified);
   return Error::success();
 }
 
@@ -368,9 +368,9 @@ json::Value takeJson(const DataType &type, ArrayRef<int64_t> &numbers) {
 static std::string takeOpenText(const DataType &type, ArrayRef<int64_t> &numbers) {
   ArrayRef<int64_t> own = numbers.take_front(type.scalarCount());
   numbers = numbers.drop_front(own.size());
-  if (all_of(own, [](int64_t number) { return number == Open; }))
+  if (all_of(own, [](int64_t number) { return number == Unspecified; }))
     return "_";
-  if (is_contained(own, Open)) {
+  if (is_contained(own, Unspecified)) {
     std::vector<std::string> parts;
     for (const DataType &part : type.parts())
       parts.push_back(takeOpenText(part, own));
@@ -501,7 +501,7 @@ Error StateReader::readWhole(const json::Value &value, const std::string &name, 
     return problem("in '" + name + "', " + toString(std::move(error)));
   for (auto [column, scalars] : zip(variable.columns, variable.positions))
     for (auto [element, scalar] : enumerate(scalars))
-      if (numbers[scalar] != Open)
+      if (numbers[scalar] != Unspecified)
         values.emplace_back(rules.slots.slotOf(column) + element, numbers[scalar]);
   return Error::success();
 }
@@ -551,7 +551,7 @@ Error StateReader::readPart(const json::Value &value, const std::string &name, u
   if (Error error = reader->read(itemTypeOf(variables[ids.front()]), {&value, isNumbered}, numbers))
     return problem("in '" + name + "', " + toString(std::move(error)));
   for (auto [offset, number] : enumerate(numbers))
-    if (number != Open)
+    if (number != Unspecified)
       values.emplace_back(rules.slots.slotOf(ids.front()) + index * size + offset, number);
   return Error::success();
 }

@@ -78,9 +78,9 @@ private:
   bool isNumbered = false, isWithinNull = false;
 };
 
-/// Removes one value of this type from the front of `numbers`, and returns it as JSON. No number may be `Open`.
+/// Removes one value of this type from the front of `numbers`, and returns it as JSON. No number may be `Unspecified`.
 llvm::json::Value takeJson(const DataType &type, llvm::ArrayRef<int64_t> &numbers);
-/// Formats a call, such as `c[3].swap(0, _) = true`, where `_` stands for `Open`.
+/// Formats a call, such as `c[3].swap(0, _) = true`, where `_` stands for `Unspecified`.
 std::string describeCall(const NamedAction &action, llvm::ArrayRef<int64_t> numbers);
 
 /// Reads the member `state` of events.

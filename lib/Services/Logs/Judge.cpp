@@ -39,7 +39,7 @@ std::string whyUnchecked(const Subject &subject) {
     return subject.unwatched.front();
   const LogTally &tally = subject.parser.tally;
   for (auto [number, part] : enumerate(Parts)) {
-    FewNames fields = tally.strays.lookingLike(static_cast<StrayFields::Part>(number));
+    NameSample fields = tally.strays.fieldsResembling(static_cast<StrayFields::Part>(number));
     if (fields.names.empty())
       continue;
     std::string path = number == StrayFields::State ? ".VARIABLE=PATH" : "=" + *fields.names.begin();
@@ -68,10 +68,10 @@ void concludeFromError(LogResult &result) {
 }
 
 /// Of a broken line and an event that no run explains, the earlier one counts.
-static void conclude(Subject &subject, LogSearch &search, const Stretch &stretch, ArrayRef<LogSource> sources,
+static void conclude(Subject &subject, LogSearch &search, const LogSegment &stretch, ArrayRef<LogSource> sources,
                      LogResult &result) {
   using enum LogResult::Answer;
-  const char *doubt = search.isBlurred ? NamedLate : subject.stepper.omission;
+  const char *doubt = search.needsSecondSearch ? NamedLate : subject.stepper.omission;
   if (!search.end && search.doubtfulEnd && search.limit == Budget::Limit::None) {
     if (!result.error && !checkPendingSteps(subject, search.furthest(), doubt, result))
       return blameLastEvent(*search.doubtfulEnd, sources, result);
@@ -105,7 +105,7 @@ static void conclude(Subject &subject, LogSearch &search, const Stretch &stretch
     result.reason = std::string(doubt) + "; among the runs that were tried, " + result.reason;
 }
 
-Judgement judge(Subject &subject, EventOrder &order, const Stretch &stretch, ArrayRef<LogSource> sources,
+Judgement judge(Subject &subject, EventOrder &order, const LogSegment &stretch, ArrayRef<LogSource> sources,
                 LogResult &result) {
   using enum LogSearch::Aim;
   const FollowOptions &options = subject.options;
@@ -130,7 +130,7 @@ Judgement judge(Subject &subject, EventOrder &order, const Stretch &stretch, Arr
   conclude(subject, search, stretch, sources, result);
   if (result.answer != LogResult::Answer::Run) {
     judgement.isTooLarge = search.limit == Budget::Limit::States;
-    judgement.isBlurred = !search.end && search.isBlurred && search.limit == Budget::Limit::None;
+    judgement.needsSecondSearch = !search.end && search.needsSecondSearch && search.limit == Budget::Limit::None;
     return judgement;
   }
   judgement.end = search.end;

@@ -9,7 +9,7 @@
 namespace tenon::logs {
 
 /// The context of the segment of a log that is to be judged.
-struct Stretch {
+struct LogSegment {
   llvm::ArrayRef<NodeRef> from = {}; ///< The states after the earlier events. Empty at the start of a log.
   bool goesOn = false; ///< True if more events may follow, so that all states after the segment are needed.
   uint64_t mostStates = UINT64_MAX;
@@ -24,13 +24,13 @@ struct Stretch {
 struct Judgement {
   std::vector<NodeRef> states; ///< The states after the events, if the log continues.
   NodeRef end; ///< The last state of one run that explains the events.
-  bool isTooLarge = false; ///< True if there is no answer within Stretch::mostStates.
-  bool isBlurred = false; ///< True if there is no answer, but a second search will find one (LogSearch::isBlurred).
+  bool isTooLarge = false; ///< True if there is no answer within LogSegment::mostStates.
+  bool needsSecondSearch = false; ///< True if there is no answer, but a second search will find one (LogSearch::needsSecondSearch).
   const char *doubt = nullptr;
 };
 
 /// Searches for a run with these events, and puts the answer and its explanation into `result`.
-Judgement judge(Subject &subject, EventOrder &order, const Stretch &stretch, llvm::ArrayRef<LogSource> sources,
+Judgement judge(Subject &subject, EventOrder &order, const LogSegment &stretch, llvm::ArrayRef<LogSource> sources,
                 LogResult &result);
 
 /// Returns why the parsed events could hide a fault although a run explains them, or an empty string. The reason names

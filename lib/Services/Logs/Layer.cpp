@@ -23,7 +23,7 @@ static inline char *packNumber(int64_t number, char *out) {
   return out + NumberBytes;
 }
 
-KeyMaker::KeyMaker(const Rules &table, const BitVector &kept, bool endsCount) : others(table.slots.size()) {
+StateKeyBuilder::StateKeyBuilder(const Rules &table, const BitVector &kept, bool endsCount) : others(table.slots.size()) {
   for (auto [number, component] : enumerate(table.components)) {
     bool isWatched =
         kept[number] || kept.find_first_in(table.slots.slotOf(component.first), table.slots.slotOf(component.end)) >= 0;
@@ -41,7 +41,7 @@ KeyMaker::KeyMaker(const Rules &table, const BitVector &kept, bool endsCount) : 
 }
 
 /// The bytes of a retired component begin with their number, which is 0 if it has ended.
-void KeyMaker::make(const Row &row, StateKey &key) {
+void StateKeyBuilder::make(const Row &row, StateKey &key) {
   head.resize(row.size() * NumberBytes);
   tail.resize(row.size() * (NumberBytes + sizeof(uint16_t)));
   char *active = head.data(), *retired = tail.data();
@@ -117,7 +117,7 @@ static NodeRef copyOfPast(const Node &node, unsigned length) {
   return copy;
 }
 
-void Node::noteBreach() {
+void Node::noteViolation() {
   constexpr unsigned StepsBeforeBreach = 32;
   if (!breach)
     breach = parent && parent->breach ? parent->breach : copyOfPast(*this, StepsBeforeBreach);

@@ -19,12 +19,12 @@ struct StateKey {
   uint64_t ended = 0; ///< A bit for each retired component that has ended, by its index modulo 64.
 };
 
-class KeyMaker {
+class StateKeyBuilder {
 public:
   /// The `kept` slots are part of the key even where they are dead. With `endsCount`, no component is retired, since
   /// one that has ended must not stand for one that is blocked, nor be subsumed by one that continues with unlogged
   /// steps.
-  KeyMaker(const Rules &table, const llvm::BitVector &kept, bool endsCount);
+  StateKeyBuilder(const Rules &table, const llvm::BitVector &kept, bool endsCount);
   void make(const Row &row, StateKey &key);
 
 private:
@@ -38,7 +38,7 @@ private:
 };
 
 /// A sentinel rank that no event has.
-constexpr uint64_t Never = UINT64_MAX;
+constexpr uint64_t NoRank = UINT64_MAX;
 
 struct Node;
 using NodeRef = llvm::IntrusiveRefCntPtr<Node>;
@@ -49,7 +49,7 @@ struct Node : llvm::RefCountedBase<Node> {
   ~Node();
   void unpack(Row &row) const;
   /// Sets `breach` for a state that violates a monitored goal.
-  void noteBreach();
+  void noteViolation();
 
   NodeRef parent;
   NodeRef breach; ///< The earlier state in which this run violated a monitored goal, with its own copy of the past.
@@ -57,9 +57,9 @@ struct Node : llvm::RefCountedBase<Node> {
   Numbers message;
   uint64_t line = 0; ///< The line of the event that the step explains, if any.
   uint32_t column = 0, source = 0, width;
-  uint64_t deadline = Never; ///< The rank of an event that no run from this state explains.
+  uint64_t deadline = NoRank; ///< The rank of an event that no run from this state explains.
   uint32_t delay = 0; ///< The node's priority in the queue of its Layer, the least first.
-  bool isForeseen = false; ///< True if `Foresight` has computed the deadlines of all components.
+  bool hasDeadlines = false; ///< True if `Lookahead` has computed the deadlines of all components.
   bool isBeforeLog = false;
   bool isPutOff = false; ///< True if only the steps for an event after the node's first were tried.
   StateKey key;

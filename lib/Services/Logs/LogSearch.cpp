@@ -49,7 +49,7 @@ NodeRef LogSearch::nodeIfNew(const Row &state, uint64_t rank) {
 /// adds no delay, and another step only a factor.
 uint32_t LogSearch::delayOf(const Node &node, const Row &state, Layer &layer) const {
   constexpr uint64_t Growth = 4;
-  if (node.deadline != Never)
+  if (node.deadline != NoRank)
     return Doomed;
   if (!isGuided)
     return 0;
@@ -61,7 +61,7 @@ uint32_t LogSearch::delayOf(const Node &node, const Row &state, Layer &layer) co
 void LogSearch::insert(NodeRef node, const Row &state, uint64_t rank) {
   ++states;
   if (subject.watch.broken(state))
-    node->noteBreach();
+    node->noteViolation();
   else
     soundRank = std::max(soundRank, rank);
   if (std::pair progress(rank, explainedIn(state)); !best || progress > bestProgress) {
@@ -69,7 +69,7 @@ void LogSearch::insert(NodeRef node, const Row &state, uint64_t rank) {
     bestProgress = progress;
   }
   bool isAtEnd = rank == order.count;
-  bool isDoubtful = isAtEnd && isLogOver && !end && !node->breach && !endsWellInTurns(subject, state);
+  bool isDoubtful = isAtEnd && isLogOver && !end && !node->breach && !endsWellRoundRobin(subject, state);
   if (NodeRef &last = node->breach ? violatingEnd : isDoubtful ? doubtfulEnd : end; isAtEnd && !last)
     last = node;
   Layer &layer = layers[rank - firstRank];
@@ -78,7 +78,7 @@ void LogSearch::insert(NodeRef node, const Row &state, uint64_t rank) {
   node->delay = delayOf(*node, state, layer);
   layer.add(std::move(node));
   if (!isGuided && layer.nodes.size() > Crowd && aim != Aim::AllStates) {
-    isGuided = steps.hastens = true;
+    isGuided = steps.takesPrivateStepsEagerly = true;
     if (order.chains.size() == 1)
       foresight.emplace(subject, order).forgetBefore(firstRank);
   }
@@ -109,9 +109,9 @@ void LogSearch::addStart(Row state, const Node *origin) {
 /// after it gets as far without it. A few such steps stay if the log may be refused there, since they tell why.
 std::optional<uint64_t> LogSearch::deadlineAfter(const NeededSteps::Successor &successor, uint64_t rank) {
   if (!foresight || !successor.step || successor.event || row[steps.comparing] != 0)
-    return Never;
+    return NoRank;
   const StepRule &rule = subject.rules.of(*successor.step);
-  Foresight::Outlook outlook = foresight->outlookOf(rule.leader(), successor.row, rank);
+  Lookahead::LookaheadResult outlook = foresight->lookAhead(rule.leader(), successor.row, rank);
   if (!outlook.isPrivate || (outlook.deadline == rank && layers[rank - firstRank].nodes.size() < Crowd))
     return outlook.deadline;
   const Rules::OfComponent &leader = subject.rules.components[rule.leader()];
@@ -156,7 +156,7 @@ void LogSearch::add(const NeededSteps::Successor &successor, Node &parent) {
   node->step = successor.step;
   node->message = successor.message;
   node->deadline = std::min(parent.deadline, *deadline);
-  node->isForeseen = parent.isForeseen;
+  node->hasDeadlines = parent.hasDeadlines;
   if (successor.event) {
     node->line = successor.event->line;
     node->column = successor.event->column;
@@ -167,10 +167,10 @@ void LogSearch::add(const NeededSteps::Successor &successor, Node &parent) {
 
 /// Catches up on a state that was found before the search was guided.
 void LogSearch::foresee(Node &node) {
-  if (row[steps.comparing] != 0 || std::exchange(node.isForeseen, true))
+  if (row[steps.comparing] != 0 || std::exchange(node.hasDeadlines, true))
     return;
   for (uint32_t component = 0; component < subject.rules.components.size(); ++component)
-    node.deadline = std::min(node.deadline, foresight->outlookOf(component, row, rankOf(row)).deadline);
+    node.deadline = std::min(node.deadline, foresight->lookAhead(component, row, rankOf(row)).deadline);
 }
 
 void LogSearch::expand(Node &node, bool mayPutOff) {
@@ -286,7 +286,7 @@ void LogSearch::search() {
     }
   }
   keepObserved();
-  isBlurred = hasNamedLate && (hasMerged || isGuided);
+  needsSecondSearch = hasNamedLate && (hasMerged || isGuided);
 }
 
 void LogSearch::run(ArrayRef<Row> starts) {

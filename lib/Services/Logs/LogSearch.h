@@ -13,7 +13,7 @@ namespace tenon::logs {
 /// alternates between a late layer, which finds a run soon, and the first, which lets it discard the past and finds the
 /// states that cover others.
 ///
-/// Once a layer is crowded, the search becomes guided. It drops or delays the states that `Foresight` finds doomed. It
+/// Once a layer is crowded, the search becomes guided. It drops or delays the states that `Lookahead` finds doomed. It
 /// also delays a state by the number of those in its layer that have the same locations, and returns to earlier layers
 /// as these delays grow. So it tries each set of pending calls before it tries all orders of one set. Neither heuristic
 /// changes the verdict, or the first event that no run explains.
@@ -44,15 +44,15 @@ public:
   NeededSteps steps;
   NodeRef end; ///< The last state of a run that explains the log and violates nothing.
   NodeRef violatingEnd;
-  bool isLogOver = false; ///< True if no event follows, so a state is an `end` only if endsWellInTurns() holds for it.
-  NodeRef doubtfulEnd; ///< The first state for which endsWellInTurns() failed.
+  bool isLogOver = false; ///< True if no event follows, so a state is an `end` only if endsWellRoundRobin() holds for it.
+  NodeRef doubtfulEnd; ///< The first state for which endsWellRoundRobin() failed.
   NodeRef best;           ///< The first of the furthest states with the most events.
   Budget::Limit limit = Budget::Limit::None;
   uint64_t states = 0;
   uint64_t mostStates = UINT64_MAX; ///< The state limit, beyond which the search ends with Limit::States.
   bool hasDropped = false; ///< True if some states were pruned, which get no further than the others.
   /// True if the log first named a variable late, so that states that differ in it may have been merged.
-  bool isBlurred = false;
+  bool needsSecondSearch = false;
   bool hasLeftPipe = false; ///< True if the search stopped waiting for a pipe, since all runs violate something.
 
 private:
@@ -89,7 +89,7 @@ private:
   bool hasMerged = false, hasNamedLate = false;
   bool isGuided = false;
   int64_t credit = 1; ///< The first layer has its turn while this is positive.
-  std::optional<Foresight> foresight;
+  std::optional<Lookahead> foresight;
   std::optional<ReachableStates> reachable; ///< Set while more start states are to come.
   Row row;                                  ///< The state that is being expanded.
   StateKey key;

@@ -17,9 +17,9 @@ NeededSteps::NeededSteps(Subject &system, EventOrder &events)
 void NeededSteps::describeChains() {
   for (int chain = 0; chain < std::ssize(order.chains); ++chain) {
     StepAccess &reach = reachOfChain.emplace_back(rules.noAccess());
-    DenseSet<const Reading *> seen;
+    DenseSet<const ActionReading *> seen;
     for (const Event &event : order.chains[chain])
-      for (const Event::Way &way : event.ways)
+      for (const Event::ActionMatch &way : event.ways)
         if (seen.insert(way.reading).second)
           for (uint32_t rule : way.reading->rules)
             addAccess(reach, rules.all[rule].access);
@@ -70,7 +70,7 @@ NeededSteps::Successor &NeededSteps::add(const Row &state) {
 /// If the log leaves a choice, steps that change the state come first, since a program seldom logs for nothing.
 void NeededSteps::addRule(const StepRule &rule, const Event *event, size_t chain, ArrayRef<int64_t> wanted) {
   if (!undecided)
-    undecided = Stepper::firstOpen(rule.access.reads, *row);
+    undecided = Stepper::firstUnspecified(rule.access.reads, *row);
   if (undecided)
     return;
   size_t before = found, changing = found;
@@ -117,7 +117,7 @@ void NeededSteps::holdComponent(uint32_t component) {
   const EventKind *aim = aimOf(component);
   for (uint32_t number : rules.components[component].at[(*row)[component]].led) {
     const StepRule &rule = rules.all[number];
-    if (Location to = rule.transition->to; rule.isUnseen && to != ErrorLocation && (!aim || aim->approaches[to]))
+    if (Location to = rule.transition->to; rule.isUnlogged && to != ErrorLocation && (!aim || aim->approaches[to]))
       addRule(rule);
   }
 }
@@ -129,7 +129,7 @@ void NeededSteps::holdChain(size_t chain) {
   const Event &event = *nextOf(*row, chain);
   if (std::optional<size_t> other = awaited(*row, event))
     return holdChain(*other);
-  for (const Event::Way &way : event.ways) {
+  for (const Event::ActionMatch &way : event.ways) {
     ArrayRef<uint32_t> own = way.reading->rules;
     for (uint32_t leader : event.kind->leaders)
       if (ArrayRef<uint32_t> led = rules.components[leader].at[(*row)[leader]].led; !led.empty())
@@ -210,7 +210,7 @@ void NeededSteps::compare(size_t chain) {
   Row &next = add(*row).row;
   for (auto [slot, value] : nextOf(*row, chain)->state) {
     touched.reads.set(slot);
-    fits &= next[slot] == Open ? subject.stepper.admits(slot, value) : next[slot] == value;
+    fits &= next[slot] == Unspecified ? subject.stepper.admits(slot, value) : next[slot] == value;
     next[slot] = value;
   }
   next[comparing] = 0;
@@ -218,7 +218,7 @@ void NeededSteps::compare(size_t chain) {
   found = fits;
   heldChains.set();
   // Whatever is unseen can as well happen after a comparison that chooses nothing.
-  if (!fits || Stepper::firstOpen(touched.reads, *row))
+  if (!fits || Stepper::firstUnspecified(touched.reads, *row))
     close(/*mayGrow=*/true);
 }
 
@@ -226,12 +226,12 @@ bool NeededSteps::expand(const Row &state, bool mayPutOff) {
   row = &state;
   clear();
   if (!subject.watch.hasBegun(state)) {
-    undecided = Stepper::firstOpen(rules.watched, state);
+    undecided = Stepper::firstUnspecified(rules.watched, state);
     if (!undecided)
       subject.watch.begin(add(state).row);
   } else if (state[comparing] != 0) {
     compare(state[comparing] - 1);
-  } else if (!hastens || !tryPassage()) {
+  } else if (!takesPrivateStepsEagerly || !tryPassage()) {
     for (size_t chain = 0; mayPutOff && order.observedCount == 0 && chain < reachOfChain.size(); ++chain)
       if (tryAlone(chain))
         return true;

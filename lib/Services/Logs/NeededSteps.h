@@ -42,7 +42,7 @@ public:
   const unsigned comparing;
   /// If true, a component takes its private steps eagerly, before an event needs them. That saves their interleavings,
   /// but makes the runs harder to read.
-  bool hastens = false;
+  bool takesPrivateStepsEagerly = false;
 
 private:
   void describeChains();
@@ -71,7 +71,7 @@ private:
   const Row *row = nullptr;
   StepAccess touched; ///< The slots that the steps of the set access.
   llvm::BitVector heldComponents, heldChains;
-  std::optional<unsigned> undecided; ///< A slot with the value `Open` that a step of the set reads.
+  std::optional<unsigned> undecided; ///< A slot with the value `Unspecified` that a step of the set reads.
   std::vector<Successor> pool;
   size_t found = 0;
 };

@@ -16,7 +16,7 @@ using namespace llvm;
 namespace tenon::logs {
 
 static int64_t clampedToWord(const DynamicAPInt &number) {
-  return number > INT64_MAX ? INT64_MAX : number <= Open ? Open + 1 : static_cast<int64_t>(number);
+  return number > INT64_MAX ? INT64_MAX : number <= Unspecified ? Unspecified + 1 : static_cast<int64_t>(number);
 }
 
 NumberRange NumberRange::of(DataType scalar) {

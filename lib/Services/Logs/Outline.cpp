@@ -11,14 +11,14 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-const Outline *Outline::field(StringRef name) const {
-  auto found = find_if(reverse(parts), [&](const Outline &part) { return part.key == name; });
+const RecordPositions *RecordPositions::field(StringRef name) const {
+  auto found = find_if(reverse(parts), [&](const RecordPositions &part) { return part.key == name; });
   return found == parts.rend() ? nullptr : &*found;
 }
 
-void Outline::findRepeatedKeys(std::vector<std::string> &keys) const {
+void RecordPositions::findRepeatedKeys(std::vector<std::string> &keys) const {
   StringSet<> seen;
-  for (const Outline &part : parts) {
+  for (const RecordPositions &part : parts) {
     if (!part.key.empty() && !seen.insert(part.key).second)
       keys.push_back(part.key);
     part.findRepeatedKeys(keys);
@@ -33,7 +33,7 @@ struct OutlineScanner {
   StringRef takeToken();
   void skipBlanks();
   std::string key();
-  Outline value();
+  RecordPositions value();
 
   StringRef rest;
   bool isEdn;
@@ -89,9 +89,9 @@ std::string OutlineScanner::key() {
   return (text.starts_with(":") ? text.drop_front() : text.trim('"')).str();
 }
 
-Outline OutlineScanner::value() {
+RecordPositions OutlineScanner::value() {
   skipBlanks();
-  Outline outline{line, column};
+  RecordPositions outline{line, column};
   bool isObject = rest.starts_with("{"), isSet = rest.starts_with("#{");
   if (!isObject && !isSet && !rest.starts_with("[") && !rest.starts_with("(")) {
     takeToken();
@@ -107,7 +107,7 @@ Outline OutlineScanner::value() {
   return outline;
 }
 
-Outline outlineOf(StringRef text, bool isEdn, uint64_t line, uint64_t column) {
+RecordPositions recordPositionsOf(StringRef text, bool isEdn, uint64_t line, uint64_t column) {
   return OutlineScanner{text, isEdn, line, column}.value();
 }
 
@@ -129,7 +129,7 @@ void findRepeatedKeys(const json::Value &value, StringRef text, bool isEdn, size
                       std::vector<std::string> &keys) {
   // JSON has one colon for each field, so most texts need no second reading.
   if (isEdn || countFields(value, colons) < colons)
-    outlineOf(text, isEdn, 1, 1).findRepeatedKeys(keys);
+    recordPositionsOf(text, isEdn, 1, 1).findRepeatedKeys(keys);
 }
 
 } // namespace tenon::logs

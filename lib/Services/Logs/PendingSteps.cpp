@@ -24,7 +24,7 @@ static bool hasStep(Subject &subject, const StepRule &rule, const Row &row) {
   return isEnabled;
 }
 
-/// Returns the rules that have a due step, in the order of their leaders. No silent step may read an `Open` slot.
+/// Returns the rules that have a due step, in the order of their leaders. No silent step may read an `Unspecified` slot.
 static std::vector<const StepRule *> dueRules(Subject &subject, const Row &row) {
   std::vector<const StepRule *> rules = rulesAt(subject.rules, row), due;
   for (const StepRule *rule : rules)
@@ -53,16 +53,16 @@ static bool isForbiddenDeadlock(Subject &subject, const Row &row) {
       [&](size_t leaf) { return rest.standing(leaf, *subject.network->components[leaf].lts, row[leaf]); });
 }
 
-/// Gives some value to each `Open` slot that a silent step reads.
+/// Gives some value to each `Unspecified` slot that a silent step reads.
 static void fillOpenSlots(Subject &subject, Row &row) {
   for (const StepRule *rule : rulesAt(subject.rules, row))
-    while (std::optional<unsigned> slot = rule->action ? std::nullopt : Stepper::firstOpen(rule->access.reads, row)) {
+    while (std::optional<unsigned> slot = rule->action ? std::nullopt : Stepper::firstUnspecified(rule->access.reads, row)) {
       Numbers values = subject.stepper.choicesAt(*slot);
       row[*slot] = values.empty() ? 0 : values.front();
     }
 }
 
-bool endsWellInTurns(Subject &subject, Row row) {
+bool endsWellRoundRobin(Subject &subject, Row row) {
   SaveAndRestore omission(subject.stepper.omission);
   StringSet<> seen;
   StateKey key;
@@ -107,7 +107,7 @@ bool checkPendingSteps(Subject &subject, ArrayRef<NodeRef> states, const char *d
   copy_if(states, std::back_inserter(starts), [](const NodeRef &node) { return !node->breach; });
   Row first;
   starts.front()->unpack(first);
-  if (endsWellInTurns(subject, first))
+  if (endsWellRoundRobin(subject, first))
     return true;
   SaveAndRestore<const char *> omission(subject.stepper.omission, nullptr);
   bool endsWell = false;
@@ -126,7 +126,7 @@ bool checkPendingSteps(Subject &subject, ArrayRef<NodeRef> states, const char *d
     failing = failure.refusal.empty() ? nullptr : node;
   };
   SilentSteps silent;
-  bool isComplete = visitSurroundings(subject, starts, MostPendingStates, visit, &silent, /*followsWatchers=*/true);
+  bool isComplete = visitUnloggedClosure(subject, starts, MostPendingStates, visit, &silent, /*followsWatchers=*/true);
   if (endsWell)
     return true;
   bool isCertain = isComplete && !doubt && !subject.stepper.omission && !subject.hasCovered && !hasCycle(silent);

@@ -15,7 +15,7 @@ namespace tenon::logs {
 
 /// Returns true if one round-robin schedule of the due steps ends well, for a bounded number of steps. If not, another
 /// schedule still may.
-bool endsWellInTurns(Subject &subject, Row row);
+bool endsWellRoundRobin(Subject &subject, Row row);
 
 /// Tries all schedules from the states that fit a log. If none ends well, returns false, and sets the answer and
 /// explanation of `result`, but no location. `doubt` says why some states may be missing, or is null.

@@ -10,25 +10,25 @@ namespace tenon::logs {
 
 static constexpr size_t FewProspects = 64;
 
-Prospects::Prospects(Subject &system) : subject(system) {
+NextEvents::NextEvents(Subject &system) : subject(system) {
   if (!subject.options.fromAnywhere)
     atStart = readyStatesFrom(subject.stepper.initialRows());
 }
 
-std::string Prospects::keyOf(const Row &row) {
+std::string NextEvents::keyOf(const Row &row) {
   StateKey key;
   subject.keys.make(row, key);
   return std::string(key.bytes);
 }
 
-std::optional<Prospects::Keys> Prospects::readyStatesFrom(std::vector<Row> rows) {
+std::optional<NextEvents::Keys> NextEvents::readyStatesFrom(std::vector<Row> rows) {
   Keys seen, ready;
   subject.stepper.omission = nullptr;
   while (!rows.empty()) {
     Row row = std::move(rows.back());
     rows.pop_back();
     if (!subject.watch.hasBegun(row)) {
-      if (Stepper::firstOpen(subject.rules.watched, row))
+      if (Stepper::firstUnspecified(subject.rules.watched, row))
         return std::nullopt;
       subject.watch.begin(row);
     }
@@ -38,9 +38,9 @@ std::optional<Prospects::Keys> Prospects::readyStatesFrom(std::vector<Row> rows)
     for (const StepRule *rule : rulesAt(subject.rules, row)) {
       if (rule->action && !ready.contains(*key) && mayHappen(subject, *rule, row))
         ready.insert(*key);
-      if (!rule->isUnseen)
+      if (!rule->isUnlogged)
         continue;
-      if (seen.size() > FewProspects || Stepper::firstOpen(rule->access.reads, row))
+      if (seen.size() > FewProspects || Stepper::firstUnspecified(rule->access.reads, row))
         return std::nullopt;
       subject.stepper.take(*rule, row, {}, [&](const Move &move) {
         if (move.step.fails)
@@ -53,7 +53,7 @@ std::optional<Prospects::Keys> Prospects::readyStatesFrom(std::vector<Row> rows)
   return subject.stepper.omission ? std::nullopt : std::optional(std::move(ready));
 }
 
-Prospects::Kind Prospects::of(ArrayRef<NodeRef> states) {
+NextEvents::Kind NextEvents::of(ArrayRef<NodeRef> states) {
   constexpr size_t MostKnown = 4096;
   if (states.size() > FewProspects)
     return Unknown;
@@ -72,9 +72,9 @@ Prospects::Kind Prospects::of(ArrayRef<NodeRef> states) {
   return entry->second;
 }
 
-std::vector<std::string> Prospects::nextActions(ArrayRef<NodeRef> states) {
+std::vector<std::string> NextEvents::nextActions(ArrayRef<NodeRef> states) {
   std::set<std::string> names;
-  visitSurroundings(subject, states, FewProspects, [&](const NodeRef &, const Row &row, bool) {
+  visitUnloggedClosure(subject, states, FewProspects, [&](const NodeRef &, const Row &row, bool) {
     for (const StepRule *rule : rulesAt(subject.rules, row))
       if (rule->action && mayHappen(subject, *rule, row))
         names.insert(writtenName(rule->action->parts));

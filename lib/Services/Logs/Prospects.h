@@ -11,14 +11,14 @@ namespace tenon::logs {
 
 /// Detects the sets of states that need not be stored, because the events that can follow them are known anyway.
 /// Endings decides whether a session is finished.
-class Prospects {
+class NextEvents {
 public:
   enum Kind {
     Unknown,
     AsAtStart, ///< The same logs can follow as in the initial states.
     Ended ///< No event can follow, after either termination or deadlock.
   };
-  explicit Prospects(Subject &system);
+  explicit NextEvents(Subject &system);
 
   /// Classifies a set of states. Explores only a few dozen states.
   Kind of(llvm::ArrayRef<NodeRef> states);

@@ -25,7 +25,7 @@ void ReachableStates::add(const Row &state, Node *parent, const Move *move) {
     node.message = move->message;
   }
   if (subject.watch.broken(state))
-    node.noteBreach();
+    node.noteViolation();
 }
 
 void ReachableStates::expand(Node &node) {
@@ -35,7 +35,7 @@ void ReachableStates::expand(Node &node) {
   BitVector needed = subject.rules.watched;
   for (const StepRule *rule : rules)
     needed |= rule->access.reads;
-  if (std::optional<unsigned> slot = Stepper::firstOpen(needed, row)) {
+  if (std::optional<unsigned> slot = Stepper::firstUnspecified(needed, row)) {
     for (int64_t value : subject.stepper.choicesAt(*slot)) {
       row[*slot] = value;
       add(row, &node);

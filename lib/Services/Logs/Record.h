@@ -25,7 +25,7 @@ struct Record {
   bool isRest = false; ///< True for a line in which the previous record's match ended, before any of the line's text.
   llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of the record's lines that its pattern did not match.
   std::vector<std::string> repeatedKeys = {}; ///< The keys that occur more than once in one of the record's objects.
-  Outline outline = {}; ///< May be empty unless RecordForms::needOutlines is set.
+  RecordPositions outline = {}; ///< May be empty unless RecordForms::needPositions is set.
 };
 
 } // namespace tenon::logs

@@ -11,14 +11,14 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-size_t RecordReader::behindBlanks(size_t position) {
+size_t RecordReader::skipBlanks(size_t position) {
   while (isSpace(at(position)))
     ++position;
   return position;
 }
 
 /// Clojure writes the name of a record before its map, as in `#jepsen.history.Op{:f :read}`.
-size_t RecordReader::behindTag(size_t position) {
+size_t RecordReader::skipTag(size_t position) {
   if (at(position) != '#' || !isAlpha(at(position + 1)))
     return position;
   size_t end = position + 1;
@@ -83,7 +83,7 @@ bool RecordReader::skipSeparator() {
     return true;
   }
   if (!isInArray && !forms.areArrays && (first == '[' || first == '(') &&
-      StringRef("{]);\0", 5).contains(at(behindTag(behindBlanks(1)))))
+      StringRef("{]);\0", 5).contains(at(skipTag(skipBlanks(1)))))
     isInArray = true;
   else if (isInArray && (first == ']' || first == ')'))
     isInArray = false;
@@ -108,7 +108,7 @@ size_t RecordReader::endOfObject(bool isEdn, bool &isOpen, size_t &colons) {
     if (depth > MaxNesting + 1)
       return end;
     if (c == '\n' && !isEdn &&
-        (isQuoted || (!StringRef("{[,:").contains(last) && !StringRef("}],:\"\0", 6).contains(at(behindBlanks(end))))))
+        (isQuoted || (!StringRef("{[,:").contains(last) && !StringRef("}],:\"\0", 6).contains(at(skipBlanks(end))))))
       return end;
     if (c == '\n' && isEdn && !isQuoted && depth == 1 && at(end + 1) == '{')
       return end;
@@ -133,14 +133,14 @@ size_t RecordReader::endOfObject(bool isEdn, bool &isOpen, size_t &colons) {
 }
 
 void RecordReader::readObject(Record &record) {
-  bool isEdn = at(0) == '#' || StringRef(":;").contains(at(behindBlanks(1))), isOpen = false;
+  bool isEdn = at(0) == '#' || StringRef(":;").contains(at(skipBlanks(1))), isOpen = false;
   size_t colons = 0, end = endOfObject(isEdn, isOpen, colons), column = 1;
   StringRef text = input.text().take_front(end);
   Error error = (isEdn ? parseEdn : parseLine)(text.rtrim(), column).moveInto(record.value);
   if (!error) {
     hasJson = !isEdn;
-    if (forms.needOutlines)
-      record.outline = outlineOf(text, isEdn, record.line, record.column);
+    if (forms.needPositions)
+      record.outline = recordPositionsOf(text, isEdn, record.line, record.column);
     findRepeatedKeys(record.value, text, isEdn, colons, record.repeatedKeys);
     return input.drop(end);
   }
@@ -160,7 +160,7 @@ void RecordReader::readObject(Record &record) {
 }
 
 bool RecordReader::beginsTable() {
-  if (forms.areArrays || !forms.mayBeTable || at(behindBlanks(0)) == '{')
+  if (forms.areArrays || !forms.mayBeTable || at(skipBlanks(0)) == '{')
     return false;
   if (std::optional<CsvReader> found = CsvReader::recognize(input, forms.columns, forms.skipsOthers);
       found && !matchAt(found->firstRow))
@@ -208,7 +208,7 @@ std::optional<Record> RecordReader::next() {
         return record;
       continue;
     }
-    if (at(behindTag(0)) == '{' || (forms.areArrays && at(0) == '[')) {
+    if (at(skipTag(0)) == '{' || (forms.areArrays && at(0) == '[')) {
       readObject(record);
       return record;
     }

@@ -12,7 +12,7 @@ namespace tenon::logs {
 struct RecordForms {
   std::vector<LinePattern> patterns;
   bool areArrays = false; ///< If true, each array is a record by itself.
-  bool needOutlines = false;
+  bool needPositions = false;
   bool skipsOthers = false; ///< If true, lines that are not records are skipped without an error.
   bool mayBeTable = true; ///< True if the log may be CSV. A pattern that matches the first row still wins.
   CsvColumns columns;
@@ -31,8 +31,8 @@ public:
 
 private:
   char at(size_t position) { return input.has(position) ? input.text()[position] : '\0'; }
-  size_t behindBlanks(size_t position);
-  size_t behindTag(size_t position);
+  size_t skipBlanks(size_t position);
+  size_t skipTag(size_t position);
   std::optional<LinePattern::Match> matchAt(size_t position);
   bool matchPattern(Record &record);
   bool skipRestOfMatch(Record &record);

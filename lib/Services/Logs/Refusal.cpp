@@ -52,7 +52,7 @@ public:
 
 private:
   void compareState();
-  void tryRule(const StepRule &rule, const Event::Way &way);
+  void tryRule(const StepRule &rule, const Event::ActionMatch &way);
   void blameGuard(const StepRule &rule);
   std::string valueText(unsigned slot, int64_t value) const;
 
@@ -165,11 +165,11 @@ static const StepRule &lastRuleFor(unsigned slot, const Node &state, const Rules
 void RefusalFinder::compareState() {
   for (const auto &given : event.state)
     if (int64_t own = (*row)[given.first];
-        own != given.second && (own != Open || !subject.stepper.admits(given.first, given.second))) {
+        own != given.second && (own != Unspecified || !subject.stepper.admits(given.first, given.second))) {
       const StepRule &rule = lastRuleFor(given.first, *node, subject.rules);
       nearness = Nearness::None; // A later state has done more of what follows the event.
       return note(Nearness::OtherState, rule.leader(), rule.transition->range, [&] {
-        return "leaves " + (own == Open ? "another value" : valueText(given.first, own)) + ", but the log has " +
+        return "leaves " + (own == Unspecified ? "another value" : valueText(given.first, own)) + ", but the log has " +
                valueText(given.first, given.second);
       });
     }
@@ -196,7 +196,7 @@ void RefusalFinder::blameGuard(const StepRule &rule) {
 }
 
 /// The environment gives what the event has, and the model gives what it will.
-void RefusalFinder::tryRule(const StepRule &rule, const Event::Way &way) {
+void RefusalFinder::tryRule(const StepRule &rule, const Event::ActionMatch &way) {
   ArrayRef<int64_t> given = ArrayRef(way.message).take_front(rule.isInput ? rule.action->type->argumentScalars : 0);
   subject.stepper.take(rule, *row, given, [&](const Move &move) {
     if (move.step.fails)
@@ -226,7 +226,7 @@ void RefusalFinder::visit(const NodeRef &state, const Row &values) {
   for (const StepRule *rule : rulesAt(subject.rules, values)) {
     if (!leaders.empty() && none_of(rule->partners, [&](uint32_t partner) { return is_contained(leaders, partner); }))
       continue;
-    for (const Event::Way &way : event.ways)
+    for (const Event::ActionMatch &way : event.ways)
       if (binary_search(way.reading->rules, rule - subject.rules.all.data()))
         tryRule(*rule, way);
     auto offer = find_if(offers, [&](const auto &one) { return one.first == rule->action; });
@@ -237,7 +237,7 @@ void RefusalFinder::visit(const NodeRef &state, const Row &values) {
     bool isPossible = false;
     subject.stepper.take(*rule, values, {}, [&](const Move &move) {
       isPossible = true;
-      if (move.step.fails && rule->isUnseen)
+      if (move.step.fails && rule->isUnlogged)
         noteFailure(Nearness::FailsBefore, move.step);
       else if (!move.step.fails && rule->action)
         offer->second.insert(move.message);
@@ -245,7 +245,7 @@ void RefusalFinder::visit(const NodeRef &state, const Row &values) {
     const ProgramTransition &transition = *rule->transition;
     if (!is_contained(leaders, rule->leader()))
       continue;
-    if (!rule->isUnseen)
+    if (!rule->isUnlogged)
       note(Nearness::Elsewhere, rule->leader(), transition.range,
            [&] { return transition.range.isValid() ? "is where it stands instead" : "does not offer it"; });
     else if (!isPossible && leaders.size() == 1 && transition.to != ErrorLocation &&
@@ -303,7 +303,7 @@ void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sou
       starts.push_back(node);
   }
   RefusalFinder finder(subject, event, result);
-  bool isComplete = visitSurroundings(subject, starts, MaxStates,
+  bool isComplete = visitUnloggedClosure(subject, starts, MaxStates,
                                       [&](const NodeRef &node, const Row &row, bool) { finder.visit(node, row); });
   result.allowed = finder.allowed();
   if (lacksCaller(*event.kind, subject))
@@ -334,7 +334,7 @@ void explainDeadEnd(Subject &subject, ArrayRef<NodeRef> states, LogResult &resul
     else if (goesOn = goesOn || mayEventHappen(subject, row); !goesOn)
       finder.visitFailures(node, row);
   };
-  if (!visitSurroundings(subject, states, MaxStates, visit, nullptr, /*followsWatchers=*/true) || goesOn)
+  if (!visitUnloggedClosure(subject, states, MaxStates, visit, nullptr, /*followsWatchers=*/true) || goesOn)
     return;
   result.statement = failure.statement;
   if (finder.nearest)

@@ -56,10 +56,10 @@ Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef
     addWatcher(watcher.programs->monitor->program, slots.size() + number);
   DenseSet<LabelId> led, unseen;
   for (StepRule &rule : all) {
-    rule.isUnseen =
+    rule.isUnlogged =
         !rule.action || any_of(unlogged, [&](StringRef name) { return mentions(rule.action->parts, partsOf(name)); });
     led.insert(rule.transition->action.label);
-    if (rule.isUnseen)
+    if (rule.isUnlogged)
       unseen.insert(rule.transition->action.label);
   }
   std::set<LabelId> labels;
@@ -150,7 +150,7 @@ void Rules::describeLocations(uint32_t component, const DenseSet<LabelId> &unsee
     if (!unseen.contains(transition.action.label))
       speaks.set(transition.from);
     else if (transition.to != ErrorLocation && transition.to != transition.from)
-      own.at[transition.to].quietlyFrom.push_back(transition.from);
+      own.at[transition.to].unloggedPredecessors.push_back(transition.from);
   speaks = leadingTo(component, std::move(speaks));
   std::vector<BitVector> live = liveVariables(system, component);
   std::vector<Location> changed;
@@ -160,14 +160,14 @@ void Rules::describeLocations(uint32_t component, const DenseSet<LabelId> &unsee
     for (VariableId id = own.first; id < own.end; ++id)
       at.live.push_back(live[location][id]);
     for (uint32_t rule : at.led)
-      if (all[rule].isUnseen)
+      if (all[rule].isUnlogged)
         addAccess(at.quiet, all[rule].access);
     changed.push_back(location);
   }
   while (!changed.empty()) {
     const AtLocation &later = own.at[changed.back()];
     changed.pop_back();
-    for (Location from : later.quietlyFrom)
+    for (Location from : later.unloggedPredecessors)
       if (StepAccess &quiet = own.at[from].quiet;
           later.quiet.reads.test(quiet.reads) || later.quiet.writes.test(quiet.writes)) {
         addAccess(quiet, later.quiet);
@@ -188,7 +188,7 @@ void Rules::findPrivateSteps() {
     foreign |= rule.access.writes;
     for (uint32_t partner : rule.partners) {
       foreign.reset(components[partner].owned);
-      if (rule.isUnseen && partner != rule.leader())
+      if (rule.isUnlogged && partner != rule.leader())
         followed.insert({partner, rule.transition->action.label});
     }
     common |= foreign;
@@ -215,7 +215,7 @@ void Rules::findPrivateSteps() {
 BitVector Rules::leadingTo(uint32_t component, BitVector marked) const {
   SmallVector<Location> pending(marked.set_bits());
   while (!pending.empty())
-    for (Location from : components[component].at[pending.pop_back_val()].quietlyFrom)
+    for (Location from : components[component].at[pending.pop_back_val()].unloggedPredecessors)
       if (!marked[from]) {
         marked.set(from);
         pending.push_back(from);

@@ -30,7 +30,7 @@ struct StepRule {
   llvm::SmallVector<uint32_t, 2> partners; ///< The components that take part, the leader first.
   std::optional<uint32_t> reader;
   const NamedAction *action = nullptr; ///< Null if no log can name the step.
-  bool isUnseen = true; ///< True if the step is not logged, so it may happen between events.
+  bool isUnlogged = true; ///< True if the step is not logged, so it may happen between events.
   bool isInput = false; ///< True if the environment calls or sends.
   StepAccess access;
   bool readsOnlyOwn = false; ///< True if the step has no partner, and reads only slots that its leader owns.
@@ -50,7 +50,7 @@ public:
 
   struct AtLocation {
     std::vector<uint32_t> led;                  ///< The rules that the component leads from here.
-    llvm::SmallVector<Location, 2> quietlyFrom; ///< The locations from which unlogged steps lead here.
+    llvm::SmallVector<Location, 2> unloggedPredecessors; ///< The locations from which unlogged steps lead here.
     StepAccess quiet; ///< The accesses of the steps that the component can lead before it takes part in an event.
     llvm::BitVector live; ///< The component's live variables, indexed from OfComponent::first.
     bool isRetired = true; ///< True if the component will take part in no more events.

@@ -75,7 +75,7 @@ private:
   void postpone(Entry &entry);
   void seekFailure(Entry &entry, uint64_t mostStates);
   std::optional<Event> nextEvent();
-  Judgement search(Session &session, Stretch stretch, LogResult &own);
+  Judgement search(Session &session, LogSegment stretch, LogResult &own);
   void settle(Entry &entry, LogResult own);
   Endings &endings();
   void noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt);
@@ -91,7 +91,7 @@ private:
   Subject &subject;
   LogReader &reader;
   LogResult &result;
-  std::optional<Prospects> prospects;
+  std::optional<NextEvents> prospects;
   StringMap<Session> open;
   std::deque<Entry *> queue; ///< These have waiting events from a pipe that no search has seen. They stay in `open`.
   ClosedSessions closed;
@@ -130,7 +130,7 @@ bool SessionFollower::keepVariablesOf(const Event &event) {
   return true;
 }
 
-Judgement SessionFollower::search(Session &session, Stretch stretch, LogResult &own) {
+Judgement SessionFollower::search(Session &session, LogSegment stretch, LogResult &own) {
   EventOrder order(session.waiting, reader.timeline, subject.parser.skew.time);
   stretch.from = session.states;
   stretch.doubt = session.doubt;
@@ -187,7 +187,7 @@ bool SessionFollower::mayForgetNumbers(StringRef session) {
          all_of(subject.parser.numberingOf(session).rangesInUse(), [&](const NumberRange &range) {
            auto [known, isNew] = areIndicesAlike.try_emplace(range);
            if (isNew)
-             known->second = !range.family.empty() && treatsIndicesAlike(subject, range);
+             known->second = !range.family.empty() && isSymmetricIn(subject, range);
            return known->second && !subject.kept.test(subject.rules.watched);
          });
 }
@@ -195,11 +195,11 @@ bool SessionFollower::mayForgetNumbers(StringRef session) {
 /// A session at a dead end stays, so that the report can say what is in its way. Of very many, the later ones are only
 /// counted.
 void SessionFollower::dropIfKnown(Entry &entry) {
-  Prospects::Kind prospect = prospects->of(entry.second.states);
-  if (prospect == Prospects::Unknown)
+  NextEvents::Kind prospect = prospects->of(entry.second.states);
+  if (prospect == NextEvents::Unknown)
     return;
   Ending ending = endings().of(entry.second.states);
-  if (prospect == Prospects::AsAtStart && (ending != Ending::Finished || !mayForgetNumbers(entry.first())))
+  if (prospect == NextEvents::AsAtStart && (ending != Ending::Finished || !mayForgetNumbers(entry.first())))
     return;
   if (ending == Ending::Unknown || (ending == Ending::Unfinished && deadEnds < KeptDeadEnds)) {
     deadEnds += ending == Ending::Unfinished;
@@ -209,9 +209,9 @@ void SessionFollower::dropIfKnown(Entry &entry) {
     checkLastSteps(entry);
   if (entry.second.isOver || !subject.parser.forget(entry.first()))
     return;
-  hasDroppedAtStart |= prospect == Prospects::AsAtStart;
+  hasDroppedAtStart |= prospect == NextEvents::AsAtStart;
   deadEnds += ending == Ending::Unfinished;
-  closed.add(entry.first(), prospect == Prospects::Ended);
+  closed.add(entry.first(), prospect == NextEvents::Ended);
   open.erase(entry.first());
 }
 
@@ -315,7 +315,7 @@ void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, c
   }
   ++counts.unfinished;
   const Session &session = entry.second;
-  unfinished[{prospects->of(states) != Prospects::Ended, session.number, entry.first().str()}] = {
+  unfinished[{prospects->of(states) != NextEvents::Ended, session.number, entry.first().str()}] = {
       .states = states, .line = session.line, .column = session.column, .source = session.source};
   if (unfinished.size() > FewFailures)
     unfinished.erase(std::prev(unfinished.end()));

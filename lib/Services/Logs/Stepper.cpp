@@ -16,7 +16,7 @@ static Sort scalarSortOf(const Sort &sort) {
 }
 
 static bool fitsWord(const Rational &number) {
-  return number.denominator == 1 && number.numerator > Open && number.numerator <= INT64_MAX;
+  return number.denominator == 1 && number.numerator > Unspecified && number.numerator <= INT64_MAX;
 }
 
 static bool isWithin(const StepInput &type, int64_t value) {
@@ -45,7 +45,7 @@ Row Stepper::rowOfInitializers() {
   append_range(row, initialPlace(rules.system));
   if (is_contained(row, ErrorLocation))
     return {};
-  row.resize(rules.width, Open);
+  row.resize(rules.width, Unspecified);
   for (auto [id, variable] : enumerate(rules.system.variables)) {
     if (!variable.initial)
       continue;
@@ -78,9 +78,9 @@ std::vector<Row> Stepper::initialRows() {
   return rows;
 }
 
-std::optional<unsigned> Stepper::firstOpen(const BitVector &slots, const Row &row) {
+std::optional<unsigned> Stepper::firstUnspecified(const BitVector &slots, const Row &row) {
   for (unsigned slot : slots.set_bits())
-    if (row[slot] == Open)
+    if (row[slot] == Unspecified)
       return slot;
   return std::nullopt;
 }
@@ -121,7 +121,7 @@ void Stepper::tryInputs(const FlatStep &step, const Row &row, ArrayRef<int64_t> 
     std::optional<int64_t> number = steps.numberOf(step.message[i]);
     if (!number)
       omission = TooLong;
-    if (!number || (i < wanted.size() && wanted[i] != Open && wanted[i] != number))
+    if (!number || (i < wanted.size() && wanted[i] != Unspecified && wanted[i] != number))
       return;
     message[i] = *number;
   }
@@ -139,10 +139,10 @@ void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wante
     Numbers open;
     bool isPossible = true;
     for (size_t i = 0; i < step.inputs.size(); ++i) {
-      int64_t value = step.firstInput + i < wanted.size() ? wanted[step.firstInput + i] : Open;
+      int64_t value = step.firstInput + i < wanted.size() ? wanted[step.firstInput + i] : Unspecified;
       inputs[i].sort = step.inputs[i].name->sort();
       inputs[i].elements.edit().front().numerator = DynamicAPInt(value);
-      if (value == Open)
+      if (value == Unspecified)
         open.push_back(static_cast<int64_t>(i));
       else
         isPossible &= isWithin(step.inputs[i], value);
@@ -151,7 +151,7 @@ void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wante
       tryInputs(step, row, wanted, visit);
     if (!isPossible || open.empty())
       continue;
-    auto [known, isNew] = openInputs.try_emplace({&step, open});
+    auto [known, isNew] = unspecifiedInputs.try_emplace({&step, open});
     if (isNew)
       known->second =
           sampler.choicesFor(to_vector<1>(map_range(open, [&](int64_t i) { return step.inputs[i]; })), terms);

@@ -15,7 +15,7 @@ using Row = StateRow;
 /// The scalar values of a message.
 using Numbers = llvm::SmallVector<int64_t, 4>;
 /// The placeholder for a value that a log omits, or for an arbitrary initial value that no step has needed yet.
-constexpr int64_t Open = INT64_MIN;
+constexpr int64_t Unspecified = INT64_MIN;
 
 /// An enabled step. Valid only during the call that visits it.
 struct Move {
@@ -34,17 +34,17 @@ public:
   /// or with too long a number.
   std::vector<Row> initialRows();
   /// Visits the steps of a rule whose messages match `wanted`, which may be a prefix. The leader must be at the rule's
-  /// location, and the rule must read no `Open` slot. `visit` must not take steps.
+  /// location, and the rule must read no `Unspecified` slot. `visit` must not take steps.
   void take(const StepRule &rule, const Row &row, llvm::ArrayRef<int64_t> wanted,
             llvm::function_ref<void(const Move &)> visit);
-  /// Returns the values that an `Open` slot can have.
+  /// Returns the values that an `Unspecified` slot can have.
   Numbers choicesAt(unsigned slot);
   bool admits(unsigned slot, int64_t value) const;
-  /// Returns the first of these slots that is `Open`.
-  static std::optional<unsigned> firstOpen(const llvm::BitVector &slots, const Row &row);
+  /// Returns the first of these slots that is `Unspecified`.
+  static std::optional<unsigned> firstUnspecified(const llvm::BitVector &slots, const Row &row);
   VariableId variableAt(unsigned slot) const;
   ValueRow valuesIn(const Row &row) const { return steps.valuesIn(row); }
-  /// Converts a row to a concrete state, in which an `Open` slot gets the value nearest to zero.
+  /// Converts a row to a concrete state, in which an `Unspecified` slot gets the value nearest to zero.
   ConcreteState concrete(const Row &row) const { return steps.stateOf(row); }
 
   const Rules &rules;
@@ -61,7 +61,7 @@ private:
 
   TermContext &terms;
   ValueSampler sampler;
-  std::map<std::pair<const FlatStep *, Numbers>, ValueSampler::Choices> openInputs;
+  std::map<std::pair<const FlatStep *, Numbers>, ValueSampler::Choices> unspecifiedInputs;
   std::vector<DataValue> inputs;
   Numbers message;
   Row next;

@@ -15,9 +15,9 @@ bool isValueOrMemberOf(const DataType &type, const json::Value &value) {
     return false;
   std::vector<Rational> scalars = type.leastValue();
   for (auto [scalar, number] : zip(scalars, numbers))
-    if (number != Open)
+    if (number != Unspecified)
       scalar = Rational(DynamicAPInt(number));
-  return type.holds(scalars) && any_of(numbers, [](int64_t number) { return number != Open; });
+  return type.holds(scalars) && any_of(numbers, [](int64_t number) { return number != Unspecified; });
 }
 
 bool StrayFields::note(const UnreadField &field, const Lacks &lacks, function_ref<Fit(Part)> fitAs) {
@@ -43,8 +43,8 @@ bool StrayFields::note(const UnreadField &field, const Lacks &lacks, function_re
   return isNew;
 }
 
-FewNames StrayFields::lookingLike(Part part) const {
-  FewNames names;
+NameSample StrayFields::fieldsResembling(Part part) const {
+  NameSample names;
   for (const auto &[path, kinds] : byPath)
     for (const Evidence &own : kinds)
       if (own.isNamed[part] ||

@@ -20,7 +20,7 @@ public:
 
   /// Records an unread field of an event that `lacks` some parts. Returns false if the field has been recorded before.
   bool note(const UnreadField &field, const Lacks &lacks, llvm::function_ref<Fit(Part)> fitAs);
-  FewNames lookingLike(Part part) const;
+  NameSample fieldsResembling(Part part) const;
 
 private:
   struct Evidence {

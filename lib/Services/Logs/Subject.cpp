@@ -186,7 +186,7 @@ bool Subject::keep(const BitVector &slots) {
   if (!slots.test(kept))
     return false;
   kept |= slots;
-  keys = KeyMaker(rules, kept, options.requiresEnd);
+  keys = StateKeyBuilder(rules, kept, options.requiresEnd);
   return true;
 }
 

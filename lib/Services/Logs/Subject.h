@@ -32,20 +32,20 @@ struct Follower::Subject : Translation {
   /// Includes these slots in the state keys from now on. Returns true if any of them is new.
   bool keep(const llvm::BitVector &slots);
 
-  static constexpr uint64_t MaxOpenValues = 1 << 16;
+  static constexpr uint64_t MaxUnspecifiedValues = 1 << 16;
 
   Lowering &lowering;
   const FollowOptions options;
   const bool isOpen;
   Rules rules{programs, watchers, options.unlogged};
-  Stepper stepper{rules, numbers, MaxOpenValues};
-  Watch watch{stepper, watchers};
+  Stepper stepper{rules, numbers, MaxUnspecifiedValues};
+  GoalMonitors watch{stepper, watchers};
   EventParser parser{rules, lowering.theModel()};
   llvm::BitVector kept = rules.watched;
-  KeyMaker keys{rules, kept, options.requiresEnd};
+  StateKeyBuilder keys{rules, kept, options.requiresEnd};
   LogProgress progress{lowering.theBudget()};
   bool hasCovered = false; ///< True if a search may have dropped a state because another one in its Layer covered it.
-  std::vector<BareRun> accepted; ///< The runs of the accepted logs, kept for coverage.
+  std::vector<RawRun> accepted; ///< The runs of the accepted logs, kept for coverage.
 };
 using Subject = Follower::Subject;
 

@@ -21,7 +21,7 @@ std::vector<const StepRule *> rulesAt(const Rules &rules, const Row &row) {
 
 bool mayHappen(Subject &subject, const StepRule &rule, const Row &row) {
   const ProgramAction &action = rule.transition->action;
-  if (Stepper::firstOpen(rule.access.reads, row))
+  if (Stepper::firstUnspecified(rule.access.reads, row))
     return true;
   if (!action.inputs.empty() && !rule.reader) // The environment has too many values to try them for this.
     return !action.guard || !action.choices.empty() || mentionsInputs(action.guard) ||
@@ -36,7 +36,7 @@ bool mayEventHappen(Subject &subject, const Row &row) {
                 [&](const StepRule *rule) { return rule->action && mayHappen(subject, *rule, row); });
 }
 
-bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
+bool visitUnloggedClosure(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
                        function_ref<void(const NodeRef &, const Row &, bool)> visit, SilentSteps *silent,
                        bool followsWatchers) {
   std::vector<NodeRef> nodes = starts.take_front(most);
@@ -67,7 +67,7 @@ bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
     if (followsWatchers && subject.watch.broken(row))
       rules.clear();
     for (const StepRule *rule : rules)
-      while (std::optional<unsigned> slot = Stepper::firstOpen(rule->access.reads, row)) {
+      while (std::optional<unsigned> slot = Stepper::firstUnspecified(rule->access.reads, row)) {
         Numbers values = subject.stepper.choicesAt(*slot);
         if (values.empty())
           return false;
@@ -80,7 +80,7 @@ bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
       }
     SilentSteps::value_type targets;
     for (const StepRule *rule : rules)
-      if (rule->isUnseen)
+      if (rule->isUnlogged)
         subject.stepper.take(*rule, row, {}, [&](const Move &move) {
           if (move.step.fails)
             return;
@@ -100,7 +100,7 @@ bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
   return isComplete;
 }
 
-std::vector<std::vector<uint32_t>> finalCycles(const SilentSteps &silent) {
+std::vector<std::vector<uint32_t>> terminalCycles(const SilentSteps &silent) {
   auto unvisited = static_cast<uint32_t>(silent.size());
   Components components = findComponents(unvisited + 1, [&](uint32_t state, size_t i) -> std::optional<uint32_t> {
     if (state == unvisited || i >= silent[state].size())

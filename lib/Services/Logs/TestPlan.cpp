@@ -11,7 +11,7 @@ namespace tenon::logs {
 TestPlan::TestPlan(Subject &system, Inputs &table, size_t maxTransitions) : subject(system), inputs(table) {
   Row row = inputs.stepper.initialRows().front();
   for (unsigned slot = 0; slot < subject.rules.slots.size(); ++slot)
-    if (row[slot] == Open) {
+    if (row[slot] == Unspecified) {
       Numbers values = inputs.stepper.choicesAt(slot);
       if (values.empty())
         return;
@@ -53,12 +53,12 @@ uint32_t TestPlan::settle(Row row, std::string &output) {
     bool listens = any_of(rules, [&](const StepRule *rule) { return inputs.isSent(*rule); });
     Row next;
     for (const StepRule *rule : rules)
-      if (next.empty() && !rule->isInput && !(listens && rule->action && rule->isUnseen))
+      if (next.empty() && !rule->isInput && !(listens && rule->action && rule->isUnlogged))
         inputs.stepper.take(*rule, row, {}, [&](const Move &move) {
           if (move.step.fails || !next.empty())
             return;
           next = move.next;
-          output += rule->isUnseen ? "" : " " + describeCall(*rule->action, move.message);
+          output += rule->isUnlogged ? "" : " " + describeCall(*rule->action, move.message);
         });
     if (next.empty())
       break;
@@ -70,7 +70,7 @@ uint32_t TestPlan::settle(Row row, std::string &output) {
   return known->second;
 }
 
-Test TestPlan::wayThrough(const Edge &edge) const {
+Test TestPlan::pathThrough(const Edge &edge) const {
   Test test{edge.input};
   for (uint32_t state = edge.from; state != 0; state = edges[states[state].arrival].from)
     test.push_back(edges[states[state].arrival].input);

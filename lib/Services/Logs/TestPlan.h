@@ -20,7 +20,7 @@ public:
     std::string output;
   };
   /// Returns a shortest input sequence that ends with this transition.
-  Test wayThrough(const Edge &edge) const;
+  Test pathThrough(const Edge &edge) const;
   /// Returns short input sequences whose outputs together distinguish a state from all others, as far as a bounded
   /// search can find them.
   llvm::ArrayRef<Test> identifiers(uint32_t state);

@@ -15,20 +15,20 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-Trial::Trial(Subject &system, Inputs &table, Adapter &program) : subject(&system), inputs(&table), adapter(&program) {
+TestRun::TestRun(Subject &system, Inputs &table, Adapter &program) : subject(&system), inputs(&table), adapter(&program) {
   for (const Row &row : system.stepper.initialRows())
     states.push_back(makeIntrusiveRefCnt<Node>(row));
   exchange(json::Object{{"reset", true}}, nullptr);
 }
 
-ArrayRef<Input> Trial::offers() {
+ArrayRef<Input> TestRun::offers() {
   return passes() ? ArrayRef(inputs->offersIn(states).inputs) : ArrayRef<Input>();
 }
 
-bool Trial::takes(Input input, bool mayFail) {
+bool TestRun::takes(Input input, bool mayFail) {
   constexpr size_t MaxStates = 4096;
   bool isTaken = false;
-  visitSurroundings(*subject, states, MaxStates, [&](const NodeRef &, const Row &row, bool) {
+  visitUnloggedClosure(*subject, states, MaxStates, [&](const NodeRef &, const Row &row, bool) {
     for (const StepRule *rule : rulesAt(subject->rules, row))
       if (rule->action == &inputs->actionOf(input))
         inputs->stepper.take(*rule, row, inputs->argumentsOf(input),
@@ -37,23 +37,23 @@ bool Trial::takes(Input input, bool mayFail) {
   return isTaken;
 }
 
-void Trial::send(Input input) {
+void TestRun::send(Input input) {
   sent.push_back(input);
   exchange(inputs->lineOf(input), &inputs->actionOf(input));
 }
 
-void Trial::sendAll(ArrayRef<Input> test) {
+void TestRun::sendAll(ArrayRef<Input> test) {
   for (Input input : test)
     if (binary_search(offers(), input))
       send(input);
 }
 
-void Trial::checkLastSteps() {
+void TestRun::checkLastSteps() {
   if (LogResult unused; passes() && !checkPendingSteps(*subject, states, /*doubt=*/nullptr, unused))
     answer = DriveResult::Answer::Differs;
 }
 
-void Trial::takeBlameFor(const Trial &next) {
+void TestRun::takeBlameFor(const TestRun &next) {
   endsInReset = true;
   log += ResetLine.str() + "\n";
   answer = next.answer;
@@ -63,12 +63,12 @@ void Trial::takeBlameFor(const Trial &next) {
         "the model cannot begin with the reply to the reset: " + join(split(StringRef(next.log).rtrim(), '\n'), ", ");
 }
 
-void Trial::reset() {
+void TestRun::reset() {
   if (passes())
-    takeBlameFor(Trial(*subject, *inputs, *adapter));
+    takeBlameFor(TestRun(*subject, *inputs, *adapter));
 }
 
-bool Trial::awaitExit() {
+bool TestRun::awaitExit() {
   bool hasEnded = true;
   endsInExit = passes();
   if (Error death = passes() ? adapter->finish().moveInto(hasEnded) : Error::success())
@@ -76,7 +76,7 @@ bool Trial::awaitExit() {
   return hasEnded;
 }
 
-void Trial::failWith(Error silence, const std::string &occasion) {
+void TestRun::failWith(Error silence, const std::string &occasion) {
   handleAllErrors(std::move(silence), [&](const ErrorInfoBase &error) {
     using enum DriveResult::Answer;
     std::error_code code = error.convertToErrorCode();
@@ -104,7 +104,7 @@ static bool isOutput(const json::Object &object, const json::Object &input, cons
 
 /// An object that is no output has the result and the state of the input. A reply that makes sense, but reports an
 /// error, sets the answer and fails.
-Error Trial::readReply(StringRef reply, json::Object line, const NamedAction *action, std::vector<Event> &events) {
+Error TestRun::readReply(StringRef reply, json::Object line, const NamedAction *action, std::vector<Event> &events) {
   size_t column = 0;
   Expected<json::Value> value = parseLine(reply, column);
   if (!value)
@@ -154,7 +154,7 @@ Error Trial::readReply(StringRef reply, json::Object line, const NamedAction *ac
   return Error::success();
 }
 
-void Trial::exchange(json::Object line, const NamedAction *action) {
+void TestRun::exchange(json::Object line, const NamedAction *action) {
   constexpr size_t LongReply = 200;
   std::string request = jsonText(json::Object(line)), reply;
   std::vector<Event> events;
@@ -186,7 +186,7 @@ static bool areAllLive(const BitVector &given, const Rules &rules) {
   });
 }
 
-void Trial::advance(std::vector<Event> events) {
+void TestRun::advance(std::vector<Event> events) {
   std::vector<Row> rows;
   for (const NodeRef &node : std::exchange(states, {}))
     node->unpack(rows.emplace_back());

@@ -10,10 +10,10 @@
 namespace tenon::logs {
 
 /// One test run. Sends inputs to the program, and tracks the states of the model that fit the replies.
-class Trial {
+class TestRun {
 public:
   /// Starts a test by resetting the program.
-  Trial(Subject &system, Inputs &table, Adapter &program);
+  TestRun(Subject &system, Inputs &table, Adapter &program);
 
   /// Returns the inputs that may be sent now. Empty after a failure.
   llvm::ArrayRef<Input> offers();
@@ -26,7 +26,7 @@ public:
   /// Fails a test that has passed so far if the model is bound to fail after its last reply.
   void checkLastSteps();
   /// Makes this test fail because the reset at the start of the `next` one has failed.
-  void takeBlameFor(const Trial &next);
+  void takeBlameFor(const TestRun &next);
   /// Ends a test that has passed so far with a reset.
   void reset();
   /// Ends a test that has passed so far by closing the program's input. Returns false if the program does not exit.

@@ -8,13 +8,13 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-void Watch::begin(Row &row) {
+void GoalMonitors::begin(Row &row) {
   for (size_t i = 0; i < watchers.size() && !broken(row); ++i)
     settle(i, {watchers[i].programs->monitor->program.initial}, row);
 }
 
 /// Takes the constraints that hold. They are urgent, except at the initial location.
-void Watch::settle(size_t watcher, Place locations, Row &row) {
+void GoalMonitors::settle(size_t watcher, Place locations, Row &row) {
   const ProgramSystem &system = *watchers[watcher].programs;
   const Program &monitor = system.monitor->program;
   auto holds = [&](Term condition) { return stepper.evaluator.holds(condition, stepper.valuesIn(row)); };
@@ -47,12 +47,12 @@ void Watch::settle(size_t watcher, Place locations, Row &row) {
   row[first + watcher] = known->second;
 }
 
-bool Watch::isBreach(const Program &monitor, const Row &before, const Row &after) {
+bool GoalMonitors::isBreach(const Program &monitor, const Row &before, const Row &after) {
   return any_of(monitor.from(monitor.initial), [&](const ProgramTransition &transition) {
     if (!transition.breach)
       return false;
     if (!overSteps) {
-      twoRows = twoRowsOf(stepper.rules.system.variables);
+      twoRows = doubledVariables(stepper.rules.system.variables);
       overSteps = std::make_unique<RowEvaluator>(twoRows);
     }
     size_t count = stepper.rules.slots.size() - stepper.rules.components.size();
@@ -62,7 +62,7 @@ bool Watch::isBreach(const Program &monitor, const Row &before, const Row &after
   });
 }
 
-void Watch::follow(const Row &before, const Move &move) {
+void GoalMonitors::follow(const Row &before, const Move &move) {
   const StepRule &rule = stepper.rules.of(move.step);
   for (size_t i = 0; i < watchers.size() && !broken(move.next); ++i) {
     if (!rule.access.writes[first + i])

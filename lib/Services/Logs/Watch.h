@@ -9,18 +9,18 @@ namespace tenon::logs {
 
 /// Runs the monitors of the goals on rows, as Watcher does on concrete states. A watcher's slot holds the ID of the set
 /// of locations that it can be in. Once watcher `i` is violated, all their slots hold `~i`.
-class Watch {
+class GoalMonitors {
 public:
-  Watch(Stepper &machine, llvm::ArrayRef<Watcher> all)
+  GoalMonitors(Stepper &machine, llvm::ArrayRef<Watcher> all)
       : stepper(machine), watchers(all), first(machine.rules.slots.size()) {}
 
-  bool hasBegun(const Row &row) const { return watchers.empty() || row[first] != Open; }
-  /// Starts the watchers in this state. No watched slot may be `Open`.
+  bool hasBegun(const Row &row) const { return watchers.empty() || row[first] != Unspecified; }
+  /// Starts the watchers in this state. No watched slot may be `Unspecified`.
   void begin(Row &row);
   void follow(const Row &before, const Move &move);
   /// Returns the watcher that the path to this state has violated, or null.
   const Watcher *broken(const Row &row) const {
-    return !watchers.empty() && row[first] < 0 && row[first] != Open ? &watchers[~row[first]] : nullptr;
+    return !watchers.empty() && row[first] < 0 && row[first] != Unspecified ? &watchers[~row[first]] : nullptr;
   }
 
 private:

@@ -20,11 +20,11 @@ static ConcreteState startOf(ArrayRef<const Node *> path, const Subject &subject
   Row first, later;
   path.front()->unpack(first);
   for (const Node *node : path) {
-    if (!is_contained(first, Open))
+    if (!is_contained(first, Unspecified))
       break;
     node->unpack(later);
     for (auto [own, value] : zip(first, later))
-      own = own == Open ? value : own;
+      own = own == Unspecified ? value : own;
   }
   return subject.stepper.concrete(first);
 }
@@ -38,9 +38,9 @@ static ConcreteMove moveTo(const Node &node, const ProgramSystem &system) {
                 valuesOf(names, ArrayRef(node.message).drop_front(names.empty() ? 0 : node.step->firstInput)));
 }
 
-BareRun bareRunTo(const Node &end, const Subject &subject) {
+RawRun bareRunTo(const Node &end, const Subject &subject) {
   std::vector<const Node *> path = pathTo(end);
-  BareRun run{startOf(path, subject).values, {}};
+  RawRun run{startOf(path, subject).values, {}};
   for (const Node *node : path)
     if (node->step)
       run.moves.append(moveTo(*node, subject.programs));
@@ -111,15 +111,15 @@ static bool isStepOf(const Event &event, const Node &node, const ConcreteMove &m
   auto valueOf = [&](VariableId id) { return id < FirstInput ? before.values[id] : move.inputs[id - FirstInput]; };
   for (Term part : node.step->original.message)
     append_range(message, evaluate(part, valueOf).elements);
-  return any_of(event.ways, [&](const Event::Way &way) {
+  return any_of(event.ways, [&](const Event::ActionMatch &way) {
     return way.reading->action == rules.of(*node.step).action && way.message.size() <= message.size() &&
            std::equal(
                way.message.begin(), way.message.end(), message.begin(),
-               [](int64_t logged, const Rational &value) { return logged == Open || value.numerator == logged; });
+               [](int64_t logged, const Rational &value) { return logged == Unspecified || value.numerator == logged; });
   });
 }
 
-static bool explainsLog(const Node &end, const BareRun &run, const EventOrder &order, const Subject &subject) {
+static bool explainsLog(const Node &end, const RawRun &run, const EventOrder &order, const Subject &subject) {
   ConcreteState now{initialPlace(subject.programs), run.initialValues};
   std::vector<uint32_t> done(order.chains.size());
   SlotValues awaited;
@@ -132,7 +132,7 @@ static bool explainsLog(const Node &end, const BareRun &run, const EventOrder &o
   for (const Node *node : pathTo(end)) {
     if (!node->step)
       continue;
-    bool isAllowed = node->isBeforeLog ? explained == 0 : node->line == 0 && subject.rules.of(*node->step).isUnseen;
+    bool isAllowed = node->isBeforeLog ? explained == 0 : node->line == 0 && subject.rules.of(*node->step).isUnlogged;
     for (size_t chain = 0; chain < done.size() && !isAllowed && awaited.empty(); ++chain) {
       const Event *event = done[chain] < order.chains[chain].size() ? &order.chains[chain][done[chain]] : nullptr;
       isAllowed = event && event->line == node->line && event->source == node->source &&
@@ -153,7 +153,7 @@ static bool explainsLog(const Node &end, const BareRun &run, const EventOrder &o
 }
 
 void certifyRunTo(const Node &end, const EventOrder &order, const Subject &subject, LogResult &result) {
-  BareRun run = bareRunTo(end, subject);
+  RawRun run = bareRunTo(end, subject);
   result.certified = explainsLog(end, run, order, subject);
   if (!*result.certified || subject.network)
     return;

@@ -65,15 +65,15 @@ private:
                                  {"detail", utf8(detail)},
                                  {"sortText", utf8((Twine(rank) + label).str())}});
   }
-  void add(const Term &term, char rank);
-  void add(ArrayRef<Term> terms, char rank) {
-    for (const Term &term : terms)
+  void add(const VocabularyEntry &term, char rank);
+  void add(ArrayRef<VocabularyEntry> terms, char rank) {
+    for (const VocabularyEntry &term : terms)
       add(term, rank);
   }
   void addBuiltins(std::initializer_list<BuiltinWord::Kind> kinds) {
     for (const BuiltinWord &builtin : builtinWords())
       if (is_contained(kinds, builtin.kind))
-        add(termOf(builtin), '7');
+        add(entryOf(builtin), '7');
   }
   void addDeclared(std::initializer_list<Declared::Kind> kinds, char rank) {
     add(vocabulary->visibleAt(position, kinds), rank);
@@ -131,7 +131,7 @@ private:
 
 } // namespace
 
-void Completer::add(const Term &term, char rank) {
+void Completer::add(const VocabularyEntry &term, char rank) {
   const Words &words = vocabulary->words();
   const char *text = document.text().data(), *path = text + cursor;
   if (!term.rewritten.empty())
@@ -521,8 +521,8 @@ bool Completer::offerWhatMustFollow(Place place) {
   // Elsewhere a dot ends a definition, or leads to the next part of a label.
   bool isOverData = is_contained({Place::Component, Place::Condition, Place::Values}, place) ||
                     (word(0) == "." && is_contained({"component", "given", "observer"}, before.front().text));
-  if (std::optional<std::vector<Term>> members = isOverData ? vocabulary->membersAt(position) : std::nullopt) {
-    for (const Term &member : *members)
+  if (std::optional<std::vector<VocabularyEntry>> members = isOverData ? vocabulary->membersAt(position) : std::nullopt) {
+    for (const VocabularyEntry &member : *members)
       add(member, member.rewritten.empty() ? '0' : '1');
     return true;
   }

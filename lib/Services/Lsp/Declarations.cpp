@@ -37,7 +37,7 @@ public:
 
 private:
   using Kind = Declared::Kind;
-  using TypeKind = RoughType::Kind;
+  using TypeKind = ApproximateType::Kind;
 
   /// Nothing that a person writes comes near these. They keep the time linear and the stack small for any text.
   static constexpr size_t MostWordsOfPart = 200, MostNestedTypes = 16;
@@ -113,7 +113,7 @@ private:
 
   void readAlias(size_t start) {
     size_t at = start + 1;
-    std::optional<RoughType> type;
+    std::optional<ApproximateType> type;
     if (text(at + 2) == "{" && words.isName(at + 1)) {
       type = {TypeKind::Named, text(at + 1)};
       at = behind(at + 2);
@@ -123,14 +123,14 @@ private:
     if (!type || !words.isName(at) || text(at) == type->name)
       return;
     size_t name = at++;
-    RoughType whole = withSizes(*type, at);
+    ApproximateType whole = withSizes(*type, at);
     add(Kind::Alias, name, words.spelling(start, at)).type = whole;
     types.insert(text(name));
   }
 
   //===--- The spelling of a type -----------------------------------------===//
 
-  RoughType withSizes(RoughType type, size_t &at) const {
+  ApproximateType withSizes(ApproximateType type, size_t &at) const {
     for (size_t sizes = 0; text(at) == "[" && words[at].partner && sizes < MostNestedTypes; ++sizes, at = behind(at))
       type = type.within(TypeKind::Array);
     return type;
@@ -152,29 +152,29 @@ private:
     return hasDots;
   }
 
-  std::optional<RoughType> readPlainType(size_t &at, size_t depth) const {
+  std::optional<ApproximateType> readPlainType(size_t &at, size_t depth) const {
     at += is_contained({"struct", "union", "enum"}, text(at));
     if (skipRange(at))
-      return RoughType();
+      return ApproximateType();
     StringRef word = text(at++);
     if (types.contains(word))
-      return RoughType{TypeKind::Named, word};
+      return ApproximateType{TypeKind::Named, word};
     if ((word == "list" || word == "set") && text(at) == "<" && depth < MostNestedTypes) {
-      std::optional<RoughType> member = readType(++at, depth + 1);
+      std::optional<ApproximateType> member = readType(++at, depth + 1);
       at = findOutside(at, {">", ";"}) + 1;
-      return member.value_or(RoughType()).within(word == "list" ? TypeKind::List : TypeKind::Set);
+      return member.value_or(ApproximateType()).within(word == "list" ? TypeKind::List : TypeKind::Set);
     }
     if (word == "bits" && text(at) == "[")
       at = behind(at);
     if (word == ast::MutexWord || word == ast::CondWord || word == ast::ThreadWord)
-      return RoughType{word == ast::MutexWord  ? TypeKind::Mutex
+      return ApproximateType{word == ast::MutexWord  ? TypeKind::Mutex
                        : word == ast::CondWord ? TypeKind::Cond
                                                : TypeKind::Thread};
-    return is_contained({"int", "real", "bool", "bits", "void"}, word) ? std::optional(RoughType()) : std::nullopt;
+    return is_contained({"int", "real", "bool", "bits", "void"}, word) ? std::optional(ApproximateType()) : std::nullopt;
   }
 
-  std::optional<RoughType> readType(size_t &at, size_t depth = 0) const {
-    std::optional<RoughType> type = readPlainType(at, depth);
+  std::optional<ApproximateType> readType(size_t &at, size_t depth = 0) const {
+    std::optional<ApproximateType> type = readPlainType(at, depth);
     if (type && text(at) == "?") {
       type = type->within(TypeKind::Option);
       ++at;
@@ -245,7 +245,7 @@ private:
     }
   }
 
-  void readFunction(size_t start, size_t name, const RoughType &result) {
+  void readFunction(size_t start, size_t name, const ApproximateType &result) {
     bool isOperation = text(start - 1) == "operation";
     Declared &function = add(Kind::Function, name, words.spelling(start - isOperation, behind(name + 1)));
     function.type = result;
@@ -261,7 +261,7 @@ private:
 
   void readDeclaration(size_t start) {
     size_t at = start;
-    std::optional<RoughType> type = readType(at);
+    std::optional<ApproximateType> type = readType(at);
     if (!type || text(start - 1) == "typedef")
       return;
     at += text(at) == "&";
@@ -273,7 +273,7 @@ private:
       size_t name = at++;
       if (text(at) == "(")
         return readFunction(start, name, *type);
-      RoughType whole = withSizes(*type, at);
+      ApproximateType whole = withSizes(*type, at);
       Declared &variable =
           add(Kind::Variable, name, written + (written.back() == '&' ? "" : " ") + words.spelling(name, at));
       variable.type = whole;
@@ -290,8 +290,8 @@ private:
     size_t colon = findOutside(start, {":", ";"}), at = colon + 1;
     if (text(colon) != ":")
       return;
-    RoughType message = readType(at).value_or(RoughType());
-    RoughType channel = message.within(text(at) == "buffer" ? TypeKind::Buffer : TypeKind::Channel);
+    ApproximateType message = readType(at).value_or(ApproximateType());
+    ApproximateType channel = message.within(text(at) == "buffer" ? TypeKind::Buffer : TypeKind::Channel);
     for (size_t name = start + 1; name < colon; name = behind(name))
       if (words.isName(name)) {
         size_t end = name + 1;

@@ -15,15 +15,15 @@
 
 namespace tenon::lsp {
 
-struct RoughType {
+struct ApproximateType {
   enum class Kind { Other, Named, Array, List, Set, Option, Channel, Buffer, Component, Mutex, Cond, Thread };
   Kind kind = Kind::Other;
   llvm::StringRef name = {}; ///< The name of a named type or a component.
-  std::shared_ptr<const RoughType> inner = {}; ///< The type of the elements or messages.
+  std::shared_ptr<const ApproximateType> inner = {}; ///< The type of the elements or messages.
   llvm::StringRef tag = {}; ///< The tag that a union is known to have.
 
-  RoughType within(Kind outer) const { return {outer, {}, std::make_shared<RoughType>(*this)}; }
-  RoughType element() const { return inner ? *inner : RoughType(); }
+  ApproximateType within(Kind outer) const { return {outer, {}, std::make_shared<ApproximateType>(*this)}; }
+  ApproximateType element() const { return inner ? *inner : ApproximateType(); }
 };
 
 struct Declared {
@@ -45,7 +45,7 @@ struct Declared {
   llvm::StringRef name;
   size_t position = 0; ///< The index of the name's token in Words.
   std::string text;           ///< The declaration without an initializer or a body.
-  RoughType type = {}; ///< The declared type, or a function's result type.
+  ApproximateType type = {}; ///< The declared type, or a function's result type.
   llvm::StringRef owner = {}; ///< The enclosing type or component, or the primitive that a library function is for.
   llvm::StringRef tag = {}; ///< The tag of a union's member, or the one that an index selects.
   size_t domain = 0; ///< The last token of the expression that an index ranges over.

@@ -61,9 +61,9 @@ static json::Object locationOf(const Snapshot &snapshot, const Alert::Place &pla
 static json::Object diagnosticAt(json::Value range, const Answer &result, const GoalPlace &goal, StringRef message) {
   constexpr int Error = 1, Information = 3;
   bool isUnknown = result.verdict == Verdict::Unknown;
-  StringRef code = isUnknown ? "unknown" : result.asWanted() ? "run" : "verdict";
+  StringRef code = isUnknown ? "unknown" : result.meetsExpectation() ? "run" : "verdict";
   json::Object diagnostic{{"range", std::move(range)},
-                          {"severity", isUnknown || result.asWanted() ? Information : Error},
+                          {"severity", isUnknown || result.meetsExpectation() ? Information : Error},
                           {"source", "tenon check"},
                           {"code", code},
                           {"message", utf8(message)}};
@@ -150,9 +150,9 @@ static void preferAccessInDocument(Alert &race, const Document &document) {
 std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal,
                           const std::string &report) {
   // The run to a target is what its goal asks for, so it is shown although nothing is wrong.
-  if (result.asWanted() && result.kind == CheckKind::Reachability && result.counterexample)
+  if (result.meetsExpectation() && result.kind == CheckKind::Reachability && result.counterexample)
     return {markAtGoal(snapshot, result, goal, report)};
-  if (result.asWanted())
+  if (result.meetsExpectation())
     return {};
   std::vector<Mark> marks;
   for (Alert &alert : faultsOf(result)) {
@@ -218,7 +218,7 @@ static void absorb(Mark &mark, const Mark &other) {
   mark.diagnostic["data"] = json::Object{{"goals", std::move(goals)}};
 }
 
-std::vector<Mark> onePerFault(std::vector<Mark> marks) {
+std::vector<Mark> mergeByFault(std::vector<Mark> marks) {
   std::vector<std::vector<Mark>> groups; // The first of each has the most parts of the fault.
   for (Mark &mark : marks) {
     auto same = find_if(groups, [&](const std::vector<Mark> &group) { return isSameFault(group.front(), mark); });

@@ -41,7 +41,7 @@ void setGoal(Mark &mark, std::optional<GoalNumber> goal);
 bool isMarkOfGoal(const llvm::json::Value &diagnostic, std::optional<GoalNumber> goal);
 
 /// Merges the marks that are about the same fault, combining their reports, related places and goals.
-std::vector<Mark> onePerFault(std::vector<Mark> marks);
+std::vector<Mark> mergeByFault(std::vector<Mark> marks);
 
 } // namespace tenon::lsp
 

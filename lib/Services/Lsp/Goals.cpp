@@ -54,12 +54,12 @@ static std::string reportOf(const Snapshot &snapshot, const Answer &result) {
 //===----------------------------------------------------------------------===//
 
 static std::string titleOf(const Answer &result) {
-  std::string title = (result.verdict == Verdict::Unknown ? "? " : result.asWanted() ? "✓ " : "✗ ");
+  std::string title = (result.verdict == Verdict::Unknown ? "? " : result.meetsExpectation() ? "✓ " : "✗ ");
   title += result.word();
   if (result.every && result.verdict != Verdict::Unknown)
     title += " " + describeSizes(*result.every);
   if (result.vacuous)
-    return title + (result.asWanted() ? ", as expected" : ": nothing was checked");
+    return title + (result.meetsExpectation() ? ", as expected" : ": nothing was checked");
   if (result.verdict == Verdict::Holds && result.expectation == Expectation::Vacuous)
     return title + ", but expected: vacuous";
   if (result.verdict == Verdict::Violated && result.expectation == Expectation::Violated)
@@ -109,7 +109,7 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
                      {"system", utf8(result.system)},
                      {"property", utf8(result.property)},
                      {"verdict", verdictName(result.verdict)},
-                     {"wanted", result.asWanted()},
+                     {"wanted", result.meetsExpectation()},
                      {"title", title},
                      {"text", utf8(text)}};
   if (result.counterexample) {
@@ -133,7 +133,7 @@ static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget)
   json::Array results;
   if (const seq::Program *program = snapshot.parsed.readProgram(budget)) {
     seq::ProgramAnswers found = checkGoals(*program, snapshot.parsed.diagnostics().sourceManager(), {}, budget);
-    if (!snapshot.parsed.reader->builtIn() && !snapshot.parsed.reader->hasNoReasonForClang())
+    if (!snapshot.parsed.reader->builtIn() && !snapshot.parsed.reader->isClangByDefault())
       found.answers.back().notes.push_back(snapshot.parsed.reader->note());
     const seq::Function &entry = program->functions[program->entry];
     SMRange where = entry.name == "main" && snapshot.parsed.isMain(entry.range.Start) ? entry.range : SMRange();
@@ -426,7 +426,7 @@ static json::Object repairIncludedGoals(const Snapshot &snapshot, Workspace &wor
   for (const Goal &goal : workspace.model().goals)
     if (!snapshot.parsed.isMain(goal.range.Start) && goal.kind != Goal::Kind::Interface &&
         any_of(workspace.ask(workspace.question(goal)), [&](const Answer &answer) {
-          return goal.kind == Goal::Kind::Repair ? answer.verdict != Verdict::Holds : !answer.asWanted();
+          return goal.kind == Goal::Kind::Repair ? answer.verdict != Verdict::Holds : !answer.meetsExpectation();
         }))
       tasks.push_back(RepairTask::of(goal));
   return repairFirst(snapshot, workspace, tasks, "no included goal that can be repaired fails");

@@ -221,7 +221,7 @@ json::Value hoverTask(const Snapshot &snapshot, size_t offset) {
   Vocabulary vocabulary(snapshot.document, parsed, tokenize(text));
   size_t at = vocabulary.words().positionOf(text.data() + offset);
   StringRef word = vocabulary.words().text(at);
-  std::optional<Term> term;
+  std::optional<VocabularyEntry> term;
   if (word.begin() <= text.data() + offset)
     term = vocabulary.explain(at, occurrence && isInLabel(parsed, occurrence->range.Start));
   std::string members = term ? vocabulary.describeMembers(at) : "";

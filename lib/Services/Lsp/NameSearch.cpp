@@ -15,7 +15,7 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-NameSearch::NameSearch(const Document &asked, size_t offset, const Surroundings &around)
+NameSearch::NameSearch(const Document &asked, size_t offset, const EditorContext &around)
     : document(asked), surroundings(around) {
   addRoot(document.path);
   for (const Document *other : surroundings.documents)
@@ -127,7 +127,7 @@ std::unique_ptr<ParsedText> NameSearch::parse(const Root &root, const std::map<s
 // Uses
 //===----------------------------------------------------------------------===//
 
-std::optional<NameSearch::Spot> NameSearch::spotOf(const ParsedText &parsed, SMRange range) {
+std::optional<NameSearch::FileOffset> NameSearch::fileOffsetOf(const ParsedText &parsed, SMRange range) {
   unsigned id = parsed.sources().FindBufferContainingLoc(range.Start);
   if (id == 0 || range.Start == range.End || parsed.isInLibrary(range.Start))
     return std::nullopt;
@@ -135,7 +135,7 @@ std::optional<NameSearch::Spot> NameSearch::spotOf(const ParsedText &parsed, SMR
   size_t file = fileAt(buffer.getBufferIdentifier());
   if (!allFiles[file].text)
     return std::nullopt;
-  return Spot{file, static_cast<size_t>(range.Start.getPointer() - buffer.getBufferStart())};
+  return FileOffset{file, static_cast<size_t>(range.Start.getPointer() - buffer.getBufferStart())};
 }
 
 /// The document may not know the name by itself. Then a model that includes it does.
@@ -160,7 +160,7 @@ void NameSearch::start(size_t offset) {
 void NameSearch::take(Root &root, SymbolId symbol) {
   root.symbols.insert(symbol);
   for (const Occurrence &use : root.parsed->symbols.occurrencesOf(symbol))
-    if (std::optional<Spot> spot = spotOf(*root.parsed, use.range)) {
+    if (std::optional<FileOffset> spot = fileOffsetOf(*root.parsed, use.range)) {
       Use &entry = found[*spot];
       entry.length = static_cast<size_t>(use.range.End.getPointer() - use.range.Start.getPointer());
       entry.isDefinition |= use.isDefinition;
@@ -184,7 +184,7 @@ bool NameSearch::spread(Root &root) {
   const SymbolTable &table = root.parsed->symbols;
   for (const Occurrence &use : table.occurrences())
     if (table[use.symbol].name == wanted->name && !root.symbols.contains(use.symbol))
-      if (std::optional<Spot> spot = spotOf(*root.parsed, use.range); spot && found.contains(*spot))
+      if (std::optional<FileOffset> spot = fileOffsetOf(*root.parsed, use.range); spot && found.contains(*spot))
         take(root, use.symbol);
   return root.symbols.size() > known;
 }
@@ -193,7 +193,7 @@ std::string NameSearch::uriOf(size_t file) const {
   return allFiles[file].open ? allFiles[file].open->uri : uriOfPath(allFiles[file].path);
 }
 
-json::Object NameSearch::rangeOf(Spot spot) {
+json::Object NameSearch::rangeOf(FileOffset spot) {
   const LineIndex &index = lines.try_emplace(spot.file, *allFiles[spot.file].text, surroundings.encoding).first->second;
   return json::Object{{"start", toJson(index.positionOf(spot.offset))},
                       {"end", toJson(index.positionOf(spot.offset + found.at(spot).length))}};

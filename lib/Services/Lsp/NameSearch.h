@@ -22,7 +22,7 @@
 namespace tenon::lsp {
 
 /// The editor's state beyond the document of a request: its open documents, folders and settings.
-struct Surroundings {
+struct EditorContext {
   std::vector<const Document *> documents; ///< The open documents. If two are the same file, the first counts.
   std::vector<std::string> folders;
   PositionEncoding encoding = PositionEncoding::Utf16;
@@ -44,9 +44,9 @@ public:
     std::unique_ptr<ParsedText> parsed; ///< Null unless the name occurs in one of the files.
     std::set<SymbolId> symbols; ///< The symbols that the name resolves to in this root.
   };
-  struct Spot {
+  struct FileOffset {
     size_t file = 0, offset = 0;
-    friend auto operator<=>(const Spot &, const Spot &) = default;
+    friend auto operator<=>(const FileOffset &, const FileOffset &) = default;
   };
   struct Use {
     size_t length = 0;
@@ -55,23 +55,23 @@ public:
 
   /// Finds the name at this offset of the document, which becomes file 0. It reads each model in the folders once, and
   /// parses only those that reach a file with the name.
-  NameSearch(const Document &document, size_t offset, const Surroundings &surroundings);
+  NameSearch(const Document &document, size_t offset, const EditorContext &surroundings);
 
   /// Returns the symbol at the offset, or null if there is no name.
   const Symbol *symbol() const { return wanted; }
   /// Returns the name's uses, except in the built-in library and in text that is translated from another format.
-  const std::map<Spot, Use> &uses() const { return found; }
+  const std::map<FileOffset, Use> &uses() const { return found; }
   llvm::ArrayRef<Root> roots() const { return allRoots; }
   const std::deque<File> &files() const { return allFiles; }
 
   /// Returns the number of a file, and reads it if it is new.
   size_t fileAt(llvm::StringRef path);
   /// Returns where a name is written, or nothing if no file has its text.
-  std::optional<Spot> spotOf(const ParsedText &parsed, llvm::SMRange range);
+  std::optional<FileOffset> fileOffsetOf(const ParsedText &parsed, llvm::SMRange range);
   /// Parses a root, with other texts for some files.
   std::unique_ptr<ParsedText> parse(const Root &root, const std::map<size_t, std::string> &changed = {});
   std::string uriOf(size_t file) const;
-  llvm::json::Object rangeOf(Spot spot);
+  llvm::json::Object rangeOf(FileOffset spot);
 
 private:
   void addRoot(llvm::StringRef path);
@@ -83,7 +83,7 @@ private:
   bool spread(Root &root);
 
   const Document &document;
-  const Surroundings &surroundings;
+  const EditorContext &surroundings;
   std::deque<File> allFiles;
   std::map<std::string, size_t> byPath, byIdentity;
   std::map<size_t, LineIndex> lines;
@@ -91,7 +91,7 @@ private:
   std::set<std::pair<size_t, std::string>> rootKeys;
   std::set<std::string> searchedFolders;
   const Symbol *wanted = nullptr;
-  std::map<Spot, Use> found;
+  std::map<FileOffset, Use> found;
 };
 
 } // namespace tenon::lsp

@@ -20,8 +20,8 @@ const Declared *Vocabulary::find(StringRef name, size_t at, ArrayRef<Declared::K
   return innermost;
 }
 
-RoughType Vocabulary::withoutAliases(RoughType type) const {
-  for (size_t steps = 0; steps < DeepestPath && type.kind == RoughType::Kind::Named; ++steps) {
+ApproximateType Vocabulary::withoutAliases(ApproximateType type) const {
+  for (size_t steps = 0; steps < DeepestPath && type.kind == ApproximateType::Kind::Named; ++steps) {
     const Declared *alias = find(type.name, 0, Declared::Kind::Alias);
     if (!alias)
       break;
@@ -33,16 +33,16 @@ RoughType Vocabulary::withoutAliases(RoughType type) const {
 }
 
 /// Only the library uses the members of its records.
-bool Vocabulary::isMemberOf(const Declared &member, const RoughType &whole) const {
+bool Vocabulary::isMemberOf(const Declared &member, const ApproximateType &whole) const {
   if (whole.name.empty() || member.owner != whole.name)
     return false;
-  if (whole.kind == RoughType::Kind::Component)
+  if (whole.kind == ApproximateType::Kind::Component)
     return member.kind == Declared::Kind::Variable;
   return member.kind == Declared::Kind::Member && !all[member.position].isInLibrary &&
          (whole.tag.empty() || member.tag == whole.tag);
 }
 
-const Declared *Vocabulary::findMember(const RoughType &whole, StringRef name) const {
+const Declared *Vocabulary::findMember(const ApproximateType &whole, StringRef name) const {
   auto member = find_if(declarations, [&](const Declared &one) { return one.name == name && isMemberOf(one, whole); });
   return member == declarations.end() ? nullptr : &*member;
 }
@@ -62,22 +62,22 @@ size_t Vocabulary::beginOfPath(size_t last) const {
   }
 }
 
-RoughType Vocabulary::typeOfName(size_t at, size_t depth) const {
+ApproximateType Vocabulary::typeOfName(size_t at, size_t depth) const {
   using enum Declared::Kind;
   StringRef name = all.text(at);
   if (all.text(at - 1) == "." && !all[at].beginsLine) {
-    RoughType whole = typeAt(at - 2, depth + 1);
-    if (whole.kind == RoughType::Kind::Option)
+    ApproximateType whole = typeAt(at - 2, depth + 1);
+    if (whole.kind == ApproximateType::Kind::Option)
       whole = withoutAliases(whole.element());
-    if (whole.kind == RoughType::Kind::List && name == "last")
+    if (whole.kind == ApproximateType::Kind::List && name == "last")
       return whole.element();
-    if (whole.kind == RoughType::Kind::Buffer && name == "item")
-      return whole.element().within(RoughType::Kind::Array);
+    if (whole.kind == ApproximateType::Kind::Buffer && name == "item")
+      return whole.element().within(ApproximateType::Kind::Array);
     if (const Declared *member = findMember(whole, name))
       return member->type;
     // A composition can put several names before a component or a channel.
     const Declared *named = find(name, at, {Prefix, Component, Channel});
-    return named ? named->type : RoughType();
+    return named ? named->type : ApproximateType();
   }
   const Declared *named = find(name, at, {Variable, Index, Channel, Component});
   if (!named)
@@ -85,30 +85,30 @@ RoughType Vocabulary::typeOfName(size_t at, size_t depth) const {
   if (!named)
     return {};
   if (named->isType()) // As a value, a type is the set of its values.
-    return RoughType{RoughType::Kind::Named, name}.within(RoughType::Kind::Set);
+    return ApproximateType{ApproximateType::Kind::Named, name}.within(ApproximateType::Kind::Set);
   if (named->kind != Index)
     return named->type;
-  RoughType member = typeAt(named->domain, depth + 1).element();
+  ApproximateType member = typeAt(named->domain, depth + 1).element();
   member.tag = named->tag;
   return member;
 }
 
 /// This also takes parentheses that belong to no call.
-RoughType Vocabulary::typeOfCall(size_t close, size_t depth) const {
+ApproximateType Vocabulary::typeOfCall(size_t close, size_t depth) const {
   size_t callee = *all[close].partner - 1;
   if (const Declared *function = find(all.text(callee), callee, Declared::Kind::Function))
     return function->type;
-  RoughType last = typeAt(close - 1, depth + 1);
+  ApproximateType last = typeAt(close - 1, depth + 1);
   if (all.text(callee) == "any")
     return last.element();
   if (all.text(callee) == "subsets")
-    return last.within(RoughType::Kind::Set);
+    return last.within(ApproximateType::Kind::Set);
   if (all.text(callee) == "permutations")
-    return last.element().within(RoughType::Kind::List).within(RoughType::Kind::Set);
+    return last.element().within(ApproximateType::Kind::List).within(ApproximateType::Kind::Set);
   return last; // As for `old(x)`, `min(a, b)` and `max [b:ballots] (b)`.
 }
 
-RoughType Vocabulary::typeAt(size_t last, size_t depth) const {
+ApproximateType Vocabulary::typeAt(size_t last, size_t depth) const {
   if (depth > DeepestPath)
     return {};
   if (all.isName(last))
@@ -118,13 +118,13 @@ RoughType Vocabulary::typeAt(size_t last, size_t depth) const {
     return withoutAliases(typeOfCall(last, depth));
   if (!open || all.text(last) != "]")
     return {};
-  RoughType whole = typeAt(*open - 1, depth + 1);
-  if (whole.kind == RoughType::Kind::Option)
+  ApproximateType whole = typeAt(*open - 1, depth + 1);
+  if (whole.kind == ApproximateType::Kind::Option)
     whole = withoutAliases(whole.element());
   bool isSlice = false;
   for (size_t at = *open + 1; at < last; at = all.behind(at))
-    isSlice |= all.text(at) == ".." && whole.kind == RoughType::Kind::List;
-  return isSlice || whole.kind == RoughType::Kind::Component ? whole : withoutAliases(whole.element());
+    isSlice |= all.text(at) == ".." && whole.kind == ApproximateType::Kind::List;
+  return isSlice || whole.kind == ApproximateType::Kind::Component ? whole : withoutAliases(whole.element());
 }
 
 } // namespace tenon::lsp

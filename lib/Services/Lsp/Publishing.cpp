@@ -31,7 +31,7 @@ std::map<std::string, json::Array> Session::marksByFile() const {
         marks.push_back(std::move(mark));
       }
   std::map<std::string, json::Array> files;
-  for (Mark &mark : onePerFault(std::move(marks)))
+  for (Mark &mark : mergeByFault(std::move(marks)))
     files[mark.uri].push_back(std::move(mark.diagnostic));
   return files;
 }

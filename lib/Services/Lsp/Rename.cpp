@@ -105,7 +105,7 @@ static std::string hiddenUse(NameSearch &search, const NameSearch::Root &root) {
     for (const Occurrence &use : parsed.symbols.occurrencesOf(symbol)) {
       if (parsed.isInLibrary(use.range.Start))
         return ("'" + name + "' is a name of the library, at " + parsed.describe(use.range.Start)).str();
-      if (!search.spotOf(parsed, use.range))
+      if (!search.fileOffsetOf(parsed, use.range))
         return ("'" + name + "' comes from a file in another format, at " + parsed.describe(use.range.Start)).str();
     }
   }

@@ -75,7 +75,7 @@ void Session::searchName(OpenDocument &open, const Params &params, const Request
                          std::function<json::Value(NameSearch &)> task, std::function<void(json::Value)> done) {
   size_t offset = offsetIn(open, params).value_or(0);
   Job job = jobAbout(open, kind, [this, offset, task = std::move(task)](const Snapshot &snapshot) {
-    Surroundings around{latestDocuments(), folders, client.encoding, options.workspace.sema};
+    EditorContext around{latestDocuments(), folders, client.encoding, options.workspace.sema};
     NameSearch search(snapshot.document, offset, around);
     return task(search);
   });
@@ -124,7 +124,7 @@ void Session::prepareRename(OpenDocument &open, const Params &params, const Requ
   searchName(open, params, request, JobKind::Search, [offset](NameSearch &search) -> json::Value {
     if (!search.symbol())
       return nullptr;
-    NameSearch::Spot spot = std::prev(search.uses().upper_bound({0, offset}))->first;
+    NameSearch::FileOffset spot = std::prev(search.uses().upper_bound({0, offset}))->first;
     return json::Object{{"range", search.rangeOf(spot)}, {"placeholder", utf8(search.symbol()->name)}};
   });
 }

@@ -65,9 +65,9 @@ static std::pair<StringRef, ItemKind> kindsOf(const BuiltinWord &word) {
   llvm_unreachable("all kinds are covered");
 }
 
-Term termOf(const BuiltinWord &word) {
+VocabularyEntry entryOf(const BuiltinWord &word) {
   auto [kind, item] = kindsOf(word);
-  Term term{word.name.str(), kind.str(), item, word.usage.str(), word.meaning.str()};
+  VocabularyEntry term{word.name.str(), kind.str(), item, word.usage.str(), word.meaning.str()};
   term.isEffect = item == MethodItem || word.name == "clear";
   return term;
 }
@@ -99,9 +99,9 @@ static std::pair<StringRef, ItemKind> kindsOf(const Declared &declared) {
   llvm_unreachable("all kinds are covered");
 }
 
-Term Vocabulary::termOf(const Declared &declared) const {
+VocabularyEntry Vocabulary::entryOf(const Declared &declared) const {
   auto [kind, item] = kindsOf(declared);
-  Term term{declared.name.str(), kind.str(), item, declared.text, all.commentAt(declared.position).str()};
+  VocabularyEntry term{declared.name.str(), kind.str(), item, declared.text, all.commentAt(declared.position).str()};
   if (!declared.owner.empty())
     term.kind += " of " + declared.owner.str();
   if (declared.kind == Declared::Kind::Record && all[declared.position].isInLibrary)
@@ -124,14 +124,14 @@ namespace {
 
 /// What other languages write as a call, and a model with an operator. `@` stands for the value.
 struct Operator {
-  RoughType::Kind type;
+  ApproximateType::Kind type;
   StringRef callName, written, operand, meaning;
 };
 
 } // namespace
 
-static std::vector<Term> operatorsOf(RoughType::Kind type, const std::string &path) {
-  using enum RoughType::Kind;
+static std::vector<VocabularyEntry> operatorsOf(ApproximateType::Kind type, const std::string &path) {
+  using enum ApproximateType::Kind;
   static constexpr Operator Operators[] = {
       {List, "length", "#@", "", "The number of elements."},
       {List, "first", "@[0]", "", "The first element. It is an error if the list is empty."},
@@ -147,7 +147,7 @@ static std::vector<Term> operatorsOf(RoughType::Kind type, const std::string &pa
       {Channel, "send", "@!", "e", "Sends the value `e`, and waits for a receiver or for room in the buffer."},
       {Channel, "receive", "@?", "x", "Waits for a message, and stores it in the variable `x`."},
   };
-  std::vector<Term> terms;
+  std::vector<VocabularyEntry> terms;
   for (const Operator &one : Operators)
     if (one.type == (type == Buffer ? Channel : type)) {
       auto [before, behind] = one.written.split('@');
@@ -158,35 +158,35 @@ static std::vector<Term> operatorsOf(RoughType::Kind type, const std::string &pa
   return terms;
 }
 
-static std::optional<BuiltinWord::Kind> builtinMembersOf(RoughType::Kind type) {
+static std::optional<BuiltinWord::Kind> builtinMembersOf(ApproximateType::Kind type) {
   switch (type) {
-  case RoughType::Kind::Mutex:
+  case ApproximateType::Kind::Mutex:
     return BuiltinWord::Kind::OfMutex;
-  case RoughType::Kind::Cond:
+  case ApproximateType::Kind::Cond:
     return BuiltinWord::Kind::OfCond;
-  case RoughType::Kind::Thread:
+  case ApproximateType::Kind::Thread:
     return BuiltinWord::Kind::OfThread;
-  case RoughType::Kind::List:
+  case ApproximateType::Kind::List:
     return BuiltinWord::Kind::OfList;
-  case RoughType::Kind::Buffer:
+  case ApproximateType::Kind::Buffer:
     return BuiltinWord::Kind::OfBuffer;
   default:
     return std::nullopt;
   }
 }
 
-std::vector<Term> Vocabulary::membersOf(size_t last) const {
-  RoughType whole = typeAt(last);
+std::vector<VocabularyEntry> Vocabulary::membersOf(size_t last) const {
+  ApproximateType whole = typeAt(last);
   // The name of a type is also the set of its values, but who asks for its members means those of a value.
-  if (whole.kind == RoughType::Kind::Set && find(all.text(last), last, TypeKinds))
+  if (whole.kind == ApproximateType::Kind::Set && find(all.text(last), last, TypeKinds))
     whole = withoutAliases(whole.element());
   std::string path = all.spelling(beginOfPath(last), last + 1);
-  std::vector<Term> operators = operatorsOf(whole.kind, path), terms;
-  if (whole.kind == RoughType::Kind::Option)
+  std::vector<VocabularyEntry> operators = operatorsOf(whole.kind, path), terms;
+  if (whole.kind == ApproximateType::Kind::Option)
     whole = withoutAliases(whole.element());
   for (const BuiltinWord &word : builtinWords())
     if (word.kind == builtinMembersOf(whole.kind))
-      terms.push_back(lsp::termOf(word));
+      terms.push_back(lsp::entryOf(word));
   // The model may have a type or a component of its own with the name of a primitive.
   const Declared *type =
       find(whole.name, last, {Declared::Kind::Record, Declared::Kind::Enumeration, Declared::Kind::Component});
@@ -195,10 +195,10 @@ std::vector<Term> Vocabulary::membersOf(size_t last) const {
     if (one.name.empty() || whole.name.empty() || one.owner != whole.name)
       continue;
     if (isMemberOf(one, whole) && findMember(whole, one.name) == &one) {
-      terms.push_back(termOf(one));
+      terms.push_back(entryOf(one));
     } else if (isPrimitive && one.kind == Declared::Kind::Function && find(one.name, last, one.kind) == &one) {
       // A primitive of the library is the first argument of its functions.
-      Term &call = terms.emplace_back(termOf(one));
+      VocabularyEntry &call = terms.emplace_back(entryOf(one));
       call.rewritten = call.name + "(" + path + (StringRef(one.text).contains(',') ? ", " : ")");
       call.filter = call.name;
       call.isEffect = true;
@@ -208,15 +208,15 @@ std::vector<Term> Vocabulary::membersOf(size_t last) const {
   return terms;
 }
 
-std::optional<std::vector<Term>> Vocabulary::membersAt(size_t at) const {
+std::optional<std::vector<VocabularyEntry>> Vocabulary::membersAt(size_t at) const {
   if (all.text(at - 1) != ".")
     return std::nullopt;
-  std::vector<Term> members = membersOf(at - 2);
+  std::vector<VocabularyEntry> members = membersOf(at - 2);
   // Code cannot read the variables of another component. Its name comes before an operation there.
-  if (isInCode(at - 1) && typeAt(at - 2).kind == RoughType::Kind::Component)
+  if (isInCode(at - 1) && typeAt(at - 2).kind == ApproximateType::Kind::Component)
     return std::nullopt;
   if (!isInCode(at - 1))
-    llvm::erase_if(members, std::mem_fn(&Term::isEffect));
+    llvm::erase_if(members, std::mem_fn(&VocabularyEntry::isEffect));
   size_t first = beginOfPath(at - 2);
   bool isData = find(all.text(first), first, Declared::Kind::Variable) != nullptr;
   return members.empty() && !isData ? std::nullopt : std::optional(std::move(members));
@@ -224,7 +224,7 @@ std::optional<std::vector<Term>> Vocabulary::membersAt(size_t at) const {
 
 std::string Vocabulary::describeMembers(size_t at) const {
   std::vector<std::string> usages;
-  for (const Term &member : membersOf(at))
+  for (const VocabularyEntry &member : membersOf(at))
     usages.push_back("`" + member.usage + "`");
   return usages.empty() ? "" : "It has " + join(usages, ", ") + ".";
 }
@@ -239,7 +239,7 @@ std::optional<size_t> Vocabulary::subjectOfSwitch(size_t at) const {
   return brace && all.text(*brace - 1) == ")" ? std::optional(*brace - 1) : std::nullopt;
 }
 
-std::vector<Term> Vocabulary::expectedTagsAt(size_t at) const {
+std::vector<VocabularyEntry> Vocabulary::expectedTagsAt(size_t at) const {
   StringRef last = all.text(at - 1);
   std::optional<size_t> subject;
   if (last == "case")
@@ -248,22 +248,22 @@ std::vector<Term> Vocabulary::expectedTagsAt(size_t at) const {
     subject = at - 3;
   else if (is_contained({"is", "==", "!=", "=", ":=", "!"}, last))
     subject = at - 2;
-  RoughType type = subject ? typeAt(*subject) : RoughType();
+  ApproximateType type = subject ? typeAt(*subject) : ApproximateType();
   if (type.inner)
     type = withoutAliases(type.element());
-  std::vector<Term> tags;
+  std::vector<VocabularyEntry> tags;
   for (const Declared &one : declarations)
     if (is_contained({Declared::Kind::Tag, Declared::Kind::Enumerator}, one.kind) && !type.name.empty() &&
         one.owner == type.name)
-      tags.push_back(termOf(one));
+      tags.push_back(entryOf(one));
   return tags;
 }
 
-std::vector<Term> Vocabulary::visibleAt(size_t at, ArrayRef<Declared::Kind> kinds) const {
-  std::vector<Term> terms;
+std::vector<VocabularyEntry> Vocabulary::visibleAt(size_t at, ArrayRef<Declared::Kind> kinds) const {
+  std::vector<VocabularyEntry> terms;
   for (const Declared &one : reverse(declarations))
     if (is_contained(kinds, one.kind) && one.isVisibleAt(at) && one.position != at)
-      terms.push_back(termOf(one));
+      terms.push_back(entryOf(one));
   return terms;
 }
 
@@ -306,28 +306,28 @@ const BuiltinWord *Vocabulary::builtinAt(size_t at) const {
   return nullptr;
 }
 
-std::optional<Term> Vocabulary::explain(size_t at, bool isInLabel) const {
+std::optional<VocabularyEntry> Vocabulary::explain(size_t at, bool isInLabel) const {
   using enum Declared::Kind;
   if (!all.isName(at) || all.text(at + 1) == "->")
     return std::nullopt;
   StringRef name = all.text(at);
   auto here = find_if(declarations, [&](const Declared &one) { return one.position == at && one.kind != Prefix; });
   if (here != declarations.end())
-    return termOf(*here);
+    return entryOf(*here);
   bool isCall = all.text(at + 1) == "(";
   if (all.text(at - 1) == "." && all.text(at - 1).end() == name.begin()) {
-    for (Term &member : membersOf(at - 2))
+    for (VocabularyEntry &member : membersOf(at - 2))
       if (member.name == name)
         return std::move(member);
     const Declared *called = isCall ? find(name, at, Function) : nullptr;
-    return called ? std::optional(termOf(*called)) : std::nullopt;
+    return called ? std::optional(entryOf(*called)) : std::nullopt;
   }
-  for (Term &tag : expectedTagsAt(at))
+  for (VocabularyEntry &tag : expectedTagsAt(at))
     if (tag.name == name && !isInLabel && !find(name, at, {Variable, Index}))
       return std::move(tag);
   const BuiltinWord *builtin = builtinAt(at);
   if (builtin && all[at].kind == TextToken::Kind::Keyword)
-    return lsp::termOf(*builtin);
+    return lsp::entryOf(*builtin);
   bool isTag = all.text(at + 1) == "{" || all.text(at - 1) == "is" || all.text(at + 2) == ":";
   const Declared *declared = isTag && !isInLabel ? find(name, at, Tag) : nullptr;
   if (!declared)
@@ -337,8 +337,8 @@ std::optional<Term> Vocabulary::explain(size_t at, bool isInLabel) const {
   if (!declared && !isCall && !isInLabel)
     declared = find(name, at, {Tag, Enumerator});
   if (declared)
-    return termOf(*declared);
-  return builtin ? std::optional(lsp::termOf(*builtin)) : std::nullopt;
+    return entryOf(*declared);
+  return builtin ? std::optional(lsp::entryOf(*builtin)) : std::nullopt;
 }
 
 } // namespace tenon::lsp

@@ -15,7 +15,7 @@
 namespace tenon::lsp {
 
 /// A completion or hover entry: a word that can be written, with its meaning.
-struct Term {
+struct VocabularyEntry {
   std::string name;
   std::string kind; ///< The user-visible kind, such as `member of Packet`.
   int64_t completionKind = 0;
@@ -26,7 +26,7 @@ struct Term {
   bool isEffect = false; ///< True for a member or an operator with side effects, which no condition can use.
 };
 
-Term termOf(const BuiltinWord &word);
+VocabularyEntry entryOf(const BuiltinWord &word);
 
 /// Answers what can be written at a place. A place is an index into words(), and the answer depends on the tokens
 /// before it.
@@ -42,32 +42,32 @@ public:
   bool isInCode(size_t at) const;
 
   /// Returns what can follow the dot before `at`, or nullopt if nothing is known about the path before the dot.
-  std::optional<std::vector<Term>> membersAt(size_t at) const;
+  std::optional<std::vector<VocabularyEntry>> membersAt(size_t at) const;
   /// Returns the tags that fit after `is`, `case`, a comparison, an assignment or a send, as far as the type is known.
-  std::vector<Term> expectedTagsAt(size_t at) const;
+  std::vector<VocabularyEntry> expectedTagsAt(size_t at) const;
   /// Returns the declarations of these kinds that are in scope, the innermost first.
-  std::vector<Term> visibleAt(size_t at, llvm::ArrayRef<Declared::Kind> kinds) const;
+  std::vector<VocabularyEntry> visibleAt(size_t at, llvm::ArrayRef<Declared::Kind> kinds) const;
   /// Returns the library's internal types and channels, which are those without a comment.
   std::vector<llvm::StringRef> internalNames() const;
   /// Describes the token at `at`, if it names data or is built in. With `isInLabel`, it is not taken for a tag or
   /// value.
-  std::optional<Term> explain(size_t at, bool isInLabel) const;
+  std::optional<VocabularyEntry> explain(size_t at, bool isInLabel) const;
   /// Returns a Markdown list of the members and operations of the value that this token names, or an empty string.
   std::string describeMembers(size_t at) const;
 
 private:
   const Declared *find(llvm::StringRef name, size_t at, llvm::ArrayRef<Declared::Kind> kinds) const;
-  const Declared *findMember(const RoughType &whole, llvm::StringRef name) const;
-  bool isMemberOf(const Declared &member, const RoughType &whole) const;
-  RoughType withoutAliases(RoughType type) const;
+  const Declared *findMember(const ApproximateType &whole, llvm::StringRef name) const;
+  bool isMemberOf(const Declared &member, const ApproximateType &whole) const;
+  ApproximateType withoutAliases(ApproximateType type) const;
   /// Returns the type of the path that ends at the token `last`.
-  RoughType typeAt(size_t last, size_t depth = 0) const;
-  RoughType typeOfName(size_t at, size_t depth) const;
-  RoughType typeOfCall(size_t close, size_t depth) const;
-  std::vector<Term> membersOf(size_t last) const;
+  ApproximateType typeAt(size_t last, size_t depth = 0) const;
+  ApproximateType typeOfName(size_t at, size_t depth) const;
+  ApproximateType typeOfCall(size_t close, size_t depth) const;
+  std::vector<VocabularyEntry> membersOf(size_t last) const;
   std::optional<size_t> subjectOfSwitch(size_t at) const;
   const BuiltinWord *builtinAt(size_t at) const;
-  Term termOf(const Declared &declared) const;
+  VocabularyEntry entryOf(const Declared &declared) const;
 
   Words all;
   std::vector<Declared> declarations;

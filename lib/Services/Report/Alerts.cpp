@@ -211,7 +211,7 @@ static void addEnding(Alert &alert, const Run &run, const Answer &result) {
 static std::string headlineOf(const Answer &result) {
   std::string text = result.system + ": `" + describeQuestion(result) + "` ";
   text += result.word() == verdictName(Verdict::Holds) ? "holds" : "is " + result.word().str();
-  if (result.verdict != Verdict::Unknown && !result.asWanted()) {
+  if (result.verdict != Verdict::Unknown && !result.meetsExpectation()) {
     if (result.expectation == Expectation::Vacuous)
       text += ", but was expected to be vacuous";
     else if (result.expectation == Expectation::Violated && !result.vacuous)
@@ -307,7 +307,7 @@ std::vector<Alert> alertsOf(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnos
   std::vector<Alert> alerts;
   for (const FileReport &report : reports)
     for (const Answer &result : report.results) {
-      if (result.asWanted() && result.certified != false)
+      if (result.meetsExpectation() && result.certified != false)
         continue;
       Alert::Place goal = orInput(alertPlaceOf(result.source), report.file);
       for (Alert &alert : faultsOf(result)) {

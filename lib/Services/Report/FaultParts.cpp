@@ -31,7 +31,7 @@ std::string keyOfWait(const Run &run, const Run::Leaf &leaf) {
   return key;
 }
 
-std::set<std::string> partsOfFault(const Run &run, bool isAboutEnd) {
+std::set<std::string> keysOfFault(const Run &run, bool isAboutEnd) {
   if (run.failure)
     return {withoutIndices(run.shown(run.culprit)) + keyOfPlace(run.failure->source) + " fails " +
             (run.failure->kind ? std::to_string(static_cast<int>(*run.failure->kind)) : "")};

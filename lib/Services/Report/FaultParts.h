@@ -17,7 +17,7 @@ std::string keyOfWait(const Run &run, const Run::Leaf &leaf);
 
 /// Returns keys that distinguish the fault of a run from others in its system: who fails or waits, where, and for what.
 /// The result is empty if only the whole run shows the fault.
-std::set<std::string> partsOfFault(const Run &run, bool isAboutEnd);
+std::set<std::string> keysOfFault(const Run &run, bool isAboutEnd);
 
 } // namespace tenon
 

@@ -478,7 +478,7 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       json.attribute("expect", result.expectation == Expectation::Holds     ? "holds"
                                : result.expectation == Expectation::Vacuous ? "vacuous"
                                                                             : "violated");
-    json.attribute("as_wanted", result.asWanted());
+    json.attribute("as_wanted", result.meetsExpectation());
     if (result.every)
       writeSizes(json, *result.every);
     if (result.vacuous)

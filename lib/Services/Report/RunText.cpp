@@ -42,7 +42,7 @@ const Answer *RunWriter::findEarlier(const Run &run, const Answer &result, bool 
   if (std::string key = keyOfRun(run, result); !key.empty())
     if (const Answer *owner = runs.try_emplace(key, &result).first->second; owner != &result)
       return owner;
-  std::set<std::string> parts = partsOfFault(run, isAboutEnd);
+  std::set<std::string> parts = keysOfFault(run, isAboutEnd);
   if (parts.empty() || run.trace.empty() || !result.terminalSets().empty())
     return nullptr;
   // A formula fails by the steps of its run, wherever that ends.

@@ -79,11 +79,11 @@ static std::string remark(const Answer &result, const ReportOptions &options, bo
     return result.reason + (result.certified ? "; " + certified : "");
   std::vector<std::string> parts;
   if (result.expectation == Expectation::Violated && !result.vacuous)
-    parts.push_back(result.asWanted() ? "as expected" : "expected: violated");
+    parts.push_back(result.meetsExpectation() ? "as expected" : "expected: violated");
   if (result.expectation == Expectation::Vacuous)
-    parts.push_back(result.asWanted() ? "as expected" : "expected: vacuous");
+    parts.push_back(result.meetsExpectation() ? "as expected" : "expected: vacuous");
   // An engine may have needed no search, for example because no component has ERROR.
-  bool isCounted = (result.statistics.states != 0 || result.method.empty()) && !result.hasForeignCounts;
+  bool isCounted = (result.statistics.states != 0 || result.method.empty()) && !result.hasCountsOfOtherGoal;
   bool hasOnlyStates = isBrief || (result.kind == CheckKind::Contract && result.statistics.states > 1 &&
                                    result.statistics.transitions == 0);
   if (result.searched && result.verdict != Verdict::Unknown && !result.vacuous && isCounted)
@@ -403,7 +403,7 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
   questionWidth = std::min<size_t>(questionWidth, options.width == 0 ? 40 : options.width / 3);
   RunWriter runs(options, os);
   for (const Answer &result : report.results) {
-    if (options.quiet && result.asWanted())
+    if (options.quiet && result.meetsExpectation())
       continue;
     writeVerdict(result, systemWidth, questionWidth, options, os);
     writeFitted(options.width, os, [&](raw_ostream &lines) { writeFindings(result, options, lines); });
@@ -462,7 +462,7 @@ std::string summaryLine(ArrayRef<FileReport> reports, const ReportOptions &optio
       (result.verdict == Verdict::Holds      ? (result.vacuous ? vacuous : holds)
        : result.verdict == Verdict::Violated ? violated
                                              : unknown)++;
-      unwanted += !result.asWanted();
+      unwanted += !result.meetsExpectation();
       blind += result.vacuous && result.verdict != Verdict::Holds;
     }
   }

@@ -97,14 +97,14 @@ static bool testsWhatItReads(const Run &run, const Run::Step &step) {
 
 static TraceRow rowOfStatement(const Run &run, const Run::Step &step, bool verbose) {
   const std::string leader = threadOf(step), written = step.code ? step.code->text : step.written();
-  TraceRow row{.thread = run.shown(leader), .place = {}, .deed = written, .effects = {}};
+  TraceRow row{.thread = run.shown(leader), .place = {}, .actionText = written, .effects = {}};
   if (step.code)
     row.place = placeOfCode(*step.code, /*withFolders=*/true);
   else if (const Run::Statement *own = statementOf(leader, step))
     row.place = own->source.text();
   if (!step.reads.empty() && (verbose || !testsWhatItReads(run, step)))
-    row.deed += " " + step.shownReads();
-  row.deed = StringRef(row.deed).ltrim();
+    row.actionText += " " + step.shownReads();
+  row.actionText = StringRef(row.actionText).ltrim();
   row.effects = effectsOfStatement(run, step, written, verbose);
   return row;
 }
@@ -114,7 +114,7 @@ static TraceRow rowOfAction(const Run &run, const Run::Step &step, bool verbose)
   std::string fluents = join(step.fluents, " && "), values = join(describeValues(step.values, verbose), ", ");
   return {.thread = step.isAlone ? movers + " (alone)" : movers,
           .place = step.lines(),
-          .deed = step.shown(),
+          .actionText = step.shown(),
           .effects = join_items(fluents.empty() || values.empty() ? "" : "  ", fluents, values)};
 }
 
@@ -210,13 +210,13 @@ static bool takesAwaited(const Run &run, size_t position) {
 static TraceRow foldedRowOf(const Run &run, Run::Step step, size_t position, const std::string &counters) {
   TraceRow row = step.omitted ? rowOfSummary(step) : rowOfStatement(run, step, /*verbose=*/false);
   row.step = position;
-  row.deed += counters;
+  row.actionText += counters;
   if (row.effects.empty() || step.code)
     return row;
   step.reads.clear();
   erase_if(step.values, [](const Valuation &value) { return value.filled.has_value(); });
   TraceRow brief = rowOfStatement(run, step, /*verbose=*/false);
-  row.brief = {brief.deed + counters, brief.effects};
+  row.brief = {brief.actionText + counters, brief.effects};
   return row;
 }
 

@@ -11,13 +11,13 @@ namespace tenon {
 struct TraceRow {
   /// Shorter texts, without what other rows also show: the reads and the contents of buffers.
   struct Brief {
-    std::string deed, effects;
+    std::string actionText, effects;
   };
 
   size_t step = 0; ///< The index of the step whose number the row shows.
   std::string thread; ///< The thread, or in a system of processes all that take part.
   std::string place; ///< The source line, such as `line 4`.
-  std::string deed;    ///< The statement with what it reads, or the action.
+  std::string actionText;    ///< The statement with what it reads, or the action.
   std::string effects; ///< The fluents that hold afterwards, the new values, and the partners of a statement.
   std::optional<Brief> brief = {}; ///< Set for a folded row with new values, and used if the row is too long.
   bool continuesLine = false; ///< True if the row is folded, and may be joined to the preceding one.

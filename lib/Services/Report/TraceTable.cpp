@@ -20,7 +20,7 @@ public:
   TraceTable(std::vector<TraceRow> all, size_t marginWidth, size_t width, raw_ostream &os)
       : rows(std::move(all)), marginWidth(marginWidth), width(width), os(os),
         threadWidth(widthOf(&TraceRow::thread, width / 4)), placeWidth(widthOf(&TraceRow::place, width / 4)),
-        deedWidth(widthOf(&TraceRow::deed, width / 2)), moversWidth(widthOf(&TraceRow::thread, width / 2)),
+        deedWidth(widthOf(&TraceRow::actionText, width / 2)), moversWidth(widthOf(&TraceRow::thread, width / 2)),
         effectsWidth(widthOf(&TraceRow::effects, width / 2)) {
     fitRows();
     effectsColumn = columnOfEffects();
@@ -76,7 +76,7 @@ std::string TraceTable::startOfStatement(StringRef margin, StringRef thread, Str
 
 bool TraceTable::fitsOneLine(const TraceRow &row) const {
   size_t effects = row.effects.empty() ? 0 : Gap + EffectsMark.size() + columnsOf(row.effects);
-  return columnsOf(startOfStatement("", row.thread, row.place)) + columnsOf(row.deed) + effects <= width;
+  return columnsOf(startOfStatement("", row.thread, row.place)) + columnsOf(row.actionText) + effects <= width;
 }
 
 /// Shortens the rows that are too long, and joins those of one source line as far as they fit.
@@ -84,13 +84,13 @@ void TraceTable::fitRows() {
   std::vector<TraceRow> all = std::exchange(rows, {});
   for (TraceRow &row : all) {
     if (row.brief && !fitsOneLine(row)) {
-      row.deed = row.brief->deed;
+      row.actionText = row.brief->actionText;
       row.effects = row.brief->effects;
     }
     if (row.continuesLine) {
       TraceRow joined = row;
       joined.step = rows.back().step;
-      joined.deed = rows.back().deed + "; " + row.deed;
+      joined.actionText = rows.back().actionText + "; " + row.actionText;
       if (fitsOneLine(joined)) {
         rows.back() = std::move(joined);
         continue;
@@ -108,7 +108,7 @@ size_t TraceTable::columnOfEffects() const {
   for (const TraceRow &row : make_filter_range(rows, fits))
     last = std::min(last, width - EffectsMark.size() - columnsOf(row.effects));
   for (const TraceRow &row : make_filter_range(rows, fits))
-    if (size_t end = start + columnsOf(row.deed) + Gap; end <= last)
+    if (size_t end = start + columnsOf(row.actionText) + Gap; end <= last)
       column = std::max(column, end);
   return column;
 }
@@ -124,24 +124,24 @@ void TraceTable::writeStatement(StringRef margin, const TraceRow &row, bool name
   constexpr size_t LeastRoom = 24;
   std::string start = startOfStatement(margin, namesThread ? row.thread : "", row.place);
   size_t indentation = startOfStatement("", "", "").size() + Gap;
-  if (indentation + std::max({LeastRoom, longestWordOf(row.deed), longestWordOf(row.effects) + EffectsMark.size()}) >
+  if (indentation + std::max({LeastRoom, longestWordOf(row.actionText), longestWordOf(row.effects) + EffectsMark.size()}) >
       width)
     indentation = startOfRow("").size() + Gap;
-  size_t firstWord = columnsOf(StringRef(row.deed).split(' ').first);
-  if (columnsOf(start) + std::max(firstWord, std::min(columnsOf(row.deed), LeastRoom)) > width) {
+  size_t firstWord = columnsOf(StringRef(row.actionText).split(' ').first);
+  if (columnsOf(start) + std::max(firstWord, std::min(columnsOf(row.actionText), LeastRoom)) > width) {
     writeWrapped(start, width, os);
     start.assign(indentation, ' ');
   }
-  const size_t used = columnsOf(start), end = used + columnsOf(row.deed) + Gap;
+  const size_t used = columnsOf(start), end = used + columnsOf(row.actionText) + Gap;
   os << start;
   if (row.effects.empty())
-    return writeWrapped(row.deed, used, indentation, width, os);
+    return writeWrapped(row.actionText, used, indentation, width, os);
   const std::string effects = EffectsMark.str() + row.effects;
   if (end + columnsOf(effects) <= width) {
     size_t column = std::clamp(effectsColumn, end, width - columnsOf(effects));
-    (os << row.deed).indent(column - end + Gap) << effects << '\n';
+    (os << row.actionText).indent(column - end + Gap) << effects << '\n';
   } else {
-    writeWrapped(row.deed, used, indentation, width, os);
+    writeWrapped(row.actionText, used, indentation, width, os);
     os.indent(indentation);
     writeWrapped(effects, indentation, indentation + EffectsMark.size(), width, os);
   }
@@ -150,9 +150,9 @@ void TraceTable::writeStatement(StringRef margin, const TraceRow &row, bool name
 void TraceTable::writeAction(StringRef margin, const TraceRow &row) const {
   const std::string start = startOfRow(margin);
   std::string aligned =
-      padded(row.deed, deedWidth) + padded(row.thread, moversWidth) + padded(row.effects, effectsWidth) + row.place;
+      padded(row.actionText, deedWidth) + padded(row.thread, moversWidth) + padded(row.effects, effectsWidth) + row.place;
   if (columnsOf(start) + columnsOf(StringRef(aligned).rtrim()) > width)
-    aligned = padded(row.deed, deedWidth) + padded(row.thread, 0) + padded(row.effects, 0) + row.place;
+    aligned = padded(row.actionText, deedWidth) + padded(row.thread, 0) + padded(row.effects, 0) + row.place;
   writeWrapped(StringRef(aligned).rtrim(), columnsOf(start), columnsOf(start) + Gap, width, os << start);
 }
 

@@ -170,14 +170,14 @@ std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, Array
   return number;
 }
 
-static std::vector<std::string> localsOf(ArrayRef<WrittenState> written) {
+static std::vector<std::string> localsOf(ArrayRef<SourceState> written) {
   std::vector<std::string> locals;
-  for (const WrittenState &state : written)
+  for (const SourceState &state : written)
     locals.push_back(state.name);
   return locals;
 }
 
-std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<WrittenState> written) {
+std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<SourceState> written) {
   std::vector<std::string> locals = localsOf(written);
   std::vector<SMRange> ranges;
   for (StateId s = 0; s < written.size(); ++s)
@@ -194,7 +194,7 @@ std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<WrittenState> writt
 }
 
 std::optional<size_t> Automata::addNamed(const Lts &lts) {
-  return add(lts, writtenStates(lts.name(), lts.stateCount(), *lowering));
+  return add(lts, sourceStatesOf(lts.name(), lts.stateCount(), *lowering));
 }
 
 /// It is null for a part whose states say nothing about the model.
@@ -239,7 +239,7 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
 }
 
 /// `written` has the states of a program that stands for a process.
-static std::vector<SMRange> rangesOf(const Program &program, ArrayRef<WrittenState> written, const LabelTable &labels) {
+static std::vector<SMRange> rangesOf(const Program &program, ArrayRef<SourceState> written, const LabelTable &labels) {
   std::vector<SMRange> ranges;
   for (const ProgramTransition &transition : program.transitions)
     if (!transition.isBystander)
@@ -283,7 +283,7 @@ static std::string shownLabelOf(const ProgramTransition &transition, const Progr
   };
   Term guard = transition.action.guard;
   auto isHidden = [&](VariableId id) {
-    return id < system.variables.size() && isBookkeeping(system.variables[id], system);
+    return id < system.variables.size() && isAuxiliary(system.variables[id], system);
   };
   if (guard && any_of(variablesOf(guard), isHidden))
     guard = nullptr;
@@ -291,7 +291,7 @@ static std::string shownLabelOf(const ProgramTransition &transition, const Progr
 }
 
 std::optional<size_t> Automata::add(const Program &program, const ProgramSystem &system, StringRef prefix,
-                                    ArrayRef<WrittenState> written, const ComponentModel *component) {
+                                    ArrayRef<SourceState> written, const ComponentModel *component) {
   auto nameOf = [&](VariableId id) {
     StringRef name = system.variables[id].name;
     name.consume_front(prefix);

@@ -44,13 +44,13 @@ public:
   void setLowering(Lowering &other) { lowering = &other; }
 
   /// Nullopt if the page is full.
-  std::optional<size_t> add(const Lts &lts, llvm::ArrayRef<WrittenState> written = {});
+  std::optional<size_t> add(const Lts &lts, llvm::ArrayRef<SourceState> written = {});
   /// One that the lowering has made, with the names of its states.
   std::optional<size_t> addNamed(const Lts &lts);
   std::optional<size_t> add(const ComposedStates &composed, const Network &network);
   /// A program of a system, or its monitor; `prefix` is left out in front of names of variables.
   std::optional<size_t> add(const Program &program, const ProgramSystem &system, llvm::StringRef prefix,
-                            llvm::ArrayRef<WrittenState> written = {}, const ComponentModel *component = nullptr);
+                            llvm::ArrayRef<SourceState> written = {}, const ComponentModel *component = nullptr);
 
   void write(llvm::json::OStream &json) const;
   size_t size() const { return texts.size(); }

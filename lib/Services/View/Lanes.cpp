@@ -54,7 +54,7 @@ static void addDeclarations(const ProgramSystem &system, size_t number, json::Ob
       continue;
     std::string name = utf8(declaredName(variable));
     roots[utf8(variable.name)] = name;
-    const WrittenVariable *written = variable.written.get();
+    const ColumnPath *written = variable.written.get();
     // The waiters of a mutex are declared with it.
     if (variable.isScratch && !(written && written->isCond && written->root == name))
       continue;
@@ -256,7 +256,7 @@ static DenseMap<LabelId, std::vector<size_t>> lanesOfActions(const Run &run) {
   return lanes;
 }
 
-std::vector<std::vector<std::string>> starvedIn(const Run &run, ArrayRef<std::string> missing, StringRef system,
+std::vector<std::vector<std::string>> starvedActionsIn(const Run &run, ArrayRef<std::string> missing, StringRef system,
                                                 Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::vector<std::vector<std::string>> starved(run.programs ? run.programs->components.size()

@@ -180,7 +180,7 @@ std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> ne
     });
     writeNumbersOf(results, "naming_culprits", json,
                    [&](const Answer &one) { return namesCulprit(one, lowering.theModel()); });
-    writeNumbersOf(results, "foreign_counts", json, std::mem_fn(&Answer::hasForeignCounts));
+    writeNumbersOf(results, "foreign_counts", json, std::mem_fn(&Answer::hasCountsOfOtherGoal));
     json.attribute("never_run", spansOf(neverRun, frontend.sourceManager()));
     json.attributeArray("runs", [&] {
       for (auto [number, result] : enumerate(results))

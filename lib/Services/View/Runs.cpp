@@ -261,9 +261,9 @@ static void addProgram(const Run &run, uint32_t number, RunLanes::Lane &lane) {
   }
 }
 
-static void writeReceipts(ArrayRef<Receipt> receipts, json::OStream &json) {
+static void writeReceipts(ArrayRef<MessageTransfer> receipts, json::OStream &json) {
   if (!receipts.empty())
-    writeObjects(json, "receipts", receipts, [&](const Receipt &receipt) {
+    writeObjects(json, "receipts", receipts, [&](const MessageTransfer &receipt) {
       json.attribute("sent", receipt.sent + 1);
       json.attribute("received", receipt.received + 1);
       json.attribute("from", receipt.from);
@@ -294,9 +294,9 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
   writeShownValues(run, json);
   DeclaredVariables declared(system);
   json.attribute("cells", stateCellsOf(run, declared));
-  std::vector<Receipt> receipts = receiptsOf(run, declared, systems.theLowering().theBudget());
-  append_range(receipts, threadReceiptsOf(run));
-  std::ranges::stable_sort(receipts, {}, &Receipt::received);
+  std::vector<MessageTransfer> receipts = messageTransfersOf(run, declared, systems.theLowering().theBudget());
+  append_range(receipts, threadTransfersOf(run));
+  std::ranges::stable_sort(receipts, {}, &MessageTransfer::received);
   writeReceipts(receipts, json);
   if (!run.excerpted)
     systems.writeStepping(result.system, system, system.reading, json);
@@ -312,7 +312,7 @@ void Runs::writeOnNetwork(const Run &run, const Network &system, json::OStream &
   for (uint32_t i = 0; i < shown.size(); ++i)
     lanes.addProcess(run, i, &shown[i] < part.begin(), systems);
   lanes.write(run, json);
-  json.attribute("stepping", steppingOf(own));
+  json.attribute("stepping", steppingJson(own));
 }
 
 void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> missing, json::OStream &json) {
@@ -333,7 +333,7 @@ void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> 
   else
     return;
   if (!missing.empty())
-    json.attribute("starved", starvedIn(run, missing, result.system, systems.theLowering()));
+    json.attribute("starved", starvedActionsIn(run, missing, result.system, systems.theLowering()));
 }
 
 void Runs::write(const Answer &result, size_t number, json::OStream &json) {

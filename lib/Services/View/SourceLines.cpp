@@ -11,12 +11,12 @@ using namespace llvm;
 
 namespace tenon {
 
-SMRange rangeOfAction(const WrittenState &state, LabelPath label, const LabelTable &labels) {
-  if (all_of(state.offers, [&](const WrittenState::Offer &offer) { return offer.range.Start == state.range.Start; }))
+SMRange rangeOfAction(const SourceState &state, LabelPath label, const LabelTable &labels) {
+  if (all_of(state.offers, [&](const SourceState::Offer &offer) { return offer.range.Start == state.range.Start; }))
     return state.range;
   for (LabelPath rest = label; !rest.empty(); rest = rest.drop_front()) {
     std::optional<LabelId> own = labels.find(rest);
-    for (const WrittenState::Offer &offer : state.offers)
+    for (const SourceState::Offer &offer : state.offers)
       if (offer.label == own)
         return offer.range;
   }

@@ -12,7 +12,7 @@ namespace tenon {
 
 /// Returns the source range of the action of a state that has become `label` in a system. If the label was changed by
 /// more than prefixes, returns that of the state's first action.
-llvm::SMRange rangeOfAction(const WrittenState &state, LabelPath label, const LabelTable &labels);
+llvm::SMRange rangeOfAction(const SourceState &state, LabelPath label, const LabelTable &labels);
 
 /// Writes the members `files` and `lines`, both packed, with the id of a source and a line for each range. Both are 0
 /// for a range that is in no source.

@@ -94,11 +94,11 @@ std::optional<size_t> Systems::add(const ProgramSystem &system, size_t number, S
   const Program &program = programAt(system, number);
   const SystemModel &source = *model().findSystem(name);
   bool isLeaf = number < system.components.size();
-  std::vector<WrittenState> written;
+  std::vector<SourceState> written;
   if (number >= source.leaves.size())
-    written = writtenStates(program.name, program.locations.size(), lowering);
+    written = sourceStatesOf(program.name, program.locations.size(), lowering);
   else if (LtsRef lts = source.leaves[number].component ? nullptr : lowering.process(source.leaves[number]))
-    written = writtenStates(lts->name(), program.locations.size(), lowering);
+    written = sourceStatesOf(lts->name(), program.locations.size(), lowering);
   return automata.add(program, system, isLeaf ? program.name + "." : "", written,
                       isLeaf && number < source.leaves.size() ? source.leaves[number].component : nullptr);
 }
@@ -283,10 +283,10 @@ static std::string outlineOf(const ProgramSystem &system) {
 void Systems::writeStepping(StringRef name, const ProgramSystem &system, ConstraintReading watching,
                             json::OStream &json) {
   if (system.monitor)
-    return json.attribute("stepping", steppingOf(system, lowering.theBudget()));
+    return json.attribute("stepping", steppingJson(system, lowering.theBudget()));
   std::string &text = steppings[(name + " " + Twine(static_cast<int>(watching)) + " " + outlineOf(system)).str()];
   if (text.empty())
-    raw_string_ostream(text) << steppingOf(system, lowering.theBudget(), watchersOf(name, lowering, watching));
+    raw_string_ostream(text) << steppingJson(system, lowering.theBudget(), watchersOf(name, lowering, watching));
   json.attributeBegin("stepping");
   json.rawValue(text);
   json.attributeEnd();
@@ -317,7 +317,7 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
         writeStepping(name, *data, reading, json);
     } else if (parts) {
       writeNetwork(*parts, json);
-      json.attribute("stepping", steppingOf(*parts));
+      json.attribute("stepping", steppingJson(*parts));
     } else {
       json.attribute("reason", whyLeftOut(data.failure().isLimit() ? data.failure() : parts.failure()));
       return;

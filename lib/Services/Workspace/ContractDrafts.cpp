@@ -93,7 +93,7 @@ static OwnVerdicts checkByThemselves(StringRef contracts, Workspace &workspace) 
   for (const Goal &goal : both.model().goals) {
     bool isDrafted = sources.FindBufferContainingLoc(goal.range.Start) == draftFile, fails = false;
     for (const Answer &result : goal.contract ? both.ask(both.question(goal)) : std::vector<Answer>()) {
-      if (result.asWanted())
+      if (result.meetsExpectation())
         continue;
       verdicts.notes.push_back("the contract of " + result.system +
                                " carries this proof, but as a goal by itself it is " + result.word().str());
@@ -126,7 +126,7 @@ static Error dropFailingContracts(std::string contracts, ContractDraft &draft, W
   return Error::success();
 }
 
-Expected<ContractDraft> provedDraft(Workspace &workspace, ArrayRef<Question> questions, const Answer &answer) {
+Expected<ContractDraft> draftAndProveContracts(Workspace &workspace, ArrayRef<Question> questions, const Answer &answer) {
   const Question &first = questions.front();
   if (!all_equal(map_range(questions, std::mem_fn(&Question::system))))
     return problem("the goals are about several systems; name one with --system");

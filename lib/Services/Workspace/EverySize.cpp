@@ -89,7 +89,7 @@ void noteSingleSize(Answer &answer, const Question &question, const Model &model
 }
 
 /// The questions have the same sizes.
-static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *> &questions, SizeAim aim,
+static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *> &questions, SizeEffort aim,
                            function_ref<void(const Question &, ArrayRef<Answer>)> hear) {
   SizeRounds rounds(workspace, questions);
   rounds.run(aim);
@@ -98,7 +98,7 @@ static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *>
     hear(series->question, answersOfSeries(*series, workspace, limit));
 }
 
-std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes, SizeAim aim) {
+std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes, SizeEffort aim) {
   SizeSeries series(question, sizes);
   std::vector<Answer> answers;
   answerTogether(workspace, {&series}, aim, [&](const Question &, ArrayRef<Answer> heard) { answers = heard; });
@@ -138,7 +138,7 @@ std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, Str
   for (SizeSeries &series : sized)
     groups[{series.sizes.constant, series.sizes.from, series.sizes.to}].push_back(&series);
   for (const std::vector<SizeSeries *> &group : make_second_range(groups))
-    answerTogether(workspace, group, SizeAim::Verdict, hear);
+    answerTogether(workspace, group, SizeEffort::Verdict, hear);
   for (std::vector<Answer> &own : make_second_range(answers))
     llvm::move(own, std::back_inserter(all));
   return all;

@@ -13,7 +13,7 @@ ExitCode exitCodeOf(ArrayRef<Answer> results) {
       return ExitCode::Failure;
     if (result.verdict == Verdict::Unknown)
       undecided = true;
-    else if (!result.asWanted())
+    else if (!result.meetsExpectation())
       return ExitCode::Failure;
   }
   return undecided ? ExitCode::Undecided : ExitCode::Success;

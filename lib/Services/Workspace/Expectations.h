@@ -10,7 +10,7 @@ namespace tenon {
 /// Returns true if a goal asks this question with `expect violated`.
 inline bool isExpectedToFail(const Model &model, const RepairQuestion &question) {
   return llvm::any_of(model.goals, [&](const Goal &goal) {
-    return goal.expectation == Goal::Expectation::Violated && question.asksTheSame(RepairQuestion::of(goal));
+    return goal.expectation == Goal::Expectation::Violated && question.hasSameGoal(RepairQuestion::of(goal));
   });
 }
 

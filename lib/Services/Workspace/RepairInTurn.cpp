@@ -54,7 +54,7 @@ Expected<RepairedModel> repairInTurn(Workspace &workspace, ArrayRef<RepairTask> 
   // The repair for a later goal may have mended one that had no repair of its own, or opened a way to one.
   for (auto [task, result] : zip(tasks.take_front(lastRepaired), model.results))
     if (result.verdict == Verdict::Violated ||
-        (result.vacuous && !result.asWanted() && !isVacuous(task, workspace, model.text)))
+        (result.vacuous && !result.meetsExpectation() && !isVacuous(task, workspace, model.text)))
       if (Error error = repair(task).moveInto(result))
         return error;
   return model;

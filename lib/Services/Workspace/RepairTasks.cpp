@@ -42,7 +42,7 @@ static std::vector<StringRef> systemsOf(const Model &model) {
       addName(names, composite.name.text);
   bool hasComposites = !names.empty();
   for (const SystemModel &system : model.systems)
-    if (!isOnlyOnRequest(system, model) && (!hasComposites || !model.findComponent(system.name)))
+    if (!isFallbackDefault(system, model) && (!hasComposites || !model.findComponent(system.name)))
       addName(names, system.name);
   if (names.empty())
     for (const ProcessModel &process : model.processes)
@@ -153,7 +153,7 @@ static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSetting
                                          ArrayRef<RepairTask> known) {
   std::vector<RepairTask> tasks;
   for (RepairQuestion &question : questionsOf(lowering, settings, scope.system)) {
-    auto isSame = [&](const RepairTask &other) { return other.question.asksTheSame(question); };
+    auto isSame = [&](const RepairTask &other) { return other.question.hasSameGoal(question); };
     question.component = scope.component;
     if (fits(scope.system, question.system) &&
         (fits(scope.property, question.property) || fits(scope.property, question.aim())) && none_of(known, isSame) &&
@@ -266,10 +266,10 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
       return !hasRepairGoals;
     if (std::optional<SizeRepair> sized = SizeRepair::of(workspace, task.question, workspace.text()))
       return sized->isNeeded();
-    std::optional<Answer> answer = answerInPassing(task.question, lowering, settings);
+    std::optional<Answer> answer = quickAnswerOf(task.question, lowering, settings);
     // A contract may be undecided only because another one is broken.
     if (answer && answer->verdict == Verdict::Unknown &&
-        (task.question.kind == Goal::Kind::Contract || isAskedBriefly(task.question, lowering, settings))) {
+        (task.question.kind == Goal::Kind::Contract || getsQuickCheck(task.question, lowering, settings))) {
       postponed.push_back(task);
       return false;
     }

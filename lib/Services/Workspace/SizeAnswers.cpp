@@ -45,13 +45,13 @@ static SizeReport reportOfTrack(const SizeTrack &track, const Sizes &sizes) {
 static Answer answerOfFailure(const SizeTrack &track, const SizeSeries &series) {
   Answer answer = track.answer;
   answer.every = reportOfTrack(track, series.sizes);
-  answer.hasForeignCounts = true;
+  answer.hasCountsOfOtherGoal = true;
   prependReason(answer, describeSizes(*answer.every));
   if (track.failsAt != track.next)
     answer.notes.push_back("this is the model's own size; the smaller ones from " +
                            nameOfSize(series.sizes, track.next) + " on are undecided");
   // A thread that is alone may lack a partner, or store only what is there already.
-  if (!track.proof && answer.verdict == Verdict::Violated && !answer.asWanted() && *track.failsAt <= 1)
+  if (!track.proof && answer.verdict == Verdict::Violated && !answer.meetsExpectation() && *track.failsAt <= 1)
     answer.notes.push_back("if the goal needs more, " + sizesAbove(series.question, series.sizes, track.next) +
                            " begins above that size");
   if (track.proof && track.proof->isFound() && track.proof->leastSize() <= *track.failsAt)
@@ -106,7 +106,7 @@ static Answer answerOfOpenTrack(const SizeTrack &track, const SizeSeries &series
 /// A vacuous goal is a failure, for which the searched sizes are enough, unless the goal expects it.
 static Answer answerWithoutFailure(const SizeTrack &track, const SizeSeries &series, const std::string &interruption) {
   SizeReport report = reportOfTrack(track, series.sizes);
-  bool failsAsVacuous = report.upTo && interruption.empty() && track.answer.vacuous && !track.answer.asWanted();
+  bool failsAsVacuous = report.upTo && interruption.empty() && track.answer.vacuous && !track.answer.meetsExpectation();
   if (!report.isProved && !failsAsVacuous)
     return answerOfOpenTrack(track, series, interruption);
 
@@ -195,7 +195,7 @@ void SizeCertifier::certify(Answer &answer, const SizeTrack &track) {
     answer.certified = isClosed;
   const Budget &budget = workspace.lowering().theBudget();
   if (Budget::Limit limit = budget.exceeded(); !answer.certified && !track.failsAt && limit != Budget::Limit::None) {
-    leaveUnconfirmed(answer, answer.verdict, "was not certified: " + budget.describe(limit));
+    markUnconfirmed(answer, answer.verdict, "was not certified: " + budget.describe(limit));
     answer.reason = describeSizes(*answer.every) + ", " + answer.reason;
     answer.every->isProved = false;
     answer.every->members = 0;

@@ -28,7 +28,7 @@ SizeRepair::SizeRepair(Workspace &workspace, RepairQuestion question, Sizes size
 
 std::optional<SizeRepair> SizeRepair::of(Workspace &workspace, const RepairQuestion &question, StringRef text) {
   for (const Goal *goal : workspace.model().goalsAbout(question.system))
-    if (goal->every && question.asksTheSame(RepairQuestion::of(*goal)))
+    if (goal->every && question.hasSameGoal(RepairQuestion::of(*goal)))
       return SizeRepair(workspace, question, *goal->every, text);
   if (const std::optional<Sizes> &sizes = workspace.options().check.every)
     return SizeRepair(workspace, question, *sizes, text);
@@ -41,7 +41,7 @@ std::optional<SizeRepair> SizeRepair::of(Workspace &workspace, const RepairQuest
 
 static Question checkFor(const RepairQuestion &wanted, const Workspace &workspace) {
   for (const Goal *goal : workspace.model().goalsAbout(wanted.system))
-    if (wanted.asksTheSame(RepairQuestion::of(*goal))) {
+    if (wanted.hasSameGoal(RepairQuestion::of(*goal))) {
       Question question = workspace.question(*goal);
       if (question.expectation == Expectation::Violated)
         question.expectation = Expectation::None;
@@ -56,19 +56,19 @@ static Question checkFor(const RepairQuestion &wanted, const Workspace &workspac
 /// Of several answers, one that fails says most, and one that is proved says least.
 static Answer weakestOf(ArrayRef<Answer> answers) {
   Answer weakest = *std::ranges::min_element(answers, {}, [](const Answer &answer) {
-    return std::tuple(!answer.every->at, answer.asWanted(), answer.every->isProved, answer.every->upTo);
+    return std::tuple(!answer.every->at, answer.meetsExpectation(), answer.every->isProved, answer.every->upTo);
   });
   weakest.every->store = nullptr; // It must not outlive the text that was checked.
   return weakest;
 }
 
-Expected<Answer> SizeRepair::answerIn(StringRef version, SizeAim aim) const {
+Expected<Answer> SizeRepair::answerIn(StringRef version, SizeEffort aim) const {
   Workspace own(workspace.options(), budget);
   std::vector<Answer> answers;
   if (own.frontend().parseText(version, file) && own.analyze()) {
     Question asked = checkFor(question, own);
     answers = askAtEverySize(own, asked, sizes, aim);
-    llvm::erase_if(answers, [&](const Answer &one) { return !asked.aim && !question.asksTheSame(questionOf(one)); });
+    llvm::erase_if(answers, [&](const Answer &one) { return !asked.aim && !question.hasSameGoal(questionOf(one)); });
   }
   if (own.diagnostics().hasErrors())
     return make_error<PrintedDiagnostics>(own.diagnostics());
@@ -99,17 +99,17 @@ Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
   }
   for (const RepairQuestion &other : questionsOf(workspace.lowering(), workspace.repairSettings(), question.system)) {
     std::optional<SizeRepair> sized = of(workspace, other, text);
-    if (!sized || other.system != question.system || other.asksTheSame(question) ||
+    if (!sized || other.system != question.system || other.hasSameGoal(question) ||
         isExpectedToFail(workspace.model(), other))
       continue;
-    std::optional<Answer> after = expectedToStdOptional(sized->answerIn(changed, SizeAim::Glance));
+    std::optional<Answer> after = expectedToStdOptional(sized->answerIn(changed, SizeEffort::Glance));
     if (after && after->every->at && !sized->failsAlready()) {
       after->reason = "it then fails " + describeSizes(*after->every) + " that " + other.statement();
       return std::move(*after);
     }
     if (!after || after->verdict != Verdict::Unknown || own->verdict == Verdict::Unknown)
       continue;
-    std::optional<Answer> before = expectedToStdOptional(sized->answerIn(text, SizeAim::Glance));
+    std::optional<Answer> before = expectedToStdOptional(sized->answerIn(text, SizeEffort::Glance));
     if (before && before->every->isProved) {
       after->reason += "; the change loses the proof that " + other.statement();
       *own = std::move(*after);
@@ -304,7 +304,7 @@ std::optional<Answer> fillHolesForEverySize(Workspace &workspace, const RepairSe
         moved.note(note.message);
       return std::nullopt;
     }
-  llvm::erase_if(answers, [](const Answer &one) { return !one.every || (one.every->at && one.asWanted()); });
+  llvm::erase_if(answers, [](const Answer &one) { return !one.every || (one.every->at && one.meetsExpectation()); });
   if (answers.empty())
     return result;
   Answer after = weakestOf(answers);

@@ -28,7 +28,7 @@ private:
   SizeRepair(Workspace &workspace, RepairQuestion question, Sizes sizes, llvm::StringRef text);
 
   bool failsAlready() const;
-  llvm::Expected<Answer> answerIn(llvm::StringRef version, SizeAim aim = SizeAim::Verdict) const;
+  llvm::Expected<Answer> answerIn(llvm::StringRef version, SizeEffort aim = SizeEffort::Verdict) const;
   llvm::Expected<Answer> answerAfter(llvm::StringRef changed) const;
   RepairSettings atSize(RepairSettings settings, std::optional<int32_t> size) const;
   Answer withoutRepair(Answer checked, const RepairSettings &settings) const;

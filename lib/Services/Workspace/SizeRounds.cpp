@@ -11,10 +11,10 @@ SizeRounds::SizeRounds(Workspace &workspace, std::vector<SizeSeries *> questions
       writtenSize(workspace.model().source.constants.lookup(sizes.constant).number()),
       typicalSize(std::max<int64_t>(sizes.from, std::clamp<int64_t>(writtenSize, 2, 4))) {}
 
-void SizeRounds::run(SizeAim aim) {
+void SizeRounds::run(SizeEffort aim) {
   const Budget &budget = workspace.lowering().theBudget();
   searchNextSize(); // Even without time, this says which results there are.
-  for (const Effort &next : aim == SizeAim::Verdict ? std::vector{Brief, Thorough} : std::vector{Brief}) {
+  for (const Effort &next : aim == SizeEffort::Verdict ? std::vector{Brief, Thorough} : std::vector{Brief}) {
     effort = next;
     for (bool isBusy = true; isBusy && budget.exceeded() == Budget::Limit::None;) {
       isBusy = attemptProofs(/*ofInvariants=*/true);
@@ -22,7 +22,7 @@ void SizeRounds::run(SizeAim aim) {
       isBusy |= searchNextSize();
     }
   }
-  if (aim == SizeAim::Verdict)
+  if (aim == SizeEffort::Verdict)
     searchRequiredSizes();
   for (const SizeSeries *series : all)
     reportWarnings(*series);
@@ -35,7 +35,7 @@ void SizeRounds::run(SizeAim aim) {
 /// Whoever allows very many states also allows the work for them.
 Work SizeRounds::raised(Work work) const {
   uint64_t states = workspace.lowering().theBudget().stateLimit();
-  return states == UINT64_MAX ? work : std::max(work, SaturatingMultiply(states, WorkOfLimitedState));
+  return states == UINT64_MAX ? work : std::max(work, SaturatingMultiply(states, WorkPerLimitState));
 }
 
 /// What the searches of a question may take in all, if its next size is searched for the sake of this track.
@@ -51,7 +51,7 @@ Work SizeRounds::allowanceOf(const SizeSeries &series, const SizeTrack &track) c
   bool isBelowProof = track.proof && track.proof->isFound() && !track.isProved();
   if (isBelowProof || (series.next <= std::max(typicalSize, writtenSize) && !isHidden))
     return raised(NeededWork);
-  bool isUnsettled = (track.proof && !track.isProved()) || !track.answer.asWanted();
+  bool isUnsettled = (track.proof && !track.isProved()) || !track.answer.meetsExpectation();
   const Effort &own = isUnsettled && !isHidden ? effort : Brief;
   return series.next < sizes.from + own.sizeCount || series.next <= writtenSize ? raised(own.search) : 0;
 }
@@ -247,7 +247,7 @@ void SizeRounds::report(Diagnostic diagnostic) {
 /// At a tiny size, a warning counts only as a hint at why the goal fails.
 void SizeRounds::reportWarnings(const SizeSeries &series) {
   int64_t size = series.next - 1;
-  bool fails = any_of(series.tracks, [](const SizeTrack &track) { return track.failsAt && !track.answer.asWanted(); });
+  bool fails = any_of(series.tracks, [](const SizeTrack &track) { return track.failsAt && !track.answer.meetsExpectation(); });
   for (const Diagnostic &warning : series.warnings)
     if (size >= typicalSize || size == sizes.to || (fails && warning.severity == Severity::Warning))
       report(warning);

@@ -19,7 +19,7 @@ public:
 
   /// Runs until everything is decided or the work is used up, and reports errors and warnings to the workspace. The
   /// tracks of the questions then point to proofs that this object owns.
-  void run(SizeAim aim);
+  void run(SizeEffort aim);
 
 private:
   /// The work limits for one proof, and for all searches of one question.

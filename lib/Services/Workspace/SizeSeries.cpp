@@ -41,7 +41,7 @@ static void extendTrack(SizeTrack &track, Answer answer, const std::shared_ptr<c
 }
 
 /// `check S expect violated;` wants any one of its parts to fail.
-void SizeSeries::dropSpareParts() {
+void SizeSeries::dropUnfailedTracks() {
   if (question.goal && question.goal->isPart && question.expectation == Expectation::Violated && hasFailed())
     llvm::erase_if(tracks, [](const SizeTrack &track) { return !track.failsAt; });
 }
@@ -61,7 +61,7 @@ void SizeSeries::add(SizedChecker::Outcome outcome) {
     if (!outcome.isCut || isFailure(answer) || (answer.verdict != Verdict::Unknown && !track->answer.vacuous))
       extendTrack(*track, std::move(answer), outcome.sized);
   }
-  dropSpareParts();
+  dropUnfailedTracks();
   if (outcome.isCut)
     return;
   warnings.clear();
@@ -82,7 +82,7 @@ void SizeSeries::addFailures(SizedChecker::Outcome outcome) {
     track->answer = answer;
     track->sized = outcome.sized;
   }
-  dropSpareParts();
+  dropUnfailedTracks();
 }
 
 void SizeSeries::stop(const std::string &why) {

@@ -56,7 +56,7 @@ struct SizeSeries {
   std::vector<Diagnostic> warnings;
 
 private:
-  void dropSpareParts();
+  void dropUnfailedTracks();
 };
 
 } // namespace tenon

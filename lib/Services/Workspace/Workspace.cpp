@@ -181,7 +181,7 @@ static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &ques
                           const RepairReport::Alternative &guess, StringRef version) {
   SMRange place = lineAsWritten(guess.lines.empty() ? 0 : guess.lines.front(), version, workspace.text());
   for (const Goal &goal : workspace.model().goals)
-    if (!place.isValid() && question.asksTheSame(RepairQuestion::of(goal)))
+    if (!place.isValid() && question.hasSameGoal(RepairQuestion::of(goal)))
       place = goal.range;
   workspace.diagnostics()
       .remark(Warning::GuessedRepair, place, "the change by which " + question.statement() + " is only a guess")
@@ -231,7 +231,7 @@ Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairS
   if (needsNone && isExpectedToFail(model(), task.question))
     report->summary += AgainstExpectation;
   review(task.question, asWritten, needsNone && !task.isDefault);
-  if (asWritten.asWanted())
+  if (asWritten.meetsExpectation())
     return report;
   report->isVacuous = asWritten.vacuous;
   report->summary = asWritten.reason;

@@ -83,7 +83,7 @@ TEST(FiniteProgram, VerdictsAreThoseOfThePrograms) {
       if (!monitor)
         continue;
       network.components.push_back(
-          {"P", network.seenPartOf(*network.overRules(std::make_shared<const Lts>(withValues(*monitor, values))))});
+          {"P", network.restrictToVisible(*network.overRules(std::make_shared<const Lts>(withValues(*monitor, values))))});
     }
     SafetyOptions search;
     Budget budget;

@@ -27,7 +27,7 @@ struct RecordedBudget {
 TEST(WorkMeter, SpendsPortionsAndThenTheRest) {
   RecordedBudget recorded;
   {
-    WorkMeter meter(recorded.budget, {.unit = 3, .portion = 10, .firstPortion = 1});
+    WorkMeter meter(recorded.budget, {.unit = 3, .portion = 10, .firstBatch = 1});
     for (int i = 0; i < 8; ++i)
       EXPECT_TRUE(meter.spend(4));
     EXPECT_EQ(meter.spent(), 32U);
@@ -38,7 +38,7 @@ TEST(WorkMeter, SpendsPortionsAndThenTheRest) {
 TEST(WorkMeter, CountsWithoutAskingAndSpendsNothingTwice) {
   RecordedBudget recorded;
   {
-    WorkMeter meter(recorded.budget, {.portion = 10, .spendsRest = false});
+    WorkMeter meter(recorded.budget, {.portion = 10, .chargesRemainder = false});
     meter.count(15);
     EXPECT_TRUE(recorded.portions.empty());
     EXPECT_TRUE(meter.spend(0));

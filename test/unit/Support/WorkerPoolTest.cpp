@@ -134,16 +134,16 @@ TEST(WorkerPool, AJobWithoutAProcessWaitsForAnotherToEnd) {
 
 TEST(WorkerPoolDeathTest, FailsWithTheCauseIfNoJobCanStart) {
   auto run = [] {
-    reportFailuresOfSystem();
+    installFailureHandlers();
     runWithSpareFiles(0, 3);
   };
   EXPECT_EXIT(run(), testing::ExitedWithCode(2), "tenon: cannot start a process: Too many open files");
 }
 
 TEST(WorkerPoolDeathTest, AWorkerPassesOnAFailureOfTheSystem) {
-  auto work = [](size_t) -> std::string { failBySystem("cannot write", make_error_code(std::errc::io_error)); };
+  auto work = [](size_t) -> std::string { reportSystemFailure("cannot write", make_error_code(std::errc::io_error)); };
   auto run = [&] {
-    reportFailuresOfSystem();
+    installFailureHandlers();
     runJobs(1, 1, work, never, [](const EndedJob &) {});
   };
   EXPECT_EXIT(run(), testing::ExitedWithCode(2), "tenon: cannot write: Input/output error");

@@ -104,7 +104,7 @@ std::optional<size_t> Worker::waitForAny(ArrayRef<Worker *> workers, int) {
 extern "C" {
 
 EMSCRIPTEN_KEEPALIVE void startServer() {
-  tenon::readerHasCommandLine = false;
+  tenon::userHasCommandLine = false;
   tenon::lsp::ServerOptions options;
   options.maxMemory = 1.5; // The module can have 2 GiB, and the plain host counts only the tables of searches.
   server.emplace(options, [](const json::Value &message) {

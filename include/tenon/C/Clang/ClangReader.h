@@ -36,11 +36,11 @@ llvm::Expected<ClangInstallation> findClang();
 std::optional<std::string> defaultStandardOf(llvm::StringRef compiler, bool isCxx);
 
 /// Returns true if a target such as `x86_64-linux-gnu` has the same processor, system and type sizes as the host.
-bool isThisMachine(llvm::StringRef triple);
+bool matchesHost(llvm::StringRef triple);
 
 /// Returns the arguments of a compile command as Clang sees them: `arguments` if given, or else `line` split into
 /// words. Expands each response file `@file`, whose path is relative to `folder`.
-llvm::Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &arguments,
+llvm::Expected<std::vector<std::string>> splitCommand(const std::optional<std::vector<std::string>> &arguments,
                                                         llvm::StringRef line, llvm::StringRef folder);
 
 struct ClangRequest {

@@ -24,7 +24,7 @@ struct TranslationOptions {
 };
 
 /// A point at which a unit reads an input, by receiving a number from a dedicated channel.
-struct Intake {
+struct InputChannel {
   InputId input = None; ///< The input, or None for a choice that the thread library makes.
   ScalarType type;
   /// If set, the received number is ignored, and the input's values are the initial contents of this array.
@@ -41,7 +41,7 @@ struct Translation {
   /// The unit of the entry function, followed by one for each thread. All are in automaton form, and only the states at
   /// loop heads have a source location. The variables of a state have distinct names.
   std::vector<ir::Unit> units;
-  std::vector<Intake> intakes; ///< Indexed by channel number.
+  std::vector<InputChannel> inputChannels; ///< Indexed by channel number.
   bool usesOptimism = false; ///< True if TranslationOptions::isOptimistic made a difference.
   std::optional<Untranslatable> obstacle; ///< Why the translation failed, if it did. There are then no units.
 };

@@ -32,8 +32,8 @@ enum class Code : uint8_t {
   Branch, ///< Jumps if a is false.
   Round, ///< Jumps back to start the next iteration of a loop.
   Count, ///< Counts an entry into the body of the loop `statement`. a is the count so far.
-  Locate, ///< Returns a pointer to the global variable `constant`.
-  LocateOwn, ///< Returns a pointer to the running thread's copy of a thread-local variable.
+  GlobalAddress, ///< Returns a pointer to the global variable `constant`.
+  ThreadLocalAddress, ///< Returns a pointer to the running thread's copy of a thread-local variable.
   Offset, ///< Returns the pointer a + b * `constant`.
   Member, ///< Returns the pointer a + `constant`. Unless `size` is 0, the result may access only `size` bytes.
   Cast, ///< Returns a as a pointer of `type`.
@@ -80,12 +80,12 @@ struct Instruction {
   Op op = Op::Constant;
   bool isChecked = false; ///< Offset, Member: the result must stay within its object.
   bool isWritten = false; ///< Offset: the source uses `+` or `-` instead of a subscript.
-  bool isOpenEnd = false; ///< Member: a flexible array member, which extends to the end of its heap block.
+  bool isFlexibleArray = false; ///< Member: a flexible array member, which extends to the end of its heap block.
   bool wraps = false; ///< Compute: overflow is defined, as it is for atomics.
   bool isCopied = false; ///< Read, Load, Compute: the bits are only copied, so they may be uninitialized.
   bool mayHavePadding = false; ///< Load: some of the bytes may be uninitialized.
   bool isDiscarded = false; ///< Calls: the callee need not return a value.
-  bool isFaint = false; ///< True if only the output depends on the result. Only a search computes this flag.
+  bool isOutputOnly = false; ///< True if only the output depends on the result. Only a search computes this flag.
   /// ThreadPrimitive::Begin: the order of the access that follows. A call has a weak order if it may pass one to
   /// libstdc++.
   MemoryOrder order = MemoryOrder::Sequential;

@@ -29,8 +29,8 @@ struct Gap {
     Lacking, ///< A function or a construct is not modelled.
     Foreign, ///< No file of the program defines a variable.
     Stack,
-    LivingLock, ///< The private bytes of a live lock or similar object are needed.
-    CopiedLock, ///< The private bytes of a copy of such an object are needed.
+    LiveLockBytes, ///< The private bytes of a live lock or similar object are needed.
+    CopiedLockBytes, ///< The private bytes of a copy of such an object are needed.
   };
   Kind kind = Kind::Threads;
   llvm::SMRange range;

@@ -23,12 +23,12 @@
 namespace tenon::seq::bytecode {
 
 /// The alignment of the blocks that `malloc` returns.
-constexpr int64_t AlignmentOfBlocks = 16;
+constexpr int64_t MallocAlignment = 16;
 
 /// Markers in the last `int` of a lock, condition variable, barrier or semaphore. The first is there from
 /// initialization until destruction. A copy of the object has the second.
-constexpr Value LivingLock{static_cast<int64_t>(Gap::Kind::LivingLock), Value::Kind::Open},
-    CopiedLock{static_cast<int64_t>(Gap::Kind::CopiedLock), Value::Kind::Open};
+constexpr Value LiveLockBytes{static_cast<int64_t>(Gap::Kind::LiveLockBytes), Value::Kind::Open},
+    CopiedLockBytes{static_cast<int64_t>(Gap::Kind::CopiedLockBytes), Value::Kind::Open};
 
 /// How a heap block was allocated, which decides how it must be freed. Aligned may be combined with the others.
 enum Form : uint8_t { Malloc, New, NewArray, Aligned = 4 };
@@ -38,7 +38,7 @@ struct ObjectFacts {
   int64_t bytes = -1; ///< The size, or a negative number if the lifetime has ended.
   VarId variable = None; ///< The object's variable, or None on the heap.
   TypeId layout = None; ///< The type of an aggregate or a heap block.
-  int64_t alignment = AlignmentOfBlocks; ///< The alignment of a heap block.
+  int64_t alignment = MallocAlignment; ///< The alignment of a heap block.
   int64_t form = Malloc; ///< How a live heap block was allocated.
   bool lives() const { return bytes >= 0; }
 };
@@ -97,19 +97,19 @@ protected:
   /// Returns true if the bytes at `pointer` may be accessed. Otherwise reports a fault, if that check is enabled.
   bool reach(Value pointer, int64_t size, bool isWrite);
   /// Fills each cell of a variable with a value of an input. Pointers become NULL.
-  void takeArbitrary(Value pointer, VarId variable, InputId id);
+  void fillWithInputs(Value pointer, VarId variable, InputId id);
   Value valueOf(const llvm::DynamicAPInt &integer);
   /// Returns the number of the thread in an operand, as ThreadPrimitive::Number does.
-  int64_t numberOfThread(size_t position);
+  int64_t threadNumberAt(size_t position);
   void reportMisuse();
   /// Executes ThreadPrimitive::Life.
-  void followLife();
+  void checkLockLifetime();
   /// Explains why the current Primitive::Free must not free this live block. Returns an empty string if it may.
   std::string describeWrongRelease(ObjectFacts block);
   /// Clears the tables that Big and Pieces values refer to.
-  void forgetValues();
+  void clearValueTables();
 
-  // Memory. Pointers refer to live objects, and all accesses are in bounds. A value has at most WidestValue bytes.
+  // Memory. Pointers refer to live objects, and all accesses are in bounds. A value has at most MaxValueBytes bytes.
   virtual ObjectFacts factsOf(Value pointer, bool isAccess) = 0;
   /// Returns the object's alignment. Unlike factsOf(), this does not depend on whether the object is live.
   virtual int64_t alignmentOf(Value pointer) = 0;
@@ -118,7 +118,7 @@ protected:
   /// fill() and copy() return true when they are done. Otherwise their instruction runs again.
   virtual bool fill(Value to, int64_t byte, int64_t count) = 0;
   virtual bool copy(Value to, Value from, int64_t count) = 0;
-  virtual Value locateOwn(VarId variable) { return Value::pointer(variable + 1); }
+  virtual Value threadLocalAddress(VarId variable) { return Value::pointer(variable + 1); }
   virtual Value declare(const Instruction &now, int64_t bytes) = 0;
   virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t form) = 0;
   virtual void destroy(Value pointer) = 0;
@@ -128,7 +128,7 @@ protected:
   virtual void noteType(Value /*pointer*/, TypeId) {}
   /// Returns a value for an uninitialized read, which has already been reported if that check is enabled. `pointer` is
   /// NULL for a register.
-  virtual Value readUnset(Value pointer, ScalarType type, const std::string &name) = 0;
+  virtual Value readUninitialized(Value pointer, ScalarType type, const std::string &name) = 0;
 
   // Platform-dependent behavior.
   /// Decides whether two addresses are equal, one of which belongs to a freed block.
@@ -180,7 +180,7 @@ private:
   void unwind();
   void claim(const Instruction &now);
   Value readVariable(const Instruction &now);
-  Gap::Kind whyNoNumber(Value value) const;
+  Gap::Kind gapOfNonNumber(Value value) const;
   int64_t asNumber(size_t position);
 
   // Memory (Accesses.cpp).
@@ -199,7 +199,7 @@ private:
   Value typed(Value value, const Instruction &as);
   void store(const Instruction &now);
   bool fillOrCopy(const Instruction &now);
-  void takeString(const Instruction &now);
+  void fillWithString(const Instruction &now);
   Value allocateBlock(const Instruction &now);
   Value declareObject(const Instruction &now);
 

@@ -36,7 +36,7 @@ struct RunOptions {
   bool checkBounds = false;       ///< An access outside an array ends the run. Otherwise it reads 0, or writes nothing.
   uint64_t maxSteps = 10'000'000; ///< Instructions.
   bool checkUndefined = false;    ///< All undefined behavior ends the run, that of `checkBounds` too.
-  LoopRounds rounds = LoopRounds();
+  LoopIterations rounds = LoopIterations();
   /// The standard input of a test. Without it, what the program reads is among its InputValues.
   std::optional<llvm::StringRef> input = std::nullopt;
   /// With `input`, this is given each character of the standard output; false ends the run.

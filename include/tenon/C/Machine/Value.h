@@ -49,7 +49,7 @@ struct Value {
     return {(int64_t(object) << OffsetBits) + offset, Kind::Pointer};
   }
   /// Returns true for a kernel thread ID, which differs from the pthreads ID and is marked by a `begin` of 1.
-  bool isIdentityInKernel() const { return kind == Kind::Thread && begin; }
+  bool isKernelThreadId() const { return kind == Kind::Thread && begin; }
   bool isAddress() const { return kind == Kind::Pointer || kind == Kind::Dangling; }
   ObjectId object() const { return static_cast<ObjectId>(((bits >> (OffsetBits - 1)) + 1) >> 1); }
   int64_t offset() const { return bits - (int64_t(object()) << OffsetBits); }
@@ -69,7 +69,7 @@ struct Value {
 };
 
 /// The maximum size of a value in bytes. A `long double` uses only the first half of its storage.
-constexpr unsigned WidestValue = 8;
+constexpr unsigned MaxValueBytes = 8;
 
 /// Returns the lowest `size` bytes of `bits`, sign-extended as in memory, so that equal bytes give equal values.
 inline int64_t lowBytes(int64_t bits, unsigned size) {
@@ -86,7 +86,7 @@ struct Piece {
   uint8_t size = 1, position = 0;
   friend auto operator<=>(const Piece &, const Piece &) = default;
 };
-using Pieces = llvm::SmallVector<Piece, WidestValue>;
+using Pieces = llvm::SmallVector<Piece, MaxValueBytes>;
 
 /// Splits values into bytes and joins them again. A pointer whose bytes are reassembled is the original pointer.
 class PieceTable {

@@ -33,7 +33,7 @@ bool isPassedOn(llvm::StringRef flag);
 llvm::SmallVector<llvm::StringRef> macrosOfFlag(llvm::StringRef flag);
 
 /// Returns true if a word tells the compiler to read more flags from a file.
-bool namesFileOfFlags(llvm::StringRef word);
+bool isResponseFile(llvm::StringRef word);
 
 /// Returns true if the built-in reader would miss the effect of this flag.
 bool needsClang(llvm::StringRef flag);

@@ -51,10 +51,10 @@ public:
   /// Returns a sentence for reports that names Clang and says why it was chosen. Empty for the built-in reader.
   const std::string &note() const { return choice; }
   /// Returns true if Clang was chosen only as the default, and not because the built-in reader lacks something.
-  bool hasNoReasonForClang() const { return byClang && program().secondReading; }
-  /// Returns true if hasNoReasonForClang() holds and both readers saw the same code. May run Clang's preprocessor.
-  bool readsAlike() const {
-    return hasNoReasonForClang() && program().trustsSecondReading(Program::Evidence::Violation);
+  bool isClangByDefault() const { return byClang && program().secondReading; }
+  /// Returns true if isClangByDefault() holds and both readers saw the same code. May run Clang's preprocessor.
+  bool readersAgree() const {
+    return isClangByDefault() && program().trustsSecondReading(Program::Evidence::Violation);
   }
 
   const ReaderOptions options;
@@ -73,14 +73,14 @@ private:
   Program *readByClang(const ClangInstallation &clang, llvm::ArrayRef<std::string> files, llvm::StringRef reason,
                        const Budget &budget);
   llvm::Expected<const MacroName *> findDecisiveMacro(llvm::ArrayRef<std::string> files, const Budget &budget);
-  std::optional<Doubt> findOtherCode(llvm::ArrayRef<std::string> files, const Budget &budget);
+  std::optional<Doubt> findReaderMismatch(llvm::ArrayRef<std::string> files, const Budget &budget);
   Program *handOver(llvm::ArrayRef<std::string> files, const Budget &budget);
   const Program *chooseReading(llvm::ArrayRef<std::string> files, const Budget &budget);
   const Program *retry(llvm::ArrayRef<std::string> files, const Budget &budget);
 
   CFrontend frontend;
   std::unique_ptr<ClangResult> byClang;
-  std::unique_ptr<ClangResult> besideBuiltIn; ///< Clang's result, if it serves only as the second reading.
+  std::unique_ptr<ClangResult> secondaryClang; ///< Clang's result, if it serves only as the second reading.
   std::string choice;
   bool hasTrees = false;
   std::map<std::pair<std::string, bool>, std::optional<std::string>> defaultStandards; ///< By compiler and language.

@@ -20,7 +20,7 @@ public:
               const Budget &budget);
 
   /// Runs rounds until one decides, or until `last` have run in total. The first takes a few seconds at most.
-  std::optional<Answer> playUpTo(unsigned last);
+  std::optional<Answer> runRoundsUpTo(unsigned last);
   /// Returns a sentence that says why no round has decided.
   std::string whyUndecided() const;
 

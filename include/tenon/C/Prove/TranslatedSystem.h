@@ -15,13 +15,13 @@ struct TranslatedSystem {
   static std::optional<TranslatedSystem> of(const Translation &translation);
 
   /// Returns the input that a move reads, or null.
-  const Intake *intakeOf(const ConcreteMove &move) const;
+  const InputChannel *inputChannelOf(const ConcreteMove &move) const;
   /// Returns the inputs on which the C program reproduces this run, as far as the translation models it. An extra last
   /// row holds the choices of the thread library.
   InputValues inputsOf(const Program &program, const ProgramRun &run) const;
 
   ProgramSystem system; ///< The lowered system. Its variables keep their names from the units.
-  llvm::DenseMap<LabelId, Intake> intakes;
+  llvm::DenseMap<LabelId, InputChannel> inputChannels;
 };
 
 } // namespace tenon::seq

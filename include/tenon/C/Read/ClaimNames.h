@@ -10,7 +10,7 @@ namespace tenon {
 
 /// Returns true if C, CBMC or SV-COMP uses this function to assert or assume something. A repair never changes the
 /// function or its arguments, even if the program defines it.
-inline bool isClaimName(llvm::StringRef name) {
+inline bool isAssertOrAssume(llvm::StringRef name) {
   return llvm::is_contained({"assert", "assume", "__assert_fail", "__CPROVER_assert", "__CPROVER_assume",
                              "__VERIFIER_assert", "__VERIFIER_assume", "__VERIFIER_error", "assume_abort_if_not",
                              "reach_error"},

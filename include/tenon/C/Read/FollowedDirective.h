@@ -26,7 +26,7 @@ struct MacroName {
   std::string name;
   llvm::SMRange place;
   Origin origin = Origin::Missing;
-  bool isDefinedInTheEnd = false;
+  bool isDefinedAtEnd = false;
 };
 
 /// A definition, an `#undef`, the inclusion of a standard header, or a condition that was evaluated.

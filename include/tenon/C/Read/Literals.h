@@ -8,7 +8,7 @@
 namespace tenon::seq {
 
 /// Returns true if both are literals and one is a suffix of the other, so that a compiler may share their storage.
-inline bool mayBeOneLiteral(const Variable &a, const Variable &b) {
+inline bool mayShareStorage(const Variable &a, const Variable &b) {
   auto letter = [](const Variable &literal, size_t fromEnd) {
     size_t position = literal.length - fromEnd;
     return position < literal.initial.size() ? literal.initial[position] : 0;

@@ -16,10 +16,10 @@ namespace tenon::seq {
 /// The library function that replaces an `abort` that is not a failure.
 constexpr llvm::StringLiteral AllowedAbort = "__allowed_abort";
 /// The library function that returns its argument, and fails if that is a failing exit status.
-constexpr llvm::StringLiteral CheckOfStatus = "__check_status";
+constexpr llvm::StringLiteral CheckStatusFunction = "__check_status";
 
 /// Returns true if mentioning this function makes a program an SV-COMP task.
-inline bool marksTask(llvm::StringRef function) {
+inline bool marksSvCompTask(llvm::StringRef function) {
   return llvm::is_contained({"reach_error", "__VERIFIER_error", "assume_abort_if_not"}, function);
 }
 
@@ -35,7 +35,7 @@ inline bool readsStandardInput(llvm::StringRef function) {
 /// Describes a failed assertion within this library function. The caller appends a location, such as " at prog.c:3:10".
 inline const char *describeFailureOf(llvm::StringRef function) {
   return function == "abort"         ? "call of `abort`"
-         : function == CheckOfStatus ? "failing exit status"
+         : function == CheckStatusFunction ? "failing exit status"
                                      : "assertion fails";
 }
 

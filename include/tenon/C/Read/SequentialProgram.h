@@ -63,11 +63,11 @@ constexpr int64_t MostCells = int64_t(1) << 28;
 /// The maximum number of cells in an object with arbitrary contents, since each cell is an input.
 constexpr int64_t MostArbitraryCells = 65536;
 /// A distance in bytes that exceeds the size of any object.
-constexpr int64_t FarApart = int64_t(1) << 33;
+constexpr int64_t UnrelatedDistance = int64_t(1) << 33;
 /// The default stack size of a thread, in bytes.
-constexpr int64_t UsualStack = 8 << 20;
+constexpr int64_t DefaultStackSize = 8 << 20;
 /// A block size that fits into no address space, so that `malloc` is sure to fail.
-constexpr int64_t ImpossibleBlock = int64_t(1) << 47;
+constexpr int64_t ImpossibleBlockSize = int64_t(1) << 47;
 constexpr int64_t pointerTo(int64_t object) {
   return object << 32;
 }
@@ -101,7 +101,7 @@ struct ScalarType {
   }
   /// Returns true if passing this type unconverted, in compiled code, gives the parameter the same value as a
   /// conversion.
-  bool arrivesAs(ScalarType parameter) const {
+  bool passesUnchangedAs(ScalarType parameter) const {
     if (isFloat || parameter.isFloat || parameter.width == 1)
       return width == parameter.width && isFloat == parameter.isFloat;
     return parameter.width <= width;
@@ -146,7 +146,7 @@ enum class Primitive : uint8_t {
   Whole, ///< (pointer) returns the same pointer without the bounds of a struct member.
   Fill, ///< (pointer, byte, count) is `memset`.
   Copy, ///< (to, from, count) is `memmove`. Uninitialized bytes may be copied.
-  Gap, ///< (a, b) returns a - b, or FarApart if they point into different objects.
+  Gap, ///< (a, b) returns a - b, or UnrelatedDistance if they point into different objects.
   MayReuse, ///< () returns true if the reuse of freed blocks is being explored. Only a search does that.
   /// (n) returns the type that the nth active handler catches, from the innermost on, or NULL for any type. Beyond the
   /// last handler, the exception is uncaught. Only the machine supports it.
@@ -283,7 +283,7 @@ struct Variable {
   bool isAggregate = false; ///< True for any other array or a struct, which is accessed only through Address.
   bool isAddressed = false; ///< True if its address may be taken.
   bool isAtomic = false, isThreadLocal = false;
-  bool isByThread = false; ///< True for a library table that is indexed by thread number.
+  bool isIndexedByThread = false; ///< True for a library table that is indexed by thread number.
   bool isLiteral = false; ///< True for a string literal, which is read-only.
   bool isHidden = false; ///< True if Tenon generated it, such as for a literal or a function's result.
   FunctionId function = None; ///< The function of a local, or None for a global, which starts as `initial` or 0.
@@ -308,7 +308,7 @@ struct Function {
   bool isLibrary = false; ///< True if Tenon provides it. It is never mutated, and its loops have no unwinding bound.
   bool isSystem = false; ///< True if it comes from a system header or from the compiler.
   /// True for a C++ library function that takes a memory order or reveals a reference count.
-  bool passesOrderOn = false;
+  bool forwardsMemoryOrder = false;
   /// True for a C++ library function whose own weak memory orders need not concern the user.
   bool isSynchronized = false;
   bool managesLifetime = false; ///< True for a C++ constructor or destructor.
@@ -345,7 +345,7 @@ struct Input {
 using Substitution = llvm::DenseMap<ExprId, ExprId>;
 
 /// The iterations that each loop may take regardless of the unwinding bound, because they do not depend on inputs.
-using LoopRounds = llvm::DenseMap<StmtId, unsigned>;
+using LoopIterations = llvm::DenseMap<StmtId, unsigned>;
 
 /// A reason why a proof for the program as Tenon read it may not carry over to the user's build.
 struct Doubt {
@@ -355,7 +355,7 @@ struct Doubt {
 };
 
 struct Program {
-  bool isTask = false; ///< True if it follows the conventions of SV-COMP (ProgramEnds.h). It need not terminate.
+  bool isSvCompTask = false; ///< True if it follows the conventions of SV-COMP (ProgramEnds.h). It need not terminate.
   bool isMath = false;         ///< `--int=math`
   bool hasThreads = false; ///< True if it mentions threads or atomics, so races and deadlocks are among its goals.
   bool startsThreads = false; ///< True if it mentions a function that starts a thread.
@@ -432,14 +432,14 @@ struct Program {
   int64_t cellAtByte(TypeId type, int64_t byte) const;
   /// Returns true if an access that matches no cell may still hit bytes of its object. Only the machine models that, so
   /// proofs must detect such an access even if it is not an error.
-  bool hasBytesBesideCells() const { return hasPointerCasts || hasMemberArrays; }
+  bool mayAccessRawBytes() const { return hasPointerCasts || hasMemberArrays; }
   /// Returns true if a struct pointer may point to cells that form no such struct, as at the end of a member array.
-  bool mayMissStructs() const { return hasPointerCasts || hasStructsInMemberArrays; }
+  bool mayHaveInvalidStructs() const { return hasPointerCasts || hasStructsInMemberArrays; }
   /// Returns true if a node leads from a pointer through last members to an array of length 1. Compilers treat this old
   /// idiom as a flexible array member.
-  bool isOpenEnd(const Expr &node) const;
+  bool isFlexibleArray(const Expr &node) const;
   /// Returns true if the innermost elements of two types have compatible cells at the same byte offsets.
-  bool isLaidOutAlike(TypeId a, TypeId b) const;
+  bool hasCompatibleLayout(TypeId a, TypeId b) const;
   /// Returns true if the cell is within a mutex or similar object. The type may be None.
   bool isOpaqueCell(TypeId type, int64_t cell) const;
   /// Returns the size in bytes of the largest heap block with this element type that Tenon supports.
@@ -448,7 +448,7 @@ struct Program {
   }
   /// Returns true if a block exceeds largestBlock(), although the platform may have room for it.
   bool isOversized(TypeId element, int64_t bytes) const {
-    return bytes > largestBlock(element) && bytes < ImpossibleBlock;
+    return bytes > largestBlock(element) && bytes < ImpossibleBlockSize;
   }
   /// Returns the name of a cell, such as `grid[1][2].x`.
   std::string cellName(const Variable &variable, int64_t cell) const;

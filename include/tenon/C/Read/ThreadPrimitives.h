@@ -24,7 +24,7 @@ enum class ThreadPrimitive : uint8_t {
   /// (ID) returns that thread's number, for use within one section, or MostThreads + 1 if the thread is gone. A plain
   /// number is returned unchanged.
   Number,
-  Admit, ///< (is detached, stack size or 0) returns an unused thread number.
+  NewNumber, ///< (is detached, stack size or 0) returns an unused thread number.
             ///< Cuts the run off if there are too many threads.
   Start, ///< (number, call) starts a thread and returns its ID. The call's first argument is the start routine.
   Halt, ///< (result) ends the running thread.
@@ -39,7 +39,7 @@ enum class ThreadPrimitive : uint8_t {
   /// (is taken) returns true if an attempt to take a lock or a semaphore fails. The result is the operand, except in a
   /// search with ThreadOptions::attemptsMayFail.
   AttemptFails,
-  Upto, ///< (n, [least]) returns any number from `least` (default 0) to n.
+  AnyUpTo, ///< (n, [least]) returns any number from `least` (default 0) to n.
   /// (first, step, most) reads a clock with values from 0 to `most`. A plausible clock starts at `first` and advances
   /// by `step`. A step of 0 means the fraction of a second. With a deadline as the fourth operand, returns true if that
   /// is sure to have passed.
@@ -59,7 +59,7 @@ enum class ThreadPrimitive : uint8_t {
   EndQuiet,
   /// (pointer) returns the address of some memory word that holds the pointer, or NULL. The caller must write to a
   /// location that each thread reads before it stores or removes such a pointer.
-  Referrer,
+  FindReferrer,
 };
 /// The names of the primitives in the library's source.
 inline constexpr const char *ThreadPrimitiveNames[] = {
@@ -70,7 +70,7 @@ inline constexpr const char *ThreadPrimitiveNames[] = {
 
 /// Which sleepers are woken. Chosen is the one thread at a barrier that gets a different result. Destroys wakes nobody,
 /// but lets threads that were already woken leave the object.
-enum class Waking : uint8_t { Self, One, All, Chosen, Destroys };
+enum class WakeKind : uint8_t { Self, One, All, Chosen, Destroys };
 enum class Rest : uint8_t { Awake, Asleep, Chosen };
 /// An operation on a lock or a semaphore. Semaphores have their own values, since they may or may not serve as locks.
 enum class Holding : uint8_t { Released, Taken, Posted, CountedDown };

@@ -72,7 +72,7 @@ Run describeRun(const seq::Program &program, const llvm::SourceMgr &sources, con
 std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
 /// Describes the call at which an unbounded run was cut off, and why. Returns an empty string if it ended otherwise.
-std::string describeImpasse(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
+std::string describeCutOff(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
 /// After a Satisfiable answer, returns for each input the values that the model's execution reads, in order.
 seq::InputValues inputsOf(const seq::Program &program, const seq::UnwoundFormula &formula, const SmtSolver &solver);
@@ -94,7 +94,7 @@ Run::Step stepAt(const llvm::SourceMgr &sources, llvm::SMRange range, std::strin
 constexpr size_t KeptSteps = 500;
 /// Takes the middle out of a very long trace, and returns the number of steps that it has removed. If that is not 0,
 /// the caller replaces the step at KeptSteps by a note, whose text is textOfOmission() of all removed steps.
-template <typename Step> size_t leaveOutMiddle(std::vector<Step> &trace) {
+template <typename Step> size_t omitMiddle(std::vector<Step> &trace) {
   if (trace.size() < 4 * KeptSteps)
     return 0;
   size_t count = trace.size() - 2 * KeptSteps;

@@ -41,7 +41,7 @@ struct UnwindOptions {
   /// and simplified there. Loops whose condition has a name are always unwound to the bound.
   std::function<bool(UnitId)> isNamed;
   bool checkUndefined = false; ///< All undefined behavior is an error, that of `checkBounds` too.
-  LoopRounds rounds;
+  LoopIterations rounds;
   /// Loops go on beyond the bound while constants decide that they do. If one seems not to end, the limit is States.
   bool followsConstants = false;
   /// The formula ends after so many statements and changes of variables, and then says so.
@@ -108,7 +108,7 @@ public:
   /// One of these holds if the execution returns from the entry function or calls `exit`.
   llvm::ArrayRef<Term> endings() const;
   /// The loops that `followsConstants` took beyond the bound.
-  const LoopRounds &rounds() const;
+  const LoopIterations &rounds() const;
   /// What has been counted against `maxSteps`.
   uint64_t steps() const;
   /// None, or why the formula is incomplete: Time, Memory, or States for maxSteps.

@@ -26,7 +26,7 @@ struct ProgramEvents {
   RunEvents table;
   llvm::StringSet<> declared; ///< The names of the faulty version's variables, types and members.
   llvm::StringSet<> shared; ///< The topics on the stack or the heap that several threads use.
-  bool isOfFaulty = true;
+  bool isFaultyVersion = true;
 };
 
 struct ProgramGraph {
@@ -34,11 +34,11 @@ struct ProgramGraph {
   EventGraph runs;
   std::set<std::string> asserted; ///< The topics that assertions read.
   std::set<std::string> used; ///< The topics that some other statement reads without also writing them.
-  std::set<uint32_t> oneSided; ///< The indices of the conditions that have the same outcome in all runs.
+  std::set<uint32_t> constantConditions; ///< The indices of the conditions that have the same outcome in all runs.
 };
 
 /// How the runs of a program have to end in order to pass.
-constexpr PassingEnd EndOfPassingProgram{.mayDeadlock = false, .needsAllThreads = true};
+constexpr PassingCriteria EndOfPassingProgram{.mayDeadlock = false, .needsAllThreads = true};
 
 /// Explores all interleavings of a program from either reader. Time and memory are linear in the number of states,
 /// which is exponential in the number of threads. Returns nothing if the budget runs out, a run is cut off, or the

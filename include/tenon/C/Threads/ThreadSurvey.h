@@ -35,7 +35,7 @@ struct AbandonedThread {
 
 /// A location where holding a lock is risky: a call through a pointer, a polling loop, or a wait for anything but a
 /// lock.
-struct Exposure {
+struct LockRisk {
   enum class Kind { Callback, Wait };
   Kind kind = Kind::Callback;
   std::vector<llvm::SMRange> calls = {}; ///< The call stack, as in a Symptom.
@@ -58,8 +58,8 @@ struct ThreadSurvey {
   std::vector<Symptom> stuck;
   std::vector<AbandonedThread> abandoned; ///< Only a complete search finds these.
   /// The start routines of threads that hang while another thread waits to join them.
-  std::set<std::string> joinedInVain;
-  std::vector<Exposure> exposures;
+  std::set<std::string> hungWhileJoined;
+  std::vector<LockRisk> lockRisks;
   std::set<CheckKind> proved; ///< The goals that hold.
   std::string fault;          ///< Why `safety` is violated, if it is.
   bool isComplete = false; ///< True if all runs have been explored.

@@ -252,7 +252,7 @@ struct Unconfirmed {
 };
 
 /// Downgrades an answer or an engine's claim to Unknown, and records the verdict `found` and what it lacks.
-template <typename Result> void leaveUnconfirmed(Result &result, Verdict found, std::string lack) {
+template <typename Result> void markUnconfirmed(Result &result, Verdict found, std::string lack) {
   result.verdict = Verdict::Unknown;
   result.unconfirmed = Unconfirmed{found, std::move(lack)};
   result.reason = result.unconfirmed->reason();
@@ -268,7 +268,7 @@ struct Answer {
   const Engine *answeredBy = nullptr; ///< The engine of the table that answered, or null.
   std::string networkEngine; ///< The name of that engine if it reads networks. Copied, since answers outlive the table.
   bool isAboutPrograms = false;       ///< The system was given to the engines as programs.
-  bool isUnlowered = false; ///< True if the verdict is Unknown because lowering reached a limit.
+  bool hitLoweringLimit = false; ///< True if the verdict is Unknown because lowering reached a limit.
   bool isDefaultProperty = false; ///< True if the default checks chose `property`, which is not part of `system`.
   std::string fairness; ///< The fairness of a formula: `weak`, or the goal's word after `fair`. Otherwise empty.
   Verdict verdict = Verdict::Unknown;
@@ -293,7 +293,7 @@ struct Answer {
   std::vector<std::string> notes;             ///< What the method made use of, or why it did not apply.
   SearchStatistics statistics;
   bool searched = false;         ///< Whether `statistics` is meaningful.
-  bool hasForeignCounts = false; ///< True if `statistics` come from another goal's search, so reports hide them.
+  bool hasCountsOfOtherGoal = false; ///< True if `statistics` come from another goal's search, so reports hide them.
   /// Whether the system's `bound` cuts off a step. Unset if the search cannot tell.
   std::optional<bool> meetsBound = {};
   /// The qualified names of variables that the search has seen change. It need not list all.
@@ -331,7 +331,7 @@ struct Answer {
   void setVacuous(const std::string &why);
   /// Returns the user-visible verdict, which is `vacuous` for a goal that holds because nothing was checked.
   llvm::StringRef word() const;
-  bool asWanted() const {
+  bool meetsExpectation() const {
     return vacuous == (expectation == Expectation::Vacuous) &&
            verdict == (expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds);
   }

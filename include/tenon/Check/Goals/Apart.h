@@ -15,7 +15,7 @@ namespace tenon {
 /// engines. Processor time is charged too, as far as it exceeds three times the counted work plus a short startup
 /// allowance. So work that counts nothing still takes turns, and work that counts accurately is scheduled
 /// deterministically.
-std::string runApart(const Task &task, const Budget &budget,
+std::string runInWorker(const Task &task, const Budget &budget,
                      llvm::function_ref<std::string(const Budget &, bool isInWorker)> work);
 
 } // namespace tenon

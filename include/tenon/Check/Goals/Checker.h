@@ -64,7 +64,7 @@ private:
   static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
   /// The state limit of the default checks for a system that can reach ERROR. A race that corrupts data leads to very
   /// many states, which all disappear once it is fixed.
-  static constexpr uint64_t StatesBesideError = 20'000;
+  static constexpr uint64_t MaxStatesIfErrorReached = 20'000;
   /// Returns the definitions that get the default checks. Nullopt stands for DEFAULT.
   std::vector<std::optional<DefinitionRef>> targets() const;
   bool compileEverything();
@@ -74,7 +74,7 @@ private:
   /// Returns a placeholder: an Unknown answer of the question's kind.
   Answer outlineOf(const Question &question) const;
   /// Calls answer() for each part of a combined goal, and for each property of the default checks.
-  std::vector<Answer> answerWhole(const Question &question, std::optional<DefinitionRef> definition);
+  std::vector<Answer> answerAllParts(const Question &question, std::optional<DefinitionRef> definition);
   /// Answers one question. `definition` identifies its system, since a name alone can be ambiguous.
   std::vector<Answer> answer(const Question &question, std::optional<DefinitionRef> definition);
   void dispatch(const Question &question, std::optional<DefinitionRef> definition);
@@ -122,7 +122,7 @@ private:
   /// Announces a deadlock or error that a search has found, if it settles the question.
   void announceFault(const Question &question, bool isDeadlock) const;
   /// Sets Task::onViolation, for a task whose programs are those of its question.
-  void listenForFault(Task &task) const;
+  void setViolationCallback(Task &task) const;
 
   // RefinementGoals.cpp
   void checkRefines(const Question &question);
@@ -148,13 +148,13 @@ private:
   void translate(const Question &question, std::optional<DefinitionRef> definition);
   /// Answers a question about an invariant or a target, and removes the monitor from its run. Returns null after an
   /// error.
-  Answer *askWatched(const Question &question, std::optional<DefinitionRef> definition);
+  Answer *askWithMonitor(const Question &question, std::optional<DefinitionRef> definition);
   /// Projects the run of a result onto the system, removing the monitor that encoded the question.
-  void unwatch(Answer &result, std::optional<DefinitionRef> definition);
+  void removeMonitor(Answer &result, std::optional<DefinitionRef> definition);
   void checkInvariant(const Question &question, std::optional<DefinitionRef> definition);
   /// If the last result is an invariant that is violated only by a run to ERROR, checks it again with the failing steps
   /// blocked, and replaces the result. `maxStates` is as in Task.
-  void lookBesideError(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates);
+  void recheckIgnoringErrors(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates);
   void checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition);
   void checkReaches(const Question &question, std::optional<DefinitionRef> definition);
   void requireInvariantsToFit(llvm::ArrayRef<std::optional<DefinitionRef>> systems);
@@ -162,7 +162,7 @@ private:
   // InitialStates.cpp
   /// Enumerates the initial states of programs whose lowering has deferred that, taking turns with the engines that
   /// need no enumeration. Returns a finding if those engines decide first.
-  std::optional<Finding> decideBeforeListing(const Task &task, ProgramSystem &programs);
+  std::optional<Finding> decideBeforeEnumerating(const Task &task, ProgramSystem &programs);
 
   // JointGoals.cpp
   /// Calls decide() for the task's programs, enumerating their initial states if needed. Caches what the search proves
@@ -175,7 +175,7 @@ private:
   struct LaterGoals;
   /// Searches with the monitors of later goals added, unless the system is small. Returns nullopt if the task is still
   /// undecided.
-  std::optional<Finding> decideWithLater(const Task &task, SystemProofs &proofs);
+  std::optional<Finding> decideWithLaterGoals(const Task &task, SystemProofs &proofs);
   /// Returns the later goals that can be checked on the states of this task, with at most `most` monitors.
   LaterGoals laterGoals(const Task &task, const SystemProofs &proofs, size_t most = SIZE_MAX);
   /// Searches with all these goals at once. Whenever one is violated, drops it and restarts.

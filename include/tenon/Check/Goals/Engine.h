@@ -27,7 +27,7 @@ class Worker;
 struct SystemModel;
 
 /// Converts a state limit into a work limit, for engines that do not enumerate states: the work allowed per state.
-constexpr Work WorkOfLimitedState = 200;
+constexpr Work WorkPerLimitState = 200;
 
 /// Asks whether the system can reach ERROR or a deadlock. The members are as in SafetyOptions. A task on programs asks
 /// for one of the two. If both are set, it asks for deadlock, and only the explicit-state search also stops at a
@@ -63,7 +63,7 @@ struct Task {
   uint64_t maxStates = 0, maxSets = 0;
   /// If nonzero, the primary engine (which runs first) stops with Budget::Limit::Memory at this many states. The others
   /// continue.
-  uint64_t maxStatesOfHost = 0;
+  uint64_t maxStatesOfPrimary = 0;
   /// The table of engines, for an engine that has subtasks. decide() sets it.
   const EngineTable *engines = nullptr;
   /// True if only a proof matters, so that a violation of programs may come without its run.
@@ -76,7 +76,7 @@ struct Task {
   /// returns true, the run may be missing when the budget ends.
   std::function<bool(const ProgramSystem &)> onViolation = {};
   /// True if an earlier search has shown that the programs are too large for the quick first phase of their search.
-  bool hasHadGlance = false;
+  bool isKnownNotTiny = false;
   /// If set, the primary engine calls this with the number of states that it expects symmetry to merge into one.
   std::function<void(double states)> onSymmetry = {};
   /// True if the engine should set Finding::meetsBound.
@@ -96,9 +96,9 @@ struct Task {
   /// certificate.
   bool wantsPasses = false;
   /// If set, the work after a fault is found, such as shortening its run, is charged to this budget and not to a turn.
-  const Budget *afterTurns = nullptr;
+  const Budget *shorteningBudget = nullptr;
   /// Starts a worker process. The schedule sets it for an engine that needsProcess(), if the host has workers. See
-  /// runApart().
+  /// runInWorker().
   std::function<std::unique_ptr<Worker>(llvm::function_ref<std::string()>)> startWorker = {};
   /// The Finding::handover of the engine that this one depends on (Turn::follows), once that engine has ended.
   std::any handover = {};
@@ -119,7 +119,7 @@ struct Finding {
   /// states.
   bool exceedsOneProcess = false;
   const Engine *engine = nullptr; ///< The engine that found this. The schedule sets it.
-  bool isRough = false; ///< True if the traces may be needlessly long, so that decide() shortens them.
+  bool needsShortening = false; ///< True if the traces may be needlessly long, so that decide() shortens them.
   /// Certifies everything that the search claims to hold, from evidence that it has kept and with independent code.
   /// Returns nullopt if the budget ends. If this is empty, the checker has the interpreter visit all states.
   std::function<std::optional<bool>(const Budget &)> certificate = {};
@@ -141,7 +141,7 @@ struct Finding {
   /// Whether the programs' `bound` cuts off a step. Set once the search has seen such a step, or all steps.
   std::optional<bool> meetsBound = {};
   /// True if the state counts include the states of another goal's monitor.
-  bool hasForeignCounts = false;
+  bool hasCountsOfOtherGoal = false;
   /// The engine's actual input, if the schedule derived it from the task's programs.
   std::shared_ptr<const Network> network = {};
   std::shared_ptr<const ProgramSystem> programs = {};
@@ -173,9 +173,9 @@ private:
 
 /// An obstacle caused by the user's input, such as a split that puts the whole system on one side. It is reported as an
 /// error if the goal names the engine.
-class UnfitSystem : public llvm::ErrorInfo<UnfitSystem, llvm::StringError> {
+class UnsuitableSystem : public llvm::ErrorInfo<UnsuitableSystem, llvm::StringError> {
 public:
-  explicit UnfitSystem(const llvm::Twine &clause) : ErrorInfo(clause, llvm::inconvertibleErrorCode()) {}
+  explicit UnsuitableSystem(const llvm::Twine &clause) : ErrorInfo(clause, llvm::inconvertibleErrorCode()) {}
 
   static char ID;
 };
@@ -209,8 +209,8 @@ public:
   /// Whether choosing this engine turns on the reduction passes when programs are searched or turned into a graph.
   virtual bool usesPasses() const { return false; }
   /// Whether the engine is useful only if each component has its own LTS.
-  virtual bool needsParts() const { return false; }
-  /// Whether the engine has work that cannot be paused or may crash. It does that work through runApart().
+  virtual bool needsComponentLts() const { return false; }
+  /// Whether the engine has work that cannot be paused or may crash. It does that work through runInWorker().
   virtual bool needsProcess() const { return false; }
   /// Whether the engine searches systems that may have infinitely many states. If it runs first, only engines for
   /// programs take turns with it. Each gets as much work as it does, and they continue if it gives up.
@@ -220,7 +220,7 @@ public:
   /// Turns an obstacle into a user-visible sentence.
   std::string refusal(llvm::Error obstacle) const;
   /// Returns the InternalError for a trace of this engine that does not replay.
-  llvm::Error wrongTrace() const;
+  llvm::Error replayError() const;
 
   const llvm::StringRef name; ///< The name for `--method` and `using`. Empty if users cannot choose the engine.
   const llvm::StringRef summary; ///< The engine's line in the help.
@@ -259,16 +259,16 @@ struct Schedule {
   Work firstRound = 10 * WorkPerMillisecond;
   /// If the direct search is known to need this much work, the other engines together get the same amount. Their work
   /// grows with the power 3/4 of that need, so their relative cost falls: a half at 5 seconds, a quarter at 80.
-  Work evenWork = 300 * WorkPerMillisecond;
+  Work breakEvenWork = 300 * WorkPerMillisecond;
   /// The upper bound on the work of the other engines, as a multiple of the direct search's work.
-  unsigned greatestLead = 12;
+  unsigned maxWorkRatio = 12;
   /// The search of programs looks hopeless when it is known to need this much work.
   Work hopelessWork = 3000 * WorkPerMillisecond;
   /// The other engines' initial share of the work of a search of programs, which its reductions make hard to beat. The
   /// share grows with the needed work, up to a half when the search looks hopeless.
-  double modestShare = 0.1;
+  double initialShare = 0.1;
   /// The factor by which the reductions may shrink the number of states that other engines have found.
-  double savedByPasses = 1000;
+  double reductionFactor = 1000;
   Work patience = 1000 * WorkPerMillisecond; ///< See Turn::follows.
   std::vector<Turn> turns = {};              ///< Of two engines that decide in the same round, the earlier one wins.
 };
@@ -320,7 +320,7 @@ private:
 /// schedule.
 ///
 /// An engine waits for its next turn in a thread of its own, and with several jobs as many run at a time. The result
-/// does not depend on the jobs or on any clock, unless the budget ends or runApart() charges by the clock. On a host
+/// does not depend on the jobs or on any clock, unless the budget ends or runInWorker() charges by the clock. On a host
 /// without threads an engine begins again whenever its share has doubled, so another one may win there. The winner's
 /// trace is shortened and replayed. Each engine gets programs with a TermContext of its own.
 ///

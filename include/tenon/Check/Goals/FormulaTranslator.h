@@ -36,7 +36,7 @@ public:
   struct Reducible {
     BuchiAutomaton violations;
     /// Unless this is set, a reduction may add and remove the steps outside of the automaton's alphabet.
-    bool noticesOthers;
+    bool dependsOnOtherSteps;
   };
   /// Like violations(), but for a search that reduces the network.
   std::optional<Reducible> reducibleViolations(Choice choice);

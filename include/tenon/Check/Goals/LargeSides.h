@@ -15,11 +15,11 @@ namespace tenon {
 
 /// Whether a side is a plain composition with more than about `few` states, or has a component with more transitions.
 /// It takes the time to visit that many. Errors in the model go to the diagnostics.
-bool isLargeSide(const SimulationSide &side, uint64_t few);
+bool isLargeSide(const ComparedSystem &side, uint64_t few);
 
 /// Whether a plain product can do a visible action that does not lead to ERROR. It follows silent steps depth first,
 /// and also says yes if there are millions of these.
-bool allowsSomeAction(const SimulationSide &side);
+bool allowsSomeAction(const ComparedSystem &side);
 
 /// Returns the part of a network that the traces of `guide` reach: those states with all their transitions, and the
 /// whole visible alphabet. Other target states have no transitions, and no state is END or idle. Labels that the
@@ -27,20 +27,20 @@ bool allowsSomeAction(const SimulationSide &side);
 ///
 /// The time is linear in the transitions of the pairs of states that are met. There is no result if the budget ends, or
 /// if there are so many pairs for each state that it is cheaper to compose the network.
-std::optional<Lts> partAlong(const Network &network, const Lts &guide, const Budget &budget);
+std::optional<Lts> partReachedBy(const Network &network, const Lts &guide, const Budget &budget);
 
 /// Returns the part of lowerSpecification() that the traces of `system` reach. If a component has more than `few`
 /// transitions, the part is built from the steps of the programs. Returns nullopt if the whole has to be composed.
-std::optional<Lts> specificationAlong(const SimulationSide &specification, const Lts &system,
+std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, const Lts &system,
                                       const ChannelNames &channels, uint64_t few);
 
 /// Like Lowering::ltsNamed(), but if a single component is large, tries the compiled steps of the whole system first.
 /// That result is strongly bisimilar, but its alphabet lacks the values that never occur.
-LoweredLts behaviorOfSide(const SimulationSide &side);
+LoweredLts behaviorOfSide(const ComparedSystem &side);
 
-/// Returns a shortest trace that only one side has, if exactly one side is large and partAlong() reveals such a trace.
+/// Returns a shortest trace that only one side has, if exactly one side is large and partReachedBy() reveals such a trace.
 /// The trace refutes every equivalence. Nullopt proves nothing.
-std::optional<ComparisonResult> differenceOnDemand(const SimulationSide &left, const SimulationSide &right);
+std::optional<ComparisonResult> differenceOnDemand(const ComparedSystem &left, const ComparedSystem &right);
 
 } // namespace tenon
 

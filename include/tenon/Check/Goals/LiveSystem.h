@@ -28,7 +28,7 @@ struct LiveSystem {
   /// Removes from such a run the steps that exist only in the graph, such as the choice of initial values.
   void tidy(Run &run) const;
   /// Sets the answer's method to `reduced` if the graph or the search was reduced, or adds `refusal` as a note.
-  void creditReduction(Answer &answer) const;
+  void noteReduction(Answer &answer) const;
   /// Adds a note to a proof that was certified on a reduced graph alone.
   void qualifyCertificate(Answer &answer) const;
 
@@ -48,7 +48,7 @@ private:
 };
 
 /// Returns the reason why a verdict is vacuous if no fair run of the system stays within its bound.
-std::string passesBound(llvm::StringRef system);
+std::string boundExceededReason(llvm::StringRef system);
 
 /// Returns the texts of the labels in label order, with `tau` first.
 std::vector<std::string> sortedTexts(const LabelTable &table, llvm::ArrayRef<LabelId> labels);
@@ -58,10 +58,10 @@ Lowered<LiveSystem> liveSystemOf(Lowered<Network> network);
 
 /// Whether a question about labels alone should be answered on the LTSs of the components. True for processes, for a
 /// method that needs those LTSs, and if they are small.
-bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options);
+bool usesComponentLts(const Question &question, Lowering &lowering, const CheckOptions &options);
 
 /// Builds the state graph of a question's system with exactly the given settings.
-Lowered<LiveSystem> graphWithView(const Question &question, const GraphView &view, Lowering &lowering);
+Lowered<LiveSystem> graphWithView(const Question &question, const GraphOptions &view, Lowering &lowering);
 
 /// The size of a graph whose certification takes a few seconds. Larger graphs may be reduced despite --certify.
 constexpr uint64_t MaxCertifiedGraph = uint64_t(1) << 22;
@@ -71,7 +71,7 @@ constexpr uint64_t MaxCertifiedGraph = uint64_t(1) << 22;
 /// ERROR or fails `isEnough`. With the default method, building a large graph stops early once a part satisfies
 /// `isViolated`. Before reducing, this calls `isSettled`, and returns no graph if the question was decided in another
 /// way.
-Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
+Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering, const CheckOptions &options,
                              llvm::function_ref<bool(const LiveSystem &)> isViolated = {},
                              llvm::function_ref<bool(const LiveSystem &)> isEnough = {},
                              llvm::function_ref<bool()> isSettled = {});

@@ -22,11 +22,11 @@ std::vector<const SystemModel *> compositionsOf(const Model &model);
 std::vector<const ComponentModel *> componentsBeside(llvm::StringRef definition, const SystemModel &alone,
                                                      const Model &model);
 
-/// Whether compareAmongOthers() compares the values of some variable.
-bool areVariablesCompared(const SimulationSide &left, const SimulationSide &right, bool isSymmetric = false);
+/// Whether compareInEnvironment() compares the values of some variable.
+bool areVariablesCompared(const ComparedSystem &left, const ComparedSystem &right, bool isSymmetric = false);
 
 /// Whether the environment in which the two sides are compared writes to their shared variables.
-bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right);
+bool areChangedByOthers(const ComparedSystem &left, const ComparedSystem &right);
 
 /// The role of the right side of a comparison.
 enum class ComparisonKind : uint8_t {
@@ -43,7 +43,7 @@ enum class ComparisonKind : uint8_t {
 /// The second comparison also has the arguments of steps in its labels, where both sides have values behind one name.
 /// For those, it takes place even if no variable is open. A result that holds becomes unknown if the sides spell
 /// their values differently, or have a shared variable with different types.
-void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
+void compareInEnvironment(Answer &result, const ComparedSystem &left, const ComparedSystem &right,
                         llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare,
                         ComparisonKind kind);
 

@@ -14,14 +14,14 @@ bool isProtocol(const Model &model, llvm::StringRef system);
 
 /// The direct search uses the LTSs of the components if building them takes at most this much work, because a run then
 /// has the labels that `tenon lts` shows. Otherwise it uses the compiled steps.
-constexpr Work WorkOfQuickParts = 40 * WorkPerMillisecond;
+constexpr Work MaxComponentLtsWork = 40 * WorkPerMillisecond;
 
 /// Whether deadlock or safety is to be decided on programs. Transition systems are for systems without data, and
 /// for the methods that need them.
-bool takesPrograms(const Question &question, Lowering &lowering);
+bool shouldUsePrograms(const Question &question, Lowering &lowering);
 
-/// Whether takesPrograms() has found that a buffer or provider by itself is larger than the whole system.
-bool hasOutgrownParts(llvm::StringRef system, Lowering &lowering);
+/// Whether shouldUsePrograms() has found that a buffer or provider by itself is larger than the whole system.
+bool hasOversizedComponent(llvm::StringRef system, Lowering &lowering);
 
 /// Lowers a question's system to programs, with the property as their monitor. ProgramAction::choices are not expanded.
 Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering, bool isHasty = false);

@@ -20,7 +20,7 @@ public:
 
   /// Continues the walks as Walker::run() does, and returns a shortened run to the fault if it finds one. If
   /// `shortening` is given, that budget replaces the original one once a fault is found.
-  std::optional<ProgramRun> run(Work until, bool mayTire = false, const Budget *shortening = nullptr);
+  std::optional<ProgramRun> run(Work until, bool stopsWhenStale = false, const Budget *shortening = nullptr);
   WalkCounts counts() const;
 
 private:

@@ -22,7 +22,7 @@ struct SearchOptions {
   std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> sharedSearch = {};
   /// The distributed search of compiled steps. If set, the direct engine leaves programs to their explicit-state
   /// search.
-  SharedStepsSearch sharedSteps = {};
+  DistributedSearch sharedSteps = {};
 };
 
 /// Searches all states, by searchSafety(), searchProgress() and searchAcceptance().
@@ -43,7 +43,7 @@ llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &mon
 
 /// Whether steps that a formula does not name can change its value, with the combinations of fluents that the network
 /// reaches. It is nullopt when the budget ends.
-std::optional<bool> noticesOthers(const FormulaQuestion &question, const Network &network, const Budget &budget);
+std::optional<bool> dependsOnOtherSteps(const FormulaQuestion &question, const Network &network, const Budget &budget);
 
 /// Whether the question is one for searchEndComponent(), which only the direct engine has.
 bool needsEndComponents(const FormulaQuestion &question);

@@ -13,7 +13,7 @@
 namespace tenon {
 
 /// One side of a comparison: a definition, or DEFAULT, with the lowering of its model.
-struct SimulationSide {
+struct ComparedSystem {
   Lowering &lowering;
   llvm::StringRef name;
   std::string title = name.str(); ///< The name in the report.
@@ -22,8 +22,8 @@ struct SimulationSide {
 /// Checks whether `right` simulates `left`, of one model or of two, by searchSimulation(): a composite on the left is
 /// not composed. The result has both titles, and the tree that `right` cannot do. With `certify`, certifySimulation()
 /// or certifyTree() checks the answer on the composed LTS. If the result is nullopt, the diagnostics of a lowering say
-/// why. Variables that the two share with others count, as compareAmongOthers() says.
-std::optional<Answer> checkSimulation(const SimulationSide &left, const SimulationSide &right,
+/// why. Variables that the two share with others count, as compareInEnvironment() says.
+std::optional<Answer> checkSimulation(const ComparedSystem &left, const ComparedSystem &right,
                                       const SimulationOptions &options, bool certify);
 
 /// Unfolds a counterexample tree for a report, and truncates it after 2000 actions.

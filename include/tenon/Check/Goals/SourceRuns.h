@@ -9,7 +9,7 @@
 namespace tenon {
 
 /// A run of a translated system, without its user-visible description.
-struct BareRun {
+struct RawRun {
   std::vector<DataValue> initialValues;
   InternedVector<ConcreteMove> moves;
 };
@@ -17,7 +17,7 @@ struct BareRun {
 /// Follows a run of `programs`, which are the translation of `system`, as reference::replay() does. There is no result
 /// if the reference interpreter cannot take the system or gives up.
 std::optional<reference::Replay> replayInSource(const SystemModel &system, Lowering &lowering,
-                                                const ProgramSystem &programs, const BareRun &run,
+                                                const ProgramSystem &programs, const RawRun &run,
                                                 reference::SystemOptions options = {},
                                                 llvm::function_ref<void(const reference::Step &)> onStep = {});
 
@@ -26,7 +26,7 @@ std::optional<SystemModel> sourceLeavesOf(llvm::StringRef name, Lowering &loweri
 
 /// Finds the parts of the source that none of these runs exercises, in time linear in their lengths.
 Coverage coverageOfRuns(const SystemModel &system, Lowering &lowering, const ProgramSystem &programs,
-                        llvm::ArrayRef<BareRun> runs);
+                        llvm::ArrayRef<RawRun> runs);
 
 } // namespace tenon
 

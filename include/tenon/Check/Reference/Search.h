@@ -8,7 +8,7 @@
 
 namespace tenon::reference {
 
-enum class Explored {
+enum class ExploreResult {
   All,     ///< Every reachable state was visited.
   Stopped, ///< The visitor has asked for no more.
   Some,    ///< There are more states than allowed, or a value has too many possibilities, or the budget has ended.
@@ -16,7 +16,7 @@ enum class Explored {
 
 /// Visits the states of a new system breadth first, in the order of their numbers, until `visit` returns false. It
 /// also visits those that only choose a value. It gives up when it has found more than `maxStates`.
-Explored explore(System &system, size_t maxStates, const Budget &budget,
+ExploreResult explore(System &system, size_t maxStates, const Budget &budget,
                  llvm::function_ref<bool(State, const Expansion &)> visit);
 
 /// The observable part of one step of a run.

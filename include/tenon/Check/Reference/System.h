@@ -49,11 +49,11 @@ struct SystemOptions {
 };
 
 /// A fairness constraint: one `weak` or `strong` statement of a leaf, for one tuple of values.
-struct Duty {
+struct FairnessConstraint {
   uint32_t leaf = 0;
   const ast::FairStatement *statement = nullptr;
   Words values = {};
-  friend auto operator<=>(const Duty &, const Duty &) = default;
+  friend auto operator<=>(const FairnessConstraint &, const FairnessConstraint &) = default;
 };
 
 struct Step {
@@ -75,8 +75,8 @@ struct Step {
   std::vector<llvm::SMRange> ran;        ///< With `notesStatements`, the statements and actions that have run.
   /// The leaves whose only fairness is that of their `weak` and `strong` statements, and the fairness constraints that
   /// the step satisfies. It satisfies none unless `changesState` is set.
-  llvm::SmallVector<uint32_t, 2> selfRuled;
-  std::vector<Duty> duties;
+  llvm::SmallVector<uint32_t, 2> explicitlyFair;
+  std::vector<FairnessConstraint> duties;
   bool changesState = true;
   /// True if the property is an invariant with `old` that this step violates. For a cut step, also true if its target
   /// state violates an invariant without `old`, or is a reachability target. If a value has left its range,
@@ -118,7 +118,7 @@ public:
   virtual State initial() const = 0;
   /// With `notesStatements`, returns the code that ran to reach the initial state and to evaluate the constants needed
   /// so far.
-  virtual std::vector<llvm::SMRange> ranOutsideOfSteps() const = 0;
+  virtual std::vector<llvm::SMRange> codeRunOutsideSteps() const = 0;
   /// Returns the visible channel or operation of which the label is a message, or else the label itself.
   virtual Words channelOf(WordsRef label) const = 0;
   virtual size_t leafCount() const = 0;

@@ -52,7 +52,7 @@ private:
   struct Watcher;
   Subject &subjectOf(llvm::StringRef system);
   /// Warns of faults that action priority masks. `result` is the first answer to the question, or null.
-  void warnOfMasked(const Question &question, const Answer *result);
+  void warnOfPriorityMasking(const Question &question, const Answer *result);
   void addUncheckedError(std::vector<Answer> &results, const Question &question, Subject &subject);
   /// Returns true if a complete search of the system finds none of these actions. It usually finds one within a few
   /// steps. The search is kept short, unless the search for `result` was long too, or its goal expects to be vacuous.
@@ -68,7 +68,7 @@ private:
   void markIfUnseen(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
                     const FormulaQuestion *formula);
   /// Returns why a formula holds vacuously, or an empty string if it does not.
-  std::string whyBlind(const CheckedFormula &checked, const Finding &finding);
+  std::string whyFormulaIsVacuous(const CheckedFormula &checked, const Finding &finding);
 
   Lowering &lowering;
   const CheckOptions &options;

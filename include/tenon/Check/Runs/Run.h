@@ -32,7 +32,7 @@ struct Valuation {
   /// For a variable of a shared channel, the texts that are shown in its place, one for each relevant queue.
   std::optional<std::vector<std::string>> queues = {};
   /// The declaration in the source. If it is null, reports show `variable` and text().
-  std::shared_ptr<const WrittenVariable> written = {};
+  std::shared_ptr<const ColumnPath> written = {};
   std::string owner = {}; ///< The prefix of the name in reports, such as `Client(1).`.
   /// The texts of the array elements or set members that a step has changed.
   std::optional<std::vector<std::string>> changed = {};

@@ -66,7 +66,7 @@ public:
   virtual std::vector<std::string> varying() const { return {}; }
   /// Returns the truth value of each atom of the monitored invariant, if the invariant holds in the state. The result
   /// is empty otherwise, and if values are sampled.
-  virtual std::vector<bool> partsOfInvariant(StateId) { return {}; }
+  virtual std::vector<bool> invariantAtoms(StateId) { return {}; }
   /// Whether the monitored invariant is false in a state. Such a state has an extra edge to ERROR.
   virtual bool breaksInvariant(StateId) { return false; }
 
@@ -113,10 +113,10 @@ std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t ma
 
 /// Whether the space can follow a run of another space to the same kind of failure. Tries the run's thread schedule
 /// first, and then any order of silent steps. Each attempt gives up after `maxWork`.
-bool goesAsBadly(StateSpace &space, const BadRun &run, uint64_t maxWork = 200'000);
+bool reproducesFailure(StateSpace &space, const BadRun &run, uint64_t maxWork = 200'000);
 
 /// Extends `states` to its closure under silent steps, up to a thousand states, and sorts it.
-void closeSilently(StateSpace &space, std::vector<StateId> &states);
+void closeUnderSilentSteps(StateSpace &space, std::vector<StateId> &states);
 
 } // namespace tenon
 

@@ -23,7 +23,7 @@ void noteShownValue(const Valuation &value, llvm::json::Object &shownValues);
 
 /// Returns the JSON for stepping through a network. The HTML page composes the automata itself, so it also gets the
 /// `hidden` labels, those of `low` priority, and `ltsa_end`.
-llvm::json::Value steppingOf(const Network &network);
+llvm::json::Value steppingJson(const Network &network);
 
 /// Returns the JSON for stepping through programs: the states near the initial ones, or null if they cannot be listed.
 ///
@@ -34,7 +34,7 @@ llvm::json::Value steppingOf(const Network &network);
 ///   broken     for each watcher, its `name` and the `states` in which it is violated
 ///
 /// A system with watchers has no monitor.
-llvm::json::Value steppingOf(const ProgramSystem &system, const Budget &budget, llvm::ArrayRef<Watcher> watchers = {});
+llvm::json::Value steppingJson(const ProgramSystem &system, const Budget &budget, llvm::ArrayRef<Watcher> watchers = {});
 
 } // namespace tenon
 

@@ -36,7 +36,7 @@ struct NamedStep {
 
 /// Returns true if a change of the variable by this step counts for NamedStep::changesReader. A change of a lock does
 /// not count if the thread may poll.
-inline bool isOfReader(const ProgramVariable &variable, const SystemStep &step, const ProgramSystem &system) {
+inline bool isReaderVariable(const ProgramVariable &variable, const SystemStep &step, const ProgramSystem &system) {
   if (variable.isLock && llvm::any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).mayPoll; }))
     return false;
   return variable.isShared || (step.movers.size() > 1 && variable.component == step.movers[1].first);

@@ -67,7 +67,7 @@ public:
   bool successors(uint32_t state, uint64_t &maxSteps, llvm::function_ref<void(const Successor &)> visit);
 
   /// A state that is neither stored nor numbered. The following functions take single steps on such states.
-  struct Loose {
+  struct UnstoredState {
     Place place;
     std::vector<int64_t> row;
   };
@@ -89,13 +89,13 @@ public:
     std::vector<DataValue> withChosen(std::vector<DataValue> sent) const;
   };
   /// Creates an initial state, asking `choose` for each arbitrary number. Returns false if a value does not fit.
-  bool start(llvm::function_ref<int64_t(SmallDomain)> choose, Loose &state);
+  bool start(llvm::function_ref<int64_t(SmallDomain)> choose, UnstoredState &state);
   /// Lists the offers of a state, and returns how many guards it has evaluated.
-  uint32_t offers(const Loose &state, std::vector<Offer> &list);
+  uint32_t offers(const UnstoredState &state, std::vector<Offer> &list);
   /// Returns true if an offer from the last call of offers() is enabled with these inputs.
   bool admits(const Offer &offer, llvm::ArrayRef<DataValue> inputs);
   /// Computes the state that such an offer leads to. Returns false if a value does not fit.
-  bool follow(const Offer &offer, llvm::ArrayRef<DataValue> inputs, Loose &state);
+  bool follow(const Offer &offer, llvm::ArrayRef<DataValue> inputs, UnstoredState &state);
 
 private:
   /// A packed state, followed by a bit for each component that is set if it is in ERROR.
@@ -103,7 +103,7 @@ private:
 
   Words wordsOf(uint32_t state) const;
   Place placeOf(const Words &words) const;
-  void unpack(const Words &words, Loose &state) const;
+  void unpack(const Words &words, UnstoredState &state) const;
   uint32_t listOffers(std::vector<Offer> &list);
   void addChoices(Offer offer, std::vector<Offer> &list);
   const int64_t *numbersOf(llvm::ArrayRef<DataValue> inputs, llvm::ArrayRef<int64_t> chosen = {});

@@ -28,13 +28,13 @@ public:
   unsigned lengthInProofs() const { return proved; }
 
   /// Returns true if guessLengths() has not been called yet, and could save much.
-  bool lacksGuessFor(const ProgramSystem &system) const;
+  bool needsLengthGuess(const ProgramSystem &system) const;
   /// Sizes states and proofs for the list lengths seen on a few random walks. No search may run on `steps` meanwhile.
   void guessLengths(const ProgramSystem &system, CompiledSteps &steps);
 
   /// Makes more room if a list may have outgrown the states of `steps` or the symmetry proofs of their plan, and
   /// returns true if so. Steps that rely on such proofs must then be planned again.
-  bool growsFor(const CompiledSteps &steps);
+  bool growIfOutgrown(const CompiledSteps &steps);
   /// Makes more room for a proof that a list may have outgrown. `capacity` is the greatest capacity of any list. With
   /// `growsSteeply`, a spare element costs more than another attempt, so only one is added.
   void growTowards(unsigned capacity, bool growsSteeply = false);

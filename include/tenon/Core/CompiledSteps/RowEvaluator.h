@@ -34,8 +34,8 @@ public:
 private:
   struct Machinery;
 
-  std::optional<int64_t> quickly(Term term, ValueRow row);
-  DataValue slowly(Term term, ValueRow row) const;
+  std::optional<int64_t> evaluateFast(Term term, ValueRow row);
+  DataValue evaluateExactly(Term term, ValueRow row) const;
 
   std::unique_ptr<Machinery> machinery;
   llvm::ArrayRef<DataValue> inputs;

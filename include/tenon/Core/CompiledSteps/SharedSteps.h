@@ -18,7 +18,7 @@ struct StepsSearch {
 
 /// Runs the equivalent of a StateSearch of the compiled steps to its end, with the states distributed over several
 /// processes.
-using SharedStepsSearch =
+using DistributedSearch =
     std::function<StepsSearch(const ProgramSystem &, const StepPasses &, const SafetyOptions &, const Budget &)>;
 
 } // namespace tenon

@@ -107,23 +107,23 @@ bool hasLongLists(llvm::ArrayRef<ProgramVariable> variables);
 /// Returns the capacity of the lists or sorted sets whose lengths this variable stores, or 0 for any other variable.
 unsigned capacityOfColumn(const ProgramVariable &variable);
 /// Like capacityOfColumn(), but for a sorted set at most the number of values of its element type.
-unsigned mostItemsOfColumn(const ProgramVariable &variable);
+unsigned maxLengthOfColumn(const ProgramVariable &variable);
 /// Returns the variables with their ranges narrowed to states in which no list or sorted set is longer than `longest`.
 std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variables, unsigned longest);
 
 /// Returns true if the plan has found a symmetry.
 bool hasSymmetry(const StepPlan &plan);
 /// Estimates how many states share one representative under the plan's symmetries.
-double statesMergedBy(const StepPlan &plan);
+double estimateOrbitSize(const StepPlan &plan);
 
 /// Like planSteps(), but first expands binders and choices into a copy for each value. Without that, planSteps() finds
 /// fewer symmetries, and assumes that a loop accesses everything that it could. Skips the expansion if there would be
 /// more copies than the passes could use, or if the budget runs out. The expansion and the symmetry proofs spend from
 /// the budget.
-StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget);
+StepPlan planWithExpansion(const ProgramSystem &system, StepPasses passes, const Budget &budget);
 /// Estimates the work of compiling all steps, which a search does on demand without counting it.
 Work workOfCompiling(const ProgramSystem &system);
-/// Returns true if planWithCopies() would expand anything.
+/// Returns true if planWithExpansion() would expand anything.
 bool needsCopies(const ProgramSystem &system, StepPasses passes);
 /// Returns true if `plan` may leave fewer states than `other`, which planSteps() has made without symmetry.
 bool leavesFewerStates(const StepPlan &plan, const StepPlan &other);

@@ -53,7 +53,7 @@ Network gameNetwork(const ControlProblem &problem);
 
 /// A winning strategy of the environment, as a graph that starts at position 0. No run that stays in it meets the
 /// goals.
-struct LosingPlay {
+struct CounterStrategy {
   enum class Turn {
     Environment, ///< The environment makes the only move. Tau stands for an infinite run of silent steps.
     Controller, ///< The controller must allow one of the moves. If there is none, this is a deadlock.
@@ -86,7 +86,7 @@ struct Synthesis {
   std::vector<size_t> abandoned;
   std::vector<size_t> neverTrue; ///< The goals that hold in no state, if the whole game was explored.
 
-  std::optional<LosingPlay> play;            ///< Shows how the environment wins if there is no controller.
+  std::optional<CounterStrategy> play;            ///< Shows how the environment wins if there is no controller.
   Budget::Limit limit = Budget::Limit::None; ///< Says why there is neither a controller nor a play.
   SearchStatistics statistics;               ///< Counts only the part of the game that was explored.
 };
@@ -123,7 +123,7 @@ Remedy actionsToControl(const ControlProblem &problem, uint64_t states, const Bu
 
 /// Returns true if the play proves that there is no controller, or nullopt if the budget runs out. The check replays it
 /// with Search/Interpreter.h, and shares no code with the solver.
-std::optional<bool> certifyLosingPlay(const ControlProblem &problem, const LosingPlay &play, const Budget &budget);
+std::optional<bool> certifyCounterStrategy(const ControlProblem &problem, const CounterStrategy &play, const Budget &budget);
 
 } // namespace tenon
 

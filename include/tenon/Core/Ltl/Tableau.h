@@ -33,7 +33,7 @@ public:
   /// Returns the edges for a step after which the fluents have these values, or nullopt if the budget runs out.
   std::optional<std::vector<Edge>> edges(StateId state, Letter letter, const llvm::BitVector &values);
   /// Returns an edge to the state that accepts everything.
-  Edge edgeToTruth() { return {number({}, pool.alphabet().initialValues()), numberPending({})}; }
+  Edge edgeAcceptingAll() { return {number({}, pool.alphabet().initialValues()), numberPending({})}; }
   const std::vector<LtlClause> &pendingSets() const { return untils; }
 
 private:

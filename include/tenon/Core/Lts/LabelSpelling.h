@@ -41,7 +41,7 @@ public:
   /// Returns "; did you mean 'X'?", or an empty string.
   std::string suggestion(LabelPath path) const;
   /// Chooses which unmatched label a message should name: the first that has a suggestion, or else the first of all.
-  LabelId mostTelling(llvm::ArrayRef<LabelId> labels, const LabelTable &table) const;
+  LabelId bestLabelToReport(llvm::ArrayRef<LabelId> labels, const LabelTable &table) const;
 
 private:
   /// A summary of a name that quickly rules out most pairs of names.
@@ -60,11 +60,11 @@ private:
 
 /// A likely typo: a label of `written` that matches nothing, but resembles one that `written` lacks. Matching nothing
 /// is not a mistake in itself, because one list of labels may be written for several processes.
-struct LabelSlip {
+struct LabelTypo {
   size_t index; ///< The index of the label in `written`.
   std::string meant;
 };
-std::vector<LabelSlip> labelSlips(llvm::ArrayRef<LabelId> written, const Alphabet &alphabet);
+std::vector<LabelTypo> labelSlips(llvm::ArrayRef<LabelId> written, const Alphabet &alphabet);
 
 } // namespace tenon
 

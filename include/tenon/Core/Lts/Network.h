@@ -78,7 +78,7 @@ struct Network {
   LtsRef overRules(LtsRef lts) const;
   /// Restricts a property over rules to the rules that it can observe: those that some component has and that the
   /// network does not hide.
-  LtsRef seenPartOf(const Lts &property) const;
+  LtsRef restrictToVisible(const Lts &property) const;
 };
 
 /// Returns the network whose only component is `lts`.

@@ -65,7 +65,7 @@ public:
   unsigned allowed(size_t leaf) const { return allowedStandings[leaf]; }
   bool constrains(size_t leaf) const { return (allowed(leaf) & Busy) == 0; }
   /// Returns the covers. There are none unless several leaves have both END and idle states, or form a server.
-  const std::set<Cover> &covers() const { return openCovers; }
+  const std::set<Cover> &covers() const { return remainingCovers; }
 
 private:
   void require(const Cover &cover);
@@ -76,7 +76,7 @@ private:
   Cover ending;
   std::vector<uint8_t> allowedStandings;
   std::vector<std::vector<bool>> serves;
-  std::set<Cover> openCovers;
+  std::set<Cover> remainingCovers;
 };
 
 } // namespace tenon

@@ -64,7 +64,7 @@ struct ExpansionFailure {
 /// Unrolls a Loop, and returns its results as terms. `simplified` returns an equivalent term for each test and value,
 /// and unrolling stops at a test that becomes false. The results are meaningless once `allowsRound` has refused an
 /// iteration.
-std::vector<Term> writtenOutLoop(Term loop, TermContext &terms, llvm::function_ref<Term(Term)> simplified,
+std::vector<Term> unrollLoop(Term loop, TermContext &terms, llvm::function_ref<Term(Term)> simplified,
                                  llvm::function_ref<bool()> allowsRound);
 
 /// Rewrites the system to terms that a solver supports. Choices with many values stay, and become inputs of the solver.

@@ -13,16 +13,16 @@ namespace tenon {
 bool onlyWatches(const Monitor &monitor, const ProgramSystem &system);
 
 /// Returns true if a run of the system may violate the monitor, judging by the alphabets.
-bool mayNotice(const Monitor &monitor, const ProgramSystem &system);
+bool mayBeViolated(const Monitor &monitor, const ProgramSystem &system);
 
 /// Replaces the system's monitor by the product of these monitors, which must satisfy onlyWatches(). The result has a
 /// violation wherever one of them has. Returns nullopt if the product exceeds `maxTransitions`, which also bounds the
 /// time.
-std::optional<ProgramSystem> watchedByAll(ProgramSystem system, llvm::ArrayRef<Monitor> monitors,
+std::optional<ProgramSystem> withJointMonitor(ProgramSystem system, llvm::ArrayRef<Monitor> monitors,
                                           size_t maxTransitions);
 
 /// Returns the indices of the monitors that the last step of a violating run may have violated. `joint` is the result
-/// of watchedByAll(). A constraint belongs to one monitor, and an event to all that watch it.
+/// of withJointMonitor(). A constraint belongs to one monitor, and an event to all that watch it.
 llvm::SmallVector<size_t, 2> monitorsViolatedBy(llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers,
                                                 const ProgramSystem &joint, llvm::ArrayRef<Monitor> monitors);
 

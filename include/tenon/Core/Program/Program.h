@@ -43,7 +43,7 @@ struct ProgramVariable {
   bool linksThreads = false;
   std::optional<DataType> queues; ///< In the first variable of a shared channel, the type of all its queues.
   /// The variable as declared in the source, or null if it is not declared there.
-  std::shared_ptr<const WrittenVariable> written = {};
+  std::shared_ptr<const ColumnPath> written = {};
   bool isLock = false; ///< True if it belongs to a lock or a condition variable, so a polling thread may change it.
 };
 
@@ -123,13 +123,13 @@ struct StepDuty {
 };
 
 /// A read or write of shared data, as written in the source. Only the search for data races uses these.
-struct PlaceAccess {
+struct SharedAccess {
   std::shared_ptr<const ir::AccessSite> site;
   bool isWrite = false;
   Term condition = nullptr;
   Term offset = nullptr;                ///< The position of its first scalar within the variable.
   std::vector<StepChoice> indices = {}; ///< The access happens for each value of these, which are free in its terms.
-  friend bool operator==(const PlaceAccess &, const PlaceAccess &) = default;
+  friend bool operator==(const SharedAccess &, const SharedAccess &) = default;
 
   void rewrite(llvm::function_ref<Term(Term)> replacement);
 };
@@ -160,7 +160,7 @@ struct ProgramAction {
   /// then check the ranges of the variables. Otherwise a store outside a range goes to ERROR implicitly.
   bool isCompound = false;
   bool takesUndefined = true; ///< True if an Event also synchronizes with a message that cannot be computed.
-  bool isChoosy = false; ///< True if a Read blocks on a value outside the bounds of its inputs, instead of failing.
+  bool blocksOutOfRange = false; ///< True if a Read blocks on a value outside the bounds of its inputs, instead of failing.
   std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
   FailureCauses causes = {};
   /// For a read of numbers, the input with only the bounds of the receiving variable, and not those of the channel.
@@ -185,7 +185,7 @@ struct ProgramAction {
   /// The condition under which the step writes shared variables and reads none. It then does not count as spinning,
   /// even if it changes nothing. Only a silent or named step has it, and here null means false.
   Term overwrites = nullptr;
-  std::vector<PlaceAccess> accesses = {}; ///< The shared accesses. Their terms are not among terms().
+  std::vector<SharedAccess> accesses = {}; ///< The shared accesses. Their terms are not among terms().
 
   // The actions of the paper. `type` is the channel's.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
@@ -274,7 +274,7 @@ struct ProgramLocation {
   llvm::SMRange range;
   bool idle = false; ///< True if the component may wait here forever.
   /// What the steps from here read before they block, fail or synchronize with a partner.
-  std::vector<PlaceAccess> reads = {};
+  std::vector<SharedAccess> reads = {};
   uint32_t point = 0; ///< Identifies the location across all programs that are lowered from one component.
 };
 

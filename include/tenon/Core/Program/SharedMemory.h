@@ -21,10 +21,10 @@ bool storesShared(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> v
 std::vector<VariableId> sharedVariablesOf(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> variables);
 
 /// A condition split into the conjuncts without shared variables and those with them. Neither part is null.
-struct DividedCondition {
+struct SplitCondition {
   Term own, shared;
 };
-DividedCondition divideCondition(Term condition, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
+SplitCondition splitBySharing(Term condition, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
 /// Returns the memories that any of the movers uses, in ascending order.
 llvm::SmallVector<uint32_t, 2> memoriesOf(const ProgramSystem &system,

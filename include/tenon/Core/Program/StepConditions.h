@@ -24,7 +24,7 @@ Term testAfterCut(const ProgramTransition &transition, TermContext &terms);
 /// ProgramTransition::breach reads, and ProgramSystem::observed. There may be duplicates.
 std::vector<VariableId> observedVariables(const ProgramSystem &system);
 /// Returns two copies of the variables, which is the table that ProgramTransition::breach refers to.
-std::vector<ProgramVariable> twoRowsOf(llvm::ArrayRef<ProgramVariable> variables);
+std::vector<ProgramVariable> doubledVariables(llvm::ArrayRef<ProgramVariable> variables);
 /// Returns the variables without their ranges. A bound refers to these, because it is tested before the ranges are.
 std::vector<ProgramVariable> withoutRanges(std::vector<ProgramVariable> variables);
 
@@ -32,7 +32,7 @@ std::vector<ProgramVariable> withoutRanges(std::vector<ProgramVariable> variable
 /// step.
 Term conditionAfter(Term condition, const SystemStep &step, const ProgramSystem &system);
 /// Returns the conjuncts of `condition` that are not conjuncts of `known`.
-Term unlessKnown(Term condition, Term known, TermContext &terms);
+Term withoutKnownConjuncts(Term condition, Term known, TermContext &terms);
 
 /// Returns true if `initially` holds for these values of all variables.
 bool meetsInitially(const ProgramSystem &system, llvm::ArrayRef<DataValue> values);

@@ -16,7 +16,7 @@ bool hasCompoundSteps(const ProgramSystem &system);
 bool hasThreads(const ProgramSystem &system);
 
 /// Returns the least number of states that an explicit-state search visits before it runs the reduction passes.
-uint64_t statesBeforePasses(const ProgramSystem &system);
+uint64_t statesBeforeReduction(const ProgramSystem &system);
 
 } // namespace tenon
 

@@ -20,7 +20,7 @@ using Duties = uint64_t;
 
 /// Interprets the steps and states of a system for the automaton, and gives the automaton's moves. The search caches
 /// each answer, and asks only while no other thread runs. A nullopt answer ends the search with Budget::Limit::States.
-class RunJudge {
+class RunAutomaton {
 public:
   struct StepKind {
     uint32_t letter = 0; ///< The automaton cannot tell steps with the same letter apart.
@@ -32,7 +32,7 @@ public:
     Duties open;
   };
 
-  virtual ~RunJudge() = default;
+  virtual ~RunAutomaton() = default;
   virtual std::optional<StepKind> kindOf(Action action) = 0;
   /// Returns a small number that identifies what the automaton sees of a state.
   virtual uint32_t valuationOf(const uint64_t *state) = 0;
@@ -42,7 +42,7 @@ public:
 
 struct RunSearchOptions {
   bool mayRest = false; ///< If set, a run may stay forever where no duty is due, with steps of letter 0.
-  bool skipsOnlyStart = false; ///< If set, the automaton skips the step from the zero vector if there is only one.
+  bool skipsSingleStart = false; ///< If set, the automaton skips the step from the zero vector if there is only one.
   unsigned jobs = 1; ///< The number of threads, which does not affect the result.
 };
 
@@ -59,7 +59,7 @@ struct RunSearch {
 /// Looks for a run on which no duty stays pending forever, and stops at the first. The time is linear in the
 /// transitions of the visited pairs. It stores the states, 4 bytes for each pair, and its stacks. While memory is
 /// plentiful, all jobs also precompute transitions, at 8 bytes each.
-RunSearch searchRun(const NextState &source, RunJudge &judge, const RunSearchOptions &options, const Budget &budget);
+RunSearch searchRun(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options, const Budget &budget);
 
 } // namespace tenon
 

@@ -21,7 +21,7 @@ struct WalkOptions {
   Work maxWork = UINT64_MAX; ///< After this much work, the walks end with Budget::Limit::States.
   /// If set, the walks also end that way if the system seems small and they have long found no new state. Otherwise
   /// they look for a second kind of fault only about as long as the first one took.
-  bool mayTire = false;
+  bool stopsWhenStale = false;
 };
 
 struct WalkCounts {

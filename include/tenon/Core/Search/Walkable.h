@@ -17,7 +17,7 @@
 namespace tenon {
 
 /// The output function of SplitMix64 (Steele, Lea and Flood, 2014). It serves as a hash and for random numbers.
-inline uint64_t scramble(uint64_t x) {
+inline uint64_t splitMix64(uint64_t x) {
   x = (x ^ x >> 30) * 0xBF58476D1CE4E5B9;
   x = (x ^ x >> 27) * 0x94D049BB133111EB;
   return x ^ x >> 31;
@@ -40,7 +40,7 @@ public:
   static constexpr uint64_t RandomChoice = uint64_t(1) << 63;
 
   /// The budget may be destroyed before the system, so only goesOn() and report() spend from it.
-  explicit Walkable(const Budget &budget) : meter(budget, {.spendsRest = false}) {}
+  explicit Walkable(const Budget &budget) : meter(budget, {.chargesRemainder = false}) {}
   virtual ~Walkable() = default;
 
   /// Returns the rules worth trying, valid until the state changes. A rule that is sure to cause a wanted fault may be
@@ -69,7 +69,7 @@ public:
   void restart();
   const State &state() const { return cells; }
   uint64_t hash() const { return cellHash; }
-  static uint64_t hashOf(uint32_t cell, uint32_t value) { return scramble((uint64_t(cell) + 1) << 32 | value); }
+  static uint64_t hashOf(uint32_t cell, uint32_t value) { return splitMix64((uint64_t(cell) + 1) << 32 | value); }
 
   /// Counts work, which goesOn() passes on to the budget in batches.
   void count(Work more) { meter.count(more); }
@@ -110,11 +110,11 @@ private:
 /// the state in which a cell had its rarest value.
 class Walker {
 public:
-  Walker(Walkable &system, uint64_t seed) : system(system), generator(scramble(seed)) {}
+  Walker(Walkable &system, uint64_t seed) : system(system), generator(splitMix64(seed)) {}
 
   /// Walks until the system has counted `until` work in total, or its budget runs out. Returns true if it is at a
-  /// fault. With `mayTire`, it also stops if the system seems small and the walks have long found no new state.
-  bool run(Work until, bool mayTire = false);
+  /// fault. With `stopsWhenStale`, it also stops if the system seems small and the walks have long found no new state.
+  bool run(Work until, bool stopsWhenStale = false);
   /// Takes one walk of at most `length` steps from the current state. Returns true if it ends at a fault.
   bool walk(size_t length);
   /// Returns the path to the fault: from the initial state after run(), and from the walk's start after walk().
@@ -130,12 +130,12 @@ private:
     int64_t score = 0, uses = 0, novelty = 0;
   };
   /// A state to restart from, in which a cell has a rare value. That value is counted in `visits[slot]`.
-  struct Outpost {
+  struct RestartPoint {
     Walkable::State state;
     size_t steps = 0, slot = 0;
   };
 
-  uint64_t random() { return scramble(generator += 0x9E3779B97F4A7C15); }
+  uint64_t random() { return splitMix64(generator += 0x9E3779B97F4A7C15); }
   size_t below(size_t bound) { return (random() >> 32) * bound >> 32; }
   RuleInfo &infoOf(uint32_t rule) {
     if (rule >= infos.size())
@@ -147,7 +147,7 @@ private:
   int64_t scoreOf(uint32_t rule);
   uint32_t choose(llvm::ArrayRef<uint32_t> rules);
   void noteRareValues(uint32_t rule);
-  void moveOutpost(bool beganThere);
+  void updateRestartPoint(bool beganThere);
   bool isTired() const;
 
   Walkable &system;
@@ -161,13 +161,13 @@ private:
   std::vector<RuleInfo> infos;
 
   std::vector<uint32_t> visits; ///< How often each cell has got each value, indexed by a hash of both.
-  Outpost outpost, rarest; ///< The rarest state of all walks, and that of the current walk.
+  RestartPoint outpost, rarest; ///< The rarest state of all walks, and that of the current walk.
   uint32_t rarestVisits = 0;
-  Walkable::Path toOutpost;
+  Walkable::Path pathToRestart;
 
   bool watchesStates = false;
   llvm::DenseSet<uint64_t> seen; ///< The hashes of the first states.
-  uint64_t lastNews = 0; ///< The step that found the latest state in `seen`.
+  uint64_t lastNewStateStep = 0; ///< The step that found the latest state in `seen`.
 };
 
 /// Returns a path to a fault that is no longer than `path`, or `path` itself if that leads to no fault. Spends about

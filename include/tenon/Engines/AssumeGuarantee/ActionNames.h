@@ -13,7 +13,7 @@ constexpr llvm::StringLiteral EndAction = "END", InitialChoiceAction = "(initial
 
 /// Returns the report of an assumption about a part of `network`. Plain labels replace the network's synchronization
 /// rules where they are unambiguous.
-AssumptionReport describeIn(const Network &network, const Lts &assumption, std::string about);
+AssumptionReport describeAssumptionIn(const Network &network, const Lts &assumption, std::string about);
 
 /// Translates between the synchronization rules of a network and the labels in the source text of an assumption. A rule
 /// that has a meaningful name is written by that name. Its numbered label is accepted as input too.

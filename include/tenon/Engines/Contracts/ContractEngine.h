@@ -18,7 +18,7 @@ namespace tenon {
 /// them. If a premise fails, a bounded search replays its counterexample in the whole system. The goal is violated if
 /// that leads to a violation, and unknown otherwise.
 ///
-/// A mistake in a clause is reported as a diagnostic. A copy that shares variables with other parts gives UnfitSystem.
+/// A mistake in a clause is reported as a diagnostic. A copy that shares variables with other parts gives UnsuitableSystem.
 std::unique_ptr<Engine> contractEngine();
 
 /// Makes a guarantee that mentions an action which its definition lacks an error only if the contract would otherwise
@@ -31,7 +31,7 @@ const Goal *findContract(const Model &model, llvm::StringRef definition, llvm::S
 
 /// Returns the arguments with which a contract is checked in isolation. If there are none, the definition's defaults
 /// apply.
-std::vector<Value> ownArgumentsOf(const ContractModel &contract);
+std::vector<Value> isolatedArgumentsOf(const ContractModel &contract);
 
 /// Returns the instances for which to check a contract: first its own arguments, which belong to no system, and then
 /// one of `uses` for each other argument list.

@@ -34,7 +34,7 @@ struct SizeAttempt {
 /// Proves that a system reaches neither ERROR nor a violation of one invariant or safety property.
 class SizeProver {
 public:
-  /// Creates a prover, or says why none applies. The arguments are those of lowerOpenSystem(). The model and the
+  /// Creates a prover, or says why none applies. The arguments are those of lowerParametricSystem(). The model and the
   /// sources must outlive the prover.
   static std::variant<SizeProver, SizeObstacle> make(const Model &model, const llvm::SourceMgr &sources,
                                                      llvm::StringRef constant, llvm::StringRef system,
@@ -55,13 +55,13 @@ public:
 
 private:
   SizeProver(const Model &model, const llvm::SourceMgr &sources, std::shared_ptr<const ClassifiedSystem> system,
-             unsigned firstRoom)
-      : model(&model), sources(&sources), system(std::move(system)), firstRoom(firstRoom) {}
+             unsigned initialListRoom)
+      : model(&model), sources(&sources), system(std::move(system)), initialListRoom(initialListRoom) {}
 
   const Model *model;
   const llvm::SourceMgr *sources;
   std::shared_ptr<const ClassifiedSystem> system;
-  unsigned firstRoom; ///< The number of elements per list that `system` has fields for (see ListRoom.h).
+  unsigned initialListRoom; ///< The number of elements per list that `system` has fields for (see ListRoom.h).
 };
 
 } // namespace tenon

@@ -47,7 +47,7 @@ struct ProgramCheckOptions {
   /// The passes that States uses on a large system, unless an invariant is wanted.
   StepPasses passes = StepPasses::all();
   /// If true, States gives an invariant for a small system even without wantInvariant.
-  bool describesFewStates = true;
+  bool wantsSmallInvariant = true;
 };
 
 struct ProgramAnswer {

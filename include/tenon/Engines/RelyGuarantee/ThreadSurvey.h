@@ -26,7 +26,7 @@ struct ThreadCase {
 };
 
 /// A useful effect of a thread, which a repair should preserve.
-struct Deed {
+struct ThreadEffect {
   enum class Kind : uint8_t {
     Action,
     Change, ///< A change of a shared variable other than a mutex, or of a variable that a clause reads.
@@ -36,15 +36,15 @@ struct Deed {
   Kind kind = Kind::End;
   std::string name = {};
 
-  bool operator<(const Deed &other) const { return kind != other.kind ? kind < other.kind : name < other.name; }
+  bool operator<(const ThreadEffect &other) const { return kind != other.kind ? kind < other.kind : name < other.name; }
 };
 
 /// A set of steps: the source text of their statements, and their effects.
 struct ThreadSteps {
   std::set<std::string> statements;
   std::set<std::string> reads; ///< The shared variables that the steps read, except mutexes.
-  std::set<Deed> deeds;
-  std::set<Deed> repeated; ///< The effects that lie on a cycle of the steps.
+  std::set<ThreadEffect> effects;
+  std::set<ThreadEffect> repeated; ///< The effects that lie on a cycle of the steps.
 };
 
 struct ThreadSurvey {

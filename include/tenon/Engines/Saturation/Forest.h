@@ -63,10 +63,10 @@ struct ImageEntry {
 /// proportional to the pairs of nodes that it visits, and recurses once for each level.
 class Forest {
 public:
-  static constexpr size_t UsualGarbage = size_t(128) << 20;
+  static constexpr size_t DefaultCollectionBytes = size_t(128) << 20;
 
   /// `firstCollection` is the size in bytes that triggers the first garbage collection.
-  explicit Forest(Meter &meter, size_t firstCollection = UsualGarbage);
+  explicit Forest(Meter &meter, size_t firstCollection = DefaultCollectionBytes);
 
   /// Returns the edges of a node, sorted by value. They stay valid until the next collection.
   llvm::ArrayRef<Edge> edges(Node node) const { return {records[node].edges, records[node].size}; }
@@ -96,7 +96,7 @@ public:
 
   /// The lossy cache for cheap operations. The caller may use the tags from FirstFreeTag on.
   static constexpr uint32_t FirstFreeTag = 2;
-  bool recall(CacheEntry &key) const {
+  bool lookUpRecent(CacheEntry &key) const {
     const CacheEntry &entry = recent[key.hash() & (recent.size() - 1)];
     key.result = entry.result;
     return entry.hasKey(key);

@@ -35,7 +35,7 @@ struct SaturationOptions {
   /// the counts are those of the states found so far.
   Work countingWork = 0;
   /// The size in bytes that triggers the first garbage collection.
-  size_t firstCollection = diagram::Forest::UsualGarbage;
+  size_t firstCollection = diagram::Forest::DefaultCollectionBytes;
   unsigned firstOrder = 0; ///< The index of the first variable order to try; the list is cyclic.
   Work firstTurn = 8 * WorkPerMillisecond; ///< The work that the first order gets before others join; at least 8.
 };

@@ -64,7 +64,7 @@ struct ViewGraph {
 ///
 /// With n threads of s states, there are O((n s)^size) views for each common state. Each is extended in O(n s) ways for
 /// each thread that one step can involve. With unbounded data, it may stop only when the budget runs out.
-ViewGraph closeViews(const ProgramSystem &system, llvm::ArrayRef<uint32_t> threads, unsigned size,
+ViewGraph computeViewFixpoint(const ProgramSystem &system, llvm::ArrayRef<uint32_t> threads, unsigned size,
                      const Budget &budget);
 
 } // namespace tenon

@@ -18,16 +18,16 @@ namespace tenon {
 /// Returns true if the column of a shared variable belongs to a mirror.
 bool isView(const VariableModel &column);
 
-bool looksIntoBuffers(const SystemModel &system);
+bool peeksIntoBuffers(const SystemModel &system);
 
 /// Explains why a system's peeks are undefined, or returns an empty string. They are undefined if a channel has several
 /// buffers or one of another type, if a peek follows an action of the buffer in the same step, or if the environment
 /// takes the buffer's place.
-std::string whyLooksUndefined(const SystemModel &system, const Model &model);
+std::string whyPeeksUndefined(const SystemModel &system, const Model &model);
 
 /// Returns a phrase that names a buffer which the system peeks into but does not contain, although some component of
 /// the model uses it. Returns an empty string if there is none.
-std::string whyLooksOutside(const SystemModel &system, const Model &model);
+std::string whyPeeksOutside(const SystemModel &system, const Model &model);
 
 } // namespace tenon
 

@@ -17,7 +17,7 @@
 namespace tenon {
 
 /// Returns a system of one leaf, without its prefixes, and with the shared variables that it uses.
-SystemModel leafAlone(const SystemLeaf &leaf);
+SystemModel isolatedLeaf(const SystemLeaf &leaf);
 
 /// Adds to a system the shared variables of a contract's conditions that none of its components uses.
 void addVariablesOf(const ContractModel &contract, SystemModel &system);
@@ -42,7 +42,7 @@ ir::ExprRef bindClause(const ContractModel::Condition &condition, llvm::ArrayRef
                        const SystemModel &alone, DiagnosticEngine &diagnostics);
 
 /// Returns true if a condition is valid for this copy of a component. Otherwise reports why not.
-bool fitsAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
+bool isValidAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
                     const SystemModel &host, DiagnosticEngine &diagnostics);
 
 } // namespace tenon

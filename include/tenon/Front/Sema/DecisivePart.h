@@ -17,13 +17,13 @@ struct DecisivePart {
 };
 
 /// Returns the value of a condition in the state, or nothing if it is undefined there.
-using ConditionJudge = llvm::function_ref<std::optional<bool>(const ir::ExprRef &)>;
+using ConditionEvaluator = llvm::function_ref<std::optional<bool>(const ir::ExprRef &)>;
 
 /// Finds the decisive part of the invariant's or target's condition at `where`. Descends through connectives,
 /// quantifiers and functions that only return an expression, always into the first operand or instance that decides.
 /// The time is that of binding the condition, times its depth. Returns nothing if there is no such condition.
 std::optional<DecisivePart> decisivePartOf(const ObserverModel &observer, llvm::SMLoc where, const SystemModel &system,
-                                           ConditionJudge judge);
+                                           ConditionEvaluator judge);
 
 } // namespace tenon
 

@@ -20,7 +20,7 @@ inline llvm::StringRef unqualifiedName(llvm::StringRef system) {
 
 /// Returns true if an entry of Model::systems is the DEFAULT of a file that has composites. A command may name it, but
 /// it does not reflect how the author meant the components to be composed.
-inline bool isOnlyOnRequest(const SystemModel &system, const Model &model) {
+inline bool isFallbackDefault(const SystemModel &system, const Model &model) {
   return system.name == defaultSystemName(model) && !model.composites.empty();
 }
 

@@ -30,7 +30,7 @@ struct SemaOptions;
 constexpr llvm::StringLiteral HoleSpelling = "??";
 
 /// A type, together with the source syntax of its innermost element type. For `R a[2]`, that is the bounds of `R`.
-struct WrittenType {
+struct SourceType {
   /// `int` if the check found no type. A type that depends on parameters uses their defaults.
   DataType type = {};
   const ast::Expr *low = nullptr, *high = nullptr;
@@ -38,7 +38,7 @@ struct WrittenType {
   const Symbol *record = nullptr;
 
   /// Returns the element type of an array or a set.
-  WrittenType element() const { return {type.element(), low, high, labels, record}; }
+  SourceType element() const { return {type.element(), low, high, labels, record}; }
   bool isTruth() const { return type == DataType::boolean(); }
   bool isNumber() const { return type.isScalar() && !type.isEnum() && !isTruth(); }
 };
@@ -85,13 +85,13 @@ public:
   bool usesPrimitive(const ast::FunctionStatement &function) const;
 
   // These need the second stage.
-  WrittenType typeOf(const Symbol &symbol) const;
-  WrittenType typeOf(const ast::TypeName &type) const;
-  WrittenType typeOf(const ast::Expr &e) const;
+  SourceType typeOf(const Symbol &symbol) const;
+  SourceType typeOf(const ast::TypeName &type) const;
+  SourceType typeOf(const ast::Expr &e) const;
   /// Returns the type of the values that an index ranges over.
-  WrittenType typeOf(const ast::IndexSpec &index) const;
+  SourceType typeOf(const ast::IndexSpec &index) const;
   /// Returns the members of a record that the model defines. Empty for other types.
-  std::vector<const Symbol *> membersOf(const WrittenType &type) const;
+  std::vector<const Symbol *> membersOf(const SourceType &type) const;
   /// Returns the declaration of the channel that a label reads, writes or declares, or null for other labels.
   const ast::ChannelDefinition *channelOf(const ast::LabelElement &label) const {
     return channels.lookup(label.range.Start.getPointer());
@@ -116,7 +116,7 @@ private:
   }
   /// Records a use of the symbol at `name`, unless the symbol is null. Returns the symbol.
   const Symbol *refer(llvm::SMRange name, const Symbol *symbol);
-  WrittenType withType(WrittenType words, const void *key) const;
+  SourceType withType(SourceType words, const void *key) const;
   void listDeclarations();
   void lookUpNames();
   void findHoles();

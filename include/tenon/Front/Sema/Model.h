@@ -45,7 +45,7 @@ constexpr Slot NoSlot = ~Slot(0);
 
 struct LabelPattern;
 struct SetPattern;
-struct OpenConstant;
+struct ParametricConstant;
 struct SemaOptions;
 
 enum class ExprOp {
@@ -510,8 +510,8 @@ public:
   ModelSource source;   ///< The syntax tree has to outlive whoever reads this.
   /// See SemaOptions::writesOutDecisions.
   bool writesOutDecisions = false;
-  /// What depends on SemaOptions::openConstant. It is null without one.
-  std::shared_ptr<OpenConstant> open;
+  /// What depends on SemaOptions::parametricConstant. It is null without one.
+  std::shared_ptr<ParametricConstant> open;
   /// Analyzes the same files once more, with a table of labels of its own and the options as `change` leaves them. It
   /// gives null after an error. Only the model of a Frontend has it, and that must still be alive.
   std::function<std::unique_ptr<Model>(llvm::function_ref<void(SemaOptions &)> change, DiagnosticEngine &)>

@@ -21,7 +21,7 @@ struct MemberIndex {
 };
 
 /// An FSP value that may depend on the symbols, or on the state of a process.
-struct OpenValue {
+struct ParametricValue {
   Value fixed = {};
   ir::ExprRef symbolic = {}; ///< If set, the value is this int, and `fixed` is unused.
   std::optional<DataType> range = {}; ///< Set for an index that takes all values of this parametric range.
@@ -30,36 +30,36 @@ struct OpenValue {
 };
 
 /// The extra information about a SystemLeaf in a parametric system.
-struct OpenLeaf {
+struct ParametricLeaf {
   std::optional<MemberIndex> member = {};
-  std::vector<OpenValue> arguments = {}; ///< For a process, one per parameter.
+  std::vector<ParametricValue> arguments = {}; ///< For a process, one per parameter.
   /// A component whose single step stores the non-constant initial values, in variables of the same names. The step
   /// fails if a value is undefined or out of range.
   const ComponentModel *initializer = nullptr;
 };
 
-struct OpenConstant {
+struct ParametricConstant {
   // The caller sets these, and the name of the constant in `code`.
   const Model *original = nullptr;
   std::string systemName, propertyName;
-  ir::OpenContext code;
+  ir::ParametricContext code;
 
   // The analysis sets the rest.
   SystemModel system; ///< Includes the property as a leaf. The last leaf is a memory whose first variable is N.
-  std::vector<OpenLeaf> leaves;
+  std::vector<ParametricLeaf> leaves;
   const ComponentModel *sharedInitializer = nullptr;
   /// The invariant, after the layout pass. Its variables in the second row of leaves are arrays over all members.
   ir::ExprRef invariant;
   llvm::StringMap<MemberIndex> memberIndices;
-  std::map<LabelId, llvm::SMRange> writtenLabels; ///< All labels that an OpenEvaluator has expanded.
+  std::map<LabelId, llvm::SMRange> writtenLabels; ///< All labels that an ParametricEvaluator has expanded.
   /// Placeholder labels for symbolic values, since a Value cannot be symbolic.
   llvm::DenseMap<LabelId, ir::ExprRef> symbolicValues;
 
   PathPart partFor(MemberIndex index);
   /// Returns the first member index in a path.
   std::optional<MemberIndex> memberIn(LabelPath path) const;
-  Value packed(const OpenValue &value, LabelTable &labels);
-  OpenValue unpacked(Value value) const;
+  Value packed(const ParametricValue &value, LabelTable &labels);
+  ParametricValue unpacked(Value value) const;
   /// Runs the passes on an expression. Returns null after an error.
   ir::ExprRef compile(const ir::ExprRef &checked, DiagnosticEngine &diagnostics);
 };

@@ -56,7 +56,7 @@ struct SemaOptions {
   bool writesOutDecisions = false;
   /// If this is set, the model is read only for one system, and the constant that it names stays a symbol. The analysis
   /// adds what depends on that. See Lower/OpenSystem.h.
-  std::shared_ptr<OpenConstant> openConstant = {};
+  std::shared_ptr<ParametricConstant> parametricConstant = {};
 };
 
 /// Resolves the names of a model that may consist of several files (included ones first) and evaluates its constants,

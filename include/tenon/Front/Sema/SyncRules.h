@@ -49,7 +49,7 @@ struct SyncRules {
   std::vector<SyncRule> all;
   /// The composites in which two labels were renamed to the same name.
   llvm::DenseSet<const CompositeModel *> merged;
-  std::optional<LabelId> tooManyWays; ///< A name that exceeded MaxWays, so that its rules are incomplete.
+  std::optional<LabelId> nameWithTooManyRules; ///< A name that exceeded MaxWays, so that its rules are incomplete.
 
   std::vector<RuleLabels> byLeaf(size_t leaves) const;
 };

@@ -145,7 +145,7 @@ std::optional<SystemModel> flattenToProcesses(llvm::StringRef name, const Model 
 /// Flattens a definition in isolation, as its contract sees it. The result has only the buffers that the definition
 /// both writes and reads. A composite that `staysWhole` is one leaf. Its components must have been elaborated with
 /// these arguments. Errors are handled as in flatten().
-std::optional<SystemModel> flattenAlone(llvm::StringRef name, llvm::ArrayRef<Value> arguments, const Model &model,
+std::optional<SystemModel> flattenIsolated(llvm::StringRef name, llvm::ArrayRef<Value> arguments, const Model &model,
                                         Evaluator &evaluator, const FlatteningOptions &options);
 
 /// Returns true if the leaves both write to and read from the buffer, under one of its names in their system.
@@ -168,12 +168,12 @@ bool isDeclaredClearing(LabelId action, const Model &model);
 bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels = SIZE_MAX);
 
 /// A label in a relabeling or hiding that extends the name of an action, as `c.1` extends `c`.
-struct LongerLabel {
+struct ExtendedLabel {
   const LabelOperation *operation = nullptr;
   LabelId label = 0;
   LabelPath parts; ///< What follows the action's name.
 };
-std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, LabelTable &labels);
+std::vector<ExtendedLabel> extendedLabelsOf(LabelId action, const SystemLeaf &leaf, LabelTable &labels);
 
 /// Resolves the constraints of a property or observer against a system. Problems (no such component or variable, an
 /// ambiguous name, types) are reported with their places in the property; Sema has already done so for the goals of the

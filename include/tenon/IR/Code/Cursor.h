@@ -20,7 +20,7 @@ struct Values {
 
   DataType type() const;
   /// Returns true if `whole` can serve directly as the domain of a binder over these values.
-  bool areDomain() const;
+  bool isBinderDomain() const;
   /// Returns the maximum number of values, if the types bound it.
   std::optional<llvm::DynamicAPInt> capacity() const;
 };

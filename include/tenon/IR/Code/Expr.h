@@ -38,7 +38,7 @@ struct Variable {
   ConstantRef initial = {}; ///< The initial value. If null, the variable starts with any value.
   llvm::StringRef function = {}; ///< The name of the function that declares it.
   bool isAssigned = false; ///< True if a statement other than its declaration changes it.
-  bool isLent = false; ///< True if it is passed by reference, so a call can change it.
+  bool isPassedByReference = false; ///< True if it is passed by reference, so a call can change it.
   bool isDurable = false, isMutex = false, isCond = false;
   bool isCursor = false; ///< True if a `for` over an index keeps its position or its values here.
   bool isAnyPosition = false; ///< True if a quantifier or a `choose` runs it over the positions of a container.
@@ -230,7 +230,7 @@ struct Expr {
   }
   /// Returns the value of a constant scalar other than a real.
   const llvm::DynamicAPInt &number() const { return constant->front().numerator; }
-  bool isSurely(bool outcome) const { return constant && (number() != 0) == outcome; }
+  bool isConstantBool(bool outcome) const { return constant && (number() != 0) == outcome; }
 
 private:
   const Expr &part([[maybe_unused]] bool hasPart, size_t i) const {

@@ -22,8 +22,8 @@ ExprRef isWellFormedMessage(const ExprRef &value);
 
 /// Returns the assumption that a received message is well formed. Only the environment could send a malformed one, so
 /// the statement may be dropped if the sender is a component. It is marked by its `type`.
-StmtRef testOfMessage(const ExprRef &condition);
-bool isTestOfMessage(const Stmt &s);
+StmtRef messageCheck(const ExprRef &condition);
+bool isMessageCheck(const Stmt &s);
 
 } // namespace tenon::ir
 

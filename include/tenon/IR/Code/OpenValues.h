@@ -20,15 +20,15 @@ const VariableRef &partnerSymbol(unsigned side);
 bool isSymbol(const Variable &variable);
 
 /// Returns true for an array or a set over a parametric range.
-inline bool isOpenContainer(DataType type) {
+inline bool isParametricContainer(DataType type) {
   return type.isOpen() && (type.isSet() || (type.isArray() && type.index().isOpen()));
 }
 /// Returns true if a node's result or one of its operands is such an array or set.
-bool touchesOpenContainer(const Expr &e);
+bool touchesParametricContainer(const Expr &e);
 /// Returns c such that a parametric range, or a container over one, has N + c elements.
-int64_t surplusOf(DataType type);
+int64_t sizeOffsetOf(DataType type);
 /// Returns the parametric range that numbers those elements from 0.
-DataType openPositionsOf(DataType type);
+DataType parametricPositionsOf(DataType type);
 
 ExprRef shifted(const ExprRef &e, int64_t offset);
 /// These two functions accept both ordinary and parametric ranges.
@@ -37,7 +37,7 @@ ExprRef spanOf(DataType range);
 /// Returns c if the expression equals `variable + c`, in whatever form it is written.
 std::optional<int64_t> offsetFrom(const ExprRef &e, const Variable &variable);
 /// Returns the parametric range with these bounds, if they are a constant and N + c.
-std::optional<DataType> openRangeOf(const ExprRef &low, const ExprRef &high);
+std::optional<DataType> parametricRangeOf(const ExprRef &low, const ExprRef &high);
 
 /// Returns the variables that an expression or its callees use without declaring them, apart from the symbols.
 std::vector<VariableRef> freeVariablesOf(const Expr &e);

@@ -129,11 +129,11 @@ struct Stmt {
   const StmtRef &release() const { return part(kind == Kind::Locked, 1); }
   bool isAtomic() const { return kind == Kind::Atomic || kind == Kind::Retest; }
   bool isLoop() const { return kind == Kind::While || kind == Kind::DoWhile; }
-  bool meetsPartner() const { return kind >= Kind::Action && kind <= Kind::Invoke; }
-  bool asksFairness() const { return kind == Kind::Weak || kind == Kind::Strong; }
+  bool isSynchronization() const { return kind >= Kind::Action && kind <= Kind::Invoke; }
+  bool isFairnessMark() const { return kind == Kind::Weak || kind == Kind::Strong; }
   bool usesQueue() const { return kind >= Kind::Enqueue && kind <= Kind::Clear; }
   /// Returns true for a test that always has this outcome and takes no step.
-  bool isDecided(bool outcome) const { return kind == Kind::Test && !takesStep && value()->isSurely(outcome); }
+  bool isDecided(bool outcome) const { return kind == Kind::Test && !takesStep && value()->isConstantBool(outcome); }
 
 private:
   const StmtRef &part([[maybe_unused]] bool hasPart, size_t i) const {

@@ -15,7 +15,7 @@ namespace tenon::ir {
 /// The maximum number of threads that a component can start, directly or indirectly.
 constexpr size_t MaxThreads = 255;
 /// The effects assumed for a function with a reference parameter, since it may change a variable of its caller.
-constexpr Effects EffectsOfLending{Effects::Acts | Effects::HasSteps | Effects::MayVary};
+constexpr Effects ReferenceCallEffects{Effects::Acts | Effects::HasSteps | Effects::MayVary};
 
 /// Returns the type of a thread handle. Its least value means no thread.
 DataType threadType();
@@ -35,7 +35,7 @@ ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef 
 /// An `exchange` whose result is dropped. Its read can race, but the step counts as a plain write.
 ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
 /// Implements `y = e` inside another assignment: a plain store that yields the stored value without reading it again.
-ExprRef storeAndGive(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
+ExprRef storeAndYield(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
 /// Implements `x++` and `++x`, or `--` with Subtract. A shared x is read in one step, and written in another.
 ExprRef countOne(const ExprRef &place, Op op, bool givesOld, llvm::SMRange range);
 /// Chooses any value of a Span or of Every, outside the gaps of `type`.

@@ -37,24 +37,24 @@ struct MemberChannels {
 };
 
 /// The state that all units of one parametric system share.
-struct OpenContext {
+struct ParametricContext {
   /// Reports an unsupported construct, as an error whose message becomes SizeObstacle::clause.
   std::function<void(llvm::SMRange, const llvm::Twine &)> decline;
   std::string constant;
   int64_t leastSize = 1;
   bool hasPrivateActions = false; ///< True if there are only threads, and nothing observes or renames their actions.
-  VariableRef piecesLock = {}; ///< The mutex that an atomic step holds while it runs as several steps.
+  VariableRef splitStepLock = {}; ///< The mutex that an atomic step holds while it runs as several steps.
   unsigned linkCount = 0;
   llvm::StringMap<MemberChannels> channels = {};
   /// A place where FSP's arithmetic is exact only for the sizes that staysIn32Bits() assumes. Invalid if there is none.
-  llvm::SMRange needsModestSize = {};
+  llvm::SMRange overflowProneRange = {};
 
   /// Raises `leastSize` until a parametric range contains its value nearest to zero, and at least `count` values.
   DataType admit(DataType range, int64_t count = 1);
 };
 
 /// The inputs and results of the parametric passes for one unit.
-struct OpenUnit {
+struct ParametricUnit {
   /// For a member of a family, returns the label part that represents its position plus an offset.
   std::function<LabelId(int64_t offset)> ownNumber = {};
   /// The variables that may be constants in the model, although they are not constant here.
@@ -67,19 +67,19 @@ struct OpenUnit {
 };
 
 /// Like runPasses(), but declines each use of a symbol or a parametric type that the passes would get wrong.
-bool runOpenPasses(Unit &unit, const PassContext &context, OpenContext &open, OpenUnit &own);
+bool runParametricPasses(Unit &unit, const PassContext &context, ParametricContext &open, ParametricUnit &own);
 
 /// Like linkToParent(), for the thread at this position of a site.
 void linkToSite(Unit &unit, const SpawnSite &site, const ExprRef &position, llvm::ArrayRef<VariableRef> parameters,
                 llvm::SMRange range);
 
 /// Like forEach(), but an index over the threads serves as its own loop counter.
-StmtRef openForEach(llvm::ArrayRef<Loop> indices, const StmtRef &body, llvm::SMRange range, LoopTraits traits);
+StmtRef parametricForEach(llvm::ArrayRef<Loop> indices, const StmtRef &body, llvm::SMRange range, LoopTraits traits);
 
 /// The parametric forms of waitOn() and wake() in Builtins.h. Every wakeup is spurious, so a signal only evaluates the
 /// indices of its `object`, which is a mutex or a condition variable.
-ExprRef openWait(const ExprRef &cond, const ExprRef &mutex, llvm::SMRange range);
-ExprRef openWake(const ExprRef &object, llvm::SMRange range);
+ExprRef parametricWait(const ExprRef &cond, const ExprRef &mutex, llvm::SMRange range);
+ExprRef parametricWake(const ExprRef &object, llvm::SMRange range);
 
 } // namespace tenon::ir
 

@@ -41,7 +41,7 @@ struct PassContext {
   LabelTable *labels = nullptr;
   Ports *ports = nullptr;
   /// True to always unroll a quantifier whose instances take steps. Saved runs quote the steps of the unrolled form.
-  bool writesOutSteps = false;
+  bool unrollsStepQuantifiers = false;
 };
 
 struct Pass {

@@ -20,7 +20,7 @@ public:
   /// Returns what can happen to a message that is sent.
   std::vector<Fate> fates() const;
   /// Returns the number of slots at the front that can be read next.
-  uint32_t readablePlaces() const { return queue.traits().reorders ? queue.size() : 1; }
+  uint32_t readableSlots() const { return queue.traits().reorders ? queue.size() : 1; }
   ExprRef isFilled(uint32_t place) const;
   ExprRef hasRoom() const;
   ExprRef messageAt(uint32_t place) const;

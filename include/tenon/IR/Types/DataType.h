@@ -49,7 +49,7 @@ public:
   static DataType numbered(std::vector<llvm::DynamicAPInt> numbers);
   /// Returns the *parametric range* from `low` to N + `offset`, for a symbolic N (Lower/OpenSystem.h). Its kind is Int,
   /// so nothing relies on its bounds. The size() of an array or a set over it is meaningless.
-  static DataType openRange(int64_t low, int64_t offset);
+  static DataType parametricRange(int64_t low, int64_t offset);
   /// Returns the range `0..count-1`.
   static DataType positions(uint64_t count);
   static DataType enumeration(llvm::StringRef name, std::vector<std::string> members);
@@ -92,10 +92,10 @@ public:
   bool isFlat() const { return innermost().isScalar() && (isScalar() || element().isScalar()); }
   /// Returns true for a flat type that is not based on an enumeration.
   bool isNumeric() const { return isFlat() && !innermost().isEnum(); }
-  /// Returns true if the type, its index or one of its parts is an openRange().
+  /// Returns true if the type, its index or one of its parts is an parametricRange().
   bool isOpen() const;
-  /// Returns the offset of an openRange(), or nothing for other types. low() is also valid for such a range.
-  std::optional<int64_t> openOffset() const;
+  /// Returns the offset of an parametricRange(), or nothing for other types. low() is also valid for such a range.
+  std::optional<int64_t> parametricOffset() const;
   /// Returns true for a scalar that has fewer values than its sort.
   bool hasBounds() const { return is(Kind::Range) || isEnum(); }
 

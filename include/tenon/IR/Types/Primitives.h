@@ -30,15 +30,15 @@ constexpr llvm::StringLiteral RacingMember = "order";
 bool isLock(const VariableModel &column);
 
 /// Returns true for the message type of the channel that the library uses for a rendezvous of sender and receiver.
-bool isHandOver(DataType message);
-bool isHandOver(const MessageType *message);
+bool isRendezvous(DataType message);
+bool isRendezvous(const MessageType *message);
 
 /// Returns the prefix of a column's path that leads to a primitive, or nothing if the column is not in one.
-std::optional<llvm::ArrayRef<PartStep>> stepsToPrimitive(const WrittenVariable &column);
+std::optional<llvm::ArrayRef<PartStep>> stepsToPrimitive(const ColumnPath &column);
 /// Returns true if a column belongs to a member of a primitive that is not user-visible.
-bool isHiddenMember(const WrittenVariable &column);
+bool isHiddenMember(const ColumnPath &column);
 /// Returns the name of the primitive that contains this element of a column, such as `inbox[1]`, or an empty string.
-std::string primitiveAt(const WrittenVariable &column, size_t element);
+std::string primitiveAt(const ColumnPath &column, size_t element);
 
 } // namespace tenon
 

@@ -10,7 +10,7 @@
 namespace tenon {
 
 /// The source-level path of a column, from which the names of its elements are built.
-struct WrittenVariable {
+struct ColumnPath {
   using Step = PartStep;
   std::string root;
   std::vector<Step> steps = {}; ///< The path from `root` to one scalar or one set.
@@ -34,7 +34,7 @@ struct VariableModel {
   bool isLocal = false;
   std::optional<DataType> declared = {}; ///< The type of the whole variable. Set only in the first column.
   bool isScratch = false; ///< True if it is generated, and not user-visible.
-  WrittenVariable written = {};
+  ColumnPath written = {};
   bool linksThreads = false; ///< True if it is one of the ir::ThreadLinks.
 };
 

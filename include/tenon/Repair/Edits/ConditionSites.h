@@ -30,10 +30,10 @@ struct ConditionSite {
   /// The source text of the condition, of the step that a new guard would precede, or of a new `if`'s body.
   llvm::StringRef text;
   llvm::StringRef name; ///< The name of the guarded step or operation, for descriptions.
-  bool hasOtherWay = false; ///< True if another branch runs when the condition is false. Otherwise the step blocks.
+  bool hasElseBranch = false; ///< True if another branch runs when the condition is false. Otherwise the step blocks.
   bool isRun = false; ///< NewIf: true if the text is a sequence of several statements.
   bool lacksBraces = false; ///< NewIf: true if an `else` may follow the text.
-  bool handlesValues = false; ///< NewIf: true if the text stores, sends or receives.
+  bool transfersValues = false; ///< NewIf: true if the text stores, sends or receives.
   std::vector<ConditionTerm> terms;
 
   /// Alternative instrumentations, each of which makes the condition a nondeterministic choice and exposes the values
@@ -47,14 +47,14 @@ struct ConditionSite {
 
   enum class Use { Alone, Narrowing, Widening };
   /// Returns the edit that replaces the written condition with `condition`, or combines the two. `file` is
-  /// EditWords::text.
+  /// EditContext::text.
   ModelEdit editWith(const std::string &condition, Use use, llvm::StringRef file) const;
 };
 
 /// Returns the sites in the editable definitions that have at least one term. They are sorted by form, then with the
 /// shorter of two new `if`s first, then in source order. An `assert` and a branch that leads straight to ERROR are
 /// tests, and have no site. No new `if` spans two statements with calls. Takes time linear in the text for each site.
-std::vector<ConditionSite> conditionSitesOf(const EditWords &words);
+std::vector<ConditionSite> conditionSitesOf(const EditContext &words);
 
 } // namespace tenon
 

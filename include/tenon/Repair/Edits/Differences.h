@@ -11,14 +11,14 @@
 namespace tenon {
 
 /// One hunk of a diff: `removed` items at `oldPosition` are replaced by `added` items at `newPosition`.
-struct ListDifference {
+struct DiffHunk {
   size_t oldPosition = 0, removed = 0;
   size_t newPosition = 0, added = 0;
 };
 
 /// Returns the hunks in order, with unchanged items between them. Takes O(items × moved items) time. If thousands of
 /// items have moved, the diff may not be minimal.
-std::vector<ListDifference> differencesOf(llvm::ArrayRef<llvm::StringRef> before,
+std::vector<DiffHunk> diffHunksOf(llvm::ArrayRef<llvm::StringRef> before,
                                           llvm::ArrayRef<llvm::StringRef> after);
 
 } // namespace tenon

@@ -23,7 +23,7 @@ public:
 
   struct Text {
     std::string text;
-    bool cutsCodeOff = false; ///< True if the text is a jump, which may meet a goal by skipping code.
+    bool skipsCode = false; ///< True if the text is a jump, which may meet a goal by skipping code.
     bool isIdle = false; ///< True if the text is a constant condition or the empty statement. These are never chosen.
   };
 
@@ -37,12 +37,12 @@ public:
 private:
   struct Expression {
     std::string text;
-    Tightness tightness;
+    FillingPrecedence tightness;
     HoleTerm::Role role; ///< The role of the expression's least constant term.
     /// One value per sampled valuation. Empty if the expression is too large to be an operand.
     std::vector<double> values;
 
-    std::string within(Tightness outer) const { return tightness < outer ? "(" + text + ")" : text; }
+    std::string within(FillingPrecedence outer) const { return tightness < outer ? "(" + text + ")" : text; }
   };
   struct Operator;
 

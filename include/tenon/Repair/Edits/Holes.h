@@ -10,7 +10,7 @@ namespace tenon {
 
 /// Returns a type's *sort*. Values of one sort are interchangeable in a filling, and all numbers have the sort `int`.
 inline DataType fillingSortOf(DataType type) {
-  return WrittenType{type}.isNumber() ? DataType() : type;
+  return SourceType{type}.isNumber() ? DataType() : type;
 }
 
 /// A variable, constant or other operand that is available at a hole.
@@ -37,10 +37,10 @@ struct HoleStep {
 };
 
 /// The precedence of an expression's outermost operator, from lowest to highest.
-enum class Tightness { Or, And, Comparison, Sum, Product, Negation, Word };
+enum class FillingPrecedence { Or, And, Comparison, Sum, Product, Negation, Word };
 
 struct Hole : HoleSite {
-  Tightness tightness = Tightness::Or; ///< A filling of lower precedence needs parentheses here.
+  FillingPrecedence tightness = FillingPrecedence::Or; ///< A filling of lower precedence needs parentheses here.
   std::vector<HoleTerm> terms = {}; ///< The available operands, the most likely ones first.
   std::vector<HoleStep> steps = {};
 };

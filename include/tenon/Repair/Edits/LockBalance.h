@@ -19,10 +19,10 @@ class LockBalance {
 public:
   LockBalance() = default;
   /// Takes time linear in the code for each lock.
-  explicit LockBalance(const EditWords &words);
+  explicit LockBalance(const EditContext &words);
 
   /// Returns true if the edited definition unbalances a lock, or holds a lock more times at once than before.
-  bool isUpsetBy(const ast::Definition &edited) const;
+  bool isUnbalancedBy(const ast::Definition &edited) const;
 
   /// The calls that acquire and release one lock, without white space.
   struct Lock {

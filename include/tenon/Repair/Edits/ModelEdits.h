@@ -94,7 +94,7 @@ struct ModelEdit {
   size_t extent = 0; ///< The number of statements that come under a lock, or that a moved statement passes.
   bool addsLock = false; ///< True if the edit holds a lock where none was held.
   bool changesValues = false; ///< True if the edit changes a value that is stored or sent.
-  bool bendsValues = false; ///< See Preferences::bendsValues.
+  bool changesCheckedValues = false; ///< See Preferences::changesCheckedValues.
   bool isAbduced = false; ///< True if abduction found the condition, as the weakest that prevents an error.
   /// The condition that the edit adds, or the new text of one that it changes. Empty for other edits.
   std::string condition = {};
@@ -110,12 +110,12 @@ struct ModelEdit {
   RepairKind claim = RepairKind::Guess;
   std::string evidence = {}; ///< The hint in the model that points to the mistake, if the claim is a slip.
 
-  unsigned weight() const { return weightOf(bendsValues ? EditKind::Recast : isAbduced ? EditKind::Guard : kind); }
+  unsigned weight() const { return weightOf(changesCheckedValues ? EditKind::Recast : isAbduced ? EditKind::Guard : kind); }
 };
 
 /// The inputs for generating the edits of a system. All come from that system, so the rest of the file has no
 /// influence.
-struct EditWords {
+struct EditContext {
   llvm::StringRef text; ///< The text of the file.
   /// The system's definitions, including properties, constants, ranges and sets.
   std::vector<const ast::Definition *> system;
@@ -142,14 +142,14 @@ struct EditWords {
 /// Returns all edits, sorted by weight, kind, number of tokens and source position. Layout and comments have no
 /// influence, and names affect only Respell. Some edits give a text that does not compile. Tests are never edited: an
 /// `assert`, a condition around nothing but assertions, and an alternative that leads straight to ERROR.
-std::vector<ModelEdit> editsOf(const EditWords &words);
+std::vector<ModelEdit> editsOf(const EditContext &words);
 /// Returns only the families of edits that include synchronizations: swaps, atomic steps, and edits of compositions and
 /// buffers. This takes a fraction of the time of editsOf().
-std::vector<ModelEdit> orderingEditsOf(const EditWords &words);
+std::vector<ModelEdit> orderingEditsOf(const EditContext &words);
 
 /// Removes the edits that would disable a test in a component. `if (freed) crash;` is a test like an `assert`, if
 /// `crash` is among the `forbidden` words. A test may be moved, but its action and condition must not change.
-void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const llvm::StringSet<> &forbidden);
+void dropEditsOfTests(std::vector<ModelEdit> &edits, const EditContext &words, const llvm::StringSet<> &forbidden);
 
 /// Returns the name of a definition, or of the first channel or shared variable that it declares.
 llvm::StringRef nameOf(const ast::Definition &definition);

@@ -17,15 +17,15 @@ namespace tenon {
 /// on, test again after a wait, wake others, or add a missing call of a lock or a wakeup. Most claim to be a
 /// synchronization, and each replaces an edit that gives the same text. Their number is at most quadratic in the
 /// statements of each block.
-void addSynchronizations(std::vector<ModelEdit> &edits, const EditWords &words);
+void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &words);
 
 /// The names of the operations with which the threads of a system synchronize.
-struct LockWords {
+struct LockOperations {
   llvm::StringSet<> takes, releases; ///< The operations that acquire a lock, and those that release one.
   llvm::StringSet<> waits; ///< The operations that wait for something other than a lock.
   llvm::StringSet<> all; ///< All operations that acquire or release a lock, wait or wake.
 };
-LockWords lockWordsOf(const EditWords &words);
+LockOperations lockOperationsOf(const EditContext &words);
 
 } // namespace tenon
 

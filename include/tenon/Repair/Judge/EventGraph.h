@@ -61,14 +61,14 @@ struct EventGraph {
 };
 
 /// The conditions on how a passing run ends, besides having no violation.
-struct PassingEnd {
+struct PassingCriteria {
   bool mayDeadlock = false;
   bool needsAllThreads = false; ///< True if each thread must work or rest on a cycle, even one that is never enabled.
 };
 
 /// Returns the states from which a run can terminate properly, or continue forever without starving a thread. The runs
 /// that stay in these states are the *passing runs*. Takes O(edges + states log states) time.
-llvm::BitVector passingStatesOf(const EventGraph &graph, PassingEnd end);
+llvm::BitVector passingStatesOf(const EventGraph &graph, PassingCriteria end);
 
 } // namespace tenon
 

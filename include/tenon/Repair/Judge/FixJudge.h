@@ -29,7 +29,7 @@ class FixJudge {
 public:
   /// `faulty` has one graph of the faulty program for each violated property, and at least one. `events` must outlive
   /// the judge.
-  FixJudge(std::vector<EventGraph> faulty, PassingEnd end, RunEvents &events);
+  FixJudge(std::vector<EventGraph> faulty, PassingCriteria end, RunEvents &events);
   ~FixJudge();
 
   bool hasPassingRuns() const;

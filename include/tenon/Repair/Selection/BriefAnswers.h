@@ -14,11 +14,11 @@
 namespace tenon {
 
 /// Returns true if the repair method is trace removal, and the question is about threads whose values seem unbounded.
-bool isAskedBriefly(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings);
+bool getsQuickCheck(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings);
 
-/// Like answerOf(), but if isAskedBriefly() holds, gives up after half a second of processor time, and reports only the
+/// Like answerOf(), but if getsQuickCheck() holds, gives up after half a second of processor time, and reports only the
 /// verdict and vacuity.
-std::optional<Answer> answerInPassing(const RepairQuestion &question, Lowering &lowering,
+std::optional<Answer> quickAnswerOf(const RepairQuestion &question, Lowering &lowering,
                                       const RepairSettings &settings);
 
 } // namespace tenon

@@ -20,7 +20,7 @@ struct ComputedConditions {
   /// shorter or keeps more moves of the system, and is worse in neither respect.
   std::vector<ModelEdit> edits;
   /// The dominated conditions, in the same order. They are worth proving only if none of `edits` is a repair.
-  std::vector<ModelEdit> beaten;
+  std::vector<ModelEdit> dominated;
   /// True if the first aim is a safety game that was solved on all states, for each written condition and each new
   /// guard.
   bool isComplete = false;
@@ -34,7 +34,7 @@ struct ComputedConditions {
 ///
 /// Supports deadlock, ERROR, properties, invariants and safety formulas over actions. Proposes nothing for other aims,
 /// or with unbounded inputs. Stops soon after `maxWork`, or when the budget is exhausted.
-ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, const EditWords &words,
+ComputedConditions computeConditions(LoadedModel &base, DefinitionGraph &mentions, const EditContext &words,
                                      llvm::ArrayRef<RepairQuestion> aims, const RepairSettings &settings,
                                      const Budget &budget, uint64_t maxWork);
 

@@ -54,18 +54,18 @@ struct Assessment {
   bool harms = false; ///< True if the edit introduces a new fault.
   bool changesQuestion = false; ///< True if the goals hold only because the edit weakens them (QuestionChanges.h).
   uint32_t depth = 0; ///< The number of actions before the failure, if the outcome is FailsLater.
-  uint32_t unmended = 0; ///< The number of other goals that are still violated.
+  uint32_t stillViolated = 0; ///< The number of other goals that are still violated.
   Preferences against = {};
   /// Why the text fails, or which other goals it violates. Filled only while repair logging is on.
   std::vector<std::string> notes = {};
 };
 
 /// The distance of a guess from the passing runs of the faulty model. Less is better.
-struct Departure {
+struct RunDistance {
   bool changesThread = false; ///< True if some thread can no longer do its own actions of a passing run.
   size_t steps = 0; ///< The average number of actions and stores to insert into or delete from a passing run.
 
-  auto operator<=>(const Departure &) const = default;
+  auto operator<=>(const RunDistance &) const = default;
 };
 
 /// A candidate repair: a text with one or more edits, and its assessment.
@@ -73,7 +73,7 @@ struct Revision : Assessment {
   FoundRepair repair;
   llvm::StringSet<> changed; ///< The definitions that are edited, or built from an edited one.
   unsigned weight = 0;
-  std::optional<Departure> departure; ///< Measured only for a guess that could be among the best.
+  std::optional<RunDistance> departure; ///< Measured only for a guess that could be among the best.
   bool addsLock = false;
   size_t extent = 0;
   std::vector<std::string> exempt; ///< The words of the actions that a slip (a small, evident mistake) concerns.
@@ -87,14 +87,14 @@ struct Revision : Assessment {
   bool isGuess() const { return repair.kind == RepairKind::Guess; }
   bool counts() const { return !loses && !harms && !changesQuestion; }
   /// Returns the remaining faults: the number of violated goals, and the sum of the other defects.
-  auto faults() const { return std::pair(unmended, against.missingActions + against.failures + against.lostWork); }
+  auto faults() const { return std::pair(stillViolated, against.missingActions + against.failures + against.lostWork); }
   bool isFlawless() const { return faults() == std::pair(0U, 0U); }
   auto size() const {
-    return std::tuple(weight, against.tiesNoLooseEnd, extent + against.misplacedSteps, against.changedRuns);
+    return std::tuple(weight, against.suppliesNoMissingStep, extent + against.misplacedSteps, against.changedRuns);
   }
   /// Returns the sort key of repairs, where less is better. Unknown parts count in the repair's favor. Ties go to the
   /// more common kind of edit.
-  auto rank() const { return std::tuple(faults(), isGuess(), departure.value_or(Departure()), size()); }
+  auto rank() const { return std::tuple(faults(), isGuess(), departure.value_or(RunDistance()), size()); }
 };
 
 /// Supplies the search with edits, and evaluates them.
@@ -104,13 +104,13 @@ public:
 
   /// Returns the edits of `base`. Later calls refer to this model, which stays loaded meanwhile. Unless
   /// `withConditions` is set, the judge need not spend work on new conditions.
-  virtual std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions, bool withConditions) = 0;
+  virtual std::vector<ModelEdit> editsFor(LoadedModel &base, DefinitionGraph &mentions, bool withConditions) = 0;
   /// Returns only the synchronization edits, if they are much cheaper to find than all edits. Called before editsFor().
-  virtual std::vector<ModelEdit> synchronizationsFor(LoadedModel &, Mentions &) { return {}; }
+  virtual std::vector<ModelEdit> synchronizationsFor(LoadedModel &, DefinitionGraph &) { return {}; }
   /// Returns true if the failure is a race, for which only a synchronization edit can have a claim.
   virtual bool isRace() { return false; }
   /// Announces the edits that canHelp() may be asked about, so that the answers can be computed in parallel.
-  virtual void expectEdits(llvm::ArrayRef<const ModelEdit *>) {}
+  virtual void prefetchEdits(llvm::ArrayRef<const ModelEdit *>) {}
   /// Returns true if the edit could affect the failure at all.
   virtual bool canHelp(const ModelEdit &) { return true; }
   /// Checks a version quickly. May run in a worker process, from which only the result comes back.
@@ -120,19 +120,19 @@ public:
   /// Records which behavior a FailsLater revision loses, and which runs it changes. May run in a worker process.
   virtual void weigh(Revision &) {}
   /// Proves the claim of a passing revision and sets its grounds, or demotes the revision to a guess.
-  virtual void vouch(Revision &revision) { revision.repair.kind = RepairKind::Guess; }
-  /// Returns true if vouch() can still succeed. If not, the claims of edits are ignored.
-  virtual bool canVouch() { return false; }
+  virtual void proveClaim(Revision &revision) { revision.repair.kind = RepairKind::Guess; }
+  /// Returns true if proveClaim() can still succeed. If not, the claims of edits are ignored.
+  virtual bool canProveClaims() { return false; }
   /// Returns true if passing runs are known. If not, guesses are ranked only by size.
-  virtual bool hasGoodRuns() { return false; }
+  virtual bool knowsPassingRuns() { return false; }
   /// Compares a guess with the passing runs.
-  virtual Departure departureOf(const Revision &) { return {}; }
+  virtual RunDistance runDistanceOf(const Revision &) { return {}; }
   /// Counts the sampled passing runs whose order of actions a synchronization rules out.
   virtual size_t countLostOrders(const Revision &) { return 0; }
   /// Proves or refutes a passing revision. If that stays undecided, it is called once more with `isPatient` set.
   virtual void prove(Revision &revision, bool isPatient) = 0;
   /// Announces the best repair so far, so that the work after the search can start in parallel.
-  virtual void expectWinner(const Revision &) {}
+  virtual void announceBest(const Revision &) {}
   /// Describes how a repair differs in behavior from a better one, if it does.
   virtual std::optional<std::string> difference(const Revision &, const Revision &) { return std::nullopt; }
 
@@ -148,7 +148,7 @@ struct EditSearchOptions {
   unsigned guesses = 1; ///< See RepairSettings::guesses.
   unsigned maxEdits = 3;
   uint64_t maxWork = 0; ///< The work limit. The search ends earlier if no other edit can beat the best repair so far.
-  bool takesTrivial = true; ///< If true and no repair is acceptable, the best unacceptable one is proved.
+  bool allowsTrivial = true; ///< If true and no repair is acceptable, the best unacceptable one is proved.
   bool listsAll = false; ///< If true, a guess is returned even beside a clearly better repair.
   /// After this much work, a repair that fixes all goals and loses no work competes only with lighter edits.
   uint64_t workForRivals = UINT64_MAX;

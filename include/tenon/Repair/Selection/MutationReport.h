@@ -46,7 +46,7 @@ struct MutationReport {
 /// Adds `file:line` unless it is among the places.
 void addPlace(std::vector<std::string> &places, llvm::StringRef file, unsigned line);
 /// Describes what is known about repairs beyond those found. `limit` names the limit that ended the search, if any.
-std::string othersOf(const MutationReport &report, const MutationSearchOptions &options, const std::string &limit);
+std::string describeOtherRepairs(const MutationReport &report, const MutationSearchOptions &options, const std::string &limit);
 
 /// Runs searchMutations on a model and builds its report, which refers to the text.
 llvm::Expected<MutationReport> reportMutations(llvm::StringRef text, llvm::StringRef file,

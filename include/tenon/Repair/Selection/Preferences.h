@@ -25,10 +25,10 @@ struct Preferences {
   /// distorts the passing runs too, so its fix is not measured by its distance from them.
   bool exceedsTypo = false;
   /// True if the edit changes values although the violated goal checks values. Such an edit has the greatest weight.
-  bool bendsValues = false;
+  bool changesCheckedValues = false;
   /// True unless the edit inserts a step that the model relies on, such as the only receive of a channel. An edit that
   /// does so counts as fixing a typo, and ranks first among those of its weight.
-  bool tiesNoLooseEnd = false;
+  bool suppliesNoMissingStep = false;
   /// The number of steps that elsewhere usually occur on the other side of the inserted step.
   uint32_t misplacedSteps = 0;
   /// The number of short runs in which the system differs from the intended behavior.

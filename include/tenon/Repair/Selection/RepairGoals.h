@@ -43,7 +43,7 @@ struct RepairQuestion {
   /// Returns a goal's question, without a component. A `repair` goal asks that its system satisfies its property.
   static RepairQuestion of(const Goal &goal);
   /// Returns true if the two questions differ at most in their components.
-  bool asksTheSame(const RepairQuestion &other) const;
+  bool hasSameGoal(const RepairQuestion &other) const;
 
   /// Returns the text after `for` in `repair Client for Encrypts`: a name, `deadlockfree`, `refines Spec`, `reaches
   /// Done` or `Served fair weak`.

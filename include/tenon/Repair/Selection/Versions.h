@@ -13,9 +13,9 @@
 namespace tenon {
 
 /// The dependency graph of a model's definitions: which ones mention which.
-class Mentions {
+class DefinitionGraph {
 public:
-  explicit Mentions(const LoadedModel &loaded);
+  explicit DefinitionGraph(const LoadedModel &loaded);
 
   /// Returns `name` and its transitive dependencies, without descending into those that `isLeftOut` selects.
   llvm::StringSet<> partsOf(llvm::StringRef name, llvm::function_ref<bool(llvm::StringRef)> isLeftOut = {}) const;
@@ -40,7 +40,7 @@ class ModelVersion {
 public:
   /// `maxStates` limits each search and composition in this version. `outer` must outlive it. If the changes unbalance
   /// one of the `locks`, the version is only parsed.
-  ModelVersion(LoadedModel &base, Mentions &mentions, llvm::ArrayRef<SourceEdit> changes,
+  ModelVersion(LoadedModel &base, DefinitionGraph &mentions, llvm::ArrayRef<SourceEdit> changes,
                const RepairSettings &settings, const Budget &outer, uint64_t maxStates,
                const LockBalance *locks = nullptr);
 
@@ -48,12 +48,12 @@ public:
   Lowering *lowering() { return lowerer && !diagnostics.hasErrors() ? &*lowerer : nullptr; }
   /// Returns true if a component now uses shared variables in a step that also communicates, calls or locks. The
   /// language allows that, but a real thread has such an atomic step only if its author says so.
-  bool joinsSharedWithPartner(const Model &base) const;
+  bool sharesInJointStep(const Model &base) const;
   /// Returns the message of the first error, or an empty string.
   std::string firstError() const;
 
   llvm::StringSet<> changed;
-  bool upsetsLock = false;
+  bool unbalancesLock = false;
   uint64_t work = 0; ///< The work done, in the units of StateSpace::work.
 
 private:
@@ -68,7 +68,7 @@ private:
 /// Collects the definitions that may be edited for a question, and the words that edits may use. `others` are the
 /// questions of the file, whose properties are never edited. Fails if the question names a component that cannot be
 /// edited. The words get their types from an analysis with `options`.
-llvm::Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, const RepairQuestion &question,
+llvm::Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph &mentions, const RepairQuestion &question,
                                    llvm::ArrayRef<RepairQuestion> others, const SemaOptions &options = {});
 
 } // namespace tenon

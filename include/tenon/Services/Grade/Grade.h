@@ -31,7 +31,7 @@ struct GradeOptions {
   CheckOptions check; ///< How the goals are answered.
   SemaOptions sema;
   /// Called once the submissions are found and recorded as inputs. If it fails, none is graded.
-  std::function<llvm::Error()> beforeMarking;
+  std::function<llvm::Error()> beforeGrading;
 };
 
 /// Something that earns points: a goal of the exercise, or the requirement to behave like the reference solution.

@@ -106,7 +106,7 @@ struct LogResult {
 };
 
 /// Returns placeholders for the results of Follower::followAll(). They are Unknown, and have no reason.
-std::vector<LogResult> unfollowedLogs(llvm::ArrayRef<LogSource> sources, const FollowOptions &options);
+std::vector<LogResult> placeholderResults(llvm::ArrayRef<LogSource> sources, const FollowOptions &options);
 
 /// Validates logs against one system, and caches the compiled steps for the next log.
 class Follower {

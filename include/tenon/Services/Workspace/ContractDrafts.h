@@ -15,7 +15,7 @@ struct ContractDraft {
 
 /// Drafts contracts for the questions, parses them together with the model, and proves all questions with them.
 /// `answer` is the answer to the first question. Costs and errors are those of draftContracts().
-llvm::Expected<ContractDraft> provedDraft(Workspace &workspace, llvm::ArrayRef<Question> questions,
+llvm::Expected<ContractDraft> draftAndProveContracts(Workspace &workspace, llvm::ArrayRef<Question> questions,
                                           const Answer &answer);
 
 } // namespace tenon

@@ -31,11 +31,11 @@ std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, llv
                                      Checker::Listener listener);
 
 /// The effort for a question. `Glance` spends no further work on a goal that the first brief attempt leaves unknown.
-enum class SizeAim { Verdict, Glance };
+enum class SizeEffort { Verdict, Glance };
 
 /// Answers one question of the workspace's model at these sizes.
 std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes,
-                                   SizeAim aim = SizeAim::Verdict);
+                                   SizeEffort aim = SizeEffort::Verdict);
 
 /// Runs fillHoles() at the size that the file has. The result counts only if its goals then fail at no size.
 std::optional<Answer> fillHolesForEverySize(Workspace &workspace, const RepairSettings &settings, const Budget &budget);

@@ -57,7 +57,7 @@ private:
   explicit ChildProcess(unsigned graceSeconds);
   std::error_code spawn(llvm::ArrayRef<std::string> words, unsigned outputs);
 
-  Keeper keeper;
+  CleanupProcess keeper;
   std::vector<int> pipes;
   int process = 0; ///< The process ID, or 0 once the program has ended.
   int status = 0;

@@ -9,14 +9,14 @@ namespace tenon {
 
 /// A helper process that cleans up if this process ends without running its destructors, even by SIGKILL. It waits for
 /// a pipe to close. Each helper inherits the pipes of earlier ones, so they act in the reverse order of their creation.
-class Keeper {
+class CleanupProcess {
 public:
   /// Forks the helper. If the system refuses that, the command fails (SystemFailure.h).
-  explicit Keeper(llvm::function_ref<void()> cleanUp);
+  explicit CleanupProcess(llvm::function_ref<void()> cleanUp);
   /// Ends the helper without a cleanup.
-  ~Keeper();
-  Keeper(const Keeper &) = delete;
-  Keeper &operator=(const Keeper &) = delete;
+  ~CleanupProcess();
+  CleanupProcess(const CleanupProcess &) = delete;
+  CleanupProcess &operator=(const CleanupProcess &) = delete;
 
   /// Returns the ID of the process group that the helper leads. The helper ignores all signals that can be ignored.
   int group() const { return process; }

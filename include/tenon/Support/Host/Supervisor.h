@@ -9,9 +9,9 @@ namespace tenon {
 
 /// Turns a closed pipe and an exceeded file size limit into write errors instead of signals. Also makes a system
 /// failure (SystemFailure.h), or a fatal error in LLVM, end the process with exit code 2. `main` calls this first.
-void reportFailuresOfSystem();
+void installFailureHandlers();
 
-struct Supervision {
+struct SupervisorOptions {
   std::function<void()> command;                         ///< Does the work, and ends the process.
   std::function<void()> cancel;                          ///< Tells the command of an interrupt.
   std::function<void(const std::string &reason)> giveUp; ///< Reports what is known, and ends the process.
@@ -28,7 +28,7 @@ struct Supervision {
 
 /// Runs a command, and gives up if it does not notice an interrupt or a limit, or if the system refuses memory.
 /// A host without threads and signals only runs the command.
-[[noreturn]] void runSupervised(const Supervision &run);
+[[noreturn]] void runSupervised(const SupervisorOptions &run);
 
 } // namespace tenon
 

@@ -28,7 +28,7 @@ private:
   void remove() const;
 
   const std::string folder;
-  Keeper keeper;
+  CleanupProcess keeper;
 };
 
 } // namespace tenon

@@ -16,11 +16,11 @@ std::optional<std::string> defaultStandardOf(StringRef, bool) {
   return std::nullopt;
 }
 
-bool isThisMachine(StringRef) {
+bool matchesHost(StringRef) {
   return false;
 }
 
-Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &, StringRef,
+Expected<std::vector<std::string>> splitCommand(const std::optional<std::vector<std::string>> &, StringRef,
                                                   StringRef) {
   return findClang().takeError();
 }

@@ -28,8 +28,8 @@ constexpr std::array SavedRegisters{FramePointer, Registers, Before, After, Coun
 class X86Writer : asmjit::ErrorHandler {
 public:
   X86Writer(asmjit::CodeHolder &holder, llvm::ArrayRef<Instruction> instructions, llvm::ArrayRef<uint32_t> starts,
-            const PackedLayout &layout, bool notesBits)
-      : out(&holder), instructions(instructions), starts(starts), layout(layout), notesBits(notesBits) {
+            const PackedLayout &layout, bool recordsAccesses)
+      : out(&holder), instructions(instructions), starts(starts), layout(layout), recordsAccesses(recordsAccesses) {
     out.setErrorHandler(this);
     labels.resize(instructions.size() + 1);
     refreshers.resize(starts.size());
@@ -74,7 +74,7 @@ private:
   llvm::ArrayRef<Instruction> instructions;
   llvm::ArrayRef<uint32_t> starts;
   const PackedLayout &layout;
-  bool notesBits;
+  bool recordsAccesses;
   llvm::BitVector beginsBlock;           ///< The instructions up to the next of these run one after the other.
   std::vector<asmjit::Label> labels;     ///< They are valid where a block begins, and behind a slow way.
   std::vector<asmjit::Label> refreshers; ///< They are valid for the routines that are demanded.
@@ -98,7 +98,7 @@ void X86Writer::findBlocks() {
       beginsBlock.set(at + i.no);
     if (jumps)
       beginsBlock.set(at + i.yes);
-    if (jumps || i.code == Opcode::Open || i.code == Opcode::Return)
+    if (jumps || i.code == Opcode::BeginOutcome || i.code == Opcode::Return)
       beginsBlock.set(at + 1);
   }
   beginsBlock.set(instructions.size());
@@ -129,7 +129,7 @@ void X86Writer::leave(const Instruction &i) {
 
 /// It changes rcx.
 void X86Writer::note(uint32_t word, uint64_t mask) {
-  if (!notesBits)
+  if (!recordsAccesses)
     return;
   out.mov(rcx, mask);
   out.or_(wordAt(Noted, word), rcx);
@@ -280,7 +280,7 @@ void X86Writer::interpret(const Instruction &i) {
 
 void X86Writer::loadBits(const Instruction &i) {
   out.mov(rax, i.x);
-  if (notesBits)
+  if (recordsAccesses)
     out.or_(wordAt(Noted, i.b), rax);
   out.and_(rax, wordAt(Before, i.b));
 }
@@ -294,7 +294,7 @@ void X86Writer::findCell(uint32_t index, size_t first, int64_t count) {
   out.shl(rdx, llvm::Log2_64(sizeof(BitField)));
   withConstant(Id::kIdAdd, rdx, reinterpret_cast<intptr_t>(&layout.cells[first]));
   out.mov(x86::esi, x86::dword_ptr(rdx, offsetof(BitField, word)));
-  if (notesBits) {
+  if (recordsAccesses) {
     out.mov(rcx, qword_ptr(rdx, offsetof(BitField, mask)));
     out.or_(qword_ptr(Noted, rsi, 3), rcx);
   }
@@ -432,7 +432,7 @@ void X86Writer::write(const Instruction &i) {
     out.mov(rax, valueOf(i.a));
     out.mov(valueOf(i.to), rax);
     return tick(i.bits);
-  case Opcode::Open:
+  case Opcode::BeginOutcome:
     return open(i);
   case Opcode::WriteBits:
     note(i.b, i.x);
@@ -467,7 +467,7 @@ std::vector<size_t> X86Writer::run() {
     if (labels[position].isValid())
       out.bind(labels[position]);
     if (beginsBlock[position])
-      out.add(Count, (beginsBlock.find_next(position) - position) * (notesBits ? WorkOfInstruction : 1));
+      out.add(Count, (beginsBlock.find_next(position) - position) * (recordsAccesses ? WorkOfInstruction : 1));
     write(instructions[position]);
   }
   for (auto [routine, label] : llvm::enumerate(refreshers))
@@ -482,12 +482,12 @@ std::vector<size_t> X86Writer::run() {
 }
 
 MachineCode makeMachineCode(llvm::ArrayRef<Instruction> instructions, llvm::ArrayRef<uint32_t> starts,
-                            const PackedLayout &layout, bool notesBits) {
+                            const PackedLayout &layout, bool recordsAccesses) {
   auto runtime = std::make_shared<asmjit::JitRuntime>();
   asmjit::CodeHolder holder;
   if (holder.init(runtime->environment()) != asmjit::kErrorOk)
     return {};
-  std::vector<size_t> offsets = X86Writer(holder, instructions, starts, layout, notesBits).run();
+  std::vector<size_t> offsets = X86Writer(holder, instructions, starts, layout, recordsAccesses).run();
   char *base = nullptr;
   if (offsets.empty() || runtime->add(&base, &holder) != asmjit::kErrorOk)
     return {};

@@ -53,7 +53,7 @@ FileStamp fileStamp(const std::string &path) {
           status.getLastModificationTime().time_since_epoch().count()};
 }
 
-void runSupervised(const Supervision &run) {
+void runSupervised(const SupervisorOptions &run) {
   run.command();
   llvm_unreachable("it ends the process");
 }
@@ -77,7 +77,7 @@ bool runGuarded(llvm::function_ref<void()> work) { work(); return true; }
 Watch::Watch(const std::function<void()> &, const Budget &) {}
 
 bool waitForInput(llvm::ArrayRef<int>, int) { return true; }
-void reportFailuresOfSystem() {}
+void installFailureHandlers() {}
 // clang-format on
 
 } // namespace tenon

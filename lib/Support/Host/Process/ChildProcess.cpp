@@ -71,7 +71,7 @@ Expected<std::unique_ptr<ChildProcess>> ChildProcess::start(ArrayRef<std::string
   if (std::error_code error = child->spawn(words, options.outputs)) {
     std::string what = "cannot start '" + words.front() + "'";
     if (is_contained({EAGAIN, ENOMEM, EMFILE, ENFILE}, error.value()))
-      failBySystem(what, error);
+      reportSystemFailure(what, error);
     return problem(what + ": " + error.message());
   }
   if (rlimit limit{}; getrlimit(RLIMIT_DATA, &limit) == 0 && options.maxDataBytes < limit.rlim_cur) {

@@ -30,10 +30,10 @@ namespace tenon {
   _exit(0);
 }
 
-Keeper::Keeper(llvm::function_ref<void()> cleanUp) {
+CleanupProcess::CleanupProcess(llvm::function_ref<void()> cleanUp) {
   int ends[2];
   if (pipe2(ends, O_CLOEXEC) != 0)
-    failBySystem("cannot start a process", llvm::errnoAsErrorCode());
+    reportSystemFailure("cannot start a process", llvm::errnoAsErrorCode());
   sigset_t all, before;
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &before);
@@ -44,13 +44,13 @@ Keeper::Keeper(llvm::function_ref<void()> cleanUp) {
   }
   pthread_sigmask(SIG_SETMASK, &before, nullptr);
   if (process < 0)
-    failBySystem("cannot start a process", llvm::errnoAsErrorCode());
+    reportSystemFailure("cannot start a process", llvm::errnoAsErrorCode());
   setpgid(process, process); // The group has to exist before the keeper has had a turn.
   close(ends[0]);
   lifeline = ends[1];
 }
 
-Keeper::~Keeper() {
+CleanupProcess::~CleanupProcess() {
   if (isReleased())
     return;
   kill(process, SIGKILL);
@@ -58,7 +58,7 @@ Keeper::~Keeper() {
   close(lifeline);
 }
 
-void Keeper::release() {
+void CleanupProcess::release() {
   close(std::exchange(lifeline, -1));
 }
 

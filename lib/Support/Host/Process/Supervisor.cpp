@@ -35,7 +35,7 @@ namespace tenon {
 namespace {
 
 /// What the handlers need, which get no arguments.
-struct Supervised : Supervision {
+struct Supervised : SupervisorOptions {
   pid_t process = 0;
   void *reserve = nullptr; ///< It is given back when memory has run out, so that this can be reported.
   std::terminate_handler terminate = nullptr;
@@ -75,7 +75,7 @@ static void onFatalError(void *, const char *reason, bool isInternal) {
     _exit(static_cast<int>(ExitCode::BadInput));
 }
 
-void reportFailuresOfSystem() {
+void installFailureHandlers() {
   llvm::install_fatal_error_handler(onFatalError);
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGCHLD, SIG_DFL); // If the caller ignores it, the exit codes of children are lost.
@@ -115,7 +115,7 @@ static void onUncaughtException() {
     if (error.code() == std::errc::resource_unavailable_try_again) {
       if (systemLimits().reservable() != SystemLimits::None)
         runOutOfMemory();
-      failBySystem("cannot start a thread", error.code());
+      reportSystemFailure("cannot start a thread", error.code());
     }
   } catch (...) {
     supervised.terminate();
@@ -211,7 +211,7 @@ bool runGuarded(llvm::function_ref<void()> work) {
   return true;
 }
 
-void runSupervised(const Supervision &run) {
+void runSupervised(const SupervisorOptions &run) {
   supervised = {run, getpid()};
   prepareForShortage();
   keepSomeFreeMemory();

@@ -27,7 +27,7 @@ static std::string newTemporaryPath() {
 
 TemporaryFolder::TemporaryFolder() : folder(newTemporaryPath()), keeper([this] { remove(); }) {
   if (std::error_code error = sys::fs::create_directory(folder, /*IgnoreExisting=*/false, sys::fs::owner_all))
-    failBySystem("cannot make a temporary folder in '" + sys::path::parent_path(folder) + "'", error);
+    reportSystemFailure("cannot make a temporary folder in '" + sys::path::parent_path(folder) + "'", error);
 }
 
 TemporaryFolder::~TemporaryFolder() {
@@ -48,7 +48,7 @@ std::string TemporaryFolder::write(const Twine &name, StringRef text) const {
     error = os.error();
   }
   if (error)
-    failBySystem("cannot write a temporary file in '" + sys::path::parent_path(folder) + "'", error);
+    reportSystemFailure("cannot write a temporary file in '" + sys::path::parent_path(folder) + "'", error);
   return file;
 }
 

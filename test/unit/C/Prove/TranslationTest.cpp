@@ -116,10 +116,10 @@ ConcreteState finalState(const TranslatedSystem &translated, const InputValues &
   std::vector<size_t> taken(inputs.size());
   ConcreteState state = initialState(system);
   for (unsigned steps = 0; steps < 10'000 && !main.locations[state.place[0]].end; ++steps) {
-    std::vector<std::pair<ConcreteState, const seq::Intake *>> successors;
+    std::vector<std::pair<ConcreteState, const seq::InputChannel *>> successors;
     for (const ProgramTransition &transition : main.from(state.place[0])) {
       ConcreteMove move{{{0, static_cast<uint32_t>(&transition - main.transitions.data())}}, {}};
-      const seq::Intake *intake = translated.intakeOf(move);
+      const seq::InputChannel *intake = translated.inputChannelOf(move);
       if (intake) {
         const std::vector<Number> &values = inputs[intake->input];
         size_t next = taken[intake->input];
@@ -134,7 +134,7 @@ ConcreteState finalState(const TranslatedSystem &translated, const InputValues &
     if (successors.size() != 1)
       break;
     state = successors[0].first;
-    if (const seq::Intake *intake = successors[0].second)
+    if (const seq::InputChannel *intake = successors[0].second)
       ++taken[intake->input];
   }
   EXPECT_TRUE(main.locations[state.place[0]].end);

@@ -26,13 +26,13 @@ TEST(Apart, CountedWorkReachesTheBudget) {
       own.spend(5000 * WorkPerMillisecond);
       return isInWorker ? "apart" : "here";
     };
-    EXPECT_EQ(runApart(task, budget, work), task.startWorker ? "apart" : "here");
+    EXPECT_EQ(runInWorker(task, budget, work), task.startWorker ? "apart" : "here");
     EXPECT_EQ(charged, 5000 * WorkPerMillisecond);
   }
 }
 
 TEST(Apart, AWorkerThatExitsLeavesNoAnswer) {
-  EXPECT_EQ(runApart(taskWithWorkers(), Budget(), [](const Budget &, bool) -> std::string { std::_Exit(114); }), "");
+  EXPECT_EQ(runInWorker(taskWithWorkers(), Budget(), [](const Budget &, bool) -> std::string { std::_Exit(114); }), "");
 }
 
 TEST(Apart, WorkThatCountsNothingIsChargedItsTime) {
@@ -43,7 +43,7 @@ TEST(Apart, WorkThatCountsNothingIsChargedItsTime) {
       ;
     return "ended";
   };
-  EXPECT_EQ(runApart(taskWithWorkers(), budget, spin), "");
+  EXPECT_EQ(runInWorker(taskWithWorkers(), budget, spin), "");
   EXPECT_EQ(budget.exceeded(), Budget::Limit::States);
 }
 
@@ -55,7 +55,7 @@ TEST(Apart, TheTimeOfAWorkerCountsForAnAttempt) {
       ;
     return "ended";
   };
-  EXPECT_EQ(runApart(taskWithWorkers(), budget, spin), "");
+  EXPECT_EQ(runInWorker(taskWithWorkers(), budget, spin), "");
   EXPECT_EQ(budget.exceeded(), Budget::Limit::Time);
 }
 

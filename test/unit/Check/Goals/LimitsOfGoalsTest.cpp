@@ -52,7 +52,7 @@ TEST(LimitsOfGoals, DoNotSilenceTheReviewOfLaterOnes) {
   text.lowering->setMaxStates(10);
   std::vector<Answer> results = Checker(*text.lowering, optionsFor()).run();
   ASSERT_EQ(results.size(), 3U);
-  EXPECT_TRUE(results[0].isUnlowered);
+  EXPECT_TRUE(results[0].hitLoweringLimit);
   EXPECT_EQ(results[1].verdict, Verdict::Holds);
   EXPECT_EQ(results[2].kind, CheckKind::Safety);
   EXPECT_EQ(results[2].verdict, Verdict::Violated);

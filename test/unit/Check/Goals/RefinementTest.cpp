@@ -24,7 +24,7 @@ TEST(Refinement, ThePartAlongAGuideComparesLikeTheWhole) {
     RandomSystems random(seed);
     Network network = random.network();
     Lts guide = random.lts(), whole = llvm::cantFail(compose(network, budget));
-    Lts part = partAlong(network, guide, budget).value();
+    Lts part = partReachedBy(network, guide, budget).value();
     ComparisonResult expected = llvm::cantFail(refinesTraces(guide, whole, budget));
     ComparisonResult found = llvm::cantFail(refinesTraces(guide, part, budget));
     ASSERT_EQ(found.equivalent, expected.equivalent) << seed;

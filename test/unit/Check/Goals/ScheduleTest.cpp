@@ -28,9 +28,9 @@ Schedule eagerSchedule(uint64_t seed = 2) {
   return {.openingStates = 1,
           .openingWork = 0,
           .firstRound = Work(2000) << (seed % 3 * 4),
-          .evenWork = Work(1) << (isAlone(seed) ? 62 : 50),
-          .greatestLead = 1U << (isAlone(seed) ? 16 : seed % 5 * 4),
-          .modestShare = 1 << 16};
+          .breakEvenWork = Work(1) << (isAlone(seed) ? 62 : 50),
+          .maxWorkRatio = 1U << (isAlone(seed) ? 16 : seed % 5 * 4),
+          .initialShare = 1 << 16};
 }
 
 /// The direct search, which says that it has much to do before it begins.
@@ -65,7 +65,7 @@ public:
     }
     return own.run(task, budget);
   }
-  bool needsParts() const override { return own.needsParts(); }
+  bool needsComponentLts() const override { return own.needsComponentLts(); }
   llvm::StringRef title() const override { return own.title(); }
 
 private:
@@ -298,10 +298,10 @@ public:
   std::string obstacle(const Task & /*task*/) const override { return ""; }
   llvm::Expected<Finding> run(const Task & /*task*/, const Budget & /*budget*/) const override {
     if (wakes)
-      return wrongTrace();
+      return replayError();
     Finding finding;
     finding.found.emplace<SafetySearch>().deadlock.emplace();
-    finding.isRough = true;
+    finding.needsShortening = true;
     return finding;
   }
 

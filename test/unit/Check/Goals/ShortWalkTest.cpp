@@ -109,7 +109,7 @@ TEST(ShortWalk, AgreesWithTheSearchOnRandomPrograms) {
     ProgramAnswer expected = checkProgram(
         example.system, {.goal = isDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation}, budget);
     std::optional<ProgramRun> run =
-        ProgramWalks(example.system, isDeadlock, seed, budget).run(5 * WorkPerMillisecond, /*mayTire=*/true);
+        ProgramWalks(example.system, isDeadlock, seed, budget).run(5 * WorkPerMillisecond, /*stopsWhenStale=*/true);
     missed += !run && expected.run;
     if (!run)
       continue;

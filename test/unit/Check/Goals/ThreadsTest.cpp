@@ -258,7 +258,7 @@ std::vector<bool> faultsWith(StepPasses passes, LoweredText &text, const Tempora
   static const CheckOptions options = optionsFor("direct");
   const SystemModel &data = *text.model().findSystem("S");
   std::shared_ptr<const SystemGraph> graph =
-      text.lowering->graph(data, {.threads = GraphView::Threads::Stuck, .passes = passes});
+      text.lowering->graph(data, {.threads = GraphOptions::Threads::Stuck, .passes = passes});
   if (graph->network.components.front().lts->hasError())
     return {};
   reduced += graph->isReduced;
@@ -269,7 +269,7 @@ std::vector<bool> faultsWith(StepPasses passes, LoweredText &text, const Tempora
     faults.push_back(!searchProgress(graph->network, recurs, text.budget).sets.empty());
   }
   for (Choice choice : {Choice::Fair, Choice::Arbitrary, Choice::Weak}) {
-    GraphView view{.threads = choice == Choice::Weak ? GraphView::Threads::Fair : GraphView::Threads::Ignored,
+    GraphOptions view{.threads = choice == Choice::Weak ? GraphOptions::Threads::Fair : GraphOptions::Threads::Ignored,
                    .passes = passes};
     collectLabels(text.model(), formula, view.labels);
     graph = text.lowering->graph(data, view);

@@ -45,7 +45,7 @@ std::string eventsOf(const std::string &text) {
       events.insert(step.target == reference::ErrorState ? "ERROR" : reference::textOf(step.label));
     return true;
   };
-  if (reference::explore(*system, 100'000, Budget(), note) != reference::Explored::All)
+  if (reference::explore(*system, 100'000, Budget(), note) != reference::ExploreResult::All)
     events.insert("MORE");
   events.erase("");
   return llvm::join(events, " ");

@@ -23,10 +23,10 @@ std::optional<Verdict> verdictOfInterpreter(LoweredText &text) {
   if (errorToBool(interpret(*text.model().findSystem("S"), *text.lowering, {.findsRaces = true}).moveInto(source)))
     return std::nullopt;
   auto goesOn = [](reference::State, const reference::Expansion &state) { return !state.hasRace; };
-  reference::Explored explored = reference::explore(*source, MaxStates, Budget(), goesOn);
-  if (explored == reference::Explored::Some)
+  reference::ExploreResult explored = reference::explore(*source, MaxStates, Budget(), goesOn);
+  if (explored == reference::ExploreResult::Some)
     return std::nullopt;
-  return explored == reference::Explored::All ? Verdict::Holds : Verdict::Violated;
+  return explored == reference::ExploreResult::All ? Verdict::Holds : Verdict::Violated;
 }
 
 void expectVerdict(LoweredText &text, llvm::StringRef method, Verdict wanted) {

@@ -135,14 +135,14 @@ TEST(Loops, HaveTheFaultsOfTheirCopies) {
     ASSERT_EQ(placeCountOf(system), placeCountOf(copies)) << seed;
     bool isDeadlock = seed % 2 == 0, isExpected = faultOf(copies, planSteps(copies, {}), isDeadlock).has_value();
     for (const StepPlan &plan : {planSteps(system, {}), planSteps(system, StepPasses::all()),
-                                 planWithCopies(system, StepPasses::all(), Budget())}) {
+                                 planWithExpansion(system, StepPasses::all(), Budget())}) {
       std::optional<ProgramRun> run = faultOf(system, plan, isDeadlock);
       ASSERT_EQ(run.has_value(), isExpected) << seed;
       if (!run)
         continue;
       ++faults;
       for (const ProgramSystem &form : {system, copies, withCopiesFor(system, system, run->moves.distinct())}) {
-        ProgramRun same = sameRunIn(form, system, *run);
+        ProgramRun same = translateRun(form, system, *run);
         ReplayedRun replay = replayRun(form, same.initialValues, same.moves);
         ASSERT_EQ(same.replay.problem.value_or("") + replay.problem.value_or(""), "") << seed;
         ASSERT_EQ(replay.isViolation, !isDeadlock) << seed;

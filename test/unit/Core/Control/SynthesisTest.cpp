@@ -157,7 +157,7 @@ TEST(Synthesis, AgreesWithNaiveFixedPoints) {
     Synthesis found = synthesize(problem, budget, random.chance(0.5) ? 1 : 1000);
     ASSERT_TRUE(!isDeterministic || NaiveGame(problem, std::nullopt).isWon() == found.controller.has_value());
     ASSERT_TRUE(found.controller ? NaiveGame(problem, found.controller).isWon()
-                                 : certifyLosingPlay(problem, *found.play, budget) == true);
+                                 : certifyCounterStrategy(problem, *found.play, budget) == true);
     won += found.controller.has_value();
   }
   EXPECT_GT(won, plants / 4);
@@ -185,7 +185,7 @@ TEST(Synthesis, RemediesHelpAndVoidThePlay) {
                                          dropped > 0 && dropped == goals.names.size() ? &modest : nullptr})
       if (mended) {
         ASSERT_TRUE(NaiveGame(*mended, std::nullopt).isWon());
-        ASSERT_EQ(certifyLosingPlay(*mended, *found.play, budget), false);
+        ASSERT_EQ(certifyCounterStrategy(*mended, *found.play, budget), false);
         ++helped;
       }
   }

@@ -59,7 +59,7 @@ TEST(JointMonitor, ViolatesWhereOneOfItsPartsDoes) {
       violated += faultsOf(system, {}).violates;
     }
     ASSERT_GE(monitors.size(), 2U);
-    SeenFaults joint = faultsOf(*watchedByAll(system, monitors, SIZE_MAX), StepPasses::all());
+    SeenFaults joint = faultsOf(*withJointMonitor(system, monitors, SIZE_MAX), StepPasses::all());
     EXPECT_EQ(joint.violates, violated != 0);
     onlyOne += violated == 1;
     if (joint.violates)

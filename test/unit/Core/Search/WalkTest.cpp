@@ -55,7 +55,7 @@ TEST(Walk, FindsWhatTheDirectSearchFinds) {
     Network network = randomNetwork(seed);
     SafetyOptions wanted{.wantError = seed % 5 != 0, .wantDeadlock = seed % 5 != 1};
     SafetySearch direct = searchSafety(network, wanted, Budget());
-    WalkSearch walks = searchByWalks(network, wanted, {.seed = seed, .mayTire = true}, Budget());
+    WalkSearch walks = searchByWalks(network, wanted, {.seed = seed, .stopsWhenStale = true}, Budget());
     for (auto [fault, outcome] : {std::pair(&SafetySearch::error, ReplayOutcome::Error),
                                   std::pair(&SafetySearch::deadlock, ReplayOutcome::Deadlock)}) {
       if (!(walks.*fault)) {

@@ -27,7 +27,7 @@ Network randomNetwork(uint64_t seed) {
   if (seed % 3 == 0) {
     RuleSystem system = randomRuleSystem(seed, {.minSides = 2, .maxSides = 4});
     system.network.components.insert(system.network.components.begin(),
-                                     {"P", system.network.seenPartOf(*system.property)});
+                                     {"P", system.network.restrictToVisible(*system.property)});
     return system.network;
   }
   RandomSystems random(seed);
@@ -147,8 +147,8 @@ TEST(PartsEngine, EachRuleAgreesWithTheDirectSearch) {
       for (uint32_t target = 0; target < system.size() && !violation; ++target) {
         if (!system.lts(target).hasError())
           continue;
-        PartsOutcome outcome = learns ? learnAboutRest(system, target, sides[target % sides.size()], budget)
-                                      : reasonInCircle(system, target, sides, budget);
+        PartsOutcome outcome = learns ? learnAssumptionOnRest(system, target, sides[target % sides.size()], budget)
+                                      : proveByCircularRule(system, target, sides, budget);
         violation = outcome.violation;
         ASSERT_NE(outcome.proof.has_value(), violation.has_value());
         if (outcome.proof) {
@@ -175,14 +175,14 @@ TEST(PartsEngine, AnAssumptionByModesProvesOnlyWhatHolds) {
     Task task{.aim = SafetyAim(), .network = &network};
     PartsSystem system(network, task, budget);
     uint32_t target = seed % 3 == 0 ? 0 : seed % system.size();
-    std::optional<PartsProof> proof = assumeByModes(system, target, budget).proof;
+    std::optional<PartsProof> proof = proveByModularInvariant(system, target, budget).proof;
     if (!proof)
       continue;
     ASSERT_EQ(proof->certify(budget), true) << seed;
     Network needed = network;
     needed.components.clear();
     for (uint32_t component : proof->components)
-      needed.components.push_back({"", system.view(component, Watched(component == target), budget)});
+      needed.components.push_back({"", system.abstractionOf(component, Watched(component == target), budget)});
     ASSERT_FALSE(searchSafety(needed, {.wantDeadlock = false}, budget).error) << seed;
     proofs += !proof->assumptions.empty();
     withModes += !proof->assumptions.empty() && proof->assumptions.front().lts->stateCount() > 1;
@@ -250,7 +250,7 @@ TEST(PartsEngine, AnyLimitOfWorkEndsTheRulesWithoutAWrongVerdict) {
         Budget budget;
         budget.limitWork(work);
         PartsOutcome outcome =
-            learns ? learnAboutRest(system, 0, {0, 1}, budget) : reasonInCircle(system, 0, sides, budget);
+            learns ? learnAssumptionOnRest(system, 0, {0, 1}, budget) : proveByCircularRule(system, 0, sides, budget);
         ASSERT_EQ(outcome.limit, outcome.isDecided() ? Budget::Limit::None : Budget::Limit::States) << seed;
         ASSERT_TRUE(!outcome.proof || outcome.proof->certify(unlimited) == true) << seed << " " << work;
         ASSERT_TRUE(!outcome.violation || fails) << seed << " " << work;

@@ -330,7 +330,7 @@ TEST(Contracts, AreDraftedWithFoldedStates) {
     ASSERT_TRUE(loaded.isGood) << loaded.errors();
     Question question = loaded.question("direct");
     Answer answer = loaded.workspace.ask(question).at(0);
-    std::optional<ContractDraft> draft = llvm::expectedToStdOptional(provedDraft(loaded.workspace, question, answer));
+    std::optional<ContractDraft> draft = llvm::expectedToStdOptional(draftAndProveContracts(loaded.workspace, question, answer));
     ASSERT_TRUE(draft && draft->source.find("contract M") != string::npos) << body;
     folded += draft->source.find("[v:") != string::npos;
   }
@@ -349,7 +349,7 @@ TEST(Contracts, AreDraftedForWhatHolds) {
     if (answer.verdict != Verdict::Holds || text.model.find("<<") != string::npos)
       continue;
     ++wanted;
-    std::optional<ContractDraft> draft = llvm::expectedToStdOptional(provedDraft(loaded.workspace, question, answer));
+    std::optional<ContractDraft> draft = llvm::expectedToStdOptional(draftAndProveContracts(loaded.workspace, question, answer));
     if (!draft)
       continue;
     ++drafted;
@@ -360,7 +360,7 @@ TEST(Contracts, AreDraftedForWhatHolds) {
       return result.verdict == Verdict::Unknown && result.reason.find("has both ends") != string::npos;
     };
     for (const Answer &result : both.workspace.check())
-      ASSERT_TRUE(result.kind == CheckKind::Contract ? result.asWanted() || isClosedToOthers(result)
+      ASSERT_TRUE(result.kind == CheckKind::Contract ? result.meetsExpectation() || isClosedToOthers(result)
                                                      : result.verdict == Verdict::Holds)
           << draft->source;
     ASSERT_EQ(both.errors(), "");

@@ -108,11 +108,11 @@ static ViewProof withPlacesOf(const SizedExample &changed, ViewProof proof, cons
     if (text.begin() <= place.getPointer() && place.getPointer() < text.end())
       place = llvm::SMLoc::getFromPointer(changed.loaded.text().begin() + (place.getPointer() - text.begin()));
   };
-  auto open = std::make_shared<OpenSystem>(*proof.system.open);
-  relocate(open->violationRange.Start);
-  for (ProgramVariable &variable : open->programs.variables)
+  auto parametric = std::make_shared<ParametricSystem>(*proof.system.parametric);
+  relocate(parametric->violationRange.Start);
+  for (ProgramVariable &variable : parametric->programs.variables)
     relocate(variable.range.Start);
-  proof.system.open = open;
+  proof.system.parametric = parametric;
   return proof;
 }
 

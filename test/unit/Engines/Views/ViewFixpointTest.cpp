@@ -70,11 +70,11 @@ TEST(ViewFixpoint, CoversAllReachableStates) {
     ASSERT_TRUE(loaded.isGood());
     ProgramSystem system = *lowerSystem(*loaded.theModel().findSystem("Main"), loaded.lowering());
     bool fails = checkProgram(system, {.maxStates = 1'000'000}, budget).verdict == Verdict::Violated;
-    ViewGraph exact = closeViews(system, {1, 2, 3}, 3, budget);
+    ViewGraph exact = computeViewFixpoint(system, {1, 2, 3}, 3, budget);
     ASSERT_EQ(exact.outcome, fails ? ViewGraph::Outcome::Fails : ViewGraph::Outcome::Closed);
     failing += fails;
     for (int size : {1, 2}) {
-      ViewGraph graph = closeViews(system, {1, 2, 3}, size, budget);
+      ViewGraph graph = computeViewFixpoint(system, {1, 2, 3}, size, budget);
       if (graph.outcome != ViewGraph::Outcome::Closed) {
         tooCoarse += !fails;
         continue;
