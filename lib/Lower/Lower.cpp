@@ -2,8 +2,8 @@
 
 #include "tenon/Lower/Lower.h"
 
-#include "NetworkRules.h"
-#include "ProcessLowering.h"
+#include "Processes/NetworkRules.h"
+#include "Processes/ProcessLowering.h"
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Lts/Minimize.h"
@@ -11,7 +11,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Substitution.h"
-#include "tenon/Lower/WholeSystem.h"
+#include "tenon/Lower/Finite/WholeSystem.h"
 #include "tenon/Support/Activity.h"
 
 #include "llvm/Support/Path.h"

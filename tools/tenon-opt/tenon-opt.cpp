@@ -15,7 +15,7 @@
 #include "tenon/Core/Lts/Passes.h"
 #include "tenon/Core/Program/Passes.h"
 #include "tenon/Front/Sema/Frontend.h"
-#include "tenon/Lower/ControlGraph.h"
+#include "tenon/Lower/Components/ControlGraph.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SystemParts.h"
@@ -35,7 +35,7 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/IR/Code/Printer.h"
 #include "tenon/IR/Passes/Passes.h"
-#include "tenon/Lower/OpenPrinter.h"
+#include "tenon/Lower/Parametric/ParametricPrinter.h"
 
 using namespace llvm;
 using namespace tenon;

@@ -29,7 +29,7 @@ struct ProgramOptions {
   /// Receives the error of an invalid `atomic` block, which then has no transitions. Lowering::program() reports it.
   std::optional<Diagnostic> *problem = nullptr;
   /// The caller knows of ProgramAction::choices. Otherwise a system gets their copies, and keeps only the binders
-  /// within terms. A component by itself always has both as loops (WrittenOut.h).
+  /// within terms. A component by itself always has both as loops (BinderExpansion.h).
   bool keepsChoices = false;
   RangeTests ranges = RangeTests::AtOnce; ///< In a system with a bound, lowerParts() makes AfterBound of AtOnce.
   bool makesAttempts = false;             ///< See ProgramTransition::isAttempt.

@@ -1,7 +1,7 @@
 //===- tenon/Support/LabelPath.h - The names and numbers in a label -------===//
 //
 // The path of `phil[0].eat` has the three parts `phil`, `0` and `eat`. The values of a message are the last parts of
-// its path; Lower/ChannelNames.h says for one system where they begin.
+// its path; Lower/Channels/ChannelNames.h says for one system where they begin.
 //
 //===----------------------------------------------------------------------===//
 

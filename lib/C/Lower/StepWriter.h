@@ -8,7 +8,7 @@
 #ifndef TENON_LIB_C_LOWER_STEPWRITER_H
 #define TENON_LIB_C_LOWER_STEPWRITER_H
 
-#include "Findings.h"
+#include "FixpointFacts.h"
 
 #include "tenon/C/Lower/Translation.h"
 

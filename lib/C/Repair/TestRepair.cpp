@@ -3,7 +3,7 @@
 #include "tenon/C/Repair/TestRepair.h"
 
 #include "ExpectedOutput.h"
-#include "Oddities.h"
+#include "SuspiciousCode.h"
 #include "SlipEdits.h"
 #include "VariedTests.h"
 

@@ -10,9 +10,9 @@
 #ifndef TENON_LIB_C_THREADS_INTERLEAVINGSEARCH_H
 #define TENON_LIB_C_THREADS_INTERLEAVINGSEARCH_H
 
-#include "Futures.h"
+#include "StubbornSets.h"
 #include "RaceList.h"
-#include "SleepiestStates.h"
+#include "SleeperSubsumption.h"
 #include "ThreadSorter.h"
 #include "Traps.h"
 

@@ -2,7 +2,7 @@
 
 #include "tenon/C/Threads/ProgramGraph.h"
 
-#include "Outlook.h"
+#include "NextSteps.h"
 #include "StepRecorder.h"
 
 #include "tenon/Support/WorkMeter.h"

@@ -99,7 +99,7 @@ public:
   bool mayHideFault() const { return hasUncheckedInput || ignored.hasDoubts(); }
   /// Keeps numbers concrete from now on if they could hide a fault.
   void keepDoubts();
-  /// Makes each thread count its own loop iterations from now on (StepRounds.cpp). Returns true if that is a change.
+  /// Makes each thread count its own loop iterations from now on (StepSharedLoops.cpp). Returns true if that is a change.
   bool stopSharingIterations();
   /// Discards what was recorded about the last search, which is no longer valid.
   void restart();
@@ -297,7 +297,7 @@ private:
   void noteWaking(Value object, WakeKind waking);
   void noteChangeOfOthers();
 
-  // Loop iterations that symmetric threads share (StepRounds.cpp).
+  // Loop iterations that symmetric threads share (StepSharedLoops.cpp).
   void findSharedLoops();
   void enterSharedLoop(SharedLoop &loop, const Instruction &test);
   std::optional<Value> countSharedIteration(SharedLoop &loop);

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_C_THREADS_THREADRUNS_H
 #define TENON_LIB_C_THREADS_THREADRUNS_H
 
-#include "Outlook.h"
+#include "NextSteps.h"
 #include "Traps.h"
 
 namespace tenon::seq::threads {

@@ -14,7 +14,7 @@
 #ifndef TENON_LIB_C_THREADS_TRAPS_H
 #define TENON_LIB_C_THREADS_TRAPS_H
 
-#include "Outlook.h"
+#include "NextSteps.h"
 
 #include "tenon/Support/StrongComponents.h"
 

@@ -2,7 +2,7 @@
 
 #include "tenon/Check/Certify/CertifyCommands.h"
 
-#include "PlainSets.h"
+#include "SimpleMdd.h"
 
 #include "tenon/Support/Numbers.h"
 

@@ -2,7 +2,7 @@
 
 #include "tenon/Check/Certify/CertifyDiagram.h"
 
-#include "PlainSets.h"
+#include "SimpleMdd.h"
 
 #include "llvm/ADT/DenseSet.h"
 

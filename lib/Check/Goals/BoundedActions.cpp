@@ -3,7 +3,7 @@
 #include "BoundedActions.h"
 
 #include "tenon/Core/Program/Expansion.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/StrongComponents.h"
 

@@ -6,7 +6,7 @@
 
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Core/Formats/Formats.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Support/LabelSets.h"
 
 #include "llvm/ADT/StringExtras.h"

@@ -7,7 +7,7 @@
 
 #include "tenon/Check/Goals/SourceRuns.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Support/Plural.h"
 
 #include "llvm/ADT/SetVector.h"

@@ -3,7 +3,7 @@
 #include "CoverageGaps.h"
 
 #include "tenon/Front/Syntax/Walk.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 using namespace llvm;
 

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_CHECK_GOALS_FORMULAOVERSTEPS_H
 #define TENON_LIB_CHECK_GOALS_FORMULAOVERSTEPS_H
 
-#include "tenon/Lower/ViewedSteps.h"
+#include "tenon/Lower/Finite/LivenessSteps.h"
 
 namespace tenon {
 

@@ -4,7 +4,7 @@
 
 #include "FormulaOverSteps.h"
 
-#include "tenon/Lower/WholeSystem.h"
+#include "tenon/Lower/Finite/WholeSystem.h"
 
 using namespace llvm;
 

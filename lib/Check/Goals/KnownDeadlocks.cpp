@@ -2,7 +2,7 @@
 
 #include "KnownDeadlocks.h"
 
-#include "tenon/Lower/ViewedSteps.h"
+#include "tenon/Lower/Finite/LivenessSteps.h"
 
 using namespace llvm;
 

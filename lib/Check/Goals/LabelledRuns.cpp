@@ -9,7 +9,7 @@
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/SharedLists.h"
+#include "tenon/Lower/Memory/SharedLists.h"
 
 using namespace llvm;
 

@@ -7,7 +7,7 @@
 #include "tenon/Check/Runs/StateSpace.h"
 #include "tenon/Core/Search/LazyProduct.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/SharedLists.h"
+#include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/SetVector.h"

@@ -3,8 +3,8 @@
 #include "tenon/Check/Goals/LiveSystem.h"
 
 #include "tenon/Core/Ltl/SafetyMonitor.h"
-#include "tenon/Lower/SharedLists.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 using namespace llvm;
 

@@ -17,14 +17,14 @@
 #include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
-#include "tenon/Lower/FormulaInvariant.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Properties/FormulaInvariant.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 
 #include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/IR/Code/Expr.h"
-#include "tenon/Lower/VariableTypes.h"
+#include "tenon/Lower/Components/VariableTypes.h"
 
 #include "llvm/ADT/SetOperations.h"
 

@@ -6,7 +6,7 @@
 
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Types/ValueText.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 
 using namespace llvm;
 

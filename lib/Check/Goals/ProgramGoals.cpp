@@ -3,7 +3,7 @@
 #include "tenon/Check/Goals/ProgramGoals.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
-#include "tenon/Lower/InferredRanges.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;

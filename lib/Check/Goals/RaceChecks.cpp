@@ -1,6 +1,6 @@
 //===- RaceChecks.cpp - Freedom from data races ---------------------------===//
 //
-// Race freedom is checked as the safety of an instrumented system (Lower/RaceSystem.h).
+// Race freedom is checked as the safety of an instrumented system (Lower/Memory/RaceSystem.h).
 //
 //===----------------------------------------------------------------------===//
 

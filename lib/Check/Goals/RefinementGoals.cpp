@@ -14,7 +14,7 @@
 #include "tenon/Check/Runs/WordRuns.h"
 #include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/SharedLists.h"
+#include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Support/WorkMeter.h"
 
 using namespace llvm;

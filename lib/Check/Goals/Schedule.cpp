@@ -1,6 +1,6 @@
 //===- Schedule.cpp - Scheduling the engines in turns ---------------------===//
 
-#include "Contestant.h"
+#include "EngineRun.h"
 #include "ScheduleLog.h"
 
 #include "tenon/Check/Goals/Engine.h"

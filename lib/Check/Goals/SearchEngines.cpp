@@ -8,7 +8,7 @@
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Search/Compositional.h"
-#include "tenon/Lower/InferredRanges.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Problem.h"
 

@@ -9,8 +9,8 @@
 #include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/Specification.h"
-#include "tenon/Lower/SharedLists.h"
-#include "tenon/Lower/WholeSystem.h"
+#include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/Finite/WholeSystem.h"
 
 using namespace llvm;
 

@@ -5,7 +5,7 @@
 #include "tenon/Check/Goals/SourceRuns.h"
 #include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 
 using namespace llvm;
 

@@ -6,8 +6,8 @@
 
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Check/Reference/Progress.h"
-#include "tenon/Lower/FormulaLabels.h"
-#include "tenon/Lower/SystemGraph.h"
+#include "tenon/Lower/Processes/FormulaLabels.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
 
 using namespace llvm;
 

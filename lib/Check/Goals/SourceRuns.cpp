@@ -2,7 +2,7 @@
 
 #include "tenon/Check/Goals/SourceRuns.h"
 
-#include "tenon/Lower/UnstartedThreads.h"
+#include "tenon/Lower/Properties/UnstartedThreads.h"
 
 using namespace llvm;
 

@@ -5,8 +5,8 @@
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/SharedLists.h"
-#include "tenon/Lower/WholeSystem.h"
+#include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/Finite/WholeSystem.h"
 
 using namespace llvm;
 

@@ -1,6 +1,6 @@
 //===- StateGoals.cpp - Invariants, targets and freedom from ERROR --------===//
 //
-// These goals are reduced to safety questions for the engines (Sema/Conditions.h, Lower/Targets.h). This file asks
+// These goals are reduced to safety questions for the engines (Sema/Conditions.h, Lower/Properties/Targets.h). This file asks
 // those questions, and translates the answers back into the terms of the goal.
 //
 //===----------------------------------------------------------------------===//
@@ -11,7 +11,7 @@
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/Targets.h"
+#include "tenon/Lower/Properties/Targets.h"
 
 using namespace llvm;
 

@@ -9,8 +9,8 @@
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Runs/Exchange.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/SymmetricThreads.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Properties/SymmetricThreads.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/StrongComponents.h"
 
 #include "llvm/Support/SaveAndRestore.h"

@@ -3,7 +3,7 @@
 #include "WatchedLabels.h"
 
 #include "tenon/Front/Sema/FormulaExpander.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 
 using namespace llvm;
 

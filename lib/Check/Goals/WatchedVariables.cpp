@@ -5,7 +5,7 @@
 #include "WatchedLabels.h"
 
 #include "tenon/Front/Sema/Conditions.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 
 using namespace llvm;
 

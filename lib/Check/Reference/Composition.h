@@ -71,7 +71,7 @@ public:
 
 private:
   void addRenamedValue(const Port &port);
-  /// Whether the semantics leave a relabelling of this system unspecified. See OpenQuestions.cpp.
+  /// Whether the semantics leave a relabelling of this system unspecified. See UnspecifiedCases.cpp.
   bool hasUnspecifiedCase() const;
 
   Definitions &file;

@@ -8,7 +8,7 @@
 #define TENON_LIB_CHECK_REVIEW_COVEREDCHANNELS_H
 
 #include "tenon/Check/Goals/Question.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 
 namespace tenon {
 

@@ -5,7 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "BlindFormulas.h"
+#include "VacuousFormulas.h"
 #include "SystemActions.h"
 
 #include "tenon/Check/Certify/Lasso.h"

@@ -15,7 +15,7 @@
 #include "llvm/ADT/StringExtras.h"
 
 #include "tenon/IR/Types/Primitives.h"
-#include "tenon/Lower/SystemGraph.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
 
 using namespace llvm;
 

@@ -2,7 +2,7 @@
 
 #include "MissingThreads.h"
 
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 using namespace llvm;
 

@@ -29,11 +29,11 @@
 #include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Front/Sema/Conditions.h"
-#include "tenon/Lower/ColumnMessages.h"
+#include "tenon/Lower/Channels/ColumnMessages.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/SharedLists.h"
-#include "tenon/Lower/StepArguments.h"
+#include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/Steps/StepArguments.h"
 
 #include "llvm/ADT/StringExtras.h"
 

@@ -4,7 +4,7 @@
 #define TENON_LIB_CHECK_REVIEW_SYSTEMACTIONS_H
 
 #include "tenon/Core/Lts/LabelSpelling.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Support/LabelSets.h"
 
 #include "llvm/ADT/MapVector.h"

@@ -11,7 +11,7 @@
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Search/ComposedStates.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/ADT/DynamicAPInt.h"
 #include "llvm/ADT/STLExtras.h"

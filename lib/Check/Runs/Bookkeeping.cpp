@@ -4,7 +4,7 @@
 
 #include "tenon/Check/Runs/StepUses.h"
 #include "tenon/Front/Syntax/Walk.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"

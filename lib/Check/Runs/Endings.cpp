@@ -6,7 +6,7 @@
 #include "tenon/Core/Program/DecisiveReads.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Types/Primitives.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/SetVector.h"

@@ -8,7 +8,7 @@
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/IR/Passes/AccessSites.h"
 #include "tenon/IR/Types/Primitives.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 

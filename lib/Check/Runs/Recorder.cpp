@@ -15,7 +15,7 @@
 #include "tenon/Core/Program/TermRows.h"
 #include "tenon/Core/Program/ValueParts.h"
 #include "tenon/IR/Types/Primitives.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/SetVector.h"

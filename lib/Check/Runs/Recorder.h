@@ -7,7 +7,7 @@
 
 #include "tenon/Check/Runs/StepUses.h"
 #include "tenon/Core/Search/Interpreter.h"
-#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
 
 #include <set>
 

@@ -10,7 +10,7 @@
 #include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Check/Runs/ValueNamer.h"
 #include "tenon/Front/Sema/ComponentSource.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/LabelSets.h"
 #include "tenon/Support/PlacedDiagnostic.h"

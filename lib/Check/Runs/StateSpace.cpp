@@ -9,7 +9,7 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/ShownNames.h"
+#include "tenon/Lower/Components/ShownNames.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"

@@ -6,7 +6,7 @@
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/StepConditions.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/ADT/StringExtras.h"
 

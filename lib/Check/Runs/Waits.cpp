@@ -3,8 +3,8 @@
 #include "Waits.h"
 
 #include "tenon/Core/Program/SharedMemory.h"
-#include "tenon/Lower/FiniteProgram.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/ADT/StringSet.h"
 

@@ -5,8 +5,8 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/Conditions.h"
-#include "tenon/Lower/FittingRequirements.h"
-#include "tenon/Lower/FormulaInvariant.h"
+#include "tenon/Lower/Properties/FittingRequirements.h"
+#include "tenon/Lower/Properties/FormulaInvariant.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SetVector.h"

@@ -3,7 +3,7 @@
 #include "Recorder.h"
 #include "StepMarks.h"
 
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 using namespace llvm;
 

@@ -1,6 +1,6 @@
 tenon_add_library(CompiledSteps OPTIMIZE 2 DEPENDS Support Search Program Solver
   COLD Asymmetry CodeWriter Conjugates CopiedPlans DataSymmetries DeclaredData ElementLinks FactoredGuards FusedRules
-       ListLengths PackedScans PlaceProof PrivateCalls ReachedValues RealSteps RoutineArrays RoutineConditions
+       ListLengths PackedScans PlaceProof PrivateCalls ReachedValues RunReconstructor RoutineArrays RoutineConditions
        RoutineLoops ShortLoops StateMap StepAccess StepPlan StepSymmetries Symmetries SymmetryProof SystemRules
        ValueMatching)
 

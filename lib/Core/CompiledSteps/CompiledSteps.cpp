@@ -4,7 +4,7 @@
 
 #include "tenon/Core/Program/ChosenMoves.h"
 
-#include "RealSteps.h"
+#include "RunReconstructor.h"
 #include "StepMemo.h"
 #include "StepSampler.h"
 

@@ -4,7 +4,7 @@
 
 #include "PackedLayout.h"
 #include "StepSampler.h"
-#include "ViewArchive.h"
+#include "ProjectionArchive.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -23,7 +23,7 @@ bool onlyWatches(const Monitor &monitor, const ProgramSystem &system) {
   bool allAccept = all_of(system.components, [](const Program &component) {
     return all_of(component.locations, std::mem_fn(&ProgramLocation::accepting));
   });
-  // For a property, such a thread gets a step of its own (Lower/UnstartedThreads.h).
+  // For a property, such a thread gets a step of its own (Lower/Properties/UnstartedThreads.h).
   auto rejectsUnstarted = [](const Program &one) { return one.isSpawned && !one.locations[one.initial].accepting; };
   return monitor.role != Monitor::Role::Target && none_of(system.components, rejectsUnstarted) &&
          (!monitor.partial || (program.events.empty() && program.channels.empty())) &&

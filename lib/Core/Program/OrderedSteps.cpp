@@ -2,7 +2,7 @@
 
 #include "OrderedSteps.h"
 
-#include "OpenChoices.h"
+#include "PendingChoices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/TermRows.h"

@@ -2,7 +2,7 @@
 
 #include "tenon/Core/Program/ProgramSystem.h"
 
-#include "OpenChoices.h"
+#include "PendingChoices.h"
 #include "OrderedSteps.h"
 
 #include "tenon/Core/Program/StepParts.h"

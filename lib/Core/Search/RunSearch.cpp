@@ -2,7 +2,7 @@
 
 #include "tenon/Core/Search/RunSearch.h"
 
-#include "JudgedProduct.h"
+#include "AutomatonProduct.h"
 
 using namespace llvm;
 

@@ -5,7 +5,7 @@
 #include "DivisionSearch.h"
 
 #include "tenon/Engines/Provers/ProgramChecker.h"
-#include "tenon/Lower/GuessedRanges.h"
+#include "tenon/Lower/Ranges/GuessedRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;

@@ -3,11 +3,11 @@
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_AUTOMATAPROOF_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_AUTOMATAPROOF_H
 
-#include "WatchedSystem.h"
+#include "MonitoredSystem.h"
 
 namespace tenon {
 
-/// Decides a question with a plain property or conditions (see WatchedSystem.h) by the rule in the options. An error is
+/// Decides a question with a plain property or conditions (see MonitoredSystem.h) by the rule in the options. An error is
 /// an obstacle that explains why the rule does not apply.
 llvm::Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions &options, Lowering &lowering,
                                         const Budget &budget);

@@ -3,7 +3,7 @@
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
 
 #include "AssumptionCheck.h"
-#include "WatchedSystem.h"
+#include "MonitoredSystem.h"
 
 #include "tenon/Engines/AssumeGuarantee/QuotedSteps.h"
 #include "tenon/Engines/AssumeGuarantee/TraceLanguage.h"
@@ -11,8 +11,8 @@
 #include "tenon/Engines/Provers/ProgramChecker.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/SystemParts.h"
-#include "tenon/Lower/Targets.h"
-#include "tenon/Lower/WrittenOut.h"
+#include "tenon/Lower/Properties/Targets.h"
+#include "tenon/Lower/BinderExpansion.h"
 
 #include "llvm/ADT/StringExtras.h"
 

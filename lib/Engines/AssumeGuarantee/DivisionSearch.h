@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_DIVISIONSEARCH_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_DIVISIONSEARCH_H
 
-#include "WatchedSystem.h"
+#include "MonitoredSystem.h"
 
 namespace tenon {
 

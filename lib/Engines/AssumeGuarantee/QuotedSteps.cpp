@@ -5,7 +5,7 @@
 #include "AssumptionCheck.h"
 
 #include "tenon/Core/Program/SharedMemory.h"
-#include "tenon/Lower/RuleMeanings.h"
+#include "tenon/Lower/Finite/RuleMeanings.h"
 
 using namespace llvm;
 

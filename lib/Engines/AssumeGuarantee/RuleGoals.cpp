@@ -5,10 +5,10 @@
 #include "AutomataProof.h"
 #include "RuleReport.h"
 #include "SimulationEngine.h"
-#include "WatchedSystem.h"
+#include "MonitoredSystem.h"
 
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
-#include "tenon/Lower/InferredRanges.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Problem.h"
 

@@ -6,14 +6,14 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "AllowedStates.h"
+#include "StateLimitedBudget.h"
 #include "QuotientAssumption.h"
 #include "RuleReport.h"
 
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 #include "tenon/Engines/AssumeGuarantee/LearnedTreeAssumption.h"
-#include "tenon/Lower/WholeSystem.h"
+#include "tenon/Lower/Finite/WholeSystem.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"

@@ -3,7 +3,7 @@
 #include "RuleReport.h"
 #include "SharedLetters.h"
 #include "SymmetricLearning.h"
-#include "WatchedSystem.h"
+#include "MonitoredSystem.h"
 #include "WordAutomaton.h"
 
 #include "llvm/ADT/STLExtras.h"

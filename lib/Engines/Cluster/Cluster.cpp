@@ -9,7 +9,7 @@
 
 #include "../../Core/Search/Product.h"
 #include "../../Core/Search/StateTable.h"
-#include "SearchOrder.h"
+#include "SearchRequest.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 

@@ -8,7 +8,7 @@
 #include "Interference.h"
 #include "Nesting.h"
 #include "ProofReport.h"
-#include "Trial.h"
+#include "Replay.h"
 #include "Vacuity.h"
 
 #include "llvm/ADT/SetVector.h"

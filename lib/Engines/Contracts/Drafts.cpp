@@ -4,7 +4,7 @@
 
 #include "LinkDrafts.h"
 #include "Localize.h"
-#include "Trial.h"
+#include "Replay.h"
 
 #include "tenon/Engines/AssumeGuarantee/Verifier.h"
 #include "tenon/Lower/LoadedModel.h"

@@ -2,7 +2,7 @@
 
 #include "Vacuity.h"
 
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Support/LabelSets.h"
 
 using namespace llvm;

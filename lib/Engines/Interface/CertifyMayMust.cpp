@@ -4,7 +4,7 @@
 
 #include "tenon/Engines/Interface/CertifyInterface.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
-#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
 
 #include "llvm/ADT/STLExtras.h"
 

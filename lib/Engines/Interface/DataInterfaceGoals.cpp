@@ -17,7 +17,7 @@
 #include "tenon/Engines/Provers/EnvironmentView.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/WrittenOut.h"
+#include "tenon/Lower/BinderExpansion.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -4,7 +4,7 @@
 
 #include "InterfaceAlphabet.h"
 #include "InterfaceNames.h"
-#include "JoinedNames.h"
+#include "UncoveredNames.h"
 #include "ListedInterfaces.h"
 #include "MessageSource.h"
 #include "Occurrences.h"
@@ -20,11 +20,11 @@
 #include "tenon/Core/Lts/Transform.h"
 #include "tenon/Engines/Interface/CertifyInterface.h"
 #include "tenon/Engines/Interface/ThreadInterfaces.h"
-#include "tenon/Front/Sema/BufferViews.h"
+#include "tenon/Front/Sema/BufferMirrors.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/LabelSets.h"
 

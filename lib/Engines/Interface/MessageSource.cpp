@@ -5,7 +5,7 @@
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/Printer.h"
-#include "tenon/Lower/VariableTypes.h"
+#include "tenon/Lower/Components/VariableTypes.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"

@@ -3,7 +3,7 @@
 #include "Occurrences.h"
 
 #include "tenon/Check/Goals/OpenVariables.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"

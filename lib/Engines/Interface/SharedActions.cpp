@@ -10,7 +10,7 @@
 
 #include "Occurrences.h"
 
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -11,7 +11,7 @@
 
 #include "tenon/Engines/Interface/ThreadInterfaces.h"
 
-#include "DefinitionAlone.h"
+#include "IsolatedDefinition.h"
 #include "InterfaceNames.h"
 #include "ListedInterfaces.h"
 #include "OutsideAccesses.h"
@@ -21,7 +21,7 @@
 
 #include "tenon/Check/Goals/DefinitionUses.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/Advice.h"
 
 using namespace llvm;

@@ -2,14 +2,14 @@
 
 #include "ThreadsInSystem.h"
 
-#include "DefinitionAlone.h"
+#include "IsolatedDefinition.h"
 #include "InterfaceNames.h"
 #include "ListedInterfaces.h"
 #include "NeededLetters.h"
 #include "WatchedNames.h"
 
 #include "tenon/Engines/Provers/MonitorConstraints.h"
-#include "tenon/Front/Sema/BufferViews.h"
+#include "tenon/Front/Sema/BufferMirrors.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Advice.h"

@@ -12,7 +12,7 @@
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_FAMILYSYSTEM_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_FAMILYSYSTEM_H
 
-#include "tenon/Lower/OpenSystem.h"
+#include "tenon/Lower/Parametric/ParametricSystem.h"
 
 #include "llvm/ADT/BitVector.h"
 

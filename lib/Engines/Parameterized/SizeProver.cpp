@@ -5,8 +5,8 @@
 #include "ClosureCertificate.h"
 #include "CoverCertificate.h"
 #include "Differences.h"
-#include "Doubts.h"
-#include "Grounds.h"
+#include "AlarmCauses.h"
+#include "ProofExplanation.h"
 #include "LocalSteps.h"
 #include "Shares.h"
 

@@ -5,7 +5,7 @@
 #include "IntervalAnalysis.h"
 
 #include "tenon/Core/Program/TraceFormula.h"
-#include "tenon/Lower/ShownNames.h"
+#include "tenon/Lower/Components/ShownNames.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -6,7 +6,7 @@
 
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Engines/Provers/Enabling.h"
-#include "tenon/Lower/ShownNames.h"
+#include "tenon/Lower/Components/ShownNames.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"

@@ -7,7 +7,7 @@
 #include "HornEngine.h"
 #include "IntervalAnalysis.h"
 #include "SymbolicSearch.h"
-#include "tenon/Check/Goals/Apart.h"
+#include "tenon/Check/Goals/RunInWorker.h"
 #include "tenon/Core/Program/ChosenMoves.h"
 
 #include "llvm/ADT/STLExtras.h"

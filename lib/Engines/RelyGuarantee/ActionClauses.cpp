@@ -6,7 +6,7 @@
 
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Engines/Contracts/ClauseAutomata.h"
-#include "tenon/Lower/VariableTypes.h"
+#include "tenon/Lower/Components/VariableTypes.h"
 
 using namespace llvm;
 

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_CONDITIONS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_CONDITIONS_H
 
-#include "Scene.h"
+#include "SymbolicSystem.h"
 
 namespace tenon::rely {
 

@@ -2,10 +2,10 @@
 
 #include "Diagnosis.h"
 
-#include "PartViews.h"
+#include "PartAbstraction.h"
 #include "PathRuns.h"
 
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include <set>
 

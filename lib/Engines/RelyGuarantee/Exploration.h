@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_EXPLORATION_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_EXPLORATION_H
 
-#include "Scene.h"
+#include "SymbolicSystem.h"
 
 #include <deque>
 

@@ -6,8 +6,8 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Engines/Contracts/ClauseAutomata.h"
 #include "tenon/Front/Sema/Conditions.h"
-#include "tenon/Lower/ColumnMessages.h"
-#include "tenon/Lower/FormulaInvariant.h"
+#include "tenon/Lower/Channels/ColumnMessages.h"
+#include "tenon/Lower/Properties/FormulaInvariant.h"
 
 using namespace llvm;
 

@@ -4,7 +4,7 @@
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Solver/Smt.h"
-#include "tenon/Lower/ClauseTerms.h"
+#include "tenon/Lower/Properties/ClauseTerms.h"
 
 using namespace llvm;
 

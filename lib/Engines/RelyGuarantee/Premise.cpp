@@ -3,7 +3,7 @@
 #include "Premise.h"
 
 #include "Overflows.h"
-#include "PartViews.h"
+#include "PartAbstraction.h"
 #include "VariableOrder.h"
 
 using namespace llvm;

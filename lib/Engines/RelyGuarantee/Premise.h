@@ -19,7 +19,7 @@
 #define TENON_LIB_ENGINES_RELYGUARANTEE_PREMISE_H
 
 #include "Conditions.h"
-#include "Crowd.h"
+#include "CopySteps.h"
 #include "Exploration.h"
 #include "PremisePlan.h"
 

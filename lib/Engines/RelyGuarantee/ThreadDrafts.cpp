@@ -2,7 +2,7 @@
 
 #include "tenon/Engines/RelyGuarantee/ThreadDrafts.h"
 
-#include "Cast.h"
+#include "PremisePrograms.h"
 #include "ClauseSearch.h"
 #include "DraftProtocols.h"
 #include "GoalMonitor.h"

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_THREADLINKS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_THREADLINKS_H
 
-#include "Cast.h"
+#include "PremisePrograms.h"
 
 namespace tenon::rely {
 

@@ -13,7 +13,7 @@
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Engines/Saturation/Saturation.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/ViewedSteps.h"
+#include "tenon/Lower/Finite/LivenessSteps.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;

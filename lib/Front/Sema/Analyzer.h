@@ -292,10 +292,10 @@ public:
   bool hasPrefixedUser(const ast::Definition &channel) const;
   void checkSharedByUse();
 
-  // CheckLooks.cpp
+  // CheckPeeks.cpp
   /// Returns true if the name of some channel with an unshared buffer begins with this word.
   bool hasUnsharedBuffer(llvm::StringRef name) const;
-  /// Returns the mirror of those buffers (BufferViews.h), or null after an error.
+  /// Returns the mirror of those buffers (BufferMirrors.h), or null after an error.
   ir::VariableRef mirrorOf(const ast::Identifier &name);
   void refuseLatePeeks();
   struct BufferedName {

@@ -14,7 +14,7 @@ std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t in
                                                  const ast::ChannelDefinition &definition,
                                                  DiagnosticEngine &diagnostics);
 
-/// The place in one copy of a mirror variable that holds the contents of a buffer (BufferViews.h).
+/// The place in one copy of a mirror variable that holds the contents of a buffer (BufferMirrors.h).
 struct MirrorPlace {
   ir::VariableRef view;
   unsigned copy = 0;

@@ -1,7 +1,7 @@
 //===- CheckBuiltins.cpp - The types of the built-in calls ----------------===//
 
 #include "ExprChecker.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 
 #include "tenon/Front/Sema/BuiltinWords.h"
 #include "tenon/IR/Passes/Builtins.h"

@@ -1,7 +1,7 @@
 //===- CheckContainers.cpp - Lists, options and unions in expressions -----===//
 
 #include "ExprChecker.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 
 #include "tenon/Front/Sema/BuiltinWords.h"
 #include "tenon/IR/Code/Containers.h"

@@ -1,7 +1,7 @@
 //===- CheckExpressions.cpp - The types of expressions --------------------===//
 
 #include "ExprChecker.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 #include "UnsetLocals.h"
 
 #include "tenon/IR/Code/Interpreter.h"

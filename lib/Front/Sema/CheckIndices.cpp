@@ -1,6 +1,6 @@
 //===- CheckIndices.cpp - The statements that range over an index ---------===//
 
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 #include "StatementChecker.h"
 
 #include "tenon/IR/Code/Build.h"

@@ -1,7 +1,7 @@
 //===- CheckNames.cpp - Resolving names and paths -------------------------===//
 
 #include "ExprChecker.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/Support/NameSuggestion.h"

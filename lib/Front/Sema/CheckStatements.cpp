@@ -1,6 +1,6 @@
 //===- CheckStatements.cpp - Blocks, functions and control ----------------===//
 
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 #include "StatementChecker.h"
 
 #include "tenon/Front/Syntax/Polling.h"

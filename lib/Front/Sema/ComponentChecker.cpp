@@ -4,7 +4,7 @@
 
 #include "Buffers.h"
 #include "ComponentSummary.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 #include "UnsetLocals.h"
 
 #include "tenon/IR/Passes/Builtins.h"

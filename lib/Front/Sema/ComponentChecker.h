@@ -36,7 +36,7 @@ public:
 private:
   void declareParameters(const ast::FunctionStatement &function) override;
   void noteShared(const ir::VariableRef &variable, const CheckContext &situation);
-  /// Returns the value of `c.length` or `c.item[i]` for an unshared buffer (CheckLooks.cpp).
+  /// Returns the value of `c.length` or `c.item[i]` for an unshared buffer (CheckPeeks.cpp).
   ir::ExprRef peekIntoBuffer(const ast::PathExpr &path, ExprChecker &checker);
   /// Returns the names of the unshared variables in scope (ComponentMistakes.cpp).
   std::vector<llvm::StringRef> visibleVariables(const ExprChecker &checker) const;

@@ -2,7 +2,7 @@
 
 #include "ConditionChecker.h"
 #include "ExprChecker.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 #include "UnsetLocals.h"
 
 #include "tenon/IR/Passes/Passes.h"

@@ -8,7 +8,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 
 #include "Buffers.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 

@@ -1,7 +1,7 @@
 //===- ResolveLabels.cpp - Expressions, indices, labels, sets -------------===//
 
 #include "Analyzer.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 
 #include "tenon/Front/Syntax/ForeignWords.h"
 

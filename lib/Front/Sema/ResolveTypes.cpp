@@ -1,7 +1,7 @@
 //===- ResolveTypes.cpp - Types, and the constants within data ------------===//
 
 #include "ExprChecker.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 
 #include "tenon/IR/Passes/Builtins.h"
 #include "tenon/IR/Types/Primitives.h"

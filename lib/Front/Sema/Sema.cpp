@@ -3,7 +3,7 @@
 #include "Analyzer.h"
 #include "ContractFiles.h"
 #include "Misreadings.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 
 #include "tenon/Front/Sema/Reanalysis.h"
 #include "tenon/Support/Characters.h"

@@ -5,7 +5,7 @@
 #include "Analyzer.h"
 #include "ExprChecker.h"
 #include "LibraryCalls.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 
 #include "tenon/IR/Passes/Builtins.h"
 #include "tenon/IR/Types/Primitives.h"

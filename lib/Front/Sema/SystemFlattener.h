@@ -43,7 +43,7 @@ private:
   LabelOperation prefixing(LabelOperation::Kind kind);
   void hideWholeChannels();
   void addBuffers();
-  /// Connects the leaves that look into buffers with these (BufferViews.cpp).
+  /// Connects the leaves that look into buffers with these (BufferMirrors.cpp).
   void addViews();
   bool isCalled(const ComponentModel &provider) const;
 

@@ -6,7 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Misreadings.h"
-#include "OpenAnalysis.h"
+#include "ParametricAnalysis.h"
 
 using namespace llvm;
 

@@ -10,7 +10,7 @@
 #include "tenon/IR/Code/Zeros.h"
 
 #include "tenon/IR/Code/Interpreter.h"
-#include "tenon/IR/Code/OpenValues.h"
+#include "tenon/IR/Code/ParametricValues.h"
 
 #include <algorithm>
 

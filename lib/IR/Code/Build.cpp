@@ -5,7 +5,7 @@
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
-#include "tenon/IR/Code/OpenValues.h"
+#include "tenon/IR/Code/ParametricValues.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Code/Zeros.h"
 

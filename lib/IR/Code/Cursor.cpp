@@ -4,7 +4,7 @@
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
-#include "tenon/IR/Code/OpenValues.h"
+#include "tenon/IR/Code/ParametricValues.h"
 #include "tenon/IR/Code/Rewriter.h"
 
 using namespace llvm;

@@ -6,7 +6,7 @@
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
-#include "tenon/IR/Code/OpenValues.h"
+#include "tenon/IR/Code/ParametricValues.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"

@@ -3,7 +3,7 @@
 #include "tenon/IR/Passes/AccessSites.h"
 
 #include "PassList.h"
-#include "RewrittenExprs.h"
+#include "RewriteCache.h"
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"

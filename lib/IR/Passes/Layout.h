@@ -79,7 +79,7 @@ public:
 
   /// Lays out a statement (LayoutStatements.cpp).
   StmtRef statement(const StmtRef &s);
-  /// These two change a parametric array or set (LayoutOpen.cpp, like the private functions for such values).
+  /// These two change a parametric array or set (LayoutParametric.cpp, like the private functions for such values).
   StmtRef parametricStore(llvm::SMRange range, const ExprRef &target, const ExprRef &value);
   StmtRef parametricRemoval(const Stmt &s);
 

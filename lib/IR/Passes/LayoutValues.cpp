@@ -8,7 +8,7 @@
 #include "tenon/IR/Code/Zeros.h"
 
 #include "tenon/IR/Code/Build.h"
-#include "tenon/IR/Code/OpenValues.h"
+#include "tenon/IR/Code/ParametricValues.h"
 
 using namespace llvm;
 

@@ -8,7 +8,7 @@
 #include "PassList.h"
 
 #include "tenon/IR/Code/Build.h"
-#include "tenon/IR/Code/OpenValues.h"
+#include "tenon/IR/Code/ParametricValues.h"
 #include "tenon/IR/Code/Rewriter.h"
 
 using namespace llvm;

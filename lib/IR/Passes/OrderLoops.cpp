@@ -7,7 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Order.h"
-#include "RewrittenExprs.h"
+#include "RewriteCache.h"
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"

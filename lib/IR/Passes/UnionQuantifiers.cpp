@@ -6,7 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "PassList.h"
-#include "RewrittenExprs.h"
+#include "RewriteCache.h"
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"

@@ -10,7 +10,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "OpenPassList.h"
+#include "ParametricPassList.h"
 #include "PassList.h"
 
 #include "tenon/IR/Code/Build.h"

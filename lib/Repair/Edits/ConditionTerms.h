@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_REPAIR_EDITS_CONDITIONTERMS_H
 #define TENON_LIB_REPAIR_EDITS_CONDITIONTERMS_H
 
-#include "Contents.h"
+#include "CodeContents.h"
 #include "EditText.h"
 
 #include "tenon/Repair/Edits/ConditionSites.h"

@@ -2,7 +2,7 @@
 
 #include "tenon/Repair/Edits/Holes.h"
 
-#include "Contents.h"
+#include "CodeContents.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Repair/Edits/ModelEdits.h"

@@ -2,7 +2,7 @@
 
 #include "LockRoles.h"
 
-#include "Contents.h"
+#include "CodeContents.h"
 #include "EditText.h"
 
 #include "llvm/ADT/SetOperations.h"

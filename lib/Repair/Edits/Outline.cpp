@@ -2,7 +2,7 @@
 
 #include "Outline.h"
 
-#include "Contents.h"
+#include "CodeContents.h"
 #include "EditText.h"
 #include "SparedTests.h"
 

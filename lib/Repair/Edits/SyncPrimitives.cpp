@@ -2,7 +2,7 @@
 
 #include "SyncCode.h"
 
-#include "Contents.h"
+#include "CodeContents.h"
 
 using namespace llvm;
 

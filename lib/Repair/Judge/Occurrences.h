@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_REPAIR_JUDGE_OCCURRENCES_H
 #define TENON_LIB_REPAIR_JUDGE_OCCURRENCES_H
 
-#include "RunViews.h"
+#include "RunProjection.h"
 
 #include "tenon/Repair/Judge/Comparison.h"
 

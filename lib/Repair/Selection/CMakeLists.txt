@@ -4,6 +4,6 @@ tenon_add_library(Selection OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION}
   COLD BrokenContract Candidates ChangedTerms Claims CodeItems ComponentMutation ConstantTests ContractRepair
        Diagnosis EditClaims EditSearch FailingStatements FaultyModel FillingJudge FillingSearch ForbiddenTargets
        GhostCode GivenRepair GoalAdvice GuaranteedActions HoleRepair HoleSketch
-       IdleFillings JoinedSource MutationReport QuestionJudge QuestionNames Ranking Regret
+       TrivialFillings JoinedSource MutationReport QuestionJudge QuestionNames Ranking Regret
        RepairAnswers RepairGoals RepairLog RepairQuestion RepairSearch ReportedRuns RunSpace
-       SmallInstance TextProver ThreadJudge ThreadRegret TriedChanges TriedRepair TurningPoint Versions WaitingState)
+       SmallInstance TextProver ThreadJudge ThreadRegret TriedChanges TriedRepair TurningPoint Versions SyncVariables)

@@ -7,7 +7,7 @@
 
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 
 #include "llvm/ADT/StringExtras.h"
 

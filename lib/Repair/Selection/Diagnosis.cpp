@@ -10,7 +10,7 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/LabelMaps.h"
 #include "tenon/Support/Plural.h"

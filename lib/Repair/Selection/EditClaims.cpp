@@ -2,7 +2,7 @@
 
 #include "EditClaims.h"
 
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Repair/Edits/Synchronization.h"
 #include "tenon/Repair/Selection/Behavior.h"
 

@@ -4,7 +4,7 @@
 #define TENON_LIB_REPAIR_SELECTION_EVENTRECORDER_H
 
 #include "StepStores.h"
-#include "WaitingState.h"
+#include "SyncVariables.h"
 
 #include "tenon/Repair/Edits/Synchronization.h"
 #include "tenon/Repair/Judge/RunEvents.h"

@@ -8,7 +8,7 @@
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Repair/Selection/BriefAnswers.h"
 #include "tenon/Repair/Selection/ForbiddenTargets.h"
 

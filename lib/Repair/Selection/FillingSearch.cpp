@@ -2,7 +2,7 @@
 
 #include "FillingSearch.h"
 
-#include "IdleFillings.h"
+#include "TrivialFillings.h"
 #include "RepairLog.h"
 #include "ReportedRuns.h"
 

@@ -3,7 +3,7 @@
 #include "RepairLog.h"
 #include "TextProver.h"
 
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 
 using namespace llvm;
 

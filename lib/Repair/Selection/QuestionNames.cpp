@@ -3,7 +3,7 @@
 #include "QuestionNames.h"
 
 #include "tenon/Front/Sema/DefaultSystem.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Support/Problem.h"
 

@@ -6,7 +6,7 @@
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SetOperations.h"

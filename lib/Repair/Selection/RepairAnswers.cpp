@@ -4,7 +4,7 @@
 
 #include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Engines/Contracts/ContractEngine.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Selection/BriefAnswers.h"
 

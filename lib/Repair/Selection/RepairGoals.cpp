@@ -9,7 +9,7 @@
 #include "RepairLog.h"
 
 #include "tenon/Core/Solver/Smt.h"
-#include "tenon/Lower/ControlTask.h"
+#include "tenon/Lower/Processes/ControlTask.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
 #include "tenon/Repair/Selection/RepairSearch.h"

@@ -4,7 +4,7 @@
 
 #include "tenon/Check/Runs/ConcreteStates.h"
 #include "tenon/Core/Search/Interpreter.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 using namespace llvm;
 

@@ -6,7 +6,7 @@
 #include "tenon/Check/Runs/LazyGraph.h"
 #include "tenon/Check/Runs/Run.h"
 #include "tenon/Front/Sema/SystemModel.h"
-#include "tenon/Lower/SystemGraph.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
 
 #include "llvm/ADT/SmallBitVector.h"
 

@@ -5,7 +5,7 @@
 #include "ModelGraph.h"
 
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 
 #include "llvm/ADT/StringExtras.h"

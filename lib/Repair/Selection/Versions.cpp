@@ -11,7 +11,7 @@
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/IR/Code/Unit.h"
 #include "tenon/IR/Code/Walk.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 #include "tenon/Support/NameSuggestion.h"

@@ -6,7 +6,7 @@
 #include "RepairTarget.h"
 #include "TraceBlocking.h"
 
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;

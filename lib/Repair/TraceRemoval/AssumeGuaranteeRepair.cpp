@@ -1,7 +1,7 @@
 //===- AssumeGuaranteeRepair.cpp - Verify or repair -----------------------===//
 
 #include "tenon/Repair/TraceRemoval/AssumeGuaranteeRepair.h"
-#include "tenon/Lower/ShownNames.h"
+#include "tenon/Lower/Components/ShownNames.h"
 
 #include "ErrorSearch.h"
 #include "TraceBlocking.h"

@@ -12,8 +12,8 @@
 
 #include "tenon/Core/CompiledSteps/GrowingValues.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
-#include "tenon/Lower/StateNames.h"
-#include "tenon/Lower/WrittenOut.h"
+#include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Lower/BinderExpansion.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Problem.h"
 

@@ -4,7 +4,7 @@
 
 #include "tenon/Front/Sema/Effects.h"
 #include "tenon/Front/Syntax/Walk.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Repair/Edits/ModelEdits.h"
 
 #include "llvm/ADT/STLExtras.h"

@@ -9,7 +9,7 @@
 #ifndef TENON_LIB_REPAIR_TRACEREMOVAL_GUARDEDRUNS_H
 #define TENON_LIB_REPAIR_TRACEREMOVAL_GUARDEDRUNS_H
 
-#include "GuardViews.h"
+#include "GuardValuations.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/SetVector.h"

@@ -7,7 +7,7 @@
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Program/Printer.h"
-#include "tenon/Lower/ShownNames.h"
+#include "tenon/Lower/Components/ShownNames.h"
 #include "tenon/Repair/TraceRemoval/SourceRepair.h"
 #include "tenon/Support/Problem.h"
 

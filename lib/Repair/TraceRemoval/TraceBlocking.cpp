@@ -6,7 +6,7 @@
 #include "RegionShape.h"
 
 #include "tenon/Core/Solver/ReadableTerm.h"
-#include "tenon/Lower/ShownNames.h"
+#include "tenon/Lower/Components/ShownNames.h"
 
 using namespace llvm;
 

@@ -3,7 +3,7 @@
 #include "DriverChannels.h"
 
 #include "tenon/Core/Lts/Transform.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 
 using namespace llvm;
 

@@ -15,8 +15,8 @@
 #include "tenon/Core/Lts/Stops.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/ModelFeatures.h"
-#include "tenon/Lower/Participants.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/Participants.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 
 #include "llvm/ADT/StringExtras.h"

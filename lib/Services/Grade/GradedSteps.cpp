@@ -2,7 +2,7 @@
 
 #include "GradedSteps.h"
 
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 
 using namespace llvm;
 

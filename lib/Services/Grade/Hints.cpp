@@ -5,7 +5,7 @@
 #include "KeptParts.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Repair/Selection/Behavior.h"
 #include "tenon/Repair/Selection/EditSearch.h"
 

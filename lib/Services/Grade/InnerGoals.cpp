@@ -4,7 +4,7 @@
 
 #include "Assumptions.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
-#include "tenon/Lower/SystemGraph.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
 
 #include "tenon/Front/Sema/Meanings.h"
 #include "tenon/Front/Syntax/Tokens.h"

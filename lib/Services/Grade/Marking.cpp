@@ -12,7 +12,7 @@
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Front/Syntax/Tokens.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Support/Problem.h"
 

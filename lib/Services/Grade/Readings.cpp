@@ -5,7 +5,7 @@
 #include "BrokenText.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"

@@ -9,7 +9,7 @@
 #include "Readings.h"
 
 #include "tenon/Core/Lts/Minimize.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 
 #include "llvm/ADT/SetOperations.h"
 #include "llvm/ADT/SetVector.h"

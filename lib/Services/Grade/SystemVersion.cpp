@@ -5,7 +5,7 @@
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Core/Lts/Relations.h"
 #include "tenon/Core/Search/Compositional.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 
 using namespace llvm;
 

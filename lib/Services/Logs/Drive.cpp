@@ -5,7 +5,7 @@
 #include "Judge.h"
 #include "SavedTests.h"
 #include "TestPlan.h"
-#include "Trial.h"
+#include "TestRun.h"
 
 #include "tenon/Support/Plural.h"
 #include "tenon/Support/Problem.h"

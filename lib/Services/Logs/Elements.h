@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_SERVICES_LOGS_ELEMENTS_H
 #define TENON_LIB_SERVICES_LOGS_ELEMENTS_H
 
-#include "Outline.h"
+#include "RecordPositions.h"
 
 #include "llvm/Support/JSON.h"
 

@@ -2,7 +2,7 @@
 
 #include "Endings.h"
 
-#include "Surroundings.h"
+#include "UnloggedClosure.h"
 
 #include "tenon/Check/Runs/Exchange.h"
 #include "tenon/Core/Program/SharedMemory.h"

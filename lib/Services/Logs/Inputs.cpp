@@ -2,7 +2,7 @@
 
 #include "Inputs.h"
 
-#include "Surroundings.h"
+#include "UnloggedClosure.h"
 
 #include "llvm/ADT/StringExtras.h"
 

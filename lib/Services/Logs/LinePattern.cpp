@@ -4,7 +4,7 @@
 
 #include "Edn.h"
 #include "JsonValues.h"
-#include "Outline.h"
+#include "RecordPositions.h"
 
 #include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Problem.h"

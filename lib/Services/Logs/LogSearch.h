@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_SERVICES_LOGS_LOGSEARCH_H
 #define TENON_LIB_SERVICES_LOGS_LOGSEARCH_H
 
-#include "Foresight.h"
+#include "Lookahead.h"
 #include "NeededSteps.h"
 #include "ReachableStates.h"
 

@@ -3,7 +3,7 @@
 #include "PendingSteps.h"
 
 #include "Refusal.h"
-#include "Surroundings.h"
+#include "UnloggedClosure.h"
 #include "Witness.h"
 
 #include "tenon/Check/Runs/Exchange.h"

@@ -2,11 +2,11 @@
 
 #include "Refusal.h"
 
-#include "Surroundings.h"
+#include "UnloggedClosure.h"
 #include "Witness.h"
 
 #include "tenon/Check/Runs/DeclaredVariables.h"
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/Processes/Participants.h"
 
 #include "llvm/ADT/StringExtras.h"
 

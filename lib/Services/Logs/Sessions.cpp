@@ -2,11 +2,11 @@
 
 #include "Sessions.h"
 
-#include "AlikeIndices.h"
+#include "IndexSymmetry.h"
 #include "Endings.h"
 #include "Judge.h"
 #include "PendingSteps.h"
-#include "Prospects.h"
+#include "NextEvents.h"
 #include "Refusal.h"
 #include "Witness.h"
 

@@ -6,7 +6,7 @@
 #include "Events.h"
 #include "Layer.h"
 #include "LogProgress.h"
-#include "Watch.h"
+#include "GoalMonitors.h"
 
 #include "tenon/Check/Goals/SourceRuns.h"
 

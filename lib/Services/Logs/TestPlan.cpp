@@ -2,7 +2,7 @@
 
 #include "TestPlan.h"
 
-#include "Surroundings.h"
+#include "UnloggedClosure.h"
 
 using namespace llvm;
 

@@ -6,7 +6,7 @@
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Core/Program/ProgramSystem.h"
 #include "tenon/Core/Search/ComposedStates.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/ADT/StringMap.h"
 #include "llvm/Support/JSON.h"

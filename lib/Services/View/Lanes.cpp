@@ -8,7 +8,7 @@
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lower/ShownNames.h"
+#include "tenon/Lower/Components/ShownNames.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/STLExtras.h"

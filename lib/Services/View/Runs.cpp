@@ -7,10 +7,10 @@
 
 #include "tenon/Check/Runs/AccessText.h"
 #include "tenon/Check/Runs/Exchange.h"
-#include "tenon/Check/Runs/Receipts.h"
+#include "tenon/Check/Runs/MessageTransfers.h"
 #include "tenon/Check/Runs/Stepping.h"
-#include "tenon/Lower/FiniteProgram.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Services/Report/ReportParts.h"
 
 #include "llvm/ADT/STLExtras.h"

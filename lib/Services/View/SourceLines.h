@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_SERVICES_VIEW_SOURCELINES_H
 #define TENON_LIB_SERVICES_VIEW_SOURCELINES_H
 
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/SourceMgr.h"

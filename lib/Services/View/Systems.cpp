@@ -9,8 +9,8 @@
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/StateNames.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/STLExtras.h"

@@ -3,7 +3,7 @@
 #include "tenon/Services/Workspace/GivenNames.h"
 
 #include "tenon/Front/Sema/DefaultSystem.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 

@@ -9,7 +9,7 @@
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
 #include "tenon/Engines/Provers/Enabling.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
 #include "tenon/Services/Workspace/EverySize.h"

@@ -2,7 +2,7 @@
 
 #include "LoweredText.h"
 
-#include "tenon/Lower/ControlGraph.h"
+#include "tenon/Lower/Components/ControlGraph.h"
 
 #include <gtest/gtest.h>
 

@@ -5,8 +5,8 @@
 #include "RandomSystems.h"
 
 #include "tenon/Core/Lts/Relations.h"
-#include "tenon/Lower/ChannelNames.h"
-#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/Channels/ChannelNames.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -2,7 +2,7 @@
 //
 // The explicit-state model checker for C (docs/c-threads.md). It explores all interleavings of the threads under
 // sequential consistency, with concrete values. Time and memory are linear in the states that remain after the
-// reductions that Step.h, Futures.h, IgnoredNumbers.h and ThreadSorter.h in lib/C/Threads explain.
+// reductions that Step.h, StubbornSets.h, IgnoredNumbers.h and ThreadSorter.h in lib/C/Threads explain.
 //
 //===----------------------------------------------------------------------===//
 

@@ -4,7 +4,7 @@
 #define TENON_CHECK_GOALS_CONTROLCHECK_H
 
 #include "tenon/Check/Goals/Answer.h"
-#include "tenon/Lower/ControlTask.h"
+#include "tenon/Lower/Processes/ControlTask.h"
 
 namespace tenon {
 

@@ -4,7 +4,7 @@
 #define TENON_CHECK_GOALS_IMPLIEDGOALS_H
 
 #include "tenon/Check/Goals/Question.h"
-#include "tenon/Lower/FittingRequirements.h"
+#include "tenon/Lower/Properties/FittingRequirements.h"
 
 namespace tenon {
 

@@ -6,7 +6,7 @@
 #include "tenon/Check/Goals/Answer.h"
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lower/SystemGraph.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
 
 namespace tenon {
 

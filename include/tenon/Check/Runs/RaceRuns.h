@@ -4,7 +4,7 @@
 #define TENON_CHECK_RUNS_RACERUNS_H
 
 #include "tenon/Check/Runs/Run.h"
-#include "tenon/Lower/RaceSystem.h"
+#include "tenon/Lower/Memory/RaceSystem.h"
 
 namespace tenon {
 

@@ -20,7 +20,7 @@ struct Component {
   std::string name; ///< As LTSA names machines: `x:S.P(2)`.
   LtsRef lts;
   std::shared_ptr<const RestProfile> rest = {}; ///< The data for RestRule, or null if it follows from the LTS.
-  /// In a system with data, the meaning of the states (Lower/FiniteProgram.h).
+  /// In a system with data, the meaning of the states (Lower/Finite/FiniteProgram.h).
   std::shared_ptr<const ComponentOrigin> origin = {};
 };
 

@@ -4,7 +4,7 @@
 #define TENON_ENGINES_ASSUMEGUARANTEE_ACTIONNAMES_H
 
 #include "tenon/Engines/AssumeGuarantee/Verifier.h"
-#include "tenon/Lower/RuleMeanings.h"
+#include "tenon/Lower/Finite/RuleMeanings.h"
 
 namespace tenon {
 

@@ -10,7 +10,7 @@
 #ifndef TENON_ENGINES_PARAMETERIZED_SIZEPROVER_H
 #define TENON_ENGINES_PARAMETERIZED_SIZEPROVER_H
 
-#include "tenon/Lower/OpenSystem.h"
+#include "tenon/Lower/Parametric/ParametricSystem.h"
 
 namespace tenon {
 

@@ -55,7 +55,7 @@ struct SemaOptions {
   /// so a quantifier whose values take steps is written out too.
   bool writesOutDecisions = false;
   /// If this is set, the model is read only for one system, and the constant that it names stays a symbol. The analysis
-  /// adds what depends on that. See Lower/OpenSystem.h.
+  /// adds what depends on that. See Lower/Parametric/ParametricSystem.h.
   std::shared_ptr<ParametricConstant> parametricConstant = {};
 };
 

@@ -8,7 +8,7 @@
 #define TENON_SUPPORT_HOST_CHILDPROCESS_H
 
 #include "tenon/Support/Budget.h"
-#include "tenon/Support/Host/Keeper.h"
+#include "tenon/Support/Host/CleanupProcess.h"
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/Support/Error.h"

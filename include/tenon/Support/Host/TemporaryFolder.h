@@ -3,7 +3,7 @@
 #ifndef TENON_SUPPORT_HOST_TEMPORARYFOLDER_H
 #define TENON_SUPPORT_HOST_TEMPORARYFOLDER_H
 
-#include "tenon/Support/Host/Keeper.h"
+#include "tenon/Support/Host/CleanupProcess.h"
 
 #include "llvm/ADT/Twine.h"
 

@@ -71,7 +71,7 @@ interface CellData {
   deciding_members?: string[];
 }
 
-/** A step uses what an earlier one has put into a shared container (Runs/Receipts.h). */
+/** A step uses what an earlier one has put into a shared container (Runs/MessageTransfers.h). */
 interface ReceiptData {
   sent: number;
   received: number;

@@ -1,6 +1,6 @@
 //===- Keeper.cpp - Cleaning up after a crash or kill ---------------------===//
 
-#include "tenon/Support/Host/Keeper.h"
+#include "tenon/Support/Host/CleanupProcess.h"
 
 #include "tenon/Support/SystemFailure.h"
 

@@ -9,7 +9,7 @@
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
-#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "Lower/LoweredText.h"

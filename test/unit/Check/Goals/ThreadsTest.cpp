@@ -11,7 +11,7 @@
 #include "tenon/Check/Runs/Animation.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/SystemGraph.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
 
 #include <gtest/gtest.h>
 

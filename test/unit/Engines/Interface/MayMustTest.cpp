@@ -9,7 +9,7 @@
 
 #include "tenon/Engines/Interface/MayMust.h"
 #include "tenon/Engines/Provers/EnvironmentView.h"
-#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -11,7 +11,7 @@
 #include "tenon/Core/Lts/Relations.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/Frontend.h"
-#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Repair/Selection/RepairGoals.h"
 

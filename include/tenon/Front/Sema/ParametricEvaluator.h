@@ -1,0 +1,62 @@
+//===- tenon/Front/Sema/ParametricEvaluator.h - Evaluating FSP with a symbolic N -===//
+
+#ifndef TENON_FRONT_SEMA_PARAMETRICEVALUATOR_H
+#define TENON_FRONT_SEMA_PARAMETRICEVALUATOR_H
+
+#include "tenon/Front/Sema/ParametricConstant.h"
+
+namespace tenon {
+
+using ParametricEnvironment = std::vector<ParametricValue>;
+
+/// A label that a pattern denotes where the condition holds.
+struct GuardedLabel {
+  LabelId label = LabelTable::Tau;
+  ir::ExprRef condition;
+  ParametricEnvironment environment; ///< Includes the variables that the pattern binds.
+};
+
+/// An Evaluator that supports symbols. A parametric range in a label expands to the two representatives of its family.
+/// Errors go to the diagnostics, and the results are meaningless after one.
+class ParametricEvaluator {
+public:
+  ParametricEvaluator(ParametricConstant &open, LabelTable &labels, Evaluator &plain) : open(open), labels(labels), plain(plain) {}
+
+  ParametricValue evaluate(const Expression &e, const ParametricEnvironment &env);
+  ir::ExprRef number(const Expression &e, const ParametricEnvironment &env);
+  ir::ExprRef condition(const Expression &e, const ParametricEnvironment &env);
+  /// Returns the bounds of a range as a Span. Returns null if they are constant, or if the index is not a range.
+  ir::ExprRef symbolicSpanOf(const IndexPattern &index, const ParametricEnvironment &env);
+  std::vector<ParametricValue> valuesOf(const IndexPattern &index, const ParametricEnvironment &env);
+  /// Returns an environment for each combination of values.
+  std::vector<ParametricEnvironment> combinationsOf(llvm::ArrayRef<IndexPattern> indices, const ParametricEnvironment &env);
+  std::vector<GuardedLabel> expand(const LabelPattern &pattern, const ParametricEnvironment &env);
+  /// Returns the labels of a set that has no conditions.
+  std::vector<LabelId> labelsOf(const SetPattern &set, const ParametricEnvironment &env);
+  /// Returns the (old, new) pairs of a relabeling.
+  std::vector<std::pair<LabelId, LabelId>> pairsOf(llvm::ArrayRef<const RelabelPattern *> clauses,
+                                                   const ParametricEnvironment &env);
+  /// Returns the representative whose number a value is, as seen by a single process.
+  static std::optional<MemberIndex> partnerOf(const ParametricValue &value);
+  static ParametricValue numberOf(MemberIndex partner);
+
+  bool hasFailed() const { return plain.diagnosticEngine().hasErrors(); }
+
+  /// Set while evaluating the code of a member, whose labels cannot name another member.
+  std::optional<MemberIndex> member;
+
+private:
+  ParametricValue apply(const Expression &e, const ParametricEnvironment &env);
+  ParametricValue ofLabels(const Expression &e, const ParametricEnvironment &env);
+  std::vector<GuardedLabel> expand(const SetPattern &set, const ParametricEnvironment &env);
+  std::vector<GuardedLabel> expand(const LabelPattern::Part &part, const ParametricEnvironment &env);
+  std::vector<GuardedLabel> asIndex(const ParametricValue &value, llvm::SMRange range, const ParametricEnvironment &env);
+
+  ParametricConstant &open;
+  LabelTable &labels;
+  Evaluator &plain;
+};
+
+} // namespace tenon
+
+#endif // TENON_FRONT_SEMA_PARAMETRICEVALUATOR_H

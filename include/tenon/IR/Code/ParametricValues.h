@@ -1,0 +1,57 @@
+//===- tenon/IR/Code/ParametricValues.h - Values that depend on a symbolic N -===//
+//
+// The *symbols* are the parametric constant N (Lower/Parametric/ParametricSystem.h) and the positions of the members of a family. They
+// are Bound variables that nothing binds, so they have no bounds and no effects. They become free indices in terms.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_IR_CODE_PARAMETRICVALUES_H
+#define TENON_IR_CODE_PARAMETRICVALUES_H
+
+#include "tenon/IR/Code/Build.h"
+
+namespace tenon::ir {
+
+const VariableRef &sizeSymbol();
+/// Returns the symbol for the position of the member that runs the code.
+const VariableRef &positionSymbol();
+/// Returns the symbol for the position of representative 0 or 1, as seen by a single process that synchronizes with it.
+const VariableRef &partnerSymbol(unsigned side);
+bool isSymbol(const Variable &variable);
+
+/// Returns true for an array or a set over a parametric range.
+inline bool isParametricContainer(DataType type) {
+  return type.isOpen() && (type.isSet() || (type.isArray() && type.index().isOpen()));
+}
+/// Returns true if a node's result or one of its operands is such an array or set.
+bool touchesParametricContainer(const Expr &e);
+/// Returns c such that a parametric range, or a container over one, has N + c elements.
+int64_t sizeOffsetOf(DataType type);
+/// Returns the parametric range that numbers those elements from 0.
+DataType parametricPositionsOf(DataType type);
+
+ExprRef shifted(const ExprRef &e, int64_t offset);
+/// These two functions accept both ordinary and parametric ranges.
+ExprRef lastValueOf(DataType range);
+ExprRef spanOf(DataType range);
+/// Returns c if the expression equals `variable + c`, in whatever form it is written.
+std::optional<int64_t> offsetFrom(const ExprRef &e, const Variable &variable);
+/// Returns the parametric range with these bounds, if they are a constant and N + c.
+std::optional<DataType> parametricRangeOf(const ExprRef &low, const ExprRef &high);
+
+/// Returns the variables that an expression or its callees use without declaring them, apart from the symbols.
+std::vector<VariableRef> freeVariablesOf(const Expr &e);
+/// Returns true if an expression or one of its callees uses a symbol or has a parametric type.
+bool dependsOnSymbols(const Expr &e);
+/// Returns true if no constant operand could make the model drop another operand of this node, as it can in `?:`.
+bool needsAllOperands(const Expr &e);
+/// Returns true if an expression is not constant, but becomes so for all values of the symbols for which it succeeds.
+bool dependsOnlyOnSymbols(const Expr &e);
+/// The index of a process must still fit into 32 bits when multiplied by this factor.
+constexpr int64_t IndexHeadroom = 128;
+/// Returns true if an int over process indices fits into 32 bits, provided that no symbol exceeds a million.
+bool staysIn32Bits(const ExprRef &e);
+
+} // namespace tenon::ir
+
+#endif // TENON_IR_CODE_PARAMETRICVALUES_H

@@ -1,0 +1,73 @@
+//===- tenon/Lower/Finite/LivenessSteps.h - Compiled steps for liveness searches -===//
+
+#ifndef TENON_LOWER_FINITE_LIVENESSSTEPS_H
+#define TENON_LOWER_FINITE_LIVENESSSTEPS_H
+
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
+#include <map>
+
+namespace tenon {
+
+/// Returns the label of a step's rule, extended by the values of its message.
+LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named);
+
+/// The externally visible label of a step, and its channel. The two are equal unless the step has a message.
+struct SeenStep {
+  LabelId label, channel;
+};
+SeenStep seenAs(const ProgramSystem &system, const NamedStep &named);
+/// An overload for a caller that has already computed ruleWithValues().
+SeenStep seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule);
+
+/// Returns the set of components that are buffers, properties or providers of shared variables.
+llvm::BitVector passiveComponents(const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves, const Model &model);
+
+/// Returns which threads move and act in a step, ignoring fairness. `passive` comes from passiveComponents().
+ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves,
+                              const llvm::BitVector &passive);
+
+/// Adds to ProgramSystem::observed the shared variables that no step reads, where only a change in their values
+/// distinguishes a write from spinning. Skips a variable that has too many initial values.
+void observeWrites(ProgramSystem &system);
+
+/// The compiled steps of a system after the reductions that a GraphOptions allows, with their effect on threads and
+/// conditions. Both lowerToGraph() and the on-the-fly search use them. Only `compiled` is safe to share among threads.
+class LivenessSteps {
+public:
+  /// `programs` is lowerSystem() of `source`, and both must outlive this object. Given a budget for `proofs`, a search
+  /// for stuck threads also uses symmetry, and its steps then have NamedStep::images. `room` is passed to the StepPlan.
+  LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphOptions &view,
+              StateRoom room, const Budget *proofs = nullptr);
+
+  ThreadRoles::Role roleOf(const NamedStep &named) const;
+  /// Returns the index in `valuations` of the set of conditions that hold in a state. Index 0 is the empty set.
+  uint32_t valuationOf(const uint64_t *state);
+
+  const ProgramSystem &system;
+  std::shared_ptr<const CompiledSteps> compiled; ///< The compiled steps, with their names.
+  llvm::BitVector passive; ///< The result of passiveComponents().
+  bool isSymmetric = false;
+  std::vector<llvm::BitVector> valuations;
+  /// The bits for strong fairness: one per leaf, then one per fairness obligation (duty) that roleOf() has seen.
+  mutable llvm::BitVector strong;
+
+private:
+  bool isAwaited(uint32_t component) const;
+  StepPlan plan(const GraphOptions &view, const Budget *proofs);
+  void addDuties(const NamedStep &named, ThreadRoles::Role &role) const;
+
+  llvm::ArrayRef<SystemLeaf> leaves;
+  bool isFair;
+  std::optional<ProgramSystem> planned; ///< The system that the symmetries refer to.
+  mutable std::map<std::tuple<uint32_t, const char *, std::string>, unsigned> dutyNumbers;
+  std::vector<Term> conditions;
+  std::vector<std::function<bool(const uint64_t *)>> tests;
+  /// A binary decision tree with one level per condition, stored as two entries per node. An entry on the last level is
+  /// an index into `valuations`. Any other entry is the index of a node.
+  std::vector<std::optional<uint32_t>> tree;
+};
+
+} // namespace tenon
+
+#endif // TENON_LOWER_FINITE_LIVENESSSTEPS_H

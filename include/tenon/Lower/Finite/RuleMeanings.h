@@ -1,0 +1,39 @@
+//===- tenon/Lower/Finite/RuleMeanings.h - Names for the actions that lowering adds -===//
+//
+// In a network, each use of shared variables is an action, as is each probe of an invariant (Probes.h). The labels of
+// these actions are only numbers. This file keeps the user-visible names that assumptions show, such as
+// `worker[1].m.lock`.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LOWER_FINITE_RULEMEANINGS_H
+#define TENON_LOWER_FINITE_RULEMEANINGS_H
+
+#include "tenon/Lower/Lower.h"
+
+namespace tenon {
+
+struct RuleMeaning {
+  std::string name; ///< A dotted name. Several rules may have the same one.
+  std::string text; ///< The statement, or the values that a probe shows.
+  llvm::SMRange range = {};
+};
+
+/// Maps the label of a rule, without message values, to its meaning. Ordered by part, then by position in the code.
+using RuleMeanings = llvm::MapVector<LabelId, RuleMeaning>;
+
+/// Returns the meanings of the rules in the networks that this lowering has built for a system.
+inline RuleMeanings &ruleMeaningsOf(llvm::StringRef system, Lowering &lowering) {
+  return lowering.memo<llvm::StringMap<RuleMeanings>>()[system];
+}
+
+/// Returns the prefix of the action names of a process or component: `worker.1` for `Worker[1]`.
+std::string actionPrefixOf(const SystemLeaf &leaf);
+
+/// Returns a name for what a step does with shared variables, such as `m.lock`, `n.read` or `starts`. The program must
+/// still have its own variables. The time is linear in the step.
+std::string accessNameOf(const ProgramTransition &step, const Program &user);
+
+} // namespace tenon
+
+#endif // TENON_LOWER_FINITE_RULEMEANINGS_H

@@ -1,0 +1,82 @@
+//===- tenon/Lower/Finite/SystemGraph.h - The state graph of a system with finite data -===//
+//
+// Translates a whole system with finite data into one transition system. Its rules carry all that a question needs: the
+// label with its values, the threads that move, and the conditions that change. So the liveness searches handle data
+// without modification, and no component is enumerated in isolation.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LOWER_FINITE_SYSTEMGRAPH_H
+#define TENON_LOWER_FINITE_SYSTEMGRAPH_H
+
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Search/StateGraph.h"
+#include "tenon/Core/Search/ThreadSearch.h"
+#include "tenon/Front/Sema/Model.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
+
+namespace tenon {
+
+class Lowering;
+struct SystemGraph;
+class LivenessSteps;
+
+/// What a question observes in a graph, and how the graph is built. The reductions preserve all that is observed.
+struct GraphOptions {
+  enum class Threads {
+    Ignored,
+    Fair, ///< Observes where each thread is enabled. A state in which no thread has to move gets a silent loop.
+    Stuck, ///< Observes what each thread can still do without crashes.
+  };
+  Threads threads = Threads::Ignored;
+  std::vector<LabelId> labels = {}; ///< The actions whose order is observed. They may name messages.
+  std::vector<ir::ExprRef> conditions = {}; ///< Conditions from bindCondition(). An undefined one counts as false.
+  StepPasses passes = {}; ///< The requested reductions. Those that would change an observation are skipped.
+  uint64_t maxStates = UINT64_MAX;
+  unsigned jobs = 1;
+  /// From this number of states on, `isEnough` is called on growing subgraphs. The first that it accepts is the result.
+  uint64_t firstPart = UINT64_MAX;
+  std::function<bool(const SystemGraph &)> isEnough = {};
+  /// If set, replaces the default exploration, and returns the states that the graph is to have.
+  std::function<StateGraph(LivenessSteps &)> choosePart = {};
+  /// True if crashes and restarts count as spurious steps, which are never forced. A state with no other steps then
+  /// gets a silent loop. Threads::Fair does not need this, because a crash is not a move of a thread.
+  bool crashesAreSpurious = false;
+};
+
+/// Returns true if a component of the system has `or crash` or `or restart`.
+inline bool canCrash(const SystemModel &system) {
+  return llvm::any_of(system.leaves, [](const SystemLeaf &leaf) { return leaf.component && leaf.component->crash; });
+}
+
+struct SystemGraph {
+  /// A network of one component, with its origin. Each transition is one step of the system. If conditions are
+  /// observed, or several initial states matter, an extra silent step at the start leads to each initial state.
+  Network network;
+  ThreadRoles threads; ///< Indexed like the system's leaves, including those that are not threads.
+  /// True if reductions have omitted states. Unless the graph reaches ERROR, it still has the same terminal sets (apart
+  /// from their sizes) and the same runs (apart from unobserved steps).
+  bool isReduced = false;
+  /// True if the graph has only some states, and ERROR stands for the rest. Its cycles and terminal sets are real.
+  bool isPart = false;
+
+  /// The label that replaces `plain` on a step that makes some conditions true (`started`) or false (`ended`).
+  struct Change {
+    LabelId label, plain;
+    llvm::BitVector started, ended;
+  };
+  std::vector<Change> changes;
+  std::optional<LabelId> rest; ///< The rule of the added silent loops, which are not steps of the system.
+  Budget::Limit limit = Budget::Limit::None; ///< If a limit was reached, only `expanded` is valid.
+  uint64_t expanded = 0; ///< The number of states whose successors were computed.
+};
+
+/// Builds the state graph from the compiled steps of `programs`, which is lowerSystem() of `system`. Takes about twice
+/// the time of a deadlock search with as many states, and the memory of exploreAll(). `system` and `lowering` must
+/// outlive the result's ThreadRoles::freedBeyond.
+SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system,
+                         const GraphOptions &view, Lowering &lowering);
+
+} // namespace tenon
+
+#endif // TENON_LOWER_FINITE_SYSTEMGRAPH_H

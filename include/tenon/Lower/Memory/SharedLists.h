@@ -1,0 +1,18 @@
+//===- tenon/Lower/Memory/SharedLists.h - Systems that are not worth decomposing -===//
+
+#ifndef TENON_LOWER_MEMORY_SHAREDLISTS_H
+#define TENON_LOWER_MEMORY_SHAREDLISTS_H
+
+#include "tenon/Lower/Lower.h"
+
+namespace tenon {
+
+/// Returns true if a system has a list or a `set<T, N>` in a shared variable or a message, and is better searched as a
+/// whole. In isolation, such a variable or its reader takes every content up to the capacity, which usually gives far
+/// more states than the whole system has. The first call explores up to `maxStates` states, because a larger system may
+/// still need to be decomposed.
+bool staysWhole(llvm::StringRef system, Lowering &lowering, uint64_t maxStates);
+
+} // namespace tenon
+
+#endif // TENON_LOWER_MEMORY_SHAREDLISTS_H

@@ -1,0 +1,22 @@
+//===- tenon/Lower/Properties/ClauseTerms.h - Conditions of contracts as terms -===//
+
+#ifndef TENON_LOWER_PROPERTIES_CLAUSETERMS_H
+#define TENON_LOWER_PROPERTIES_CLAUSETERMS_H
+
+#include "tenon/Lower/ProgramLowering.h"
+
+namespace tenon {
+
+/// Returns a term that holds where a contract's condition is defined and true. The term is over the four copies (rows)
+/// of the variables of `programs` that Sema/ContractScope.h describes. `programs` comes from lowerSystem().
+Lowered<Term> clauseTerm(const ir::Expr &condition, const SystemModel &system, const ProgramSystem &programs,
+                         Lowering &lowering);
+
+/// Expands the binders and the wide arithmetic of a clauseTerm() over the ranges of `variables`, which are the
+/// variables of one row. Fails if the expansion reaches a limit.
+Lowered<Term> expandClauseTerm(Term clause, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms,
+                               const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_LOWER_PROPERTIES_CLAUSETERMS_H

@@ -1,0 +1,55 @@
+//===- NextSteps.h - The next steps of all threads in one state -----------===//
+
+#ifndef TENON_LIB_C_THREADS_NEXTSTEPS_H
+#define TENON_LIB_C_THREADS_NEXTSTEPS_H
+
+#include "StepCache.h"
+
+namespace tenon::seq::threads {
+
+class NextSteps {
+public:
+  struct Race {
+    const Step *first, *second;
+    RacyAccess firstAccess, secondAccess;
+    PlaceId place() const { return firstAccess.place; }
+  };
+
+  explicit NextSteps(StepMachine &machine) : machine(machine), cache(machine) {}
+
+  /// Computes the steps of all threads, starting with the thread `first`. Of identical threads (`twins`), only the
+  /// first two are run, since all others behave like the second.
+  void look(Word state, ThreadId first, llvm::ArrayRef<uint32_t> twins = {});
+  /// Clears the cached steps. Call it whenever the machine would run some step differently.
+  void forget() { cache.clear(); }
+  auto steps() const { return llvm::make_pointee_range(all); }
+  Word state() const { return cache.state(); }
+  bool isMainAlone() const { return threadCount() == 1 && machine.isMainAlone(cache.state()); }
+  size_t stepsRun() const { return freshCount; }
+  size_t threadCount() const { return byThread.size(); }
+  /// Returns the steps of the thread at a position in the order of look(). There is at least one.
+  llvm::ArrayRef<Step> stepsOf(size_t position) const { return byThread[position]; }
+
+  /// Marks each place that two steps race for, and returns true if one of them is new. Without races, the time is
+  /// linear in the accesses.
+  bool markRaces();
+  /// Returns the races that the program is to blame for. Requires that markRaces() has found no new place.
+  llvm::SmallVector<Race> races() const;
+  /// Returns a cycle of threads that each wait for the next, or an empty list.
+  std::vector<ThreadId> waitCycle() const;
+  /// Returns true if all threads block, or some block in a cycle.
+  bool isDeadlock();
+
+private:
+  StepMachine &machine;
+  StepCache cache;
+  std::vector<llvm::ArrayRef<Step>> byThread;
+  std::vector<const Step *> all;
+  size_t freshCount = 0;
+  bool hasRaces = false;
+  std::vector<uint8_t> modesSoFar; ///< Scratch space, indexed by place, which is all zeros between calls.
+};
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_NEXTSTEPS_H

@@ -1,0 +1,108 @@
+//===- StepSharedLoops.cpp - Loop iterations shared by symmetric threads --===//
+//
+// Ten threads that each run a loop five times can be spread over its iterations in 3,003 ways. So the machine ignores
+// their counters, and keeps only the total number of iterations left. A thread may continue if any are left, and may
+// stop if the others can do the rest. This includes all runs of the program, and preserves the total number of
+// iterations.
+//
+// In the program, a counter concerns only its thread. So a reduction may treat these steps as independent of others,
+// provided that they lie on no cycle. That holds because a run enters a loop at most once for each thread.
+//
+//===----------------------------------------------------------------------===//
+
+#include "StepMachine.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+namespace {
+
+/// What a state knows of the threads in a loop.
+struct Pool {
+  static constexpr int64_t Threads = MostThreads + 2, MostRounds = 1 << 20;
+  int64_t entered = 0; ///< So many have ever begun it.
+  int64_t inside = 0;  ///< So many have not counted to the end. One that has jumped out stays among them.
+  int64_t left = 0;    ///< The rounds that these have not begun yet.
+
+  static Pool of(Value value) {
+    return {value.bits % Threads, value.bits / Threads % Threads, value.bits / Threads / Threads};
+  }
+  Value value() const { return {(left * Threads + inside) * Threads + entered}; }
+};
+
+} // namespace
+
+void StepMachine::findSharedLoops() {
+  for (const LoopCounter &counter : findLoopCounters(code, program)) {
+    sharedLoopAt.resize(code.instructions.size(), None);
+    sharedLoopAt[counter.test] = sharedLoopAt[counter.step] = static_cast<uint32_t>(sharedLoops.size());
+    sharedLoops.push_back({counter});
+  }
+}
+
+bool StepMachine::stopSharingIterations() {
+  bool hasShared = false;
+  for (const SharedLoop &loop : sharedLoops)
+    if (loop.rounds && !ignored.isKept(loop.counter.step)) {
+      ignored.keep(loop.counter.step);
+      hasShared = true;
+    }
+  hasRefined |= ignored.takeRefinement();
+  return hasShared;
+}
+
+/// The first thread tells the values of the counter. Its limit is only a guess, since the test is still made.
+void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
+  Value &counter = own[loop.counter.variable];
+  if (self == 1 || counter.kind != Kind::Number || counter.bits < 0 || counter.bits > Pool::MostRounds)
+    return;
+  ScalarType type = code.instructions[loop.counter.step].type;
+  if (!loop.rounds) {
+    Value limit = decide(operand(1));
+    if (hasRefined || limit.kind != Kind::Number || limit.bits < 0 || limit.bits > Pool::MostRounds)
+      return;
+    int64_t rounds = (limit.bits - counter.bits) * loop.counter.stride +
+                     (test.op == Op::LessEqual || test.op == Op::GreaterEqual),
+            end = counter.bits + rounds * loop.counter.stride;
+    if (rounds < 2 || !Interval::ofType(type, program.isMath).contains({DynamicAPInt(end), DynamicAPInt(end)}))
+      return;
+    loop.first = counter.bits;
+    loop.rounds = rounds;
+    // So far, the results of the step have been ignored numbers of the usual kind.
+    return refine();
+  }
+  if (counter.bits != loop.first)
+    return;
+  Value &kept = use(places.shared(Shared::Rounds, sharedLoopAt[here()]), Commutes);
+  Pool pool = Pool::of(kept);
+  if (pool.entered == places.lastThread())
+    return keep(loop.counter.step);
+  kept = Pool{pool.entered + 1, pool.inside + 1, pool.left + loop.rounds - 1}.value();
+  int64_t last = loop.first + (loop.rounds - 1) * loop.counter.stride;
+  ignored.noteValues(loop.counter.step, type,
+                     {DynamicAPInt(std::min(loop.first, last)), DynamicAPInt(std::max(loop.first, last))});
+  counter = ignoring(loop.counter.step);
+}
+
+std::optional<Value> StepMachine::countSharedIteration(SharedLoop &loop) {
+  if (operand(0) != Value{loop.counter.step, Kind::Ignored})
+    return std::nullopt;
+  // If other variables tell the rounds apart, sharing only adds states.
+  hash_code others = 0;
+  for (Register needed : live[here()].needed)
+    others = hash_combine(others, store.encode(own[needed]));
+  if (loop.variants.insert(others); std::ssize(loop.variants) > loop.rounds) {
+    keep(loop.counter.step);
+    return Value();
+  }
+  Value &kept = use(places.shared(Shared::Rounds, sharedLoopAt[here()]), Commutes);
+  Pool pool = Pool::of(kept);
+  bool mayStop = pool.left <= (pool.inside - 1) * (loop.rounds - 1), stops = mayStop && (!pool.left || choose(2));
+  --(stops ? pool.inside : pool.left);
+  kept = pool.value();
+  hasGuessed = true;
+  return stops ? Value{loop.first + loop.rounds * loop.counter.stride} : operand(0);
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,220 @@
+//===- StubbornSets.cpp - Partial-order reduction by stubborn sets --------===//
+
+#include "StubbornSets.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+void StubbornSets::clear() {
+  futureTables = {FutureTable()};
+  pointIds.clear();
+}
+
+size_t StubbornSets::bitOf(PlaceId id, ThreadId user) const {
+  if (!machine.isSymmetric)
+    return BitsOfRole * size_t(id);
+  const Place &place = machine.places[id];
+  return BitsOfRole * size_t(place.role + (place.owner && place.owner == user));
+}
+
+uint32_t StubbornSets::pointFor(Point point) {
+  auto [entry, isNew] = pointIds.try_emplace(point, pointIds.size());
+  if (isNew)
+    for (FutureTable &view : futureTables)
+      view.points.emplace_back();
+  return entry->second;
+}
+
+void StubbornSets::FutureTable::propagateNew(uint32_t point, size_t bit) {
+  for (SmallVector<uint32_t> pending{point}; !pending.empty();) {
+    Future &next = points[pending.pop_back_val()];
+    if (next.has(bit))
+      continue;
+    if (bit >= next.future.size())
+      next.future.resize(bit + 1);
+    next.future.set(bit);
+    append_range(pending, next.predecessors);
+  }
+}
+
+/// Each view costs as much as the first. A lock that moves with its thread has none.
+bool StubbornSets::addFutureTable(PlaceId lock) {
+  constexpr size_t MostViews = 8;
+  if (lock == None || futureTables.size() == MostViews || machine.places[lock].owner > 1 ||
+      any_of(futureTables, [&](const FutureTable &view) { return view.lock == lock; }))
+    return false;
+  futureTables.push_back({lock, std::vector<Future>(pointIds.size())});
+  return true;
+}
+
+/// Whether a join only takes over what is kept about a thread. The end of that thread makes the join possible, but the
+/// two never compete.
+bool StubbornSets::isPartOfJoin(const Step &step, const Use &used) const {
+  if (!step.joinsAny)
+    return false;
+  const Place &place = machine.places[used.place];
+  bool isLocalVariable = place.object && machine.places.object(place.object).kind != Object::Kind::Global;
+  return place.owner && !isLocalVariable && !(used.modes & QuietRead);
+}
+
+bool StubbornSets::learn(FutureTable &view, const Step &step, bool isAlone) {
+  bool isNew = false, isHeldUp = view.lock != None && step.awaitedLock == view.lock;
+  uint32_t point = pointFor(step.point);
+  for (const Use &used : ArrayRef(step.uses).take_front(isAlone ? 0 : isHeldUp ? step.usesBeforeLock : SIZE_MAX)) {
+    if (used.modes == Peeks || isPartOfJoin(step, used) || (isHeldUp && used.place == view.lock))
+      continue;
+    size_t bit = bitOf(used.place, step.thread);
+    isNew |= view.spread(point, bit + (used.isThroughArgument ? ReadThroughArgument : AnyUse));
+    if (used.modes & Writes)
+      isNew |= view.spread(point, bit + Write);
+    if (machine.isSymmetric && used.place != step.counter)
+      isNew |= view.spread(point, bit + OtherThanCounting);
+    if (machine.isSymmetric && used.modes & (PlainRead | PlainWrite) && machine.places[used.place].isHidden)
+      isNew |= view.spread(point, bit + PlainUseOfHidden);
+  }
+  for (Point row : isHeldUp ? ArrayRef<Point>() : ArrayRef(step.nextPoints)) {
+    if (!view.edges.insert({step.point, row}).second)
+      continue;
+    uint32_t next = pointFor(row);
+    view.points[next].predecessors.push_back(point);
+    for (unsigned bit : view.points[next].future.set_bits())
+      isNew |= view.spread(point, bit);
+  }
+  return isNew;
+}
+
+bool StubbornSets::learn(const Step &step, bool isAlone) {
+  bool isNew = addFutureTable(step.awaitedLock);
+  for (FutureTable &view : futureTables)
+    isNew |= learn(view, step, isAlone);
+  return isNew;
+}
+
+bool StubbornSets::learn(const NextSteps &outlook) {
+  bool isNew = false;
+  present.clear();
+  presentState = outlook.state();
+  // What `main` does when it has joined all threads cannot come before a step of one of them.
+  bool isAlone = outlook.isMainAlone();
+  for (const Step &step : outlook.steps()) {
+    if (step.variant == 0)
+      present.push_back(pointFor(step.point));
+    if (!step.isRepeated)
+      isNew |= learn(step, isAlone);
+  }
+  return isNew;
+}
+
+/// The view of a lock that the thread holds before this step.
+const StubbornSets::FutureTable &StubbornSets::futureTableFor(const Step &step) const {
+  for (const FutureTable &view : drop_begin(futureTables))
+    if (machine.store.decode(machine.store.at(step.base, view.lock)) == Value{step.thread, Value::Kind::Thread})
+      return view;
+  return futureTables.front();
+}
+
+/// Whether `main` writes a place whose argument no thread has yet, and which only `main` can give to one.
+bool StubbornSets::preparesArgument(const Step &step, PlaceId place) const {
+  if (step.thread != 1 || machine.wasPassedToThread(machine.places[place].argument, presentState))
+    return false;
+  size_t startsThread = bitOf(machine.places.shared(Shared::Threads), step.thread) + Write;
+  uint32_t own = pointIds.lookup(step.point);
+  return none_of(present,
+                 [&](uint32_t point) { return point != own && futureTables.front().points[point].has(startsThread); });
+}
+
+/// Whether the thread at a position may ever change what these steps do, or see that they have happened.
+bool StubbornSets::mayConflict(const FutureTable &view, size_t position, ThreadId thread, ArrayRef<Step> steps,
+                         bool waitsCommute) const {
+  const Future &point = view.points[present[position]];
+  if (view.lock != None && point.has(bitOf(view.lock, thread) + Write))
+    return true;
+  for (const Step &step : steps)
+    for (const Use &used : step.uses) {
+      bool isSignal = step.counter != None && step.counting == Step::Counting::SignalsEarly;
+      // The count of sleepers stands for what a signal changes in those whom it wakes.
+      if (isSignal && machine.places[used.place].isSleepState())
+        continue;
+      bool mayComeFirst =
+          used.place == step.counter && (isSignal || step.counting == Step::Counting::Posts || waitsCommute);
+      Bit conflict = mayComeFirst ? OtherThanCounting : used.modes & Writes ? AnyUse : Write;
+      size_t bit = bitOf(used.place, thread);
+      if (used.modes != Peeks && point.has(bit + conflict))
+        return true;
+      if (used.modes & Writes && point.has(bit + ReadThroughArgument) && !preparesArgument(step, used.place))
+        return true;
+    }
+  return false;
+}
+
+bool StubbornSets::conflictsOnlyOnSemaphore(const NextSteps &outlook, size_t position) const {
+  for (size_t other = 0; other < outlook.threadCount(); ++other)
+    if (other != position && mayConflict(futureTables.front(), other, outlook.stepsOf(other).front().thread,
+                                        outlook.stepsOf(position), /*waitsCommute=*/true))
+      return false;
+  return true;
+}
+
+bool StubbornSets::mayRaceForLock(const Step &step) const {
+  return any_of(present, [&](uint32_t point) {
+    const Future &future = futureTables.front().points[point];
+    return any_of(step.uses, [&](const Use &used) {
+      return future.has(bitOf(used.place, /*user=*/0) + PlainUseOfHidden) ||
+             future.has(bitOf(used.place, machine.places[used.place].owner) + PlainUseOfHidden);
+    });
+  });
+}
+
+bool StubbornSets::isStubbornAlone(const NextSteps &outlook, ArrayRef<uint32_t> twins, size_t position,
+                           ArrayRef<Step> steps) const {
+  const FutureTable &view = futureTableFor(steps.front());
+  for (size_t other = 0; other < outlook.threadCount(); ++other) {
+    ThreadId thread = outlook.stepsOf(other).front().thread;
+    do {
+      if (thread != outlook.stepsOf(position).front().thread && mayConflict(view, other, thread, steps))
+        return false;
+    } while (++thread < twins.size() && twins[thread] > 1);
+  }
+  return true;
+}
+
+StubbornSets::Stubborn StubbornSets::choose(const NextSteps &outlook, bool byNumber) {
+  size_t count = outlook.threadCount();
+  auto moves = [](const Step &step) { return step.end == Step::End::Moves; };
+  BitVector movers(count), tried(count);
+  for (size_t position = 0; position < count; ++position)
+    movers[position] = any_of(outlook.stepsOf(position), moves);
+  Stubborn best{movers, std::nullopt};
+  size_t first = 0;
+  while (byNumber && first < count && outlook.stepsOf(first).front().thread > outlook.stepsOf(count - 1).front().thread)
+    ++first;
+  for (size_t i = 0, fewest = movers.count(); i < count && fewest > 1; ++i) {
+    size_t key = (first + i) % count;
+    if (!all_of(outlook.stepsOf(key), moves))
+      continue;
+    const FutureTable &view = futureTableFor(outlook.stepsOf(key).front());
+    BitVector members(count);
+    members.set(key);
+    size_t moving = 1;
+    for (SmallVector<size_t> pending{key}; !pending.empty() && moving < fewest;) {
+      ArrayRef<Step> steps = outlook.stepsOf(pending.pop_back_val());
+      for (size_t other = 0; other < count && moving < fewest; ++other) {
+        if (members[other] || !mayConflict(view, other, outlook.stepsOf(other).front().thread, steps))
+          continue;
+        members.set(other);
+        pending.push_back(other);
+        // A set with an earlier key has all of that one's set, unless a lock keeps threads out.
+        moving = tried[other] && view.lock == None ? fewest : moving + movers.test(other);
+      }
+    }
+    tried.set(key);
+    if (moving < fewest) {
+      fewest = moving;
+      best = {std::move(members), key};
+    }
+  }
+  return best;
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,103 @@
+//===- StubbornSets.h - Partial-order reduction by stubborn sets ----------===//
+//
+// The search takes only the steps of a stubborn set of threads (Valmari, "Stubborn sets for reduced state space
+// generation", 1991): nothing that the other threads can do in the future conflicts with these steps. With pointers, a
+// static analysis says little about future accesses. So they are learned from the steps that the search has seen, for
+// each program point of each thread.
+//
+// Symmetric threads share what is learned. It is then expressed by the roles of their places (Place::role), and by
+// whether a thread uses its own place or that of another.
+//
+// A proof with symmetric threads uses three more rules:
+// - While a thread of the set holds a lock, the others get no further than their next wait for that lock.
+// - A post of a semaphore can be moved before any number of waits and posts, and so can most signals
+//   (StepSleepers.cpp).
+// - No thread reads through an argument before `main` has started a thread with it.
+//
+// A search that learns nothing new has missed nothing. Proof: take a shortest run from one of its states that ends with
+// an unknown access. All earlier steps are known, so they commute with the stubborn steps. The search ignores no thread
+// forever, so it reaches a state with a shorter such run.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_C_THREADS_STUBBORNSETS_H
+#define TENON_LIB_C_THREADS_STUBBORNSETS_H
+
+#include "NextSteps.h"
+
+#include "llvm/ADT/BitVector.h"
+#include "llvm/ADT/DenseSet.h"
+
+namespace tenon::seq::threads {
+
+class StubbornSets {
+public:
+  explicit StubbornSets(StepMachine &machine) : machine(machine) {}
+
+  void clear();
+  /// Records the accesses of the steps, and returns true if any of them is new.
+  bool learn(const NextSteps &outlook);
+  bool learn(const Step &step, bool isAlone = false);
+  /// Returns true if no other thread can conflict with the steps of the thread at `position`, except by waiting for or
+  /// posting the same semaphore. `outlook` must be the last one passed to learn().
+  bool conflictsOnlyOnSemaphore(const NextSteps &outlook, size_t position) const;
+  /// Returns true if a thread of the last learned state may ever copy, initialize or overwrite the lock that this step
+  /// takes.
+  bool mayRaceForLock(const Step &step) const;
+  /// Returns true if `steps` are a stubborn set by themselves. They are all steps of the thread at `position` after it
+  /// has run alone from the state of `outlook`, which must be the last one passed to learn(). `twins` identifies the
+  /// symmetric threads that `outlook` omits.
+  bool isStubbornAlone(const NextSteps &outlook, llvm::ArrayRef<uint32_t> twins, size_t position,
+                    llvm::ArrayRef<Step> steps) const;
+
+  struct Stubborn {
+    llvm::BitVector threads; ///< The members, by their positions in the Outlook.
+    std::optional<size_t> key; ///< A member that is sure to be enabled, or none if the set has all enabled threads.
+  };
+  /// Returns a stubborn set with the fewest enabled threads. `outlook` must be the last one passed to learn(). Ties go
+  /// to the set of its first thread, which makes runs easy to read. With `byNumber`, they go to the lowest thread
+  /// number, so that runs which have diverged meet again.
+  Stubborn choose(const NextSteps &outlook, bool byNumber);
+
+private:
+  /// The kinds of access. Each role of a place has one bit for each.
+  enum Bit : uint8_t { AnyUse, Write, OtherThanCounting, PlainUseOfHidden, ReadThroughArgument, BitsOfRole };
+  struct Future {
+    llvm::BitVector future;
+    llvm::SmallVector<uint32_t, 2> predecessors;
+    bool has(size_t bit) const { return bit < future.size() && future[bit]; }
+  };
+  /// The future accesses of each program point, assuming that the thread never acquires `lock` (unless that is None).
+  struct FutureTable {
+    PlaceId lock = None;
+    std::vector<Future> points = {};
+    llvm::DenseSet<std::pair<Point, Point>> edges = {};
+    /// Adds an access to the future of a point and of all its predecessors. Returns true if it is new.
+    bool spread(uint32_t point, size_t bit) {
+      bool isNew = !points[point].has(bit);
+      if (isNew)
+        propagateNew(point, bit);
+      return isNew;
+    }
+    void propagateNew(uint32_t point, size_t bit);
+  };
+  uint32_t pointFor(Point point);
+  size_t bitOf(PlaceId place, ThreadId user) const;
+  bool addFutureTable(PlaceId lock);
+  bool isPartOfJoin(const Step &step, const Use &used) const;
+  bool learn(FutureTable &view, const Step &step, bool isAlone);
+  const FutureTable &futureTableFor(const Step &step) const;
+  bool preparesArgument(const Step &step, PlaceId place) const;
+  bool mayConflict(const FutureTable &view, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
+                  bool waitsCommute = false) const;
+
+  StepMachine &machine;
+  std::vector<FutureTable> futureTables = {FutureTable()};
+  llvm::DenseMap<Point, uint32_t> pointIds;
+  std::vector<uint32_t> present; ///< The threads' program points in the last learned state.
+  Word presentState = 0;
+};
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_STUBBORNSETS_H

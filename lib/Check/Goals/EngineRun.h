@@ -1,0 +1,76 @@
+//===- EngineRun.h - An engine that can be paused -------------------------===//
+
+#ifndef TENON_LIB_CHECK_GOALS_ENGINERUN_H
+#define TENON_LIB_CHECK_GOALS_ENGINERUN_H
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Stopwatch.h"
+
+#include <condition_variable>
+#include <mutex>
+
+namespace tenon::detail {
+
+/// The synchronization state that the engines of one task share. The mutex guards the members of each `EngineRun`.
+struct TurnSync {
+  std::mutex mutex;
+  std::condition_variable change;
+  std::function<void()> onProgress; ///< Called with the mutex held, in any thread.
+  unsigned working = 0; ///< The number of engines that are running and not paused.
+};
+
+/// One run of an engine, divided into turns. Between turns it waits inside Budget::spend(), so it keeps its state. If
+/// no thread can be started, it instead restarts whenever its allowance has doubled.
+class EngineRun {
+public:
+  /// The engine stops with Limit::Memory when the whole process uses more than `share` of the memory.
+  EngineRun(const Turn &given, Task own, const Budget &budget, double share, TurnSync &shared)
+      : turn(given), task(std::move(own)), memoryShare(share), venue(shared) {
+    outer.inherit(budget);
+    outer.isConcurrent = true;
+  }
+  /// Stops the engine and waits for it. The caller must not hold the mutex.
+  ~EngineRun();
+  EngineRun(const EngineRun &) = delete;
+  EngineRun &operator=(const EngineRun &) = delete;
+
+  /// Lets the engine continue for `share` more work. Returns at once if the engine has its own thread.
+  void resume(Work share, std::unique_lock<std::mutex> &lock);
+  bool isRunning() const { return state == State::Running; }
+  bool hasEnded() const { return state == State::Ended; }
+  Work workSpent() const { return spent; }
+  Work workAllowed() const { return allowance; }
+
+  const Turn turn;
+  const Task task;
+  /// These own the system that `task` points to, if it was built for the schedule.
+  std::shared_ptr<const Network> network;
+  std::shared_ptr<const ProgramSystem> programs;
+  std::function<void()> prepare; ///< If set, resume() calls this before the first turn.
+  SearchProgress progress;
+  double seconds = 0; ///< The total time of the engine's turns, for the log.
+  std::optional<Finding> finding; ///< Set when the engine ends, unless it met an obstacle.
+  std::string obstacle; ///< The obstacle that the engine met, if any.
+  std::string internalError; ///< The message of the engine's InternalError, if any.
+
+private:
+  enum class State { Waiting, Running, Ended };
+
+  void run(bool canWait);
+  bool spend(Work work, bool canWait);
+  std::unique_ptr<Worker> startWorker(llvm::function_ref<std::string()> work);
+
+  Budget outer; ///< Cancelled at the end, which also stops a solver that does not call spend().
+  Stopwatch sinceResumed;
+  double memoryShare;
+  TurnSync &venue;
+  State state = State::Waiting;
+  Work allowance = 0, spent = 0;
+  bool isDismissed = false;
+  std::vector<Thread> thread;
+};
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CHECK_GOALS_ENGINERUN_H

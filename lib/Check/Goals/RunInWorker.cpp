@@ -1,0 +1,88 @@
+//===- RunInWorker.cpp - Running an engine's work in a worker process -----===//
+
+#include "tenon/Check/Goals/RunInWorker.h"
+
+#include "tenon/Support/Host/Worker.h"
+#include "tenon/Support/Parcel.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// What a worker reports after each portion of its work.
+struct WorkerNews {
+  Work counted = 0; ///< Since it began.
+  std::string progress;
+};
+
+void carryMembers(Parcel &parcel, WorkerNews &news) {
+  parcel.carry(news.counted, news.progress);
+}
+
+} // namespace
+
+static std::string workAndReport(function_ref<std::string(const Budget &, bool)> work, const Budget &outer,
+                                 double memoryShare) {
+  constexpr Work Portion = 2 * WorkPerMillisecond;
+  WorkerNews news;
+  Work reported = 0;
+  Budget budget;
+  budget.inherit(outer, memoryShare);
+  budget.detach();
+  budget.onProgress = [&](const SearchProgress &now) { news.progress = now.text; };
+  budget.onWork = [&](Work more) {
+    news.counted += more;
+    if (news.counted >= reported + Portion) {
+      reported = news.counted;
+      Worker::report(packParcel(news));
+    }
+    return true;
+  };
+  std::string answer = work(budget, true);
+  Worker::report(packParcel(news));
+  return answer;
+}
+
+static std::string superviseWorker(Worker &worker, const Budget &budget) {
+  constexpr int PollMilliseconds = 10;
+  constexpr Work FreeStart = 50 * WorkPerMillisecond;
+  Work counted = 0, charged = 0;
+  double seconds = 0;
+  auto chargeUpTo = [&](Work total) {
+    Work before = std::exchange(charged, std::max(charged, total));
+    return budget.spend(charged - before) == Budget::Limit::None;
+  };
+  for (;;) {
+    bool hasEnded = Worker::waitForAny(&worker, PollMilliseconds).has_value() || worker.answer();
+    worker.setPaused(true);
+    double secondsBefore = std::exchange(seconds, std::max(seconds, worker.processorSeconds()));
+    Budget::addWorkerSeconds(seconds - secondsBefore);
+    auto used = static_cast<Work>(seconds * 1000 * WorkPerMillisecond);
+    for (const std::string &report : worker.takeReports()) {
+      WorkerNews news = unpackParcel<WorkerNews>(report).value_or(WorkerNews());
+      if (!news.progress.empty())
+        budget.progress({.text = news.progress});
+      counted = news.counted;
+      if (!chargeUpTo(counted))
+        return "";
+    }
+    if (hasEnded)
+      return worker.answer().value_or("");
+    if (!chargeUpTo(used - std::min(used, 2 * counted + FreeStart)))
+      return "";
+    worker.setPaused(false);
+  }
+}
+
+std::string runInWorker(const Task &task, const Budget &budget, function_ref<std::string(const Budget &, bool)> work) {
+  // Each process sees only its own memory, and several rivals may have one.
+  constexpr double ShareOfRival = 0.6;
+  std::unique_ptr<Worker> worker;
+  if (task.startWorker)
+    worker = task.startWorker([&] { return workAndReport(work, budget, task.hasRivals ? ShareOfRival : 1); });
+  return worker ? superviseWorker(*worker, budget) : work(budget, false);
+}
+
+} // namespace tenon

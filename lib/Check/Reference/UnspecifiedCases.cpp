@@ -1,0 +1,105 @@
+//===- UnspecifiedCases.cpp - Relabellings that the manual does not settle -===//
+//
+// The interpreter declines these systems, so that it neither confirms nor contradicts a verdict about them.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Composition.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// What a port is called within a named composition. It is empty if the port is outside of it.
+static Words nameWithin(const Port &port, uint32_t border) {
+  for (const auto &[number, name] : port.borders)
+    if (number == border)
+      return name;
+  return {};
+}
+
+/// A process has `c` and `c[v]`, and a relabelling has taken `c[v]` away. Its plain `c` then meets that value again,
+/// in another operator or in another part of what is composed first.
+static bool regainsValue(const Composition::Member &port, const Composition &composition) {
+  auto portsOf = [&](const Message &value) {
+    return make_filter_range(composition.members(),
+                             [&port, own = followedBy(*port.own, value.values)](const Port &other) {
+                               return other.leaf == port.leaf && *other.own == own;
+                             });
+  };
+  if (port.channel)
+    return false;
+  if (port.only)
+    return !portsOf(*port.only).empty();
+  return !port.message && port.junction->channel && !port.junction->hasEnds &&
+         any_of(port.junction->named, [&](const Message &value) {
+           auto stays = [&](const Port &other) { return other.name == followedBy(port.name, value.values); };
+           return !portsOf(value).empty() && none_of(portsOf(value), stays);
+         });
+}
+
+/// The plain `c` of a process has lost a value to another name, and some component still passes it as one of `c`.
+static bool meetsLostValue(const Composition::Member &port) {
+  return !port.channel && any_of(port.exceptions, [&](const Message &value) {
+    auto passes = [&](const Composition::Member *end) { return end->channel && end->carries(value); };
+    auto keeps = [&](const Composition::Member *own) { return own->leaf == port.leaf && own->carries(value); };
+    return any_of(port.junction->members, passes) && none_of(port.junction->members, keeps);
+  });
+}
+
+/// The plain `c` of a process joins several channels, and a value of one of them goes its own way.
+static bool joinsSeveralChannels(const Composition::Member &port, const Composition &composition) {
+  auto joinsChannel = [](const Composition::Member *other) { return !other->only && other->junction->channel; };
+  return !port.channel && !port.exceptions.empty() &&
+         count_if(composition.membersOf(port.leaf, port.own), joinsChannel) > 1;
+}
+
+/// A single value is merged with another label of a named composition, and not all users have both. Those that lack one
+/// may or may not keep the environment from being the partner.
+static bool hasUnevenUsers(const Composition::Member &value, uint32_t border) {
+  if (!value.channel || !value.only)
+    return false;
+  std::map<uint32_t, std::set<Words>> byUser;
+  std::set<Words> merged;
+  for (const Composition::Member *end : value.junction->members) {
+    Words name = nameWithin(*end, border), values = end->message.value_or(Message()).values;
+    if (!end->channel || name.empty())
+      continue;
+    byUser[end->leaf].insert(name);
+    if (WordsRef(name).take_back(values.size()).equals(values))
+      name.resize(name.size() - values.size());
+    merged.insert(name);
+  }
+  return merged.size() > 1 && !all_equal(to_vector(make_second_range(byUser)));
+}
+
+/// A named composition has `c` and `c[v]` in its processes, but no user of that channel. One of the two is then merged
+/// with a third label.
+static bool hasMergedValues(const Composition::Member &plain, uint32_t border, const Words &name) {
+  if (plain.channel || plain.message || !plain.junction->channel)
+    return false;
+  std::map<std::optional<Message>, std::set<Words>> labels;
+  std::set<uint32_t> leaves;
+  for (const Composition::Member *other : plain.junction->members) {
+    Words inner = nameWithin(*other, border);
+    if (other->channel && inner == name)
+      return false;
+    if (!inner.empty()) {
+      labels[other->message].insert(inner);
+      leaves.insert(other->leaf);
+    }
+  }
+  return leaves.size() > 1 && labels.size() > 1 &&
+         any_of(make_second_range(labels), [](const std::set<Words> &merged) { return merged.size() > 1; });
+}
+
+bool Composition::hasUnspecifiedCase() const {
+  return any_of(all, [&](const Member &port) {
+    return regainsValue(port, *this) || meetsLostValue(port) || joinsSeveralChannels(port, *this) ||
+           any_of(port.borders, [&](const auto &border) {
+             return hasUnevenUsers(port, border.first) || hasMergedValues(port, border.first, border.second);
+           });
+  });
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,88 @@
+//===- VacuousFormulas.cpp - Formulas that hold vacuously -----------------===//
+
+#include "VacuousFormulas.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Check/Goals/FormulaOverValues.h"
+#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether some action or fluent stands in a formula under an even number of negations.
+static bool asksForSomething(const TemporalFormula &formula, bool isNegated) {
+  using Op = TemporalFormula::Op;
+  if (formula.op == Op::Action || formula.op == Op::Fluent)
+    return !isNegated;
+  bool negatesLeft = formula.op == Op::Not || formula.op == Op::Implies;
+  return formula.op == Op::Iff || (formula.lhs && asksForSomething(*formula.lhs, isNegated != negatesLeft)) ||
+         (formula.rhs && asksForSomething(*formula.rhs, isNegated));
+}
+
+bool onlyForbids(const FormulaQuestion &question, const Budget &budget) {
+  if (!isSafety(question.model, question.formula))
+    return !asksForSomething(question.formula, false);
+  std::optional<Lts> monitor = safetyMonitor(question.model, question.formula, budget);
+  return !monitor || transitionLabelsOf(*monitor, /*isProperty=*/true).empty();
+}
+
+std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) const {
+  std::vector<LabelId> absent;
+  collectLabels(question.model, question.formula, absent);
+  erase_if(absent, [&](LabelId label) { return occurring.contains(label); });
+  // To ask whether a channel ever carries some value is to look at the channel.
+  size_t unseen = absent.size();
+  erase_if(absent, [&](LabelId label) { return !actions.usesOf(label).empty(); });
+  if (absent.empty())
+    return {};
+  bool forbids = onlyForbids(question, budget);
+  if (isSettled && !forbids && absent.size() == unseen)
+    return absent;
+
+  DenseSet<LabelId> lacking(absent.begin(), absent.end());
+  std::vector<LabelId> replaced;
+  auto addMeant = [&](std::vector<LabelId> &labels) {
+    for (LabelId label : std::vector(labels))
+      if (std::vector<LabelId> meant = lacking.contains(label) ? actions.likelyIntended(label) : std::vector<LabelId>();
+          !meant.empty()) {
+        append_range(labels, labelsOf(meant));
+        replaced.push_back(label);
+      }
+  };
+  Model model(question.model.labels);
+  for (uint32_t number : fluentsOf(question.formula)) {
+    model.fluents.resize(std::max<size_t>(model.fluents.size(), number + 1));
+    Fluent &fluent = model.fluents[number] = question.model.fluents[number];
+    addMeant(fluent.starting);
+    addMeant(fluent.ending);
+  }
+  // That a forbidden action never comes is what was wanted. A fluent, however, is there to follow the system.
+  if (forbids && replaced.empty())
+    return {};
+  TemporalFormulaRef formula = withLabels(&question.formula, addMeant);
+  bool byPrefix = isDecidedByPrefix(model, *formula, occurring, question.choice);
+  if (replaced.empty() || isViolated({model, *formula, question.choice, byPrefix, question.threads}) != true)
+    return {};
+  return replaced;
+}
+
+bool HeldFormula::isBounded() const {
+  return question.threads && question.threads->beyond;
+}
+
+bool HeldFormula::hasNoRun() const {
+  if ((question.choice != Choice::Arbitrary && !isBounded()) || question.byPrefix)
+    return false;
+  // Each run that counts violates this.
+  TemporalFormula never;
+  never.op = TemporalFormula::Op::False;
+  if (isBounded()) {
+    TemporalFormula passes{TemporalFormula::Op::Action, {*question.threads->beyond}, 0, nullptr, nullptr};
+    never = {TemporalFormula::Op::Eventually, {}, 0, std::make_shared<const TemporalFormula>(passes), nullptr};
+  }
+  return isViolated({question.model, never, question.choice, /*byPrefix=*/false, question.threads}) == false;
+}
+
+} // namespace tenon

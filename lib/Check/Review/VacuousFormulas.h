@@ -1,0 +1,39 @@
+//===- VacuousFormulas.h - Formulas that hold vacuously -------------------===//
+
+#ifndef TENON_LIB_CHECK_REVIEW_VACUOUSFORMULAS_H
+#define TENON_LIB_CHECK_REVIEW_VACUOUSFORMULAS_H
+
+#include "SystemActions.h"
+
+#include "tenon/Check/Goals/Engine.h"
+
+namespace tenon {
+
+/// Whether each action that a formula looks at violates it (`[]!crash`), or has to cease (`<>[]!jam`).
+bool onlyForbids(const FormulaQuestion &question, const Budget &budget);
+
+/// A formula that holds for a system, with the callbacks to find out whether it does so vacuously.
+struct HeldFormula {
+  const FormulaQuestion &question;
+  const Alphabet &occurring;
+  const Budget &budget;
+  /// True if the system's alphabet alone decides the formula, without a search.
+  bool isSettled;
+  /// Returns the labels of the searched system that stand for these actions.
+  llvm::function_ref<std::vector<LabelId>(llvm::ArrayRef<LabelId>)> labelsOf;
+  /// Searches the system briefly for a run that violates another formula. Returns nullopt if that stays undecided.
+  llvm::function_ref<std::optional<bool>(const FormulaQuestion &)> isViolated;
+
+  /// Returns the actions that the system lacks, if the formula holds only because of that: it would hold whatever the
+  /// system did with its own actions, or it fails once the system's similar actions are substituted. Otherwise the
+  /// result is empty.
+  std::vector<LabelId> absentCauses(const SystemActions &actions) const;
+  /// Whether some runs exceed a `bound`.
+  bool isBounded() const;
+  /// Whether only infinite runs count, or only those within a bound, and the system has none.
+  bool hasNoRun() const;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_REVIEW_VACUOUSFORMULAS_H

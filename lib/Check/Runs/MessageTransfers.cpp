@@ -1,0 +1,204 @@
+//===- MessageTransfers.cpp - Messages through shared containers ----------===//
+
+#include "tenon/Check/Runs/MessageTransfers.h"
+
+#include "Recorder.h"
+
+#include "tenon/Check/Runs/Exchange.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// A shared container.
+struct Mailbox {
+  struct Sending {
+    size_t step;
+    uint32_t thread;
+  };
+
+  ContainerMembers membersIn(const ConcreteState &state) const {
+    return *membersOfValue(cell.type, cell.in(variable->valueIn(state.values)));
+  }
+  void remove(size_t position, ConcreteState &state) const {
+    std::vector<Rational> value = variable->valueIn(state.values);
+    removeMember(cell.type, MutableArrayRef(value).slice(cell.offset, cell.type.scalarCount()), position);
+    variable->store(value, state.values);
+  }
+  std::vector<DataValue> restOf(const ConcreteState &state) const {
+    std::vector<DataValue> rest = state.values;
+    std::vector<Rational> value = variable->valueIn(rest);
+    std::fill_n(value.data() + cell.offset, cell.type.scalarCount(), Rational());
+    variable->store(value, rest);
+    return rest;
+  }
+
+  const DeclaredVariable *variable;
+  VariableCell cell;
+  std::vector<std::optional<Sending>>
+      sendings; ///< There is an entry for each member, which is empty for an initial one.
+};
+
+/// Finds what a step uses of one mailbox, by trying it with fewer and fewer members.
+struct MailboxTrial {
+  bool isSameFrom(const ConcreteState &fewer) const;
+  std::vector<size_t> usedMembers(const Budget &budget) const;
+
+  const Mailbox &box;
+  const SystemStep &step;
+  ArrayRef<const SystemStep *> copies; ///< Those of its transition.
+  ArrayRef<DataValue> inputs;
+  const ConcreteState &before, &after;
+};
+
+} // namespace
+
+bool MailboxTrial::isSameFrom(const ConcreteState &fewer) const {
+  auto doesSame = [&](const SystemStep *tried) {
+    std::optional<ConcreteState> next = successorOf(fewer, *tried, inputs);
+    if (!next || box.restOf(*next) != box.restOf(after) ||
+        messageOf(fewer, *tried, inputs) != messageOf(before, step, inputs))
+      return false;
+    // Afterwards, the container may lack only what it has lacked before.
+    auto lacking = [&](const ConcreteState &full, const ConcreteState &other) {
+      ContainerMembers members = box.membersIn(full), missing;
+      for (size_t position : MemberChanges(members, box.membersIn(other)).gone)
+        missing.all.push_back(members.all[position]);
+      return missing;
+    };
+    return lacking(*next, after).all.empty() &&
+           MemberChanges(lacking(before, fewer), lacking(after, *next)).come.empty();
+  };
+  // Unless members are flags, they move up, and another copy of the step then chooses the same one.
+  return doesSame(&step) || (!box.cell.type.is(DataType::Kind::Set) && any_of(copies, doesSame));
+}
+
+std::vector<size_t> MailboxTrial::usedMembers(const Budget &budget) const {
+  ContainerMembers members = box.membersIn(before);
+  std::vector<size_t> used, gone = MemberChanges(members, box.membersIn(after)).gone;
+  auto isForeign = [&](size_t i) { return box.sendings[i] && box.sendings[i]->thread != step.movers.front().first; };
+  auto foreign = to_vector(make_filter_range(llvm::seq(members.all.size()), isForeign));
+  ConcreteState fewer = before;
+  for (size_t position : reverse(foreign))
+    box.remove(position, fewer);
+  if (foreign.empty() || isSameFrom(fewer))
+    return {};
+  if (members.isOrdered && !gone.empty()) {
+    llvm::erase_if(gone, std::not_fn(isForeign));
+    return gone;
+  }
+  fewer = before;
+  for (size_t position : reverse(foreign)) {
+    if (budget.exceeded() != Budget::Limit::None || (members.isOrdered && !used.empty()))
+      break;
+    ConcreteState tried = fewer;
+    box.remove(position, tried);
+    if (isSameFrom(tried))
+      fewer = std::move(tried);
+    else
+      used.insert(used.begin(), position);
+  }
+  return used;
+}
+
+/// A set of scalars within a record describes that record, and is no place for messages.
+static std::vector<Mailbox> mailboxesOf(const Run &run, const DeclaredVariables &declared) {
+  auto initial = to_vector<0>(map_range(run.initialValues, std::mem_fn(&Valuation::value)));
+  std::vector<Mailbox> boxes;
+  for (const DeclaredVariable &variable : declared.all()) {
+    if (!run.programs->variables[variable.columns.front()].isShared || variable.type.innermost().isScalar())
+      continue;
+    std::vector<Rational> value = variable.valueIn(initial);
+    for (const VariableCell &cell : variable.cells())
+      if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.in(value));
+          members && (cell.type == variable.type.innermost() || members->isOrdered || !cell.type.element().isScalar()))
+        boxes.emplace_back(Mailbox{&variable, cell, {}}).sendings.resize(members->all.size());
+  }
+  return boxes;
+}
+
+static void noteSendings(Mailbox &box, Mailbox::Sending now, const ContainerMembers &before,
+                         const ContainerMembers &after) {
+  MemberChanges changes(before, after);
+  std::map<std::vector<Rational>, SmallVector<std::optional<Mailbox::Sending>, 1>> kept;
+  for (size_t i = before.all.size(); i-- > 0;)
+    if (!binary_search(changes.gone, i))
+      kept[before.all[i].value].push_back(box.sendings[i]);
+  box.sendings.clear();
+  for (const ContainerMembers::Member &member : after.all)
+    box.sendings.push_back(kept[member.value].empty() ? now : kept[member.value].pop_back_val());
+}
+
+std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVariables &declared, const Budget &budget) {
+  const ProgramSystem &system = *run.programs;
+  std::vector<Mailbox> boxes = mailboxesOf(run, declared);
+  std::vector<MessageTransfer> receipts;
+  if (boxes.empty())
+    return receipts;
+  auto originOf = [&](auto mover) {
+    return std::pair(mover.first, transitionAt(system, mover).origin.value_or(mover.second));
+  };
+  forEachStepOf(run, [&](size_t position, const SystemStep &step, ArrayRef<SystemStep> others,
+                         const ConcreteState &before, const ConcreteState &after) {
+    uint32_t thread = step.movers.front().first;
+    if (thread == system.components.size() || budget.exceeded() != Budget::Limit::None)
+      return;
+    std::vector<const SystemStep *> copies;
+    for (const SystemStep &other : others)
+      if (&other != &step && other.target == step.target && other.inputs == step.inputs &&
+          std::ranges::equal(other.movers, step.movers, {}, originOf, originOf))
+        copies.push_back(&other);
+    std::set<const DeclaredVariable *> read, written;
+    for (VariableId id : transitionAt(system, step.movers.front()).action.variablesRead())
+      read.insert(declared.find(id));
+    for (const SystemStep::Update &update : step.updates)
+      written.insert(declared.find(update.variable));
+    for (Mailbox &box : boxes) {
+      if (read.contains(box.variable) && !box.sendings.empty())
+        for (size_t used :
+             MailboxTrial{box, step, copies, moveAt(run, position).inputs, before, after}.usedMembers(budget))
+          receipts.push_back({box.sendings[used]->step, position, box.sendings[used]->thread, thread,
+                              system.variables[box.variable->columns.front()].component,
+                              box.variable->root + box.cell.path,
+                              namedTextOf(box.cell.type.element(), box.membersIn(before).all[used].value)});
+      if (written.contains(box.variable))
+        noteSendings(box, {position, thread}, box.membersIn(before), box.membersIn(after));
+    }
+  });
+  return receipts;
+}
+
+std::vector<MessageTransfer> threadTransfersOf(const Run &run) {
+  const ProgramSystem &system = *run.programs;
+  std::vector<MessageTransfer> receipts;
+  if (none_of(system.components, std::mem_fn(&Program::isSpawned)))
+    return receipts;
+  std::map<VariableId, std::vector<MessageTransfer>> signals; // What has been written to each link, and not been read yet.
+  forEachStepOf(
+      run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const ConcreteState &after) {
+        uint32_t thread = step.movers.front().first;
+        const Program &program = programAt(system, thread);
+        if (after.place[thread] == ErrorLocation || mentionsInputs(step.guard))
+          return;
+        bool starts = program.isSpawned && before.place[thread] == program.initial;
+        for (auto [id, element] : decisiveReadsOf(step.guard, before.values))
+          llvm::erase_if(signals[id], [&](MessageTransfer &signal) {
+            bool hasEnded = before.place[signal.from] != ErrorLocation &&
+                            programAt(system, signal.from).locations[before.place[signal.from]].end;
+            if (signal.from == thread || !(starts || hasEnded))
+              return false;
+            receipts.push_back(
+                {signal.sent, position, signal.from, thread, signal.memory, "", starts ? "spawned" : "ended"});
+            return true;
+          });
+        for (const SystemStep::Update &update : step.updates)
+          if (const ProgramVariable &link = system.variables[update.variable];
+              link.linksThreads && before.values[update.variable] != after.values[update.variable])
+            signals[update.variable].push_back({position, 0, thread, 0, link.component, "", ""});
+      });
+  return receipts;
+}
+
+} // namespace tenon

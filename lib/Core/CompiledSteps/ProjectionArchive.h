@@ -1,0 +1,112 @@
+//===- ProjectionArchive.h - The states that steered walks restart from ---===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_PROJECTIONARCHIVE_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_PROJECTIONARCHIVE_H
+
+#include "BitSelection.h"
+
+#include "tenon/Core/Search/Walkable.h"
+
+namespace tenon {
+
+/// Keeps the shallowest known state for each value of a projection (some bits of a state), and the path to it. The
+/// first entry is the zero vector.
+class ProjectionArchive {
+public:
+  struct Entry {
+    uint32_t link = 0, depth = 0;
+    uint32_t visits = 0;
+    bool wasStart = false; ///< True if a walk has started at the state that is kept now.
+  };
+
+  explicit ProjectionArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), view(words), states(words) {
+    view.add(bits);
+  }
+
+  size_t size() const { return entries.size(); }
+  Entry &entry(size_t number) { return entries[number]; }
+  llvm::ArrayRef<uint64_t> state(size_t number) const { return {&states[number * words], words}; }
+  size_t bytes() const {
+    return states.size() * sizeof(uint64_t) + size() * sizeof(Entry) + links.size() * sizeof(Link);
+  }
+
+  /// Returns a hash of the projection of a state.
+  uint64_t keyOf(const uint64_t *vector) {
+    uint64_t key = 0;
+    for (uint64_t word : view.keyOf(vector))
+      key = splitMix64(key ^ word);
+    return key;
+  }
+  /// Prefetches what visit() will need for this key.
+  void announce(uint64_t key) const { __builtin_prefetch(&slots[key & (slots.size() - 1)]); }
+
+  /// Records a state at this depth, and returns true if its key is new. If the state is kept, `link` gives the path to
+  /// it.
+  bool visit(uint64_t key, const uint64_t *vector, uint32_t depth, llvm::function_ref<uint32_t()> link) {
+    if (2 * size() > slots.size())
+      grow();
+    Slot &slot = slotOf(key);
+    bool isNew = slot.entry == 0;
+    if (isNew) {
+      slot = {key, static_cast<uint32_t>(size())};
+      entries.emplace_back();
+      states.resize(states.size() + words);
+    }
+    Entry &kept = entries[slot.entry];
+    ++kept.visits;
+    if (isNew || depth < kept.depth) {
+      kept = {link(), depth};
+      std::copy_n(vector, words, &states[slot.entry * words]);
+    }
+    return isNew;
+  }
+
+  /// Returns the link for a path that continues `link` by the successor with this fingerprint. Link 0 is the empty
+  /// path.
+  uint32_t extend(uint32_t link, uint64_t successor) {
+    links.push_back({link, successor});
+    return static_cast<uint32_t>(links.size() - 1);
+  }
+
+  /// Returns the fingerprints of the successors along a path, from its end to its start.
+  std::vector<uint64_t> pathBack(uint32_t link) const {
+    std::vector<uint64_t> way;
+    for (; link != 0; link = links[link].parent)
+      way.push_back(links[link].successor);
+    return way;
+  }
+
+private:
+  struct Link {
+    uint32_t parent = 0;
+    uint64_t successor = 0;
+  };
+
+  /// The first entry has no key, so its number marks an empty slot.
+  struct Slot {
+    uint64_t key = 0;
+    uint32_t entry = 0;
+  };
+
+  Slot &slotOf(uint64_t key) {
+    for (uint64_t at = key;; ++at)
+      if (Slot &slot = slots[at & (slots.size() - 1)]; slot.entry == 0 || slot.key == key)
+        return slot;
+  }
+  void grow() {
+    for (const Slot &old : std::exchange(slots, std::vector<Slot>(2 * slots.size())))
+      if (old.entry != 0)
+        slotOf(old.key) = old;
+  }
+
+  size_t words;
+  BitSelection<0> view;
+  std::vector<uint64_t> states;
+  std::vector<Entry> entries{Entry()};
+  std::vector<Link> links{Link()};
+  std::vector<Slot> slots{Slot()};
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_PROJECTIONARCHIVE_H

@@ -1,0 +1,122 @@
+//===- RunReconstructor.cpp - Undoing symmetry in a counterexample --------===//
+
+#include "RunReconstructor.h"
+
+#include "tenon/Core/Program/Expansion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The counterpart of each step. It is empty unless these are a permutation. Steps without any fill the gaps.
+static std::vector<uint32_t> permutationOfSteps(const StepSymmetry &symmetry) {
+  BitVector isTaken(symmetry.counterparts.size());
+  for (ArrayRef<uint32_t> counterparts : symmetry.counterparts)
+    for (uint32_t other : counterparts) {
+      if (counterparts.size() > 1 || isTaken[other])
+        return {};
+      isTaken.set(other);
+    }
+  std::vector<uint32_t> images;
+  int gap = -1;
+  for (ArrayRef<uint32_t> counterparts : symmetry.counterparts) {
+    if (counterparts.empty())
+      gap = isTaken.find_first_unset_in(gap + 1, isTaken.size());
+    images.push_back(counterparts.empty() ? gap : counterparts.front());
+  }
+  return images;
+}
+
+RunReconstructor::RunReconstructor(StepTable &steps, const StepReducers &shared)
+    : table(steps), reducers(shared), runner(steps, /*records=*/false) {
+  if (!reducers.representatives || needsExpansion(table.system))
+    return;
+  for (const StepSymmetry &symmetry : table.plan.reductions->symmetries)
+    if (permutations.emplace_back(permutationOfSteps(symmetry)).empty())
+      return;
+  for (const StaticStep &step : table.plan.reductions->steps) {
+    real.push_back(&table.compiledOf(step));
+    numbers[real.back()] = real.size() - 1;
+  }
+}
+
+/// A symmetry that is applied again and again comes back to the state, mostly at the second time.
+RunReconstructor::State RunReconstructor::undo(State state, ArrayRef<uint32_t> symmetries) const {
+  if (state.empty())
+    return state;
+  State image, next = state;
+  for (uint32_t symmetry : reverse(symmetries))
+    for (image = state;; state.swap(next)) {
+      reducers.representatives->apply(symmetry, state.data(), next.data());
+      if (next == image)
+        break;
+    }
+  return state;
+}
+
+std::vector<RunReconstructor::State> RunReconstructor::successorsOf(const PackedStep &step, const State &state) {
+  std::vector<State> successors;
+  if (!runner.holds(step, step.guard, nullptr, state.data()))
+    return successors;
+  StepRunner::Chosen chosen;
+  runner.listChoices(step, state.data(), chosen);
+  State after(state.size());
+  for (uint64_t row = 0; row < chosen.count; ++row)
+    for (uint64_t sending = 0; sending < step.inputCount; ++sending) {
+      const int64_t *inputs = runner.inputsOf(step, sending, chosen.row(step, row));
+      if (auto result = runner.takeWith(step, inputs, state.data(), after.data());
+          result != StepRunner::Result::Disabled)
+        successors.push_back(result == StepRunner::Result::Taken ? after : State());
+    }
+  return successors;
+}
+
+/// The state behind each step. Only the first step has a choice, since the others are eager.
+std::vector<RunReconstructor::State> RunReconstructor::statesAlong(const StepRunner::Trail &taken, const State &from,
+                                                     const State &to) {
+  for (const State &first : successorsOf(*taken.front(), from)) {
+    std::vector<State> states{first};
+    while (states.size() < taken.size() && !states.back().empty()) {
+      std::vector<State> next = successorsOf(*taken[states.size()], states.back());
+      if (next.size() != 1)
+        break;
+      states.push_back(std::move(next.front()));
+    }
+    if (states.size() == taken.size() && states.back() == to)
+      return states;
+  }
+  llvm_unreachable("the search has taken these steps");
+}
+
+const PackedStep *RunReconstructor::stepBetween(const State &from, const State &to) {
+  for (uint32_t component : table.leaders)
+    for (uint32_t rule : table.stations[table.stationOf(component, from.data())].rules)
+      for (const PackedStep &step : runner.stepsOf(rule, from.data()))
+        if (is_contained(successorsOf(step, from), to))
+          return &step;
+  llvm_unreachable("each step has a counterpart under a symmetry");
+}
+
+void RunReconstructor::append(const StepRunner::Trail &taken, ArrayRef<uint32_t> symmetries, const State &from,
+                       const State *to, StepRunner::Trail &run) {
+  if (applied.empty()) {
+    for (const PackedStep *step : taken)
+      run.push_back(real.empty() || step == &table.start() ? step : real[numbers.at(step)]);
+  } else {
+    State before = undo(from, applied);
+    for (const State &state : statesAlong(taken, from, undo(to ? *to : State(), symmetries))) {
+      State after = undo(state, applied);
+      run.push_back(stepBetween(before, after));
+      before = std::move(after);
+    }
+  }
+  if (real.empty())
+    return append_range(applied, symmetries);
+  for (uint32_t symmetry : symmetries) {
+    std::vector<const PackedStep *> before = real;
+    for (auto [step, image] : zip(before, permutations[symmetry]))
+      real[image] = step;
+  }
+}
+
+} // namespace tenon

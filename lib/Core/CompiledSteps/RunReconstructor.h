@@ -1,0 +1,41 @@
+//===- RunReconstructor.h - Undoing symmetry in a counterexample ----------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_RUNRECONSTRUCTOR_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_RUNRECONSTRUCTOR_H
+
+#include "StepReducers.h"
+
+namespace tenon {
+
+/// Turns a path between symmetry representatives into a run of the system. If the counterpart of a step depends on the
+/// state, it maps each state back and searches for a step to it, in time quadratic in the length of the run.
+class RunReconstructor {
+public:
+  using State = std::vector<uint64_t>;
+
+  RunReconstructor(StepTable &steps, const StepReducers &shared);
+
+  /// Appends to `run` the real steps for `taken`, after which the search has applied `symmetries`. Together these lead
+  /// from the representative `from` to `to`, or to ERROR if `to` is null.
+  void append(const StepRunner::Trail &taken, llvm::ArrayRef<uint32_t> symmetries, const State &from, const State *to,
+              StepRunner::Trail &run);
+
+private:
+  State undo(State state, llvm::ArrayRef<uint32_t> symmetries) const;
+  /// In the following functions, the empty state stands for ERROR.
+  std::vector<State> successorsOf(const PackedStep &step, const State &state);
+  std::vector<State> statesAlong(const StepRunner::Trail &taken, const State &from, const State &to);
+  const PackedStep *stepBetween(const State &from, const State &to);
+
+  StepTable &table;
+  const StepReducers &reducers;
+  StepRunner runner;
+  std::vector<std::vector<uint32_t>> permutations; ///< For each symmetry, its permutation of the steps.
+  llvm::DenseMap<const PackedStep *, uint32_t> numbers;
+  std::vector<const PackedStep *> real; ///< The real step for each step number of the current representative.
+  std::vector<uint32_t> applied; ///< All symmetries applied so far, if `real` is not used.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_RUNRECONSTRUCTOR_H

@@ -1,0 +1,83 @@
+//===- AutomatonProduct.h - The product of a system and an automaton ------===//
+
+#ifndef TENON_LIB_CORE_SEARCH_AUTOMATONPRODUCT_H
+#define TENON_LIB_CORE_SEARCH_AUTOMATONPRODUCT_H
+
+#include "ComponentSearch.h"
+
+#include "tenon/Core/Search/RunSearch.h"
+
+namespace tenon::detail {
+
+/// The pairs of a system state and an automaton state. Each system state is stored once, and each pair has a mark for
+/// the search.
+class AutomatonProduct {
+public:
+  struct Pair {
+    StateId state;
+    uint32_t automaton;
+    uint64_t key() const { return uint64_t(automaton) << 32 | state; }
+  };
+  struct Edge {
+    Pair target;
+    Duties open;
+  };
+
+  AutomatonProduct(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options, const Budget &budget)
+      : product(source), judge(judge), options(options), budget(budget),
+        numbered(product, budget, {.jobs = options.jobs}) {
+    numbered.storeActions();
+  }
+
+  /// These two set `limit` if they fail. The edges are valid until the next call.
+  std::optional<Pair> initial();
+  std::optional<llvm::ArrayRef<Edge>> edgesOf(Pair pair);
+  /// Returns the mark of a pair, which is initially 0. The reference is valid until the next call of any function.
+  uint32_t &markOf(Pair pair) {
+    return pair.automaton + 1 < width ? recordOf(pair.state)[pair.automaton + 1] : otherMarks[pair.key()];
+  }
+  /// Returns the subgraph of the zero vector and these states, which may repeat.
+  StateGraph graphAmong(llvm::ArrayRef<StateId> members);
+
+  NumberedProduct<0> &states() { return numbered; }
+  size_t bytes() const { return numbered.bytes() + records.bytes() + otherMarks.getMemorySize(); }
+  bool hasExpandedAll() const { return expanded == numbered.size(); }
+
+  Budget::Limit limit = Budget::Limit::None;
+  bool reachesError = false;
+
+private:
+  /// A record fits into a cache line.
+  static constexpr size_t MaxWidth = 16;
+  static constexpr uint32_t IsExpanded = uint32_t(1) << 31;
+  using Moves = std::vector<RunAutomaton::Move>;
+
+  uint32_t *recordOf(StateId state) { return records.as<uint32_t>() + state * width; }
+  bool fail(Budget::Limit reached) {
+    limit = reached;
+    return false;
+  }
+  bool fitRecords();
+  bool expand(StateId state);
+  bool learnKind(Action action);
+  const Moves *learnMoves(uint32_t from, uint32_t letter, uint32_t valuation);
+  bool addEdges(uint32_t from, uint32_t letter, StateId target, Duties open);
+
+  Product product;
+  RunAutomaton &judge;
+  RunSearchOptions options;
+  const Budget &budget;
+  NumberedProduct<0> numbered;
+  /// For each state, a word with IsExpanded and its valuation plus 1, followed by the marks of its first pairs.
+  PageBuffer records;
+  size_t width = 1, capacity = 0;
+  llvm::DenseMap<uint64_t, uint32_t> otherMarks;
+  uint64_t expanded = 0;
+  std::vector<std::optional<RunAutomaton::StepKind>> kinds;  ///< By action.
+  std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1}; ///< By state of the automaton, and by letter and valuation.
+  std::vector<Edge> edges;
+};
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CORE_SEARCH_AUTOMATONPRODUCT_H

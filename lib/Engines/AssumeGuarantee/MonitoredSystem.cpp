@@ -1,0 +1,209 @@
+//===- MonitoredSystem.cpp - A question lowered to a network and a monitor -===//
+
+#include "MonitoredSystem.h"
+
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/Ranges/GuessedRanges.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
+#include "tenon/Lower/Properties/Probes.h"
+#include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/Properties/Targets.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// What the rules prove of systems: `DEFAULT` is the composition of all processes.
+static Lowered<std::vector<Operand>> operandsOf(Lowering &lowering, const Network &network,
+                                                const std::optional<DefinitionRef> &definition) {
+  if (definition)
+    return lowering.operands(*definition);
+  std::vector<Operand> operands;
+  for (const Component &component : network.components)
+    operands.push_back({component.name, {component}});
+  return operands;
+}
+
+/// The operands of a flat system are named after their first leaves. This gives nested composites their own names.
+static void nameNestedOperands(const SystemModel &system, const Model &model, MutableArrayRef<Operand> operands) {
+  auto isBorder = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Enclose; };
+  for (Operand &operand : operands) {
+    if (operand.components.size() < 2)
+      continue;
+    auto first = find_if(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == operand.name; });
+    if (first != system.leaves.end() && any_of(first->operations, isBorder))
+      operand.name = first->operandName(*model.labels);
+  }
+}
+
+/// Makes one operand of a flat system from what the name of a leaf, a definition or a composite stands for.
+static void gatherOperand(StringRef name, const SystemModel &system, const Model &model,
+                          std::vector<Operand> &operands) {
+  bool isLeaf = any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == name; });
+  if (isLeaf && any_of(operands, [&](const Operand &operand) { return operand.name == name; }))
+    return;
+  StringSet<> meant;
+  DenseSet<const char *> places; // A buffer or shared variable has the place of a user, and goes with it.
+  for (const SystemLeaf &leaf : system.leaves)
+    if (const char *place = leaf.range.Start.getPointer();
+        isLeafNamed(leaf, name, model) ||
+        (leaf.component && (leaf.component->isBuffer || leaf.component->isShared) && places.contains(place))) {
+      meant.insert(leaf.name);
+      places.insert(place);
+    }
+  Operand gathered{name.str(), {}};
+  for (Operand &operand : operands)
+    for (Component &component : std::exchange(operand.components, {}))
+      ((isLeaf ? component.name == name : meant.contains(component.name)) ? gathered : operand)
+          .components.push_back(std::move(component));
+  operands.push_back(std::move(gathered));
+  erase_if(operands, [](const Operand &operand) { return operand.components.empty(); });
+}
+
+bool hasPlainProperty(const Question &question, const Model &model) {
+  return question.aim == Goal::Kind::ErrorFree || model.findDefinition(question.property);
+}
+
+bool hasConditions(const Question &question, const Model &model) {
+  const ObserverModel *observer = model.findObserver(question.property);
+  return observer && !observer->conditions.empty();
+}
+
+LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table) {
+  LtsBuilder builder(table);
+  builder.addState();
+  return std::make_shared<const Lts>(builder.build("errorfree"));
+}
+
+/// The components by the operands that their leaves belong to, or one by one if there is a single operand.
+static std::vector<Operand> operandsOfLeaves(const SystemModel &system, const Network &network) {
+  bool isSingle = all_equal(map_range(system.leaves, std::mem_fn(&SystemLeaf::operand)));
+  MapVector<size_t, Operand> operands;
+  for (auto [number, leaf, component] : enumerate(system.leaves, network.components)) {
+    std::string name = isSingle || system.isFlat ? component.name : leaf.operandName(*network.table);
+    operands.insert({isSingle ? number : leaf.operand, {name, {}}}).first->second.components.push_back(component);
+  }
+  std::vector<Operand> all;
+  append_range(all, make_second_range(operands));
+  return all;
+}
+
+static Lowered<MonitoredSystem> plainSystemOf(StringRef name, Lowering &lowering) {
+  std::optional<DefinitionRef> system = lowering.theModel().findDefinition(name);
+  Lowered<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
+  if (!network)
+    return network.failure();
+  Lowered<std::vector<Operand>> operands = operandsOf(lowering, *network, system);
+  if (!operands)
+    return operands.failure();
+  return MonitoredSystem{std::move(*network), std::move(*operands), nullptr};
+}
+
+/// The system with ranges for all integers. If the question has conditions, it also has their probes and their monitor.
+static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &question, const SystemModel &system,
+                                                         bool guesses, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::shared_ptr<const BoundObserver> conditions;
+  if (hasConditions(question, model)) {
+    conditions = bindConditions(*model.findObserver(question.property), system, lowering.theDiagnostics());
+    if (!conditions)
+      return LoweringFailure();
+  }
+  Expected<GuessedRanges> guessed = guesses ? guessRanges(system, conditions.get(), lowering) : GuessedRanges();
+  if (!guessed)
+    return guessed.takeError();
+  LtsRef monitor;
+  std::string obstacle;
+  Lowered<Network> network = lowering.extendedNetwork(system, [&](ProgramSystem &parts) {
+    if (guesses)
+      imposeRanges(parts, *guessed);
+    else if (!whyInfinite(system).empty())
+      addInferredRanges(parts, system, lowering);
+    if (conditions)
+      obstacle = toString(addProbes(parts, *conditions, system, *guessed, lowering).moveInto(monitor));
+    if (!obstacle.empty()) // The network would be of no use, and might take long.
+      for (Program &part : parts.components)
+        part.transitions.clear();
+  });
+  if (network.failure().isIndivisible)
+    return problem(network.failure().reason);
+  if (!obstacle.empty())
+    return problem(obstacle);
+  if (!network)
+    return network.failure();
+  return MonitoredSystem{*network, operandsOfLeaves(system, *network), monitor};
+}
+
+/// The result has a monitor only if the question has conditions.
+static Expected<Lowered<MonitoredSystem>> partsFor(const Question &question, Lowering &lowering) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  if (data && needsGuessedRanges(*data, lowering)) {
+    // The search for a target leaves out the steps to ERROR, so it would not confirm a guess.
+    if (isTarget(question.property))
+      return problem(whyNotFiniteParts(*data, lowering));
+    return extendedSystemOf(question, *data, /*guesses=*/true, lowering);
+  }
+
+  Lowered<MonitoredSystem> plain = plainSystemOf(question.system, lowering);
+  if (!plain || !hasConditions(question, lowering.theModel()))
+    return plain;
+  Lowered<MonitoredSystem> probed;
+  if (Error obstacle = extendedSystemOf(question, *data, /*guesses=*/false, lowering).moveInto(probed))
+    return obstacle;
+  if (!probed)
+    return probed;
+  if (probed->network.components.size() != plain->network.components.size())
+    return problem("the components are too large by themselves");
+  probed->operands = std::move(plain->operands);
+  for (Operand &operand : probed->operands)
+    for (Component &component : operand.components)
+      component = *std::ranges::find(probed->network.components, component.name, &Component::name);
+  return probed;
+}
+
+Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, Lowering &lowering,
+                                                 const VerifyOptions &options) {
+  Lowered<MonitoredSystem> system;
+  if (Error obstacle = partsFor(question, lowering).moveInto(system))
+    return obstacle;
+  if (!system)
+    return system;
+  auto &[network, operands, monitor] = *system;
+  if (question.aim == Goal::Kind::ErrorFree) {
+    monitor = emptyProperty(network.table);
+  } else if (!monitor) {
+    LoweredLts property = lowering.property(*lowering.theModel().findDefinition(question.property), network);
+    if (!property)
+      return property.failure();
+    monitor = property;
+  }
+  if (isTarget(question.property))
+    blockFailures(network, *monitor, operands);
+  if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat) {
+    if (options.split.items.empty()) // In a split, the first leaf also stands for what is left of its operand.
+      nameNestedOperands(*data, lowering.theModel(), operands);
+    for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
+      for (StringRef name : llvm::split(side, '+'))
+        gatherOperand(name.trim(), *data, lowering.theModel(), operands);
+  }
+  return system;
+}
+
+std::string whyNotDecomposable(StringRef system, Lowering &lowering) {
+  // Cutting the steps counts as transitions, and the reason only shows while they are cut.
+  constexpr uint64_t TransitionsForCutting = 100'000;
+  auto isMemory = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->isShared; };
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  if (std::string known = lowering.whyIndivisible(system); !known.empty() || !data || none_of(data->leaves, isMemory))
+    return known;
+  // The limit of states ends the probe as soon as it begins to build a part.
+  Lowering probe = lowering.sibling(lowering.theBudget());
+  probe.setMaxStates(1);
+  probe.hasSmallParts(*data, TransitionsForCutting);
+  return probe.whyIndivisible(system);
+}
+
+} // namespace tenon

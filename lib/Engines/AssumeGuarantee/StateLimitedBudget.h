@@ -1,0 +1,28 @@
+//===- StateLimitedBudget.h - A growing state limit for alternating methods -===//
+
+#ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_STATELIMITEDBUDGET_H
+#define TENON_LIB_ENGINES_ASSUMEGUARANTEE_STATELIMITEDBUDGET_H
+
+#include "tenon/Support/Budget.h"
+
+#include <algorithm>
+
+namespace tenon {
+
+/// The first state limit, its growth factor and its maximum, for two methods that alternate because either may be far
+/// cheaper.
+constexpr uint64_t FirstAllowance = 1 << 18, AllowanceGrowth = 8, LastAllowance = uint64_t(1) << 36;
+
+class StateLimitedBudget : public Budget {
+public:
+  StateLimitedBudget(const Budget &outer, uint64_t allowance) {
+    inherit(outer);
+    setMaxStates(std::min(allowance, outer.stateLimit()));
+    onProgress = outer.onProgress;
+    onProofProgress = outer.onProofProgress;
+  }
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_ASSUMEGUARANTEE_STATELIMITEDBUDGET_H

@@ -1,0 +1,115 @@
+//===- Replay.cpp - Replays a premise's counterexample in the whole system -===//
+
+#include "Replay.h"
+
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr Work WorkOfTrial = 500 * WorkPerMillisecond;
+
+namespace {
+enum class AfterRun { Fail, AllowAll };
+} // namespace
+
+/// Searches the components together with a guide, which lets these rules happen only as they do in the run.
+static PremiseResult searchGuided(Network network, const Trace &run, const Alphabet &rules, AfterRun after,
+                                  const EngineTable &engines, const Budget &budget) {
+  std::vector<LabelId> common = network.rules().labels();
+  erase_if(common, [&](LabelId rule) { return !rules.contains(rule); });
+  Alphabet alphabet(network.table, std::move(common));
+  LtsBuilder guide(alphabet);
+  StateId last = guide.addState();
+  for (const Step &step : run.steps)
+    if (Action action = alphabet.find(ruleInSystem(step.visibleLabel, *network.table)).value_or(TauAction))
+      guide.addAction(last++, action, guide.addState());
+  if (after == AfterRun::Fail)
+    guide.addAction(last, TauAction, ErrorState);
+  else
+    for (Action action : alphabet.actions())
+      guide.addAction(last, action, last);
+  network.components.push_back({"run", std::make_shared<const Lts>(guide.build("run"))});
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(WorkOfTrial);
+  return decidePremise(networkWithRulesOf(network, network.components), {.aim = SafetyAim(), .engines = &engines}, share);
+}
+
+/// Takes the guide out of a run, and also the steps that its last one does not depend on.
+static Trace withoutGuide(Trace trace, const Network &network) {
+  DenseSet<uint32_t> needed;
+  for (Step &step : reverse(trace.steps))
+    if (needed.empty() || network.priority ||
+        any_of(step.movers, [&](uint32_t mover) { return needed.contains(mover); }))
+      needed.insert(step.movers.begin(), step.movers.end());
+    else
+      step.movers.clear();
+  for (Step &step : trace.steps)
+    if (const auto *guide = find(step.movers, network.components.size()); guide != step.movers.end()) {
+      step.targets.erase(step.targets.begin() + (guide - step.movers.begin()));
+      step.movers.erase(guide);
+    }
+  erase_if(trace.steps, [](const Step &step) { return step.movers.empty(); });
+  return trace;
+}
+
+std::vector<size_t> copiesRefuting(const Trace &run, const Network &premise, const SystemWithContracts &argument,
+                                   const EngineTable &engines, const Budget &budget) {
+  Alphabet rules = premise.rules();
+  std::vector<size_t> refusing;
+  for (auto [number, copy] : enumerate(argument.copies)) {
+    Network own = networkWithRulesOf(argument.whole.network, copy.componentsIn(argument.whole));
+    if (searchGuided(own, run, rules, AfterRun::Fail, engines, budget).verdict == Verdict::Holds)
+      refusing.push_back(number);
+  }
+  return refusing;
+}
+
+std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &premise, const SystemWithContracts &argument,
+                                           const EngineTable &engines, const Budget &budget) {
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(WorkOfTrial);
+  std::vector<size_t> needed;
+  append_range(needed, seq(argument.copies.size()));
+  for (size_t copy = argument.copies.size(); copy-- > 0 && share.exceeded() == Budget::Limit::None;) {
+    std::vector<size_t> fewer = needed;
+    llvm::erase(fewer, copy);
+    if (searchGuided(argument.conclusion(fewer), run, premise.rules(), AfterRun::Fail, engines, share).verdict ==
+        Verdict::Holds)
+      needed = std::move(fewer);
+  }
+  return needed;
+}
+
+ReplayResult replayInSystem(const Trace &run, const Network &premise, const SystemWithContracts &argument, const EngineTable &engines,
+                  const Budget &budget) {
+  if (argument.copies.empty() && canReplayTo(argument.watched(), run, ReplayOutcome::Error))
+    return {true, {}, run};
+  ReplayResult trial{false, copiesRefuting(run, premise, argument, engines, budget), {}};
+  if (!trial.refusing.empty())
+    return trial;
+  Network whole = argument.watched();
+  PremiseResult along = searchGuided(whole, run, premise.rules(), AfterRun::Fail, engines, budget);
+  if (along.verdict == Verdict::Holds)
+    return trial;
+  trial.isReal.reset();
+  if (!along.violation)
+    return trial;
+  // The searches ignore priority, and a replay does not.
+  Trace real = withoutGuide(along.violation->trace, whole);
+  std::optional<ReplayOutcome> outcome = replay(whole, real);
+  if (!outcome)
+    return trial;
+  trial.isReal = true;
+  if (outcome != ReplayOutcome::Error)
+    if (auto beyond = searchGuided(whole, real, whole.rules(), AfterRun::AllowAll, engines, budget).violation)
+      real = withoutGuide(beyond->trace, whole);
+  if (canReplayTo(whole, real, ReplayOutcome::Error))
+    trial.violation = withoutGuide(std::move(real), whole);
+  return trial;
+}
+
+} // namespace tenon

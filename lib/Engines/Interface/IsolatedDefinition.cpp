@@ -1,0 +1,133 @@
+//===- IsolatedDefinition.cpp - How a definition differs from its threads -===//
+
+#include "IsolatedDefinition.h"
+
+#include "OutsideAccesses.h"
+#include "SurroundingSystems.h"
+#include "WatchedNames.h"
+#include "WholeSteps.h"
+
+#include "tenon/Check/Goals/OpenConditions.h"
+#include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/IR/Code/Unit.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
+
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool hasPropertyNames(const SystemModel &system, const InterfaceQuestion &question, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const ObserverModel *observer = model.findObserver(question.propertyName(model));
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  return !observer || bindObserver(*observer, system, model, unheard);
+}
+
+bool IsolatedDefinition::isQuestionApplicable(ConstraintReading reading) const {
+  if (!alone || !alone->leaves.front().component->needsArguments.empty() ||
+      !hasPropertyNames(*alone, question, lowering))
+    return false;
+  std::vector<const VariableModel *> shared;
+  for (const ComponentModel &component : model.components)
+    append_range(shared, make_pointer_range(component.shared));
+  return hasNamesOfThreads() && hasRestrictionsOfThreads() &&
+         whyConditionsDependOnOthers(*alone, question.observer, shared, model).empty() &&
+         (describeIndivisibleStep(*alone, question.propertyName(model), model, /*restricts=*/false).empty() ||
+          whyNotFaultless(lowering, question, reading).empty());
+}
+
+std::vector<Neighborhood> IsolatedDefinition::copies() const {
+  std::vector<Neighborhood> places;
+  for (ComponentCopy &copy : occurrencesIn(whole, alone->name, model))
+    places.push_back({&whole, std::move(copy)});
+  return places;
+}
+
+/// Whether a part of the system that is no property has one of these as a plain action.
+static bool hasOneOf(ArrayRef<LabelId> actions, const SystemModel &system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  for (const SystemLeaf &leaf : system.leaves) {
+    if (isWatcher(leaf, model))
+      continue;
+    for (LabelId label : leaf.component ? leaf.component->alphabet : labelsOf(leaf, lowering))
+      if (any_of(labelsInSystem(label, leaf, *model.labels), [&](LabelId name) { return is_contained(actions, name); }))
+        return true;
+  }
+  return false;
+}
+
+/// Each name of the property must mean the same in the system as in the definition by itself. The exception is that a
+/// property may speak of each thread as its code does, if it has no action of the system that would contradict this.
+bool IsolatedDefinition::hasNamesOfThreads() const {
+  WatchedNames names(*alone, lowering, question);
+  const SystemLeaf &thread = alone->leaves.front();
+  auto isThread = [&](const SystemLeaf *leaf) { return leaf == &thread; };
+  auto isAsInCode = [&](LabelId action) {
+    return is_contained(thread.component->alphabet, action) && !hasOneOf(names.actions(), whole, lowering);
+  };
+  return all_of(copies(), [&](const Neighborhood &place) {
+    return names.actionsGainedIn(place).empty() && all_of(names.namesLostIn(place), isAsInCode) &&
+           all_of(names.leavesRenamedIn(place), isThread);
+  });
+}
+
+/// A `bound` or `initially` takes runs from the definition, so it must restrict the same variables in the system.
+bool IsolatedDefinition::hasRestrictionsOfThreads() const {
+  auto keepsNamesOfDescendants = [&](const Neighborhood &place) {
+    return all_of(alone->leaves, [&](const SystemLeaf &general) {
+      const SystemLeaf *leaf = counterpartOf(general, *alone, place);
+      return !general.parent || (leaf && leaf->name == general.name);
+    });
+  };
+  return all_of(alone->restrictions, [&](const Restriction &own) {
+    auto isSame = [&](const Restriction &other) { return other.written == own.written; };
+    return !own.written || (any_of(whole.restrictions, isSame) && all_of(copies(), keepsNamesOfDescendants));
+  });
+}
+
+bool IsolatedDefinition::hasOtherConstants() const {
+  Value open = Value::ofLabel(model.labels->intern(OpenArgument), *model.labels);
+  return any_of(threads.leaves, [&](uint32_t leaf) {
+    for (auto [general, passed] :
+         zip(alone->leaves.front().component->arguments, whole.leaves[leaf].component->arguments))
+      if (general != open && general != passed)
+        return true;
+    return false;
+  });
+}
+
+bool IsolatedDefinition::hasOtherArguments() const {
+  return any_of(threads.leaves, [&](uint32_t leaf) {
+    const ComponentModel &thread = *whole.leaves[leaf].component;
+    return thread.arguments != alone->leaves.front().component->arguments ||
+           any_of(thread.links->arguments, [](const ir::VariableRef &link) { return link != nullptr; });
+  });
+}
+
+bool IsolatedDefinition::isConstrainedBySystem() const {
+  // Any environment could write each value of a list or a set, of which the real threads make few.
+  OutsideUses uses = outsideUsesOf(*alone, model);
+  bool sharesWholeValues = any_of(threads.first().component->shared, [&](const VariableModel &column) {
+    return uses.contains(column.written.root) && !column.written.type.innermost().isScalar();
+  });
+  return sharesWholeValues || hasOtherArguments() || !whyInfinite(*alone).empty();
+}
+
+IsolatedNames IsolatedDefinition::namesOf(uint32_t thread) const {
+  Neighborhood place{&whole, ComponentCopy()};
+  for (BitVector family = familyOf(thread, whole); unsigned member : family.set_bits())
+    place.copy.leaves.insert(&whole.leaves[member]);
+  LabelTable &labels = *model.labels;
+  IsolatedNames names;
+  for (const SystemLeaf &general : alone->leaves)
+    if (const SystemLeaf *started = counterpartOf(general, *alone, place))
+      for (LabelId label : labelsOf(*started, lowering))
+        for (LabelId name : labelsInSystem(label, *started, labels))
+          names[labels.plain(name)] = labels.plain(labelsInSystem(label, general, labels).front());
+  return names;
+}
+
+} // namespace tenon

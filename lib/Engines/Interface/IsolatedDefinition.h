@@ -1,0 +1,50 @@
+//===- IsolatedDefinition.h - How a definition differs from its threads ---===//
+
+#ifndef TENON_LIB_ENGINES_INTERFACE_ISOLATEDDEFINITION_H
+#define TENON_LIB_ENGINES_INTERFACE_ISOLATEDDEFINITION_H
+
+#include "Occurrences.h"
+#include "SystemRuns.h"
+
+#include "tenon/Engines/Interface/ThreadInterfaces.h"
+
+namespace tenon {
+
+/// Returns true if the system has every name that the question's property refers to.
+bool hasPropertyNames(const SystemModel &system, const InterfaceQuestion &question, Lowering &lowering);
+
+/// Compares spawned threads with their definition in isolation. Only isQuestionApplicable() may search states.
+class IsolatedDefinition {
+public:
+  IsolatedDefinition(const SpawnedThreads &threads, Lowering &lowering, const InterfaceQuestion &question)
+      : threads(threads), lowering(lowering), question(question) {}
+
+  /// Returns true if the property means the same for the definition as for the threads. All other members require this.
+  bool isQuestionApplicable(ConstraintReading reading) const;
+  const SystemModel &system() const { return *alone; }
+
+  /// Returns true if a thread has a non-default constant, so that the definition lacks some of its runs.
+  bool hasOtherConstants() const;
+  /// Returns true if the system passes a non-default argument, so that the definition may have runs that no thread has.
+  bool hasOtherArguments() const;
+  /// Returns true if the system constrains the data more than their types do.
+  bool isConstrainedBySystem() const;
+  /// Maps the system's names of a thread's actions to the definition's. `thread` is the index of a leaf.
+  IsolatedNames namesOf(uint32_t thread) const;
+
+private:
+  std::vector<Neighborhood> copies() const;
+  bool hasNamesOfThreads() const;
+  bool hasRestrictionsOfThreads() const;
+
+  const SpawnedThreads &threads;
+  Lowering &lowering;
+  const InterfaceQuestion &question;
+  const Model &model = lowering.theModel();
+  const SystemModel &whole = *threads.system;
+  const SystemModel *alone = model.findSystem(threads.first().definition);
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_INTERFACE_ISOLATEDDEFINITION_H

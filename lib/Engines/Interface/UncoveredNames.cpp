@@ -1,0 +1,260 @@
+//===- UncoveredNames.cpp - Compositions that an interface does not cover -===//
+
+#include "UncoveredNames.h"
+
+#include "Occurrences.h"
+#include "WatchedNames.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
+
+#include <array>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// What some leaves do under one name. The messages of a channel count for that channel.
+struct NameUses {
+  const ChannelModel *channel = nullptr;
+  const SystemLeaf *firstEnd = nullptr; ///< It reads or writes. Buffers and operations have ends too.
+  bool hasSeveralEnds = false;
+  bool isRead = false, isWritten = false;
+  const SystemLeaf *firstActor = nullptr; ///< A component that has it as a plain action.
+  bool hasSeveralActors = false;
+  bool isStep = false;
+  bool isClearing = false;
+  bool hasBuffer = false, hasProcess = false, hasProperty = false;
+
+  bool isWatched() const { return hasBuffer || hasProcess || hasProperty; }
+  bool canHappen() const { return firstEnd || firstActor || isStep || hasProcess; }
+};
+using UsesByName = MapVector<LabelId, NameUses>;
+
+using Leaves = std::vector<const SystemLeaf *>;
+
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// Who uses a name
+//===----------------------------------------------------------------------===//
+
+static void addComponent(const SystemLeaf &leaf, const ChannelNames &names, const Model &model, UsesByName &all) {
+  const ComponentModel &component = *leaf.component;
+  for (auto [numbers, end] :
+       {std::pair(&component.reads, &NameUses::isRead), {&component.writes, &NameUses::isWritten}})
+    for (uint32_t number : *numbers)
+      for (const ChannelModel &channel = model.channels[number];
+           LabelId name : namesOfChannel(channel.label, channel, leaf, *model.labels)) {
+        NameUses &uses = all[names.channelOf(name)];
+        if (!uses.firstEnd) {
+          uses.firstEnd = &leaf;
+          uses.channel = &channel;
+        }
+        uses.*end = true;
+        uses.hasSeveralEnds |= uses.firstEnd != &leaf;
+        uses.hasBuffer |= component.isBuffer;
+      }
+  for (LabelId action : component.alphabet)
+    for (LabelId name : labelsInSystem(action, leaf, *model.labels)) {
+      NameUses &uses = all[names.channelOf(name)];
+      if (component.isBuffer || component.isStep(action))
+        (component.isBuffer ? uses.hasBuffer : uses.isStep) = true;
+      else if (!uses.firstActor)
+        uses.firstActor = &leaf;
+      else
+        uses.hasSeveralActors |= uses.firstActor != &leaf;
+      uses.isClearing |= isDeclaredClearing(action, model);
+    }
+}
+
+static Lowered<UsesByName> usesOf(const Leaves &leaves, const ChannelNames &names, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  UsesByName all;
+  for (const SystemLeaf *leaf : leaves) {
+    if (leaf->component) {
+      addComponent(*leaf, names, model, all);
+      continue;
+    }
+    LoweredLts process = lowering.process(*leaf);
+    if (!process)
+      return process.failure();
+    for (LabelId action : process->alphabet().labels())
+      for (LabelId name : labelsInSystem(action, *leaf, *model.labels))
+        all[names.channelOf(name)].*(leaf->isProperty ? &NameUses::hasProperty : &NameUses::hasProcess) = true;
+  }
+  return all;
+}
+
+//===----------------------------------------------------------------------===//
+// What is outside of the subject
+//===----------------------------------------------------------------------===//
+
+/// The input, the output and the clearing.
+static std::array<LabelId, 3> labelsOfBuffer(const SystemLeaf &buffer, const Model &model) {
+  const ComponentModel &code = *buffer.component;
+  return {model.channels[code.reads.front()].label, model.channels[code.writes.front()].label, code.alphabet.front()};
+}
+
+/// Whether `buffer` is what the subject's buffer `own` has become in this copy. A buffer is renamed as its first user
+/// is, and that may be a partner.
+static bool isSameBuffer(const SystemLeaf &own, const SystemLeaf &buffer, const ComponentCopy &copy,
+                         const Model &model) {
+  LabelTable &labels = *model.labels;
+  for (auto [ownLabel, label] : zip(labelsOfBuffer(own, model), labelsOfBuffer(buffer, model))) {
+    DenseSet<LabelId> expected;
+    bool isHidden = false;
+    for (LabelId inner : labelsInSystem(ownLabel, own, labels)) {
+      isHidden |= labels.isTagged(inner);
+      for (LabelId name : labels.isTagged(inner) ? std::vector<LabelId>() : labelsInSystem(inner, copy.outside, labels))
+        expected.insert(name);
+    }
+    // The tag of a hidden label differs from system to system.
+    bool isHiddenInCopy = isHidden && copy.leaves.contains(&buffer);
+    std::vector<LabelId> names = labelsInSystem(label, buffer, labels);
+    erase_if(names, [&](LabelId name) { return isHiddenInCopy && labels.isTagged(name) && !expected.contains(name); });
+    if (expected != DenseSet<LabelId>(names.begin(), names.end()))
+      return false;
+  }
+  return true;
+}
+
+/// The partners of a copy, and the buffers of the whole that the subject by itself does not have.
+static Leaves leavesOutside(const Neighborhood &place, const SystemModel &subject, const Model &model) {
+  Leaves buffers;
+  append_range(buffers, make_pointer_range(make_filter_range(place.whole->leaves, isBufferLeaf)));
+  for (const SystemLeaf &own : make_filter_range(subject.leaves, isBufferLeaf)) {
+    auto same = find_if(buffers, [&](const SystemLeaf *leaf) { return isSameBuffer(own, *leaf, place.copy, model); });
+    if (same != buffers.end())
+      buffers.erase(same);
+  }
+  Leaves outside = place.partners;
+  append_range(outside, buffers);
+  return outside;
+}
+
+//===----------------------------------------------------------------------===//
+// What no environment can do
+//===----------------------------------------------------------------------===//
+
+/// Whether the `others` can do something under the name without the subject's `own` users of it.
+static bool competes(const NameUses &own, const NameUses &others) {
+  if ((own.isRead && others.isRead) || (own.isWritten && others.isWritten))
+    return own.isWatched() || own.firstActor;
+  if (own.isClearing && own.firstActor && others.firstActor)
+    return own.isWatched();
+  // Only properties take part in a step.
+  return own.hasProperty && ((others.isStep && own.canHappen()) || (own.isStep && others.canHappen()));
+}
+
+/// Whether joinsIn() looks at the processes among the others, which have to be lowered for that.
+static bool dependsOnProcesses(const NameUses &own) {
+  return (own.isClearing && own.hasBuffer) || (own.isStep && own.hasProperty);
+}
+
+/// Whether the `others` add steps that the subject lacks by itself, or that the watchers in it do not expect.
+static bool joinsIn(const NameUses &own, const NameUses &others) {
+  bool communicatesWithin = own.hasSeveralEnds && others.firstEnd;
+  bool clearsBuffer = own.isClearing && own.hasBuffer && others.canHappen();
+  // The components of the subject then no longer wait for each other.
+  bool makesClearing = others.isClearing && !own.isClearing && own.firstActor;
+  return communicatesWithin || clearsBuffer || makesClearing || competes(own, others);
+}
+
+/// Whether two names of the subject give it other steps if they become one.
+static bool meetAsNamesakes(const NameUses &one, const NameUses &other) {
+  bool areEnds = (one.isWritten && other.isRead) || (one.isRead && other.isWritten);
+  return (areEnds && one.firstEnd != other.firstEnd) || joinsIn(one, other) || joinsIn(other, one);
+}
+
+/// Whether several clearers of the subject may wait for each other in only one of the two systems. That depends on the
+/// name that the clearing has in the end, and on what else has it.
+static bool mayChangeClearing(const NameUses &own, const NameUses &others, const ComponentCopy &copy) {
+  auto relabels = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Relabel; };
+  return own.isClearing && own.hasSeveralActors &&
+         (others.hasBuffer || others.firstEnd || (others.isClearing && !own.hasBuffer) ||
+          any_of(copy.outside.operations, relabels));
+}
+
+static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const SystemModel &subject,
+                                              const Neighborhood &place, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  Leaves outside = leavesOutside(place, subject, model);
+  if (none_of(make_second_range(own), dependsOnProcesses))
+    erase_if(outside, [](const SystemLeaf *leaf) { return !leaf->component; });
+  ChannelNames names(*place.whole, model);
+  Lowered<UsesByName> others = usesOf(outside, names, lowering);
+  if (!others)
+    return others.failure();
+  // A relabelling around the subject may also join two of its own names.
+  DenseMap<LabelId, SetVector<LabelId>> namesakes;
+  std::vector<LabelId> joined;
+  for (const auto &[label, uses] : own)
+    for (LabelId image : uses.channel ? namesOfChannel(label, *uses.channel, place.copy.outside, *model.labels)
+                                      : labelsInSystem(label, place.copy.outside, *model.labels)) {
+      LabelId name = names.channelOf(image);
+      if (NameUses rest = others->lookup(name); joinsIn(uses, rest) || mayChangeClearing(uses, rest, place.copy))
+        joined.push_back(label);
+      for (LabelId other : namesakes[name])
+        if (other != label && meetAsNamesakes(uses, own.lookup(other)))
+          joined.push_back(label);
+      namesakes[name].insert(label);
+    }
+  return joined;
+}
+
+static std::vector<Neighborhood> placesOf(const SystemModel &subject, const SystemModel &file, const Model &model) {
+  std::vector<Neighborhood> places = neighborhoodsOf(subject.name, model);
+  if (none_of(places, [](const Neighborhood &place) { return place.copy.isPlain && !place.partners.empty(); }))
+    places.push_back(neighborhoodOf(occurrenceInFile(file, subject.name, &subject), file, model));
+  return places;
+}
+
+static Lowered<UncoveredNames> joinedInModel(const InterfaceQuestion &question, const SystemModel &subject,
+                                          Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const ChannelNames &names = lowering.channelsOf(subject.name);
+  Leaves leaves;
+  append_range(leaves, make_pointer_range(subject.leaves));
+  Lowered<UsesByName> alone = usesOf(leaves, names, lowering);
+  if (!alone)
+    return alone.failure();
+  alone->remove_if([&](const auto &entry) { return model.labels->isTagged(entry.first); });
+  Lowered<std::vector<LabelId>> ofProperty = actionsOfProperty(question, subject, lowering);
+  if (!ofProperty)
+    return ofProperty.failure();
+  UsesByName watched = *alone;
+  for (LabelId label : *ofProperty)
+    watched[names.channelOf(label)].hasProperty = true;
+
+  UncoveredNames result;
+  SystemModel file = leavesOfFile(model);
+  for (const Neighborhood &place : placesOf(subject, file, model))
+    for (auto [own, found] : {std::pair(&*alone, &result.inSubject), {&watched, &result.inProperty}}) {
+      Lowered<std::vector<LabelId>> joined = joinedAt(*own, subject, place, lowering);
+      if (!joined)
+        return joined.failure();
+      if (!joined->empty() && !*found)
+        *found = joined->front();
+    }
+  return result;
+}
+
+Lowered<UncoveredNames> findUncoveredNames(Lowering &lowering, const InterfaceQuestion &question) {
+  const Model &model = lowering.theModel();
+  if (const SystemModel *data = model.findSystem(question.componentName(model)))
+    return joinedInModel(question, *data, lowering);
+  // Processes have no ends and clear nothing, so only the steps of a component can get past them.
+  if (all_of(model.components, [](const ComponentModel &component) { return component.steps.empty(); }))
+    return UncoveredNames();
+  std::optional<SystemModel> processes =
+      flattenToProcesses(question.componentName(model), model, lowering.theEvaluator());
+  if (!processes)
+    return std::nullopt;
+  return joinedInModel(question, *processes, lowering);
+}
+
+} // namespace tenon

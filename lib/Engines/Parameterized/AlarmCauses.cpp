@@ -1,0 +1,46 @@
+//===- AlarmCauses.cpp - Explains why a proof by views failed -------------===//
+
+#include "AlarmCauses.h"
+#include "FieldNames.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The declared variables of some terms that pass a test, each once.
+static std::vector<std::string> variableNamesIn(ArrayRef<Term> terms, const FamilySystem &system,
+                                                function_ref<bool(FieldId)> counts) {
+  std::vector<std::string> names;
+  for (Term term : terms)
+    for (VariableId id : variablesOf(term)) {
+      const ProgramVariable *variable = id < system.fields.size() && counts(id) ? declarationOf(id, system) : nullptr;
+      if (std::string name = variable ? "`" + variable->written->root + "`" : "";
+          variable && !is_contained(names, name))
+        names.push_back(name);
+    }
+  return names;
+}
+
+SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &classified) {
+  const FamilySystem &system = classified.system;
+  if (!outcome.alarm)
+    return {system.parametric->programs.variables[system.fields[outcome.unboundedField].variable].range,
+            "the proof cannot show that a variable stays within its range"};
+  const FamilyRule &alarm = *outcome.alarm;
+  if (!outcome.approximatedRules.empty()) {
+    const FamilyRule *guessed = is_contained(outcome.approximatedRules, &alarm) ? &alarm : outcome.approximatedRules.front();
+    return {guessed->range, "the proof cannot follow the arithmetic on a number that has no fixed bound"};
+  }
+  auto isInexact = [&](FieldId field) {
+    const NumberClass &all = classified.classOf(field);
+    return !hasFewValues(system.fields[field]) && (all.families.empty() || all.hasCounter);
+  };
+  if (std::vector<std::string> names = variableNamesIn(outcome.undecidedComparisons, system, isInexact); !names.empty())
+    return {alarm.range, "the proof knows " + joinAsProse(names) + " too roughly to rule out a failure"};
+  std::vector<std::string> names = variableNamesIn(alarm.guard, system, [](FieldId) { return true; });
+  return {alarm.range, "the proof looks at a few threads at a time, and " +
+                           (names.empty() ? "cannot" : "learns too little about " + joinAsProse(names) + " to") +
+                           " rule out a failure"};
+}
+
+} // namespace tenon

@@ -1,0 +1,42 @@
+//===- CopySteps.cpp - The combined steps of several copies ---------------===//
+
+#include "CopySteps.h"
+
+using namespace llvm;
+
+namespace tenon::rely {
+
+Bdd CopySteps::stepsAmong(const Bdd &steps) const {
+  if (any_of(invariants, [&](const Bdd &invariant) { return !invariant.meets(steps); }))
+    return {};
+  Bdd among = relation & steps;
+  for (const Bdd &invariant : invariants)
+    among &= invariant;
+  return among;
+}
+
+/// Leaves a crowd the steps that it can take beside another, and the invariants that both have.
+static void fitBeside(CopySteps &crowd, const CopySteps &other) {
+  crowd.relation &= other.spares;
+  crowd.clashes &= other.spares;
+  for (const Bdd &against : make_second_range(other.disturbances))
+    crowd.clashes |= crowd.stepsAmong(against);
+  for (const Bdd &invariant : std::exchange(crowd.invariants, {}))
+    if (is_contained(other.invariants, invariant))
+      crowd.invariants.push_back(invariant);
+    else
+      crowd.relation &= invariant;
+}
+
+CopySteps unionOf(CopySteps a, CopySteps b) {
+  fitBeside(a, b);
+  fitBeside(b, a);
+  a.relation |= b.relation;
+  a.clashes |= b.clashes;
+  a.spares &= b.spares;
+  for (const auto &[clause, against] : b.disturbances)
+    a.disturbances[clause] |= against;
+  return a;
+}
+
+} // namespace tenon::rely

@@ -1,0 +1,150 @@
+//===- PartAbstraction.cpp - A part's abstraction in the enclosing premise -===//
+
+#include "PartAbstraction.h"
+
+using namespace llvm;
+
+namespace tenon::rely {
+
+/// The reached states, without the own cells but the `kept` ones.
+static Bdd reachedBy(const Premise &part, ArrayRef<const Cell *> kept, bool isOnlyAtEnd = false) {
+  Bdd states, dropped = bitsOf(cellsWithout(part.scene.own, kept), Before);
+  for (const auto &[situation, node] : part.exploration.situations())
+    if (!node.reached.isFalse() &&
+        (!isOnlyAtEnd || part.cast.programs.components.front().locations[situation.place.front()].end))
+      states |= node.reached.andExists(dropped);
+  return states;
+}
+
+namespace {
+/// The cells of a copy's tracked variables, in its own premise and in the one around it.
+struct TrackedCells {
+  TrackedCells(const Premise &around, uint32_t copy) {
+    for (auto [leaf, id] : around.subject.tracked)
+      if (leaf == around.cast.copies[copy].leaves.front()) {
+        append_range(inner, around.partOf(copy).premise->scene.cellsOf(id));
+        append_range(outer, around.scene.cellsOf(around.cast.firstVariables[leaf] + id));
+      }
+  }
+  CellList inner, outer;
+};
+} // namespace
+
+/// What is known of the held mutexes, and of the own variables that are tracked or that the clauses read.
+static Bdd possibleStatesOf(const Premise &outer, uint32_t copy) {
+  const Premise &part = *outer.partOf(copy).premise;
+  const Conditions &clauses = part.conditions;
+  CellList read = TrackedCells(outer, copy).inner;
+  if (!clauses.readOwnVariables && read.empty())
+    return part.scene.mutexes.holdsNone(Holder::Subject, part.scene.written.getArrayRef());
+  for (const Condition &clause : concat<const Condition>(clauses.assumptions, clauses.guarantees))
+    for (VariableId id : clause.reads)
+      append_range(read, part.scene.cellsOf(id));
+  return reachedBy(part, read);
+}
+
+static Bdd seenAs(Holder holder, Bdd steps, const Premise &outer, uint32_t copy) {
+  const SymbolicSystem &inner = outer.partOf(copy).premise->scene;
+  const CellList &held = inner.mutexes.of(Holder::Subject);
+  TrackedCells tracked(outer, copy);
+  steps = steps.andExists(bitsOf(cellsWithout(inner.own, tracked.inner)) & bitsOf(held, After));
+  for (Row row : {Before, After})
+    steps = renamed(steps, tracked.inner, tracked.outer, row);
+  return renamed(steps, held, inner.mutexes.of(holder)) & outer.scene.mutexes.isPossible(holder);
+}
+
+/// Where the invariants hold, the states of a part mostly say little more.
+static CopySteps stepsOfCopy(const Premise &outer, uint32_t copy, const Bdd &possible) {
+  const Premise &part = *outer.partOf(copy).premise;
+  const SymbolicSystem &inner = part.scene, &around = outer.scene;
+  CellList unseen = cellsWithout(inner.all, inner.shared);
+  if (TrackedCells tracked(outer, copy); tracked.inner == tracked.outer)
+    unseen = cellsWithout(unseen, tracked.inner);
+  CopySteps crowd{{}, {inner.wellFormed}};
+  Bdd steps = allUnchanged(cellsWithout(inner.shared, inner.written.getArrayRef())) &
+              inner.mutexes.follows(Holder::Subject) & inner.mutexes.unlocksOnlyOwn(Holder::Subject);
+  for (const Condition &guarantee : part.conditions.guarantees)
+    if (guarantee.isInvariant && guarantee.steps.andExists(bitsOf(unseen)) == guarantee.steps)
+      crowd.invariants.push_back(guarantee.steps);
+    else
+      steps &= guarantee.steps;
+  Bdd more = possible.restrictTo(allOf(crowd.invariants).in(Before));
+  steps = steps & more & more.in(After);
+  CellList untouched = cellsWithout(cellsWithout(around.all, inner.shared), around.mutexes.of(Holder::Subject));
+  untouched = cellsWithout(untouched, TrackedCells(outer, copy).outer);
+  crowd.relation =
+      seenAs(Holder::Mover, steps, outer, copy) & allUnchanged(untouched) & around.mutexes.follows(Holder::Subject);
+  return crowd;
+}
+
+/// The steps of another mover that may break an assumption, if the copy is in a possible state. They say as little as
+/// they can, so that an invariant is the same diagram for all copies.
+static Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Bdd &possible, const Condition &assumption) {
+  const SymbolicSystem &inner = outer.partOf(copy).premise->scene;
+  CellList hidden = cellsWithout(cellsWithout(inner.all, inner.shared), TrackedCells(outer, copy).inner);
+  Bdd steps = ~assumption.steps;
+  if (steps.andExists(bitsOf(hidden)) != steps)
+    steps &= allUnchanged(hidden) & possible.restrictTo(possible.andExists(bitsOf(hidden, Before)));
+  // A clause with `old` is only about the steps of others that change something.
+  if (assumption.states.isTrue() && possible.meets(steps & allUnchanged(inner.all)))
+    steps = steps.without(allUnchanged(inner.shared));
+  return seenAs(Holder::Relier, steps, outer, copy).andExists(bitsOf(outer.scene.mutexes.of(Holder::Relier), Before));
+}
+
+/// The mutexes that another mover may hold, by what the shared and the tracked variables say about those of the copy.
+static Bdd mutexesSparedBy(const Premise &outer, uint32_t copy, const Bdd &possible) {
+  const Premise &part = *outer.partOf(copy).premise;
+  const Mutexes &mutexes = outer.scene.mutexes;
+  if (part.scene.mutexes.of(Holder::Subject).empty())
+    return Bdd::of(true);
+  Bdd spared = seenAs(Holder::Relier, possible, outer, copy).andExists(bitsOf(mutexes.of(Holder::Relier), Before));
+  return spared.restrictTo(spared.andExists(bitsOf(mutexes.of(Holder::Mover), Before)));
+}
+
+CopySteps copyStepsOf(const Premise &outer, uint32_t copy) {
+  Bdd possible = possibleStatesOf(outer, copy);
+  CopySteps crowd = stepsOfCopy(outer, copy, possible);
+  crowd.spares = mutexesSparedBy(outer, copy, possible);
+  for (const Condition &assumption : outer.partOf(copy).premise->conditions.assumptions)
+    if (!assumption.isTrusted)
+      crowd.disturbances[assumption.name] |= stepsAgainst(outer, copy, possible, assumption);
+  return crowd;
+}
+
+Bdd startsViolating(const Premise &part, ArrayRef<Condition> assumptions) {
+  const SymbolicSystem &inner = part.scene;
+  CellList hidden = cellsWithout(cellsWithout(inner.all, inner.shared), inner.arguments);
+  return part.ownStart.andExists(bitsOf(hidden, Before), ~statesOfAll(assumptions));
+}
+
+Bdd finalStatesOf(const Premise &outer, uint32_t copy) {
+  const Premise &part = *outer.partOf(copy).premise;
+  TrackedCells tracked(outer, copy);
+  return renamed(reachedBy(part, tracked.inner, /*isOnlyAtEnd=*/true), tracked.inner, tracked.outer)
+      .andExists(bitsOf(part.scene.mutexes.of(Holder::Subject), Before));
+}
+
+Bdd valuesOfCopy(const Premise &around, uint32_t copy, ArrayRef<VariableId> variables, bool isRunning) {
+  const ContractCopy &use = around.cast.copies[copy];
+  const Premise &part = *around.partOf(copy).premise;
+  const Mutexes &mutexes = part.scene.mutexes;
+  CellList outer, inner;
+  Bdd unstarted = Bdd::of(use.isSpawned);
+  for (VariableId id : variables) {
+    append_range(outer, around.scene.cellsOf(id));
+    unstarted &= around.scene.initialValueOf(id);
+    if (!use.isGroup)
+      append_range(inner, part.scene.cellsOf(id - around.cast.firstVariables[use.leaves.front()]));
+  }
+  if (use.isGroup) {
+    around.context.requireAllValuesOf(outer);
+    return allInRange(outer, Before);
+  }
+  Bdd values = reachedBy(part, inner, /*isOnlyAtEnd=*/!isRunning);
+  values = renamed(renamed(values, inner, outer), mutexes.of(Holder::Subject), mutexes.of(Holder::Relier));
+  if (!isRunning)
+    values = values.andExists(bitsOf(part.scene.shared, Before) & bitsOf(mutexes.of(Holder::Relier), Before));
+  return (values | unstarted) & around.scene.mutexes.isPossible(Holder::Relier);
+}
+
+} // namespace tenon::rely

@@ -1,0 +1,291 @@
+//===- PremisePrograms.cpp - The programs of a premise --------------------===//
+
+#include "PremisePrograms.h"
+
+#include "GoalMonitor.h"
+#include "ThreadLinks.h"
+
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Front/Sema/ContractScope.h"
+#include "tenon/IR/Types/Primitives.h"
+#include "tenon/Lower/Properties/ClauseTerms.h"
+#include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/Components/VariableTypes.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon::rely {
+
+static void addActionClauses(PremisePrograms &cast, SystemParts &parts, Subject &subject, Context &context) {
+  std::vector<SystemLeaf> &leaves = subject.system.leaves;
+  cast.actionClauses.resize(leaves.size());
+  cast.copyOfLeaf.resize(leaves.size());
+  for (auto [number, copy] : enumerate(cast.copies))
+    for (uint32_t leaf : copy.leaves) {
+      ArrayRef<const Goal *> kept = subject.trustsParts ? ArrayRef(copy.contracts) : ArrayRef<const Goal *>();
+      ActionClauses clauses(leaves[leaf], parts.programs[leaf], kept, *parts.terms, context);
+      clauses.addAbstractLocation();
+      cast.actionClauses[leaf] = clauses.all();
+      cast.copyOfLeaf[leaf] = number;
+    }
+  if (none_of(subject.contracts, mentionsActions))
+    return;
+  if (countActiveLeaves(subject.system) > 1 + subject.peers.size())
+    return context.decline("'" + subject.system.name + "' has several parts, and its contract has clauses about both " +
+                           "actions and variables; write one contract for each kind");
+  ActionClauses own(leaves.front(), parts.programs.front(), subject.contracts, *parts.terms, context);
+  own.instrumentProgram();
+  cast.actionClauses.front() = own.all();
+}
+
+static bool isAboutSteps(const PremisePrograms &cast, const Subject &subject) {
+  for (const Goal *goal : subject.contracts)
+    for (const ContractModel::Condition &condition : goal->contract->conditions)
+      if (condition.isGuarantee && condition.isAboutSteps)
+        return true;
+  return watchesSteps(cast.programs);
+}
+
+/// A premise takes a copy's part in a joint step as a step of its own. That is the same only if the parts do not
+/// depend on their order, and if nobody compares the states around the whole step.
+static void checkJointSteps(const PremisePrograms &cast, const Subject &subject, Context &context) {
+  struct Uses {
+    std::set<uint32_t> programs;
+    std::set<ActionKind> kinds;
+    std::set<std::optional<uint32_t>> users, storers; ///< The copies, and nullopt for all other programs.
+    bool isContested = false;
+  };
+  const ProgramSystem &programs = cast.programs;
+  bool hidesCopies =
+      none_of(cast.copies, [](const ContractCopy &copy) { return any_of(copy.contracts, mentionsPeers); });
+  std::map<LabelId, Uses> labels;
+  for (auto [number, program, copy] : enumerate(programs.components, cast.copyOfLeaf))
+    for (const ProgramTransition &transition : program.transitions) {
+      const ProgramAction &action = transition.action;
+      // The environment of a premise would not do its half of that step.
+      if (isRendezvous(action.message.get()))
+        return context.decline("a send and a receive on a `Chan` can be one step of two threads");
+      Uses &uses = labels[action.label];
+      uses.programs.insert(number);
+      uses.kinds.insert(action.kind);
+      uses.users.insert(copy);
+      uses.isContested |= !action.halves.empty();
+      if (copy && hidesCopies ? storesShared(action, programs.variables) : !action.stores.empty())
+        uses.storers.insert(copy);
+    }
+  labels.erase(LabelTable::Tau);
+  for (const auto &[label, uses] : labels) {
+    StringRef name = programs.labels->plainText(label);
+    if (uses.isContested && uses.users.size() > 1)
+      context.decline("the partners in '" + name + "' use the same shared variables within that step");
+    if (uses.storers.size() > 1 && isAboutSteps(cast, subject))
+      context.decline("`old` compares the states around '" + name + "', in which several parts store values");
+    if (!subject.contracts.empty() && uses.programs.size() > 1 &&
+        uses.kinds.contains(ActionKind::Read) != uses.kinds.contains(ActionKind::Write))
+      context.decline("several parts of '" + subject.system.name + "' wait for the environment on '" + name + "'");
+  }
+}
+
+static void keepOnlyStandIn(Program &program) {
+  auto last = static_cast<Location>(program.locations.size() - 1);
+  program.transitions = program.from(last).vec();
+  for (ProgramTransition &transition : program.transitions) {
+    transition.from = 0;
+    transition.to = transition.to == ErrorLocation ? ErrorLocation : 0;
+  }
+  program.locations = {program.locations.back()};
+  program.initial = 0;
+  program.isSpawned = false;
+}
+
+/// A wait may always end without a signal. So no state is lost if nobody ever sleeps on a condition variable.
+static VariableRole roleOf(const ProgramVariable &variable, const PremisePrograms &cast) {
+  if (variable.written && variable.written->isCond)
+    return VariableRole::Fixed;
+  if (variable.isShared && !variable.linksThreads)
+    return VariableRole::Shared;
+  return cast.copyOfLeaf[variable.component] ? VariableRole::Absent : VariableRole::Own;
+}
+
+static void assignRoles(PremisePrograms &cast, const SystemModel &system) {
+  for (const ProgramVariable &variable : cast.programs.variables)
+    cast.roles.push_back(roleOf(variable, cast));
+  VariableId first = 0;
+  for (auto [leaf, clauses] : zip(system.leaves, cast.actionClauses)) {
+    cast.firstVariables.push_back(first);
+    for (const ActionClause &clause : clauses)
+      cast.roles[first + clause.variable] = VariableRole::Own;
+    for (const VariableModel &column : leaf.component ? ArrayRef(leaf.component->variables) : ArrayRef<VariableModel>())
+      if (VariableId id = first++;
+          cast.roles[id] == VariableRole::Own && (column.isLocal || column.isScratch) && !column.linksThreads)
+        cast.locals.push_back(id);
+  }
+}
+
+/// Lowering infers the range of an `int` from the code of its owner, which a peer lacks here.
+static void restoreRangesOfPeers(ProgramSystem &programs, const Subject &subject, ArrayRef<ProgramVariable> around) {
+  StringMap<const ProgramVariable *> originals;
+  for (const ProgramVariable &variable : around)
+    if (!variable.isShared)
+      originals[variable.name] = &variable;
+  auto variable = programs.variables.rbegin();
+  for (const SystemLeaf &peer : reverse(subject.peers))
+    for (const VariableModel &column : reverse(peer.component->variables)) {
+      ProgramVariable original = around.empty() ? variableOf(column.name, column.type) : *originals.at(variable->name);
+      variable->low = original.low;
+      variable->high = original.high;
+      ++variable;
+    }
+}
+
+/// A clause reads a list or a record as a whole, since only all of its columns together are a value.
+static void assignRolesOfPeers(PremisePrograms &cast, const Subject &subject) {
+  ArrayRef<ProgramVariable> variables = cast.programs.variables;
+  auto firstColumnOf = [&](VariableId id) { return id - (variables[id].written ? variables[id].written->column : 0); };
+  std::set<VariableId> read;
+  for (VariableId id : variablesInConditions(cast))
+    read.insert(firstColumnOf(id));
+  VariableId first = cast.firstVariables[subject.system.leaves.size() - subject.peers.size()];
+  llvm::erase_if(cast.locals, [&](VariableId id) { return id >= first; });
+  for (VariableId id = first; id < variables.size(); ++id) {
+    cast.roles[id] = read.contains(firstColumnOf(id)) ? VariableRole::Shared : VariableRole::Absent;
+    if (cast.roles[id] == VariableRole::Shared)
+      cast.ofPeers.push_back(id);
+  }
+}
+
+/// Some system has the peers that a clause names, so it is no mistake if this one lacks them.
+static ir::ExprRef boundClauseOf(const ContractModel::Condition &clause, const Subject &subject, Context &context) {
+  DiagnosticEngine &diagnostics = context.lowering.theDiagnostics();
+  if (!namesPeers(clause)) {
+    SystemModel alone = subject.system;
+    for (SystemLeaf &peer : MutableArrayRef(alone.leaves).take_back(subject.peers.size()))
+      peer.component = nullptr;
+    return bindClause(clause, subject.arguments, alone, diagnostics);
+  }
+  DiagnosticEngine unheard(diagnostics.sourceManager());
+  if (subject.identity)
+    if (ir::ExprRef bound =
+            bindClause(clause, subject.arguments, inPlaceOf(*subject.identity, subject.system), unheard))
+      return bound;
+  context.decline("the clause " + clause.name.text + " names a part that the system around '" + subject.system.name +
+                  "' does not have");
+  return nullptr;
+}
+
+static void lowerClauses(PremisePrograms &cast, const Subject &subject, Context &context) {
+  const ProgramSystem &programs = cast.programs;
+  unsigned room = context.cells.room;
+  std::vector<ProgramVariable> variables = room == 0 ? programs.variables : withShortLists(programs.variables, room);
+  for (const Goal *goal : subject.contracts)
+    for (const ContractModel::Condition &clause : goal->contract->conditions) {
+      ir::ExprRef bound = boundClauseOf(clause, subject, context);
+      Lowered<Term> whole = bound ? clauseTerm(*bound, subject.system, programs, context.lowering) : std::nullopt;
+      Lowered<Term> term =
+          whole ? expandClauseTerm(*whole, variables, *programs.terms, context.lowering.theBudget()) : whole;
+      if (!term)
+        return context.fail(term.failure());
+      cast.clauses.push_back({goal, &clause, *term, *whole});
+    }
+}
+
+std::vector<Term> termsOfConditions(const PremisePrograms &cast) {
+  std::vector<Term> terms;
+  append_range(terms, map_range(cast.clauses, std::mem_fn(&LoweredClause::term)));
+  if (cast.invariant)
+    for (const ProgramTransition &test : cast.invariant->program.transitions) {
+      append_range(terms, test.action.terms());
+      if (test.breach)
+        terms.push_back(test.breach);
+    }
+  return terms;
+}
+
+std::set<VariableId> variablesInConditions(const PremisePrograms &cast) {
+  std::set<VariableId> variables;
+  for (Term term : termsOfConditions(cast))
+    for (VariableId id : variablesOf(term))
+      variables.insert(id % cast.programs.variables.size());
+  return variables;
+}
+
+static void lowerInto(PremisePrograms &cast, Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
+  SystemModel &system = subject.system;
+  if (std::string why = whyDeclined(featuresOf(system), FeaturesOfPremises); !why.empty())
+    return context.decline(why);
+  // A bound may read variables that no premise has together.
+  llvm::erase_if(system.restrictions, std::mem_fn(&Restriction::isBound));
+  std::vector<const Goal *> inner = contractsWithin(system, context.model);
+  for (const Goal *goal : concat<const Goal *>(subject.contracts, inner))
+    addVariablesOf(*goal->contract, system);
+  cast.copies = copiesIn(subject, context.model);
+  append_range(system.leaves, subject.peers);
+  ProgramOptions options{.keepsChoices = true};
+  Lowered<SystemParts> parts = lowerParts(system, context.lowering, options);
+  if (!parts)
+    return context.fail(parts.failure());
+  addActionClauses(cast, *parts, subject, context);
+  if (context.hasStopped())
+    return;
+  Lowered<ProgramSystem> joined = joinParts(system, std::move(*parts), context.lowering, options);
+  if (!joined)
+    return context.fail(joined.failure());
+  cast.programs = std::move(*joined);
+  if (!subject.peers.empty())
+    restoreRangesOfPeers(cast.programs, subject, around);
+  if (subject.question)
+    if (LoweredInPlace watched = addGoalMonitor(cast.programs, system, *subject.question, context.lowering); !watched)
+      return context.fail(watched.failure());
+  checkJointSteps(cast, subject, context);
+  lowerClauses(cast, subject, context);
+}
+
+static bool distinguishesValues(const Program &program) {
+  return any_of(program.transitions, [](const ProgramTransition &transition) {
+    return transition.action.kind == ActionKind::Event && transition.action.guardAfter;
+  });
+}
+
+/// Nobody receives the arguments of a step, so they matter only to somebody who picks values.
+static bool passesInts(const Context &context) {
+  auto hasInts = [](const ChannelModel &channel) { return channel.messageCount() == 0; };
+  auto spellsInts = [&](const ChannelModel &step) { return step.message && hasInts(step); };
+  auto hasSuchStep = [&](const ComponentModel &component) { return any_of(component.steps, spellsInts); };
+  return any_of(context.model.channels, hasInts) ||
+         (context.distinguishesValues && any_of(context.model.components, hasSuchStep));
+}
+
+PremisePrograms lowerSubject(Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
+  PremisePrograms cast;
+  lowerInto(cast, subject, around, context);
+  if (context.hasStopped())
+    return {};
+  ProgramSystem &programs = cast.programs;
+  assignRoles(cast, subject.system);
+  if (!subject.peers.empty())
+    assignRolesOfPeers(cast, subject);
+  for (auto [leaf, variable] : subject.tracked)
+    cast.roles[cast.firstVariables[leaf] + variable] = VariableRole::Own;
+  cast.isClosed = subject.question != nullptr;
+  context.distinguishesValues |=
+      any_of(programs.components, distinguishesValues) || (programs.monitor && distinguishesValues(programs.monitor->program));
+  cast.passesInts = passesInts(context);
+  linkSpawnedCopies(cast, context);
+  if (!subject.system.leaves.empty() && programs.components.front().isSpawned)
+    startAsSpawned(cast);
+  for (auto [program, copy] : zip(programs.components, cast.copyOfLeaf))
+    if (copy)
+      keepOnlyStandIn(program);
+  if (programs.monitor && programs.monitor->role == Monitor::Role::Invariant)
+    cast.invariant = std::exchange(programs.monitor, std::nullopt);
+  Program &environment = programs.components.emplace_back();
+  environment.name = EnvironmentName;
+  environment.locations.emplace_back().name = "Contract";
+  return cast;
+}
+
+} // namespace tenon::rely

@@ -1,0 +1,188 @@
+//===- BufferMirrors.cpp - The mirrors of the buffers in a system ---------===//
+
+#include "tenon/Front/Sema/BufferMirrors.h"
+
+#include "Buffers.h"
+#include "SystemFlattener.h"
+
+#include "tenon/IR/Code/Unit.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+bool isView(const VariableModel &column) {
+  return column.isScratch && column.written.type.innermost().is(DataType::Kind::Queue);
+}
+
+static bool isLooker(const SystemLeaf &leaf) {
+  return leaf.component && !leaf.component->isBuffer && any_of(leaf.component->shared, isView);
+}
+
+bool peeksIntoBuffers(const SystemModel &system) {
+  return any_of(system.leaves, isLooker);
+}
+
+static std::vector<ir::VariableRef> viewsOf(const SystemLeaf &leaf) {
+  std::vector<ir::VariableRef> views;
+  if (isLooker(leaf))
+    copy_if(leaf.component->checked->shared, std::back_inserter(views), [&](const ir::VariableRef &variable) {
+      return any_of(leaf.component->shared, [&](const VariableModel &column) {
+        return isView(column) && column.range.Start == variable->range.Start;
+      });
+    });
+  return views;
+}
+
+namespace {
+
+/// One channel of a view, as a leaf of a system sees it.
+struct ViewedChannel {
+  const ChannelModel *channel = nullptr;
+  std::vector<LabelId> names;        ///< Those that it has in the system.
+  std::optional<size_t> buffer = {}; ///< The leaf that is the buffer of the first name.
+};
+
+} // namespace
+
+static const ChannelModel &inputOf(const ComponentModel &buffer, const Model &model) {
+  return model.channels[buffer.reads.front()];
+}
+
+static std::vector<ViewedChannel> channelsOfView(const ir::Variable &view, const SystemLeaf &looker,
+                                                 const SystemModel &system, const Model &model) {
+  std::vector<ViewedChannel> all;
+  for (const ChannelModel &channel : model.channels) {
+    if (!channel.buffer || channel.range.Start != view.range.Start || &inputOf(*channel.buffer, model) != &channel)
+      continue;
+    ViewedChannel viewed{&channel, labelsInSystem(channel.label, looker, *model.labels)};
+    for (auto [number, leaf] : enumerate(system.leaves))
+      if (!viewed.buffer && !viewed.names.empty() && leaf.component && leaf.component->isBuffer &&
+          is_contained(labelsInSystem(inputOf(*leaf.component, model).label, leaf, *model.labels),
+                       viewed.names.front()))
+        viewed.buffer = number;
+    all.push_back(std::move(viewed));
+  }
+  return all;
+}
+
+/// A relabelling can lead a look to the buffer of another declaration.
+static bool hasDeclaredType(const ViewedChannel &viewed, const SystemModel &system, const Model &model) {
+  const ComponentModel &buffer = *system.leaves[*viewed.buffer].component;
+  return buffer.name == viewed.channel->buffer->name && inputOf(buffer, model).type == viewed.channel->type;
+}
+
+/// The positions of a channel in the arrays of its view.
+static std::vector<uint32_t> positionsIn(const ir::Variable &view, LabelPath name) {
+  std::vector<uint32_t> positions;
+  for (auto [part, type] : zip_equal(name.drop_front(), view.indexTypes))
+    positions.push_back(type.isEnum() ? *type.find(part.text()) : static_cast<uint32_t>(*part.number()));
+  return positions;
+}
+
+/// Gives a leaf a component of its own.
+static void replaceComponent(SystemLeaf &leaf, ComponentModel component) {
+  auto kept =
+      std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(std::move(component), leaf.store);
+  leaf.component = &kept->first;
+  leaf.store = kept;
+}
+
+/// Leaves share a copy of a view if its channels have the same names for them.
+void SystemFlattener::addViews() {
+  std::map<const char *, std::map<std::vector<LabelId>, unsigned>> copies;
+  std::map<size_t, std::vector<MirrorPlace>> places; // By the leaf of the buffer.
+  for (SystemLeaf &leaf : system.leaves)
+    for (const ir::VariableRef &view : viewsOf(leaf)) {
+      std::vector<ViewedChannel> channels = channelsOfView(*view, leaf, system, model);
+      std::vector<LabelId> names;
+      for (const ViewedChannel &viewed : channels)
+        append_range(names, viewed.names);
+      auto &known = copies[view->range.Start.getPointer()];
+      auto [entry, isNew] = known.try_emplace(names, static_cast<unsigned>(known.size()));
+      if (entry->second != 0) {
+        ComponentModel own = *leaf.component;
+        nameMirror(own, view->name, *view, entry->second);
+        replaceComponent(leaf, std::move(own));
+      }
+      for (const ViewedChannel &viewed : channels)
+        if (isNew && viewed.buffer && hasDeclaredType(viewed, system, model))
+          places[*viewed.buffer].push_back(
+              {view, entry->second, positionsIn(*view, model.labels->path(viewed.channel->label))});
+    }
+  for (const auto &[buffer, views] : places)
+    replaceComponent(system.leaves[buffer], withMirrors(*system.leaves[buffer].component, views, diagnostics));
+}
+
+/// The first clause that `test` has for a channel that some leaf looks into.
+static std::string firstAboutLooks(const SystemModel &system, const Model &model,
+                                   function_ref<std::string(const SystemLeaf &, const ViewedChannel &)> test) {
+  for (const SystemLeaf &leaf : system.leaves)
+    for (const ir::VariableRef &view : viewsOf(leaf))
+      for (const ViewedChannel &viewed : channelsOfView(*view, leaf, system, model))
+        if (std::string clause = test(leaf, viewed); !clause.empty())
+          return leaf.name + " looks into '" + viewed.channel->name + "', " + clause;
+  return {};
+}
+
+std::string whyPeeksOutside(const SystemModel &system, const Model &model) {
+  return firstAboutLooks(system, model, [&](const SystemLeaf &, const ViewedChannel &viewed) -> std::string {
+    auto usesIt = [&](const ComponentModel &component) {
+      return any_of(concat<const uint32_t>(component.reads, component.writes),
+                    [&](uint32_t number) { return model.channels[number].buffer == viewed.channel->buffer; });
+    };
+    if (viewed.buffer || none_of(model.components, usesIt))
+      return {};
+    return "whose buffer is no part of " + system.name + "; check a composition in which the channel is used";
+  });
+}
+
+/// Whether a leaf uses a channel without a buffer under this name.
+static bool isUnbuffered(LabelId name, const SystemModel &system, const Model &model) {
+  return any_of(system.leaves, [&](const SystemLeaf &leaf) {
+    return leaf.component &&
+           any_of(concat<const uint32_t>(leaf.component->reads, leaf.component->writes), [&](uint32_t number) {
+             const ChannelModel &channel = model.channels[number];
+             return !channel.buffer && is_contained(labelsInSystem(channel.label, leaf, *model.labels), name);
+           });
+  });
+}
+
+/// Whether a step of the looker looks behind an action that the system has renamed to one of the buffer, or the other
+/// way round.
+static bool looksBehindAction(const SystemLeaf &looker, const SystemLeaf &buffer, const Model &model) {
+  std::vector<LabelId> names;
+  for (LabelId label : {inputOf(*buffer.component, model).label, model.channels[buffer.component->writes.front()].label,
+                        buffer.component->alphabet.front()})
+    append_range(names, labelsInSystem(label, buffer, *model.labels));
+  auto isOfBuffer = [&](LabelId label) {
+    return any_of(names, [&](LabelId name) { return model.labels->covers(name, label); });
+  };
+  auto isUse = [&](const ir::Stmt &s) {
+    return s.kind == ir::Stmt::Kind::Action && any_of(s.labels, [&](LabelId label) {
+             return any_of(labelsInSystem(label, looker, *model.labels), isOfBuffer);
+           });
+  };
+  return !latePeeksOf(*looker.component, isUse).empty();
+}
+
+std::string whyPeeksUndefined(const SystemModel &system, const Model &model) {
+  auto obstacle = [&](const SystemLeaf &looker, const ViewedChannel &viewed) -> std::string {
+    if (system.isPart)
+      return "and no contract can say how the environment changes that buffer";
+    if (viewed.names.size() != 1)
+      return "which has several buffers in " + system.name;
+    if (viewed.buffer ? !hasDeclaredType(viewed, system, model) : isUnbuffered(viewed.names.front(), system, model))
+      return "which becomes a channel of another type in " + system.name;
+    if (viewed.buffer && looksBehindAction(looker, system.leaves[*viewed.buffer], model))
+      return "after an action of the same step in which that buffer takes part in " + system.name +
+             "; look first, or in a step of its own";
+    return {};
+  };
+  std::string why = firstAboutLooks(system, model, obstacle);
+  return why.empty() && system.isAlone ? whyPeeksOutside(system, model) : why;
+}
+
+} // namespace tenon

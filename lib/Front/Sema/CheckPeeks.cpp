@@ -1,0 +1,103 @@
+//===- CheckPeeks.cpp - Checking code that peeks into unshared buffers ----===//
+
+#include "Buffers.h"
+#include "ComponentChecker.h"
+
+#include "tenon/Front/Sema/BufferMirrors.h"
+#include "tenon/Front/Sema/BuiltinWords.h"
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool Analyzer::hasUnsharedBuffer(StringRef name) const {
+  return any_of(model->channels, [&](const ChannelModel &channel) {
+    return channel.buffer && model->labels->path(channel.label).front().text() == name;
+  });
+}
+
+ir::VariableRef Analyzer::mirrorOf(const ast::Identifier &name) {
+  BufferedName &known = bufferedNames[name.name];
+  if (!known.view && known.labels.size() == 1) {
+    SaveAndRestore indices(scope, Scope());
+    SaveAndRestore values(environment, Environment());
+    SaveAndRestore place(order, known.order);
+    size_t mark = diagnostics.all().size();
+    known.view = newQueues(*known.labels.front(), known.queue);
+    diagnostics.takeSince(mark); // The declaration is right, so the error belongs to the look.
+  }
+  if (!known.view)
+    diagnostics.error(name.range, "a component can look into buffers only if they are declared like one array")
+        .note("their name has no dots, and each index is an enumeration or a range of small numbers that are not "
+              "negative, as in `net[0..2][Kind]`");
+  return known.view;
+}
+
+ir::ExprRef ComponentChecker::peekIntoBuffer(const ast::PathExpr &path, ExprChecker &checker) {
+  ir::VariableRef view = analyzer.mirrorOf(path.root);
+  if (!view)
+    return nullptr;
+  const ast::PathStep *member = find_if(path.steps, [](const ast::PathStep &step) { return !step.index; });
+  if (member == path.steps.end() || !findBuiltin(BuiltinWord::Kind::OfBuffer, member->name.name) ||
+      member->name.name == "clear")
+    return checker.operators().reject(path.range, "a component can read only the `length` and `item` of a buffer");
+  if (checker.situation.prefix)
+    return checker.operators().reject(path.range, "a function that is called with a prefix cannot look into a buffer",
+                                      "look in the caller, and pass the value");
+  noteShared(view, checker.situation);
+  return checker.follow(use(view, path.root.range), path.steps, path.root.name, path.range, view->indexTypes);
+}
+
+static bool changesBuffer(const ir::Stmt &s, const Model &model) {
+  if (s.kind == ir::Stmt::Kind::Send || s.kind == ir::Stmt::Kind::Receive)
+    return model.channels[s.channel].buffer != nullptr;
+  return s.kind == ir::Stmt::Kind::Action && any_of(model.channels, [&](const ChannelModel &channel) {
+           return channel.buffer && is_contained(s.labels, channel.buffer->alphabet.front());
+         });
+}
+
+/// Sets `late` if a look follows the use of a buffer. `isBehind` and the result say whether such a use may have
+/// happened before and after this part of a step.
+static bool findLateLook(const ir::Stmt &s, bool isBehind, const ComponentModel &component,
+                         function_ref<bool(const ir::Stmt &)> isUse, bool &late) {
+  using Kind = ir::Stmt::Kind;
+  auto isOfView = [&](const ir::Variable &variable) {
+    return variable.storage == ir::Storage::Shared && isView(component.variable(variable.number));
+  };
+  bool changes = isUse(s);
+  if (isBehind || (changes && s.kind == Kind::Receive))
+    late |= any_of(expressionsOf(s), [&](const ir::ExprRef &e) { return mentions(*e, isOfView); });
+  bool branches = s.kind == Kind::If || s.kind == Kind::Select || s.kind == Kind::Confined;
+  bool isBehindAll = isBehind || changes;
+  for (const ir::StmtRef &child : s.children)
+    isBehindAll |= findLateLook(*child, branches ? isBehind : isBehindAll, component, isUse, late);
+  return isBehindAll;
+}
+
+std::vector<SMRange> latePeeksOf(const ComponentModel &component, function_ref<bool(const ir::Stmt &)> isUse) {
+  std::vector<SMRange> steps;
+  auto visit = [&](const ir::Stmt &s) {
+    bool late = false;
+    if (s.isAtomic())
+      findLateLook(s, false, component, isUse, late);
+    if (late)
+      steps.push_back(s.range);
+  };
+  if (any_of(component.shared, isView))
+    walk(*component.code, {.statement = visit});
+  return steps;
+}
+
+void Analyzer::refuseLatePeeks() {
+  DenseSet<const char *> reported;
+  for (const ComponentModel &component : model->components)
+    for (SMRange step : latePeeksOf(component, [&](const ir::Stmt &s) { return changesBuffer(s, *model); }))
+      if (reported.insert(step.Start.getPointer()).second)
+        diagnostics.error(step, "this step looks into a buffer after it has used one")
+            .note("look first, or in a step of its own, or declare the channels `shared`");
+}
+
+} // namespace tenon

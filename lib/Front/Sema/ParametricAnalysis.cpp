@@ -1,0 +1,172 @@
+//===- ParametricAnalysis.cpp - Analyzing one system with a symbolic N ----===//
+
+#include "ParametricAnalysis.h"
+
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+
+void ParametricAnalysis::declineDependent(SMRange range, const Twine &what) const {
+  result.code.decline(range, what + " depends on " + result.code.constant);
+}
+
+/// The definitions that run side by side. There is one unless the system is DEFAULT.
+static std::vector<std::string> outermostPartsOf(const std::string &system, const Model &model) {
+  if (model.findDefinition(system))
+    return {system};
+  std::vector<std::string> parts;
+  if (const SystemModel *flat = model.findSystem(system)) {
+    for (const SystemLeaf &leaf : flat->leaves)
+      if (!leaf.parent && !(leaf.component && (leaf.component->isBuffer || leaf.component->isShared)))
+        parts.push_back(leaf.definition);
+    return parts;
+  }
+  for (const DefinitionRef &definition : model.definitions)
+    if (definition.kind != DefinitionKind::Composite)
+      parts.push_back(model.definitionName(definition).str());
+  return parts;
+}
+
+void ParametricAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions) {
+  auto isUnsharedBuffer = [](const ast::Definition *definition) {
+    const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+    return channel && channel->capacity && !channel->isShared;
+  };
+  if (SMRange step = stepWithSeveralMessages(result.original->source.definitions);
+      step.isValid() && any_of(definitions, isUnsharedBuffer))
+    return result.code.decline(step, "this code may use several buffers in one step, and one is not declared `shared`");
+  for (const ast::Definition *definition : definitions)
+    if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
+      analyzer.collectShared(*variables);
+    else if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+             channel && analyzer.hasQueues(*channel))
+      analyzer.collectQueues(*channel);
+  for (const ast::Definition *definition : definitions) {
+    ++analyzer.order;
+    analyzer.collect(*definition);
+  }
+  analyzer.order = 0;
+  for (const ast::Definition *definition : definitions) {
+    ++analyzer.order;
+    define(*definition);
+    if (evaluator.hasFailed())
+      return;
+  }
+  analyzer.model->indexNames();
+  analyzer.collectSpelledSteps(definitions);
+  analyzer.elaborateData(definitions);
+  for (StringRef name : result.code.channels.keys()) // Components cannot look into these buffers.
+    analyzer.bufferedNames.erase(name);
+}
+
+/// It has N, and the shared variables that only the invariant reads.
+void ParametricAnalysis::addMemory(ArrayRef<ast::Identifier> read) {
+  ir::Variable size{.name = result.code.constant, .type = {}, .isCursor = true};
+  std::vector<VariableModel> columns = columnsOf(size, size.name);
+  columns.front().written.root = "_size";
+  StringSet<> used;
+  for (const SystemLeaf &leaf : result.system.leaves)
+    if (leaf.component && leaf.component->isShared)
+      for (const VariableModel &column : leaf.component->variables)
+        used.insert(declaredNameOf(column));
+  for (const ast::Identifier &name : read)
+    if (used.insert(name.name).second)
+      append_range(columns, columnsOf(*analyzer.shared->at(name.name).variable, name.name.str()));
+  result.system.leaves.push_back(providerOf(std::move(columns), {}));
+  result.leaves.resize(result.system.leaves.size());
+}
+
+void ParametricAnalysis::bindInvariant(ArrayRef<const ast::Definition *> definitions) {
+  analyzer.scope = Scope();
+  analyzer.environment.clear();
+  analyzer.order = 0;
+  std::optional<UnboundConstraint> condition;
+  for (const ast::Definition *definition : definitions) {
+    ++analyzer.order;
+    if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(definition);
+        invariant && invariant->name.name == result.propertyName)
+      condition = analyzer.unboundConstraint(*invariant->condition);
+  }
+  if (!condition)
+    return addMemory({});
+  addMemory(condition->sharedUses);
+  SMRange range = condition->expression->range;
+  auto isUnnumbered = [&](const ast::Expr &part) {
+    const auto *path = dyn_cast<ast::PathExpr>(&part);
+    return path && unnumbered.contains(path->root.name);
+  };
+  if (anyPart(*condition->expression, isUnnumbered))
+    result.code.decline(range, "this names threads that are not all started by one plain loop");
+  CheckedCondition checked = checkCondition(*condition, result.system, analyzer.diagnostics);
+  if (ExprRef value = result.compile(checked.value, analyzer.diagnostics))
+    result.invariant = placed(value, range);
+  else
+    declineDependent(range, "the meaning of this condition");
+}
+
+std::optional<PathPart> ParametricAnalysis::memberIndexAfter(LabelPath path, const ir::Expr &number) const {
+  for (const SystemLeaf &leaf : result.system.leaves)
+    if (leaf.prefix.size() > path.size() && startsWith(leaf.prefix, path) && !result.memberIn(path))
+      if (std::optional<MemberIndex> member = result.memberIn(leaf.prefix[path.size()]);
+          member && member->side == 0 && !(number.constant && number.number() < member->range.low()))
+        return leaf.prefix[path.size()];
+  return std::nullopt;
+}
+
+ExprRef ParametricAnalysis::ofAnyMember(const ExprRef &value, PathPart first, const ExprRef &number) {
+  if (!value || number->type != DataType())
+    return nullptr;
+  DataType numbers = result.memberIndices.at(first.text()).range;
+  return ir::withValue(number, [&](const ExprRef &kept) {
+    ExprRef position = shifted(kept, -int64_t(numbers.low()));
+    ir::Bindings ofMember{{ir::positionSymbol().get(), position}};
+    for (const ir::VariableRef &variable : freeVariablesOf(*value)) {
+      if (variable->storage != ir::Storage::Observed || variable->leaf >= result.leaves.size() ||
+          !result.leaves[variable->leaf].member)
+        continue;
+      auto selector = std::make_shared<ir::Variable>(*variable);
+      selector->type = DataType::array(variable->type, ir::parametricPositionsOf(numbers));
+      selector->leaf += result.leaves.size();
+      ofMember[variable.get()] = elementOf(ir::use(selector), position);
+    }
+    ExprRef missing = ir::failure(DataType::boolean(), "no component has this index");
+    return after(choiceOf(isWithin(kept, numbers), ir::truth(true), missing), substitute(value, ofMember));
+  });
+}
+
+std::unique_ptr<Model> ParametricAnalysis::run(ArrayRef<const ast::SourceFile *> files) {
+  const Model &original = *result.original;
+  Model &model = *analyzer.model;
+  model.open = analyzer.options.parametricConstant;
+  model.library = original.library;
+  model.spawned = original.spawned;
+  model.isolated = original.isolated;
+  model.source.assignedParameters = original.source.assignedParameters;
+  for (const ast::SourceFile *file : files)
+    if (file->isLibrary)
+      analyzer.libraryBuffers.push_back(file->bufferId);
+
+  std::vector<std::string> parts = outermostPartsOf(result.systemName, original);
+  auto isRoot = [&](const ast::Definition &definition) {
+    StringRef name = definition.name.name;
+    return isa<ast::ComponentDefinition, ast::ProcessDefinition, ast::CompositeDefinition, ast::ImportDefinition,
+               ast::InvariantDefinition>(definition) &&
+           (name == result.propertyName || is_contained(parts, name) || is_contained(parts, "||" + name.str()));
+  };
+  std::vector<const ast::Definition *> definitions = neededDefinitions(original.source.definitions, isRoot);
+  defineAll(definitions);
+  if (!evaluator.hasFailed())
+    flatten(parts);
+  if (!evaluator.hasFailed())
+    bindInvariant(definitions);
+  result.sharedInitializer = initializerOf(sharedInitial);
+  return evaluator.hasFailed() ? nullptr : std::move(analyzer.model);
+}
+
+} // namespace tenon

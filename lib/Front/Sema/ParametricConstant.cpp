@@ -1,0 +1,40 @@
+//===- ParametricConstant.cpp - Member indices and symbolic values --------===//
+
+#include "tenon/Front/Sema/ParametricConstant.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+PathPart ParametricConstant::partFor(MemberIndex index) {
+  std::string range = index.range.name();
+  range.replace(range.find(".."), 2, " to ");
+  return PathPart(memberIndices.try_emplace((index.side == 0 ? "(i:" : "(j:") + range + ")", index).first->getKey());
+}
+
+std::optional<MemberIndex> ParametricConstant::memberIn(LabelPath path) const {
+  for (PathPart part : path)
+    if (auto found = memberIndices.find(part.text()); found != memberIndices.end())
+      return found->second;
+  return std::nullopt;
+}
+
+Value ParametricConstant::packed(const ParametricValue &value, LabelTable &labels) {
+  if (!value.symbolic)
+    return value.fixed;
+  LabelId label = labels.intern("(value " + std::to_string(symbolicValues.size()) + ")");
+  symbolicValues[label] = value.symbolic;
+  return Value::ofLabel(label, labels);
+}
+
+ParametricValue ParametricConstant::unpacked(Value value) const {
+  return {value, symbolicValues.lookup(value.label())};
+}
+
+ir::ExprRef ParametricConstant::compile(const ir::ExprRef &checked, DiagnosticEngine &diagnostics) {
+  ir::Unit unit{.name = {}, .condition = checked};
+  ir::ParametricUnit own;
+  return checked && runParametricPasses(unit, {diagnostics}, code, own) ? unit.condition : nullptr;
+}
+
+} // namespace tenon

@@ -1,0 +1,154 @@
+//===- ParametricInstances.cpp - Components with symbolic arguments -------===//
+//
+// Invariants and operations see a constant initializer from the start, and any other only after it has run. Where that
+// may differ from thread to thread, the variable starts with an arbitrary value.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ComponentChecker.h"
+#include "ComponentSummary.h"
+#include "ParametricAnalysis.h"
+
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+using ir::StmtRef;
+
+static bool isFixedBySymbols(const ir::Expr &value) {
+  return value.constant || dependsOnlyOnSymbols(value);
+}
+
+bool ParametricAnalysis::surelyFits(const ir::Expr &value, DataType type) {
+  return dependsOnlyOnSymbols(value) && !value.mayFail && staysWithin(value, type);
+}
+
+bool ParametricAnalysis::bindParameter(DataSymbol &symbol, Value argument, ComponentModel &component) {
+  ir::Variable &variable = *symbol.variable;
+  if (argument == analyzer.openArgument()) {
+    variable.isOpen = true;
+    if (instance->site)
+      instance->unit.doubtful.push_back(&variable);
+    else if (variable.type.isOpen() && !variable.type.isScalar())
+      declineDependent(variable.range, "'" + variable.name + "' has no argument, and its type");
+    return instance->site != nullptr;
+  }
+  ParametricValue given = result.unpacked(argument);
+  if (!given.symbolic && !(variable.type.isOpen() && argument.isNumber()))
+    return false;
+  ExprRef value = given.number();
+  if (variable.type == DataType::boolean() && value->type == DataType())
+    value = ir::binary(ir::Op::NotEqual, value, ir::number(0));
+  if (value->type != variable.type.valueType()) {
+    declineDependent(variable.range, "'" + variable.name + "' is no integer, and its argument");
+    return true;
+  }
+  bool isAssigned = result.original->source.assignedParameters.contains(variable.range.Start.getPointer());
+  ExprRef place = isAssigned ? ir::use(symbol.variable) : ir::temporary(variable.name, variable.type, variable.range);
+  instance->initial.push_back(assign(place, value, variable.range));
+  if (!isAssigned)
+    component.constants.emplace_back(symbol.name.name, symbol.value = value);
+  return true;
+}
+
+/// Whether a value is no constant in the model either, because it always needs a variable that is none.
+static bool surelyVaries(const ir::Expr &e, ArrayRef<const ir::Variable *> doubtful) {
+  if (e.op == ir::Op::Variable)
+    return e.variable->storage != ir::Storage::Bound && !is_contained(doubtful, e.variable.get());
+  // No constant takes a step out of a function, as it may take a read or the test of a range.
+  if (e.name || (e.function && contains(*e.function->body, std::mem_fn(&ir::Stmt::isAtomic))))
+    return true;
+  bool isLazy = !needsAllOperands(e);
+  if (isBinder(e.op) && e.domain().op == ir::Op::Span)
+    if (std::optional<DataType> range = parametricRangeOf(e.domain().operands[0], e.domain().operands[1]))
+      isLazy = ir::sizeOffsetOf(*range) < 0;
+  return any_of(ArrayRef(e.operands).take_front(isLazy ? 1 : e.operands.size()),
+                [&](const ExprRef &operand) { return surelyVaries(*operand, doubtful); });
+}
+
+bool ParametricAnalysis::initializeOwn(const std::shared_ptr<ir::Variable> &variable, const ExprRef &value,
+                                 bool &isAtBeginning) {
+  std::vector<const ir::Variable *> &doubtful = instance->unit.doubtful;
+  if (value->constant ? !variable->type.isOpen() || variable->type.holds(*value->constant)
+                      : surelyVaries(*value, doubtful))
+    return false;
+  if (!value->constant && !dependsOnSymbols(*value) && doubtful.empty())
+    return false;
+  doubtful.push_back(variable.get()); // It may be declared `const`.
+  if (isAtBeginning ? isFixedBySymbols(*value) : surelyFits(*value, variable->type)) {
+    instance->initial.push_back(assign(ir::use(variable), value, value->range));
+    if (!std::exchange(variable->isDurable, true))
+      instance->restart.push_back(instance->initial.back());
+    return true;
+  }
+  // The flags of a `set<int, N>` do not have all its values.
+  if (variable->isDurable || (variable->type.isOpen() && !variable->type.isScalar()))
+    declineDependent(value->range, "whether this initializer is a constant");
+  instance->hasUnknownStart = variable->isOpen = true;
+  isAtBeginning = false;
+  return true;
+}
+
+bool ParametricAnalysis::initializeShared(const ir::VariableRef &variable, const ExprRef &value) {
+  if (value->constant ? variable->type.holds(*value->constant) : !variable->type.isOpen() && !dependsOnSymbols(*value))
+    return false;
+  sharedInitial.push_back(assign(use(variable), value, value->range));
+  return true;
+}
+
+void ParametricAnalysis::completeUnit(ir::Unit &unit, ArrayRef<ir::VariableRef> parameters, SMRange range) {
+  if (instance->hasUnknownStart && (unit.restart || !unit.states.empty()))
+    declineDependent(range, "whether the initializers of this component are constants");
+  if (instance->site)
+    linkToSite(unit, *instance->site, instance->position, parameters, range);
+  if (unit.restart)
+    unit.restart = withChildren(unit.restart, {unit.restart->children.front(), ir::block({}, instance->restart)});
+}
+
+bool ParametricAnalysis::runPasses(ir::Unit &unit, const ir::PassContext &context) {
+  return runParametricPasses(unit, context, result.code, instance->unit);
+}
+
+const ComponentModel *ParametricAnalysis::instantiate(StringRef name, ArrayRef<Value> arguments, ParametricInstance &wanted) {
+  SaveAndRestore atWork(instance, &wanted);
+  const ast::ComponentDefinition &definition = *analyzer.componentDefinitions.at(name);
+  if (wanted.member)
+    wanted.unit.ownNumber = [this, member = *wanted.member](int64_t first) {
+      DataType numbers = DataType::parametricRange(first, first + ir::sizeOffsetOf(member.range) - 1);
+      return labels.intern(LabelPath(result.partFor({numbers, member.side})));
+    };
+  ComponentModel component;
+  component.name = component.declaredName = name;
+  component.range = definition.name.range;
+  component.definitionRange = definition.range;
+  if (!analyzer.check(definition, arguments, component)->compile()) {
+    declineDependent(component.range, "the code of '" + name + "'");
+    return nullptr;
+  }
+  for (const VariableModel &column : component.variables)
+    if (wanted.member && ir::isParametricContainer(column.type))
+      declineDependent(column.range, "each '" + name + "' keeps an array or a set whose size");
+  return &analyzer.model->components.emplace_back(std::move(component));
+}
+
+const ComponentModel *ParametricAnalysis::initializerOf(ArrayRef<StmtRef> statements) {
+  ir::Unit unit{.name = "initial values", .body = ir::atomic({}, statements)};
+  ir::ParametricUnit own;
+  ir::ParametricContext context = result.code;
+  context.splitStepLock = nullptr;
+  if (statements.empty() || !runParametricPasses(unit, {analyzer.diagnostics}, context, own))
+    return nullptr;
+  result.code.leastSize = context.leastSize;
+  if (context.splitStepLock)
+    declineDependent(statements.front()->range, "a loop in an initial value");
+  ComponentModel &component = analyzer.model->components.emplace_back();
+  adoptCode(component, std::move(unit));
+  return &component;
+}
+
+} // namespace tenon

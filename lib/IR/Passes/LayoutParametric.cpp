@@ -1,0 +1,88 @@
+//===- LayoutParametric.cpp - The layout of parametric arrays and sets ----===//
+//
+// The sizes of these types are meaningless. So each index is checked explicitly, and each loop runs up to N.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Layout.h"
+
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/ParametricValues.h"
+#include "tenon/IR/Code/Positions.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static ExprRef onlyWithin(const ExprRef &value, DataType range, StringRef why) {
+  return after(choiceOf(isWithin(value, range), truth(true), failure(DataType::boolean(), why)), value);
+}
+
+ExprRef ValueLayout::parametricIndex(DataType whole, const ExprRef &row, const ExprRef &index) {
+  ExprRef tested = onlyWithin(index, row ? DataType::positions(whole.size()) : parametricPositionsOf(whole),
+                              "an index is outside of its array");
+  return row ? flatPosition(DynamicAPInt(whole.size()), row, tested) : tested;
+}
+
+ValueLayout::Domain ValueLayout::parametricDomain(const ExprRef &set, StringRef name, Storage storage) {
+  DataType range = set->type.element();
+  ExprRef member = newIndex(name, DataType(), storage), index = scalar(member);
+  ExprRef counts = elementAt(set, 0, shifted(index, -int64_t(range.low())));
+  return {make({Op::Span, {}, {checked(set, number(range.low())), lastValueOf(range), counts}}), index, member};
+}
+
+/// The size of a set, or the comparison of two.
+ExprRef ValueLayout::parametricScalar(const Expr &e) {
+  const ExprRef &a = e.operands.front(), &b = e.operands.back();
+  auto over = [&](Op op, const ExprRef &set, const ExprRef &value) {
+    Domain all = parametricDomain(set, "member", Storage::Bound);
+    return make({op, value->type, {all.span, value}, {}, all.index->variable});
+  };
+  if (e.op == Op::Size)
+    return over(Op::Sum, a, number(1));
+  ExprRef hasMore = over(Op::Exists, binary(Op::Difference, a, b), truth(true));
+  ExprRef lacksSome = over(Op::Exists, binary(Op::Difference, b, a), truth(true));
+  if (e.op == Op::Equal || e.op == Op::NotEqual)
+    return e.op == Op::Equal ? negation(eitherOf(hasMore, lacksSome)) : eitherOf(hasMore, lacksSome);
+  if (e.op >= Op::Greater)
+    std::swap(hasMore, lacksSome);
+  return bothOf(negation(hasMore), e.op == Op::Less || e.op == Op::Greater ? lacksSome : truth(true));
+}
+
+ExprRef ValueLayout::parametricColumn(const ExprRef &e, uint32_t column) {
+  if (e->op == Op::Variable)
+    return columnOf(e, column);
+  ExprRef at = newIndex("at", DataType(), Storage::Bound), element;
+  if (e->constant) // It is the value nearest to zero.
+    element = elementAt(e, column, number(0));
+  else if (e->op == Op::Tabulate)
+    element = elementAt(substitute(e->operands[1], {{e->variable.get(), at}}), column, number(0));
+  else
+    element = elementAt(e, column, at);
+  ExprRef span = make({Op::Span, {}, {number(0), lastValueOf(parametricPositionsOf(e->type)), truth(true)}});
+  return make({Op::Tabulate, e->type.columns()[column].type, {span, element}, e->range, at->variable});
+}
+
+/// Whoever makes a Tabulate before the layout has tested its elements.
+StmtRef ValueLayout::parametricStore(SMRange range, const ExprRef &target, const ExprRef &value) {
+  Expr places{Op::Tuple, {}}, values{Op::Tuple, {}};
+  for (uint32_t column = 0; column < target->type.columns().size(); ++column) {
+    places.operands.push_back(columnOf(target, column));
+    values.operands.push_back(parametricColumn(value, column));
+  }
+  ExprRef &first = values.operands.front();
+  if (value->op == Op::Fill)
+    for (auto [part, type] : zip(scalarsOf(value->operands[0]), storedType(*target).element().scalars()))
+      first = after(onlyWithin(part, type, "a value is outside of its range"), first);
+  if (value->op != Op::Tabulate)
+    first = checked(value, first);
+  return simple(Kind::Store, range, make(std::move(places)), make(std::move(values)));
+}
+
+StmtRef ValueLayout::parametricRemoval(const Stmt &s) {
+  auto [fits, position] = positionOf(s.value(), s.target->type.element());
+  return ifElse(s.range, checked(s.value(), fits), assign(elementAt(s.target, 0, position), truth(false), s.range),
+                block(s.range));
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,88 @@
+//===- ParametricAlwaysPassed.cpp - Statements that never hide a later `spawn` -===//
+//
+// The thread analysis (ThreadPlan.cpp) omits a `spawn` that it finds unreachable, and it finds more of those with a
+// concrete N than with the symbol. This file lists the statements that it always continues past.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ParametricPassList.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// The count knows only the types of shared variables.
+static bool mayGiveAtEachSize(bool outcome, const Expr &test) {
+  auto isShared = [](const VariableRef &variable) { return variable->storage == Storage::Shared; };
+  return !dependsOnSymbols(test) && all_of(freeVariablesOf(test), isShared) && mayEvaluateTo(outcome, test);
+}
+
+static bool fitsAtEachSize(const ExprRef &value, const Variable &receiver) {
+  DataType type = receiver.type;
+  if (receiver.storage == Storage::Shared || !type.isScalar() || staysWithin(*value, type))
+    return true;
+  // No proof covers N = 0.
+  std::optional<int64_t> offset = offsetFrom(value, *sizeSymbol());
+  return offset && offset <= type.parametricOffset() && type.low() <= *offset + 1;
+}
+
+static bool isAlwaysPassed(const Stmt &s, bool isInFunction);
+
+/// The count lets any argument of a `spawn` pass.
+static bool hasPassableCalls(const ExprRef &e) {
+  bool passes = true;
+  auto check = [&](const Expr &call) {
+    if (!call.function || builtinOf(call, Kind::Spawn))
+      return;
+    for (auto [parameter, argument] : zip(call.function->parameters, call.operands))
+      passes = passes && fitsAtEachSize(argument, *parameter);
+    passes = passes && isAlwaysPassed(*call.function->body, /*isInFunction=*/true);
+  };
+  walk(*e, {.expression = check});
+  return passes;
+}
+
+static bool isPassableLoop(const Stmt &loop, bool isInFunction) {
+  if (!isAlwaysPassed(loop.test(), isInFunction))
+    return false;
+  std::optional<CountedLoop> counted = asCountedLoop(loop, [](const Variable &) { return number(0); });
+  if (!counted) // A loop over an index has the type of its cursor, which has room for the value that ends it.
+    return loop.type.isFinite() || mayGiveAtEachSize(false, *loop.test().value());
+  ExprRef end = counted->ascends ? shifted(counted->high, 1) : shifted(counted->low, -1);
+  return fitsAtEachSize(end, *counted->counter) && isAlwaysPassed(*counted->body, isInFunction);
+}
+
+static bool isAlwaysPassed(const Stmt &s, bool isInFunction) {
+  if (!all_of(expressionsOf(s), hasPassableCalls))
+    return false;
+  switch (s.kind) {
+  case Kind::Declare:
+  case Kind::Assign:
+    return s.operands.empty() || !s.target->variable || fitsAtEachSize(s.value(), *s.target->variable);
+  case Kind::Update:
+    return !s.target->variable || s.target->type != DataType() ||
+           fitsAtEachSize(binary(s.op, s.target, s.value()), *s.target->variable);
+  case Kind::Assume:
+  case Kind::Assert:
+    return mayGiveAtEachSize(true, *s.value());
+  case Kind::While:
+    return isPassableLoop(s, isInFunction);
+  case Kind::Return:
+    return isInFunction;
+  case Kind::Choose: // This is the choice of `any`, which the count does not look at.
+    return isInFunction && s.child(0).kind == Kind::Return && isAlwaysPassed(s.child(0), isInFunction);
+  default:
+    return is_contained({Kind::Block,  Kind::Atomic,       Kind::Idle,    Kind::Unfair,   Kind::If,      Kind::Test,
+                         Kind::Select, Kind::Confined,     Kind::Prelude, Kind::Evaluate, Kind::Insert,  Kind::Remove,
+                         Kind::Action, Kind::Send,         Kind::Receive, Kind::Enqueue,  Kind::Dequeue, Kind::Lock,
+                         Kind::Unlock, Kind::Synchronized, Kind::Join},
+                        s.kind) &&
+           all_of(s.children, [&](const StmtRef &child) { return isAlwaysPassed(*child, isInFunction); });
+  }
+}
+
+bool isAlwaysPassed(const Stmt &s) {
+  return isAlwaysPassed(s, /*isInFunction=*/false);
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,117 @@
+//===- ParametricLoops.cpp - Making and recognizing counted loops ---------===//
+
+#include "ParametricPassList.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// What a statement adds to a variable, if it does nothing else.
+static std::optional<int64_t> incrementOf(const Stmt &s) {
+  if ((s.kind != Kind::Update && s.kind != Kind::Assign) || s.target->op != Op::Variable ||
+      s.target->type != DataType())
+    return std::nullopt;
+  return offsetFrom(s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : s.value(), *s.target->variable);
+}
+
+/// The last value of the counter that passes the test of its loop, or null.
+static ExprRef lastCounted(const Expr &test, const Variable &counter, int64_t increment) {
+  if (test.op < Op::Less || test.op > Op::GreaterEqual)
+    return nullptr;
+  bool isOnRight = (test.op >= Op::Greater) == (increment > 0),
+       isStrict = test.op == Op::Less || test.op == Op::Greater;
+  std::optional<int64_t> offset = offsetFrom(test.operands[isOnRight], counter);
+  return offset ? shifted(test.operands[!isOnRight], -*offset - (isStrict ? increment : 0)) : nullptr;
+}
+
+std::optional<CountedLoop> asCountedLoop(const Stmt &loop, function_ref<ExprRef(const Variable &)> startOf) {
+  if (loop.kind != Kind::While)
+    return std::nullopt;
+  std::vector<StmtRef> items = itemsOf(loop.loopBody()), steps = itemsOf(loop.loopStep());
+  if (steps.size() != 1 && contains(loop, [](const Stmt &s) { return s.kind == Kind::Continue; }))
+    return std::nullopt;
+  append_range(items, steps);
+  int64_t increment = items.empty() ? 0 : incrementOf(*items.back()).value_or(0);
+  if (increment != 1 && increment != -1)
+    return std::nullopt;
+  VariableRef counter = items.back()->target->variable;
+  items.pop_back();
+  StmtRef body = block(loop.range, items);
+  ExprRef first = startOf(*counter), last = lastCounted(*loop.test().value(), *counter, increment);
+  // With `!=`, the counter must not start beyond its end at any size.
+  if (const Expr &test = *loop.test().value(); first && test.op == Op::NotEqual && increment > 0) {
+    last = lastCounted(*binary(Op::Less, test.operands[0], test.operands[1]), *counter, increment);
+    if (std::optional<DataType> all = last ? parametricRangeOf(first, last) : std::nullopt; !all || sizeOffsetOf(*all) < -1)
+      return std::nullopt;
+  }
+  if (!first || !last || counter->storage == Storage::Shared || is_contained(changedBy(*body), counter) ||
+      is_contained(freeVariablesOf(*last), counter))
+    return std::nullopt;
+  return increment > 0 ? CountedLoop{counter, first, last, true, body} : CountedLoop{counter, last, first, false, body};
+}
+
+std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s) {
+  if (s.kind != Kind::Block || s.children.size() < 2 || !s.children.back()->isLoop())
+    return std::nullopt;
+  std::vector<StmtRef> head = itemsOf(block({}, ArrayRef(s.children).drop_back()));
+  auto declares = [](const StmtRef &one) {
+    return one->kind == Kind::Declare && !one->operands.empty() && one->value()->effects.isPure();
+  };
+  if (head.empty() || !all_of(head, declares))
+    return std::nullopt;
+  return asCountedLoop(*s.children.back(), [&](const Variable &counter) {
+    return head[0]->target->variable.get() == &counter ? head[0]->value() : nullptr;
+  });
+}
+
+StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, SMRange range) {
+  ExprRef index = use(counter), last = span.operands[1];
+  std::vector<StmtRef> parts{simple(Kind::Declare, range, index, span.operands[0])};
+  if (!last->constant && !dependsOnlyOnSymbols(*last)) {
+    parts.push_back(simple(Kind::Declare, range, use(newHelper("_last", DataType(), range)), last));
+    last = parts.back()->target;
+  }
+  StmtRef test = simple(Kind::Test, range, nullptr, binary(Op::LessEqual, index, last, range));
+  parts.push_back(compound(Kind::While, range, {test, body, assign(index, shifted(index, 1), range)}));
+  return block(range, std::move(parts));
+}
+
+/// It is null if the ordinary loop is as good, or is needed.
+static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWithinStep) {
+  ExprRef whole = index.values.whole;
+  if (isParametricContainer(whole->type)) { // The loop goes through a copy of the set, unless that stays as it is.
+    bool stays = whole->op == Op::Variable && isWithinStep && !is_contained(changedBy(*body), whole->variable) &&
+                 !reaches(*body, std::mem_fn(&Stmt::isSynchronization));
+    ExprRef copy = stays ? whole : use(newHelper("_members", whole->type, range));
+    index.filter = bothOf(binary(Op::In, use(index.variable), copy), index.filter ? index.filter : truth(true));
+    index.values.whole = spanOf(whole->type.element());
+    StmtRef loop = withOwnCounter(index, body, range, isWithinStep);
+    return loop && !stays ? block(range, {simple(Kind::Declare, range, copy, whole), loop}) : loop;
+  }
+  if (whole->op != Op::Span || (whole->bounds && !reaches(*body, [](const Stmt &s) { return s.kind == Kind::Spawn; })))
+    return nullptr;
+  if (index.filter)
+    body = ifElse(range, index.filter, body, block(range));
+  if (index.variable->type == DataType())
+    return countingLoop(index.variable, *whole, body, range);
+  // The counter goes one beyond the range. A function that gets the index by reference would not see another one.
+  auto counter = std::make_shared<Variable>(*index.variable);
+  counter->type = DataType();
+  StmtRef counted = substitute(body, {{index.variable.get(), use(counter)}});
+  bool isNamed = false;
+  walk(*counted, {.expression = [&](const Expr &e) { isNamed |= e.variable == index.variable; }, .entersCalls = true});
+  return isNamed ? nullptr : countingLoop(counter, *whole, counted, range);
+}
+
+StmtRef parametricForEach(ArrayRef<Loop> indices, const StmtRef &body, SMRange range, LoopTraits traits) {
+  if (traits.hasBreak && indices.size() > 1)
+    return forEach(indices, body, range, traits);
+  StmtRef loop = body;
+  for (const Loop &index : reverse(indices)) {
+    StmtRef counted = withOwnCounter(index, loop, range, traits.isWithinStep);
+    loop = counted ? counted : forEach(index, loop, range, traits);
+  }
+  return loop;
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,142 @@
+//===- ParametricNames.cpp - Labels whose indices depend on the symbols ---===//
+//
+// The bounds of an index determine the alphabet, and a larger alphabet blocks more. The bounds are wider with symbols
+// than with concrete values. So an index must have the same bounds in both cases, be the number of its own member, or
+// belong to an action that no other component sees.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ParametricPassList.h"
+#include "tenon/IR/Code/Interpreter.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// Whether the model has it as a variable too, with the type that is written. Only the index of a `for` or a `choose`
+/// is local and has an initial value.
+static bool keepsItsType(const Variable &variable, const ParametricUnit &own) {
+  if (variable.storage == Storage::Local || variable.storage == Storage::Temporary)
+    return variable.isAssigned && !variable.initial;
+  return (variable.storage == Storage::Own || variable.storage == Storage::Shared) &&
+         !is_contained(own.doubtful, &variable);
+}
+
+bool hasSameBounds(const Expr &e, const ParametricUnit &own) {
+  return !own.varies || e.constant || (!dependsOnSymbols(e) && all_of(freeVariablesOf(e), [&](const VariableRef &one) {
+    return keepsItsType(*one, own);
+  }));
+}
+
+/// Whether the bounds that an index has in the model allow all values of an open range.
+static bool allowsAllOf(DataType range, const Expr &index, const ParametricUnit &own) {
+  const Variable *root = rootOf(index);
+  auto bound = own.indexRanges.find(root ? root->range.Start.getPointer() : nullptr);
+  if (!root || (bound == own.indexRanges.end() && !keepsItsType(*root, own)))
+    return false;
+  DataType type = bound == own.indexRanges.end() ? storedType(index) : bound->second;
+  return type == DataType() || (type.parametricOffset() >= range.parametricOffset() && type.low() <= range.low());
+}
+
+std::optional<DataType> parametricRangeOfChoice(const Stmt &choice) {
+  const ExprRef &domain = choice.value();
+  if (choice.target->variable->isAnyPosition)
+    return std::nullopt;
+  if (isParametricContainer(domain->type) && rootOf(*domain))
+    return domain->type.element();
+  return domain->op == Op::Span ? parametricRangeOf(domain->operands[0], domain->operands[1]) : std::nullopt;
+}
+
+void noteIndexRanges(const Unit &unit, ParametricUnit &own) {
+  auto note = [&](const Stmt &s) {
+    if (std::optional<CountedLoop> loop = loopWithOwnCounter(s); loop && loop->counter->initial)
+      if (std::optional<DataType> range = parametricRangeOf(loop->low, loop->high))
+        own.indexRanges[loop->counter->range.Start.getPointer()] = *range;
+    if (std::optional<DataType> range = s.kind == Kind::Choose ? parametricRangeOfChoice(s) : std::nullopt)
+      own.indexRanges[s.target->variable->range.Start.getPointer()] = *range;
+  };
+  walk(unit, {.statement = note, .entersCalls = true});
+}
+
+namespace {
+
+class ParametricNameLowering final : public Rewriter {
+public:
+  ParametricNameLowering(LabelTable &labels, ParametricContext &open, const ParametricUnit &own) : labels(labels), open(open), own(own) {}
+
+  StmtRef statement(const StmtRef &s) override {
+    if (!s->name)
+      return rewriteParts(s);
+    for (const Name::Part &part : s->name->parts)
+      for (LabelId label : part.labels)
+        if (auto found = open.channels.find(labels.path(label).front().text()); found != open.channels.end())
+          return onMemberChannel(s, found->second);
+    auto plain = std::make_shared<Name>(*s->name);
+    std::vector<StmtRef> parts;
+    for (Name::Part &part : plain->parts) {
+      if (!part.index || hasSameBounds(*part.index, own))
+        continue;
+      if (part.index->mayFail)
+        parts.push_back(simple(Kind::Evaluate, s->range, nullptr, part.index));
+      std::optional<int64_t> offset = offsetFrom(part.index, *positionSymbol());
+      if (s->kind == Kind::Action && !mayClear(*plain) && open.hasPrivateActions)
+        part = {{labels.intern("_")}};
+      else if (s->kind == Kind::Action && !mayClear(*plain) && offset && own.ownNumber)
+        part = {{own.ownNumber(*offset)}};
+      else
+        open.decline(s->name->range, "the index in this name may depend on the thread, or on " + open.constant);
+    }
+    Stmt copy = *s;
+    copy.name = plain;
+    parts.push_back(make(std::move(copy)));
+    return parts.size() == 1 ? parts.front() : atomic(s->range, std::move(parts));
+  }
+
+private:
+  /// A member can use its own channel. A single thread has a branch for that of each representative.
+  StmtRef onMemberChannel(const StmtRef &s, const MemberChannels &channels) {
+    auto withIndex = [&](LabelId label) {
+      Stmt copy = *s;
+      copy.name = std::make_shared<const Name>(Name{{s->name->parts[0], {{label}}}, s->name->range});
+      return make(std::move(copy));
+    };
+    bool isSimple = (s->kind == Kind::Send || s->kind == Kind::Receive) && s->name->parts.size() == 2;
+    ExprRef index = isSimple ? s->name->parts[1].index : nullptr;
+    std::optional<int64_t> offset = index ? offsetFrom(index, *positionSymbol()) : std::nullopt;
+    if (offset && is_contained(channels.indices, own.ownNumber(*offset)))
+      return withIndex(own.ownNumber(*offset));
+    if (!index || own.ownNumber || !allowsAllOf(channels.range, *index, own)) {
+      open.decline(s->name->range,
+                   own.ownNumber ? "a thread uses the channel of another, and that is no `shared channel` with a buffer"
+                                 : "this singles out some of the channels of the threads");
+      return s;
+    }
+    auto branch = [&](const ExprRef &condition, const StmtRef &use) {
+      return block(s->range, {simple(Kind::Branch, {}, nullptr, condition), use});
+    };
+    std::vector<StmtRef> branches{
+        branch(negation(isInDomain(index, spanOf(channels.range))), compound(Kind::Fail, s->range))};
+    for (unsigned side : {0, 1}) {
+      ExprRef partner = shifted(use(partnerSymbol(side)), int64_t(channels.range.low()));
+      branches.push_back(branch(binary(Op::Equal, index, partner), withIndex(channels.indices[side])));
+    }
+    return atomic(s->range, {compound(Kind::Select, s->range, std::move(branches))});
+  }
+
+  bool mayClear(const Name &action) const {
+    return any_of(action.parts.back().labels,
+                  [&](LabelId label) { return lastWordOf(labels.path(label)).ltrim('_') == "clear"; });
+  }
+
+  LabelTable &labels;
+  ParametricContext &open;
+  const ParametricUnit &own;
+};
+
+} // namespace
+
+void lowerParametricNames(Unit &unit, LabelTable &labels, ParametricContext &open, const ParametricUnit &own) {
+  ParametricNameLowering(labels, open, own).run(unit);
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,77 @@
+//===- ParametricPassList.h - The individual passes for a symbolic N ------===//
+
+#ifndef TENON_LIB_IR_PASSES_PARAMETRICPASSLIST_H
+#define TENON_LIB_IR_PASSES_PARAMETRICPASSLIST_H
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Passes/Builtins.h"
+#include "tenon/IR/Passes/ParametricPasses.h"
+
+#include <map>
+
+namespace tenon::ir {
+
+// Each has a file of its own, which says what it does.
+void checkParametricUses(const Unit &unit, ParametricContext &open, const ParametricUnit &own);
+void lowerParametricThreads(Unit &unit, ParametricContext &open, ParametricUnit &own);
+void lowerParametricSteps(Unit &unit, ParametricContext &open);
+void lowerParametricReads(Unit &unit, ParametricContext &open);
+void lowerParametricNames(Unit &unit, LabelTable &labels, ParametricContext &open, const ParametricUnit &own);
+void checkParametricContainers(const Unit &unit, ParametricContext &open);
+
+/// Returns true if the thread analysis (ThreadPlan.cpp) continues past a statement for every N (ParametricAlwaysPassed.cpp).
+bool isAlwaysPassed(const Stmt &s);
+/// Returns the Spawn or Join that a built-in call consists of, or null (ParametricThreads.cpp).
+const Stmt *builtinOf(const Expr &e, Kind kind);
+
+// ParametricNames.cpp
+/// Fills ParametricUnit::indexRanges.
+void noteIndexRanges(const Unit &unit, ParametricUnit &own);
+/// Returns the parametric range over which the model unrolls a `choose`, if any.
+std::optional<DataType> parametricRangeOfChoice(const Stmt &choice);
+/// Returns true if a value has the same bounds with symbols as for every concrete N.
+bool hasSameBounds(const Expr &e, const ParametricUnit &own);
+
+/// A loop that runs its body for each value from `low` to `high`, provided that the body does not change these bounds.
+struct CountedLoop {
+  VariableRef counter;
+  ExprRef low, high;
+  bool ascends = true;
+  StmtRef body = {}; ///< Does not change the counter.
+};
+
+/// Recognizes a counted loop. `startOf` returns the value that a variable has before the loop, or null.
+std::optional<CountedLoop> asCountedLoop(const Stmt &loop, llvm::function_ref<ExprRef(const Variable &)> startOf);
+/// Recognizes a counted loop at the end of a block that declares its counter, and perhaps its last value.
+std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s);
+/// Builds a loop that declares an int `counter` and counts it up over a Span, whose bounds are evaluated once.
+StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, llvm::SMRange range);
+/// Returns a loop-free equivalent of a loop within a step, or null if its iterations are dependent (ParametricVectorizer.cpp).
+StmtRef vectorizeLoop(const CountedLoop &loop, llvm::SMRange range);
+
+/// Returns the variables that a statement or its callees may change.
+std::vector<VariableRef> changedBy(const Stmt &s);
+/// Returns true if a statement or one of its callees contains a statement that satisfies `isSought`.
+bool reaches(const Stmt &s, llvm::function_ref<bool(const Stmt &)> isSought);
+/// Flattens nested blocks into one list of statements.
+std::vector<StmtRef> itemsOf(const StmtRef &s);
+ExprRef callOf(Function function, std::vector<ExprRef> arguments);
+/// Creates a local variable that is not user-visible.
+VariableRef newHelper(llvm::StringRef name, DataType type, llvm::SMRange range);
+
+/// A rewriter for code before the `inline` pass, which also rewrites the called functions.
+class CallRewriter : public Rewriter {
+public:
+  ExprRef expression(const ExprRef &e) override;
+
+private:
+  std::map<std::pair<FunctionRef, bool>, FunctionRef> functions;
+};
+
+} // namespace tenon::ir
+
+#endif // TENON_LIB_IR_PASSES_PARAMETRICPASSLIST_H

@@ -1,0 +1,121 @@
+//===- ParametricReads.cpp - Reading parametric arrays and sets between steps -===//
+//
+// A quantifier whose instances take steps cannot be unrolled N times, so it becomes a function with a loop. A statement
+// with several accesses saves only what it needs of a parametric set, because a thread has no room for a copy.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ParametricPassList.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// The call of a function that computes an expression in the steps that `bodyOf` makes of it.
+static ExprRef inOwnSteps(const ExprRef &e, function_ref<StmtRef(const ExprRef &)> bodyOf) {
+  Function function{.name = "scan", .range = e->range, .result = e->type};
+  std::vector<ExprRef> arguments;
+  Bindings passed;
+  for (const VariableRef &outer : freeVariablesOf(*e))
+    if (outer->storage == Storage::Bound) {
+      arguments.push_back(use(outer));
+      passed[outer.get()] =
+          use(function.parameters.emplace_back(newVariable(outer->name, outer->type, Storage::Prefix)));
+    }
+  function.body = bodyOf(substitute(e, passed));
+  return callOf(std::move(function), std::move(arguments));
+}
+
+static StmtRef loopOfBinder(const ExprRef &e) {
+  SMRange range = e->range;
+  auto gives = [&](const ExprRef &value) { return simple(Kind::Return, range, nullptr, value); };
+  VariableRef counter = newHelper(e->variable->name, DataType(), e->variable->range);
+  ExprRef value = substitute(e->operands[1], {{e->variable.get(), use(counter)}});
+  if (e->op == Op::Sum) {
+    ExprRef sum = use(newHelper("_sum", DataType(), range));
+    StmtRef round = assign(sum, binary(Op::Add, sum, value), range);
+    return block(range, {simple(Kind::Declare, range, sum, number(0)), countingLoop(counter, e->domain(), round, range),
+                         gives(sum)});
+  }
+  bool seeks = e->op == Op::Exists;
+  StmtRef round = ifElse(range, seeks ? value : negation(value), gives(truth(seeks)), block(range));
+  return block(range, {countingLoop(counter, e->domain(), round, range), gives(truth(!seeks))});
+}
+
+namespace {
+
+class ParametricReadLowering final : public CallRewriter {
+public:
+  explicit ParametricReadLowering(ParametricContext &open) : open(open) {}
+
+  ExprRef expression(const ExprRef &e) override {
+
+    if (isWithinStep || e->effects.accesses == 0)
+      return CallRewriter::expression(e);
+    if (isBinder(e->op) && e->instance().effects.accesses != 0 && !capacityOf(e->domain())) {
+      if (e->op <= Op::Sum && e->domain().op == Op::Span)
+        return inOwnSteps(e, [&](const ExprRef &binder) { return statement(loopOfBinder(binder)); });
+      open.decline(e->range, "this reads the values of the threads one by one, and is no `forall`, `exists`, `count` "
+                             "or `sum` over a range");
+    }
+    if (!hasOtherAccesses || !e->type.isScalar() || rootOf(*e) || !touchesParametricContainer(*e))
+      return CallRewriter::expression(e);
+    if (e->op == Op::In && e->operand(0).effects.accesses != 0)
+      return withValue(expression(e->operands[0]), [&](const ExprRef &member) {
+        return expression(withOperands(e, {member, e->operands[1]}));
+      });
+    if (e->effects.accesses > 1)
+      return CallRewriter::expression(e);
+    return inOwnSteps(e, [](const ExprRef &value) {
+      return atomic(value->range, {simple(Kind::Return, value->range, nullptr, value)});
+    });
+  }
+
+  StmtRef statement(const StmtRef &s) override {
+    if ((s->kind == Kind::Declare || s->kind == Kind::Assign) && !s->operands.empty() &&
+        s->value()->op == Op::Aggregate && isParametricContainer(s->target->type))
+      return simple(s->kind, s->range, s->target, paddedArray(*s->value(), storedType(*s->target).element()));
+    // Single reads can do all that a test of the whole can, if the first is not tied to what comes before.
+    if (s->kind == Kind::Await && s->children.size() > 1 && s->effects.has(Effects::Loops | Effects::Binds))
+      return block(s->range, {atomic(s->range, {}), rewriteParts(withChildren(s, {s->children.front()}))});
+    SaveAndRestore several(hasOtherAccesses, s->effects.accesses + ownAccessesOf(*s) > 1 || s->kind == Kind::Return);
+    if (s->kind != Kind::Rounds)
+      return rewriteParts(s);
+    // It may always start over, and so need not remember what it has read.
+    Stmt rounds = *rewriteParts(s);
+    rounds.notesReads = false;
+    return make(std::move(rounds));
+  }
+
+private:
+  /// An initializer such as `{true}` gives constants to the first elements. The others have no place in the source.
+  ExprRef paddedArray(const Expr &list, DataType type) {
+    VariableRef at = newVariable("at", DataType(), Storage::Bound);
+    ExprRef rest = list.operands.back(), element = rest;
+    if (!all_of(list.operands, [&](const ExprRef &one) { return one->constant && staysWithin(*one, type); }) ||
+        !type.isScalar() || rest->range.isValid()) {
+      open.decline(list.range, "this lists the elements of an array whose size depends on " + open.constant);
+      return leastOf(list.type);
+    }
+    for (auto [position, value] : enumerate(list.operands)) {
+      if (value != rest)
+        open.admit(list.type.index(), int64_t(position) + 1);
+      if (*value->constant != *rest->constant)
+        element = choiceOf(binary(Op::Equal, use(at), number(int64_t(position))), value, element);
+    }
+    return make({Op::Tabulate, list.type, {spanOf(parametricPositionsOf(list.type)), element}, list.range, at});
+  }
+
+  ParametricContext &open;
+  bool hasOtherAccesses = false;
+};
+
+} // namespace
+
+void lowerParametricReads(Unit &unit, ParametricContext &open) {
+  ParametricReadLowering(open).run(unit);
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,106 @@
+//===- ParametricSteps.cpp - Atomic steps that loop over the threads ------===//
+//
+// If its iterations are independent, such a loop becomes binders. Otherwise the step is split into several steps under
+// a mutex, and Lower blocks the other components while that is held. A step that would have to wait gets stuck halfway,
+// where no invariant is tested.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ParametricPassList.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// Whether the number of rounds seems to grow with the size. Lower refuses a loop that this overlooks.
+static bool loopsOverThreads(const Stmt &s) {
+  if (std::optional<CountedLoop> loop = loopWithOwnCounter(s))
+    return !loop->low->bounds || !loop->high->bounds;
+  if (!s.isLoop())
+    return false;
+  if (!s.test().value()->constant)
+    return dependsOnSymbols(*s.test().value());
+  return s.type == DataType() &&
+         contains(s, [](const Stmt &part) { return part.kind == Kind::Test && dependsOnSymbols(*part.value()); });
+}
+
+namespace {
+
+/// Makes a step of each largest part that has no such loop.
+class StepSplitter final : public CallRewriter {
+public:
+  StmtRef statement(const StmtRef &s) override {
+    if (s->kind == Kind::Declare && s->operands.empty()) {
+      const Variable &variable = *s->target->variable;
+      isGood &= variable.function.empty() || variable.initial; // Calls between steps would keep a value in it.
+      return simple(Kind::Declare, s->range, s->target, leastOf(variable.type));
+    }
+    // A variable must outlast the piece that declares it.
+    bool declares = any_of(itemsOf(s), [](const StmtRef &item) { return item->kind == Kind::Declare; });
+    if (s->kind == Kind::Test || s->kind == Kind::Case || declares || itemsOf(s).empty() ||
+        reaches(*s, loopsOverThreads)) {
+      isGood &= !s->isFairnessMark() && none_of(s->children, storesTemporary);
+      return rewriteParts(s->isAtomic() ? block(s->range, s->children) : s);
+    }
+    return atomic(s->range, {s});
+  }
+
+  bool isGood = true;
+
+private:
+  static bool storesTemporary(const StmtRef &s) {
+    return any_of(itemsOf(s), [](const StmtRef &item) {
+      return item->kind != Kind::Switch && item->target && rootOf(*item->target) &&
+             rootOf(*item->target)->storage == Storage::Temporary;
+    });
+  }
+};
+
+class ParametricStepLowering final : public CallRewriter {
+public:
+  ParametricStepLowering(const Unit &unit, ParametricContext &open) : unit(unit), open(open) {}
+
+  StmtRef statement(const StmtRef &s) override {
+    StmtRef result = rewriteParts(s);
+    if (std::optional<CountedLoop> loop =
+            isWithinStep && loopsOverThreads(*result) ? loopWithOwnCounter(*result) : std::nullopt)
+      if (StmtRef closed = vectorizeLoop(*loop, result->children.back()->range)) {
+        std::vector<StmtRef> parts = result->children;
+        parts.back() = atomic(closed->range, {closed});
+        return withChildren(result, std::move(parts));
+      }
+    if (s->kind == Kind::Prelude && reaches(*result, loopsOverThreads))
+      refuse(*s);
+    return !isWithinStep && s->isAtomic() && reaches(*result, loopsOverThreads) ? inPieces(s, result) : result;
+  }
+
+private:
+  void refuse(const Stmt &step) const {
+    open.decline(step.range, "this step loops over the threads in rounds that depend on each other");
+  }
+
+  StmtRef inPieces(const StmtRef &written, const StmtRef &step) {
+    StepSplitter splitter;
+    StmtRef pieces = splitter.statement(step);
+    if (!splitter.isGood || is_contained(unit.operations, written))
+      refuse(*step);
+    if (!open.splitStepLock) {
+      std::shared_ptr<Variable> lock = newVariable("_isWithinStep", DataType::boolean(), Storage::Shared, step->range);
+      lock->initial = truth(false)->constant;
+      lock->isCursor = true;
+      open.splitStepLock = lock;
+    }
+    return make({Kind::Synchronized, step->range, {pieces}, {}, use(open.splitStepLock)});
+  }
+
+  const Unit &unit;
+  ParametricContext &open;
+};
+
+} // namespace
+
+void lowerParametricSteps(Unit &unit, ParametricContext &open) {
+  ParametricStepLowering(unit, open).run(unit);
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,40 @@
+//===- ParametricWaits.cpp - Condition variables without a count of waiters -===//
+//
+// A wait may always end spuriously, and a waiting thread can do nothing that it could not do after a spurious wakeup.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ParametricPassList.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static StmtRef testOfIndices(const ExprRef &place, SMRange range) {
+  return place && place->mayFail ? simple(Kind::Evaluate, range, nullptr, place) : nullptr;
+}
+
+ExprRef parametricWait(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
+  Function wait{.name = "wait", .range = range, .effects = ReferenceCallEffects};
+  std::vector<ExprRef> arguments;
+  ExprRef own = cond ? passPlace(cond, arguments, wait.parameters) : nullptr;
+  ExprRef lock = passPlace(mutex, arguments, wait.parameters);
+  ExprRef isHeld = choiceOf(lock, truth(true), failure(DataType::boolean(), "the mutex of a wait is not locked"));
+  StmtRef release = atomic(
+      range,
+      {simple(Kind::Evaluate, range, nullptr, isHeld), testOfIndices(own, range), assign(lock, truth(false), range)},
+      "releases the lock");
+  Stmt take = *atomic(range, {assume(negation(lock)), assign(lock, truth(true), range)}, "takes the lock again");
+  take.endsIdle = true;
+  wait.body = block(range, {release, make(std::move(take))});
+  return callOf(std::move(wait), std::move(arguments));
+}
+
+ExprRef parametricWake(const ExprRef &object, SMRange range) {
+  Function signal{.name = "wake", .range = range, .isSimple = true, .effects = ReferenceCallEffects};
+  std::vector<ExprRef> arguments;
+  signal.body = block(range, {atomic(range, {testOfIndices(passPlace(object, arguments, signal.parameters), range)})});
+  return callOf(std::move(signal), std::move(arguments));
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,200 @@
+//===- ChannelMatching.cpp - Plain actions that match a system's channels -===//
+//
+// In a process, a plain `c` matches the messages of the channel `c` that the process does not name explicitly. A
+// composition or a formula becomes one process, which names the messages of all its parts. So a part with a plain `c`
+// must be given these messages first, and the result depends on the system's channels.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Lower/Lower.h"
+
+#include "ChannelMatching.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+const ChannelNames &Lowering::channelsOf(StringRef system) const {
+  if (auto known = channelCache.find(system); known != channelCache.end())
+    return known->second;
+  const SystemModel *data = model.findSystem(system);
+  ChannelNames channels = data ? ChannelNames(*data, model) : ChannelNames(*model.labels);
+  if (any_of(substitutes, [](const auto &entry) { return !entry.second.channels.empty(); })) {
+    DiagnosticEngine unheard(diagnostics.sourceManager()); // Lowering the system reports its errors.
+    Evaluator quiet(*model.labels, unheard, options);
+    SystemModel parts = flattenToProcesses(system, model, quiet).value_or(SystemModel());
+    for (const SystemLeaf &leaf : parts.leaves)
+      if (auto other = substitutes.find(leaf.definition); other != substitutes.end())
+        for (auto [own, channel] : other->second.channels.all())
+          if (!model.labels->isTagged(own))
+            for (LabelId name : labelsInSystem(own, leaf, *model.labels))
+              channels.add(name, *channel);
+  }
+  return channelCache.try_emplace(system, std::move(channels)).first->second;
+}
+
+ChannelValues valuesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own) {
+  LabelTable &labels = *own.table();
+  DenseSet<LabelId> named;
+  for (LabelId action : own.labels())
+    for (LabelId label : labelsInSystem(action, leaf, labels))
+      named.insert(label);
+  ChannelValues inside;
+  for (LabelId action : own.labels())
+    for (LabelId channel : labelsInSystem(action, leaf, labels))
+      for (LabelId value : values.lookup(channel))
+        if (LabelId label = labels.extended(action, labels.after(channel, value));
+            (own.contains(label) || !named.contains(value)) && !is_contained(inside[action], label))
+          inside[action].push_back(label);
+  return inside;
+}
+
+static bool isMadeOfParts(const SystemLeaf &leaf) {
+  return leaf.kind == DefinitionKind::Composite || leaf.kind == DefinitionKind::Constraint;
+}
+
+/// The messages that a leaf names beside their plain channel. It is composed before it is renamed, so its own names
+/// tell which values it has.
+static ChannelValues namedValuesOf(const SystemLeaf &leaf, const Alphabet &own, const ChannelNames &channels) {
+  ChannelNames joined(*own.table());
+  for (LabelId action : own.labels())
+    for (LabelId name : labelsInSystem(action, leaf, *own.table()))
+      if (const ChannelModel *channel = channels.find(name); channel && channel != &ChannelNames::signal())
+        joined.add(action, *channel);
+  return joined.valuesAmong(own.labels());
+}
+
+LoweredLts processWithOuterValues(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
+                                  Lowering &lowering) {
+  LoweredLts own = lowering.process(leaf, channels);
+  if (!own || outer.empty())
+    return own;
+  ChannelValues values = valuesInLeaf(outer, leaf, own->alphabet());
+  for (const auto &inner : namedValuesOf(leaf, own->alphabet(), channels))
+    values.insert(inner);
+  return lowering.process(leaf, values);
+}
+
+void addValueOfEvent(Program &program, LabelId event, LabelId value) {
+  program.events.push_back(value);
+  for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
+    program.transitions.push_back(transition);
+    if (transition.action.label == event)
+      program.transitions.emplace_back(transition).action.label = value;
+  }
+}
+
+Lowered<SystemParts> withOuterValues(SystemParts parts, const SystemModel &specification, const ChannelValues &outer,
+                                     Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  ChannelNames channels(specification, model);
+  for (auto [leaf, program] : zip(specification.leaves, parts.programs)) {
+    if (!leaf.component) {
+      LoweredLts lts = processWithOuterValues(leaf, channels, outer, lowering);
+      if (!lts)
+        return lts.failure();
+      program = programOf(*lts, leaf.name);
+      continue;
+    }
+    for (const auto &[event, messages] : valuesInLeaf(outer, leaf, Alphabet(model.labels, program.events)))
+      for (LabelId message : messages)
+        if (!is_contained(program.events, message))
+          addValueOfEvent(program, event, message);
+  }
+  return parts;
+}
+
+/// The names that these actions of a leaf have when one of its operations applies.
+static std::vector<LabelId> namesBefore(const LabelOperation *operation, const SystemLeaf &leaf,
+                                        ArrayRef<LabelId> actions, LabelTable &labels) {
+  size_t level = find(leaf.operations, operation) - leaf.operations.begin();
+  std::vector<LabelId> names;
+  for (LabelId action : actions)
+    followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { names.push_back(way[level]); });
+  return names;
+}
+
+bool hasExtendedLabel(const SystemLeaf &leaf, ArrayRef<LabelId> actions, const ExtendedLabel &longer, LabelTable &labels) {
+  return is_contained(namesBefore(longer.operation, leaf, actions, labels), longer.label);
+}
+
+void dropUnusedClauses(SystemLeaf &leaf, ArrayRef<LabelId> actions, const Model &model,
+                       function_ref<bool(const ExtendedLabel &)> isOfChannel) {
+  LabelTable &labels = *model.labels;
+  DenseMap<const LabelOperation *, DenseSet<LabelId>> unused;
+  for (LabelId action : actions)
+    for (const ExtendedLabel &longer : extendedLabelsOf(action, leaf, labels))
+      if ((!isOfChannel || !isOfChannel(longer)) &&
+          none_of(namesBefore(longer.operation, leaf, actions, labels),
+                  [&](LabelId name) { return labels.covers(longer.label, name); }))
+        unused[longer.operation].insert(longer.label);
+  for (const LabelOperation *&operation : leaf.operations) {
+    DenseSet<LabelId> dropped = unused.lookup(operation);
+    if (dropped.empty())
+      continue;
+    auto store = std::make_shared<std::pair<LabelOperation, std::shared_ptr<const void>>>(*operation, leaf.store);
+    LabelOperation &rest = store->first;
+    llvm::erase_if(rest.labels, [&](LabelId label) { return dropped.contains(label); });
+    llvm::erase_if(rest.oldToNew, [&](const auto &clause) { return dropped.contains(clause.first); });
+    rest.listed = LabelMatcher(model.labels, rest.labels);
+    rest.relabelling = Relabelling(model.labels, rest.oldToNew);
+    operation = &rest;
+    leaf.store = store;
+  }
+}
+
+std::optional<SyncRules> rulesWithValues(SystemModel system, ArrayRef<LeafAction> actions, ArrayRef<LtsRef> plain,
+                                         const ChannelValues &values, const Model &model, const Budget &budget) {
+  for (auto [leaf, lts] : zip(system.leaves, plain))
+    dropUnusedClauses(leaf, lts->alphabet().labels(), model);
+  std::optional<SyncRules> rules = resolveRules(system, actions, model, std::identity(), budget);
+  if (!rules)
+    return rules;
+  for (SyncRule &rule : rules->all)
+    if (none_of(values, [&](const auto &channel) { return is_contained(channel.second, rule.name); }))
+      llvm::erase_if(rule.parts, [&](const SyncRule::Part &part) {
+        return !plain[part.action.leaf]->alphabet().contains(part.action.label);
+      });
+  llvm::erase_if(rules->all, [](const SyncRule &rule) { return rule.parts.empty(); });
+  return rules;
+}
+
+LoweredLts Lowering::process(const SystemLeaf &leaf, const ChannelNames &channels) {
+  LoweredLts plain = process(leaf);
+  if (!plain || channels.empty() || !isMadeOfParts(leaf))
+    return plain;
+  ChannelValues values = namedValuesOf(leaf, plain->alphabet(), channels);
+  return values.empty() ? plain : process(leaf, values);
+}
+
+LoweredLts Lowering::lts(const DefinitionRef &definition, const ChannelNames &channels) {
+  LoweredLts plain = lts(definition);
+  if (!plain || channels.empty())
+    return plain;
+  ChannelValues values = channels.valuesAmong(plain->alphabet().labels());
+  values.remove_if([&](const auto &entry) { return !plain->alphabet().contains(entry.first); });
+  if (!values.empty() && definition.kind == DefinitionKind::Composite)
+    return composite(model.composites[definition.index], {}, values);
+  if (!values.empty() && definition.kind == DefinitionKind::Constraint)
+    return constraint(model.assertions[definition.index], {}, values);
+  return plain;
+}
+
+LoweredLts Lowering::property(const DefinitionRef &definition, const ChannelNames &channels,
+                              const Alphabet &occurring) {
+  LoweredLts whole = lts(definition, channels);
+  if (!whole || channels.empty())
+    return whole;
+  return std::make_shared<const Lts>(channels.expandChannels(*whole, occurring));
+}
+
+LoweredLts Lowering::property(const DefinitionRef &definition, const Network &network) {
+  LoweredLts whole = property(definition, channelsOf(network.name), network.alphabet());
+  if (!whole)
+    return whole;
+  return network.overRules(whole);
+}
+
+} // namespace tenon

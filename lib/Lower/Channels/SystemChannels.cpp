@@ -1,0 +1,572 @@
+//===- SystemChannels.cpp - The channels and operations of a whole system -===//
+
+#include "SystemChannels.h"
+
+#include "ChannelMatching.h"
+#include "../Components/DataTerms.h"
+#include "InputGaps.h"
+#include "../Memory/SharedUses.h"
+
+#include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/MessageColumns.h"
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
+    : singleValues(system.leaves.size()), system(system), model(model), labels(*model.labels), known(system, model) {
+  using Role = LeafAction::Role;
+  for (uint32_t position = 0; position < system.leaves.size(); ++position) {
+    const SystemLeaf &leaf = system.leaves[position];
+    if (!leaf.component)
+      continue;
+    for (Role role : {Role::Reads, Role::Writes})
+      for (uint32_t number : role == Role::Reads ? leaf.component->reads : leaf.component->writes) {
+        const ChannelModel &channel = model.channels[number];
+        connected.push_back({position, channel.label, channel.buffer || channel.isOperation() ? Role::ByName : role});
+        for (LabelId label : labelsInSystem(channel.label, leaf, labels)) {
+          Users &users = channels[label];
+          (role == Role::Reads ? users.readers : users.writers).push_back(position);
+        }
+      }
+    for (LabelId action : leaf.component->alphabet)
+      for (LabelId label : labelsInSystem(action, leaf, labels))
+        actions.insert(label);
+  }
+  for (LeafAction action : system.isFlat ? std::vector<LeafAction>() : connected)
+    findSingleValues(action.leaf, model.channels[*model.findChannel(action.label)], action.role);
+}
+
+//===----------------------------------------------------------------------===//
+// Values in labels
+//===----------------------------------------------------------------------===//
+
+/// The whole message, as the events that join a communication see it.
+static std::vector<StepInput> messageOf(const ChannelModel &channel, TermContext &terms, bool inColumns = false) {
+  std::vector<StepInput> fields;
+  for (const DataType &type :
+       channel.message ? typesOfRow(partsOfMessage(*channel.message), inColumns) : std::vector{channel.type}) {
+    ProgramVariable field = variableOf({}, type);
+    fields.push_back(
+        {terms.variable(FirstInput + static_cast<VariableId>(fields.size()), field.sort), field.low, field.high});
+  }
+  return fields;
+}
+
+bool SystemChannels::checkValues(const Program &program, bool isMonitor, const ProgramSystem &parts, SMRange where,
+                                 Lowering &lowering) const {
+  constexpr uint64_t MaxNamedValues = 256;
+  TermContext terms;
+  for (LabelId label : program.events) {
+    std::optional<ChannelNames::Suffix> suffix = known.suffixOf(label);
+    if (!suffix || actions.contains(label) || suffix->isFailure())
+      continue;
+    auto hasAction = [&](const Program &part) {
+      return any_of(part.events, [&](LabelId event) { return labels.plain(event) == label; });
+    };
+    const ChannelModel &channel = *suffix->channel;
+    if (suffix->isWhole() ? countValues(messageOf(channel, terms)) <= MaxNamedValues || isTarget(program.name) ||
+                                whyUnbounded(system, lowering).empty()
+                          : !isMonitor || any_of(parts.components, hasAction))
+      continue;
+    StringRef name = labels.text(suffix->name), kind = channel.isOperation() ? "operation" : "channel";
+    lowering.theDiagnostics()
+        .error(where, "'" + program.name + "' has the label '" + labels.text(label) + "', but " +
+                          (suffix->isWhole()
+                               ? (kind + " '" + name + "' has more than " + Twine(MaxNamedValues) + " values").str()
+                               : ("that is no value of " + kind + " '" + name + "'").str()))
+        .note(channel.range,
+              channel.isOperation() ? "a label names all arguments, then the result" : "the channel is declared here")
+        .note("`" + name + "` stands for every value, and a constraint `[…]` can test the variable that gets it");
+    return false;
+  }
+  return true;
+}
+
+/// When the message has these single values.
+static Term isMessage(const ChannelModel &channel, ArrayRef<int64_t> values, TermContext &terms,
+                      bool inColumns = false) {
+  std::vector<Term> row, parts;
+  for (const StepInput &field : messageOf(channel, terms, inColumns))
+    row.push_back(field.name);
+  std::vector<Term> scalars =
+      scalarsOfRow(row, channel.message ? partsOfMessage(*channel.message) : std::vector{channel.type}, terms);
+  for (auto [value, scalar] : zip_first(values, scalars)) {
+    Term number = terms.number(scalar->sort(), DynamicAPInt(value));
+    parts.push_back(number->constant().numerator == value ? terms.equal(scalar, number) : terms.boolean(false));
+  }
+  return terms.andOf(parts);
+}
+
+void SystemChannels::followValues(Program &program, TermContext &terms, bool inColumns) const {
+  DenseMap<LabelId, ProgramAction> picks;
+  MapVector<LabelId, ProgramAction> others; // By channel.
+  for (LabelId label : program.events)
+    if (std::optional<ChannelNames::Suffix> suffix = known.suffixOf(label); suffix && suffix->message) {
+      ProgramAction &pick = picks[label], &rest = others[suffix->name];
+      pick.label = rest.label = suffix->name;
+      pick.guardAfter = suffix->isWhole() ? isMessage(*suffix->channel, suffix->message->values, terms, inColumns)
+                                          : terms.boolean(false);
+      pick.takesUndefined = suffix->isFailure();
+      rest.guardAfter =
+          terms.andOf({rest.guardAfter ? rest.guardAfter : terms.boolean(true), terms.notOf(pick.guardAfter)});
+      rest.takesUndefined &= !pick.takesUndefined;
+    }
+  if (picks.empty())
+    return;
+  erase_if(program.events, [&](LabelId label) { return picks.contains(label); });
+  picks.insert(others.begin(), others.end());
+  for (ProgramTransition &transition : program.transitions)
+    if (auto pick = picks.find(transition.action.label); pick != picks.end() && !transition.action.communicates()) {
+      transition.text = labels.plainText(transition.action.label).str();
+      transition.action.label = pick->second.label;
+      transition.action.guardAfter = pick->second.guardAfter;
+      transition.action.takesUndefined = pick->second.takesUndefined;
+    }
+  for (const auto &[channel, rest] : others) {
+    if (is_contained(program.events, channel))
+      continue;
+    program.events.push_back(channel);
+    for (Location at = 0; at < program.locations.size(); ++at)
+      program.transitions.push_back({at, rest, at, {}, {}, {}, /*isBystander=*/true});
+  }
+  llvm::sort(program.events);
+  stable_sort(program.transitions,
+              [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
+}
+
+void followValues(Program &program, const SystemModel &system, const Model &model, TermContext &terms) {
+  SystemChannels(system, model).followValues(program, terms);
+}
+
+void SystemChannels::normalizeValueLabels(Program &program, DenseSet<LabelId> &values) const {
+  DenseMap<LabelId, LabelId> spelled;
+  for (LabelId &label : program.events)
+    if (LabelId channel = known.channelOf(label), old = label; channel != label) {
+      label = spelled[old] = labels.withValues(channel, labels.after(channel, old));
+      values.insert(label);
+    }
+  llvm::sort(program.events);
+  for (ProgramTransition &transition : program.transitions)
+    if (auto other = spelled.find(transition.action.label); other != spelled.end())
+      transition.action.label = other->second;
+}
+
+//===----------------------------------------------------------------------===//
+// Values that are renamed or hidden one by one
+//===----------------------------------------------------------------------===//
+
+void SystemChannels::findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role) {
+  for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, system.leaves[leaf], labels)) {
+    std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.parts);
+    if (!values)
+      continue;
+    LabelId own = labels.extended(channel.label, longer.parts);
+    namedValues.insert({longer.operation, longer.label});
+    singleValues[leaf][own] = {&channel, *values};
+    connected.push_back({leaf, own, role});
+  }
+}
+
+/// An event with the name of a channel stands for all its values, so it follows those that go their own way.
+/// The result is the leaf as it renames the new events.
+SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
+  SystemLeaf result = system.leaves[leaf];
+  const std::vector<LabelId> events = program.events;
+  DenseSet<LabelId> settled(events.begin(), events.end());
+  auto isOfChannel = [&](const ExtendedLabel &longer) { return namedValues.contains({longer.operation, longer.label}); };
+  for (LabelId event : events)
+    for (const ExtendedLabel &longer : extendedLabelsOf(event, result, labels)) {
+      LabelId own = labels.extended(event, longer.parts);
+      if (!isOfChannel(longer) || !settled.insert(own).second || hasExtendedLabel(result, events, longer, labels))
+        continue;
+      addValueOfEvent(program, event, own);
+      splitOff.push_back({leaf, own});
+    }
+  // A value that has been renamed can be renamed again.
+  auto isOfValue = [&](const ExtendedLabel &longer) {
+    for (auto [user, values] : zip(system.leaves, singleValues))
+      if (is_contained(user.operations, longer.operation) &&
+          hasExtendedLabel(user, SmallVector<LabelId>(make_first_range(values)), longer, labels))
+        return true;
+    return isOfChannel(longer);
+  };
+  if (!result.component)
+    dropUnusedClauses(result, events, model, isOfValue);
+  return result;
+}
+
+/// The message with these single values, as constants.
+static std::vector<Term> constantMessage(const ChannelModel &channel, ArrayRef<int64_t> values, TermContext &terms) {
+  std::vector<Term> message;
+  for (const StepInput &field : messageOf(channel, terms)) {
+    DataValue value = leastValue(field.type());
+    for (Rational &element : value.elements.edit())
+      element = DynamicAPInt(std::exchange(values, values.drop_front()).front());
+    message.push_back(constantOf(terms, value));
+  }
+  return message;
+}
+
+/// Lets a communication pass only the messages that meet the condition.
+static void restrictMessages(ProgramAction &action, Term condition, TermContext &terms) {
+  auto orTrue = [&](Term term) { return withInputs(terms, term, {}); };
+  if (action.kind == ActionKind::Write) {
+    action.guard = terms.andOf({orTrue(action.guard), withInputs(terms, condition, action.sent)});
+    return;
+  }
+  action.guardAfter = terms.andOf({condition, orTrue(action.guardAfter)});
+  action.definedAfter = terms.implies(condition, orTrue(action.definedAfter));
+  for (const StepInput &input : action.blocksOutOfRange ? std::vector<StepInput>() : action.inputs)
+    action.definedAfter = terms.andOf({input.admits(terms, input.name), action.definedAfter});
+  action.isCompound = true;
+}
+
+/// Makes a communication of one message, which its leaf calls `own`, pass the message `values` of another channel. A
+/// reader that cannot store it fails, but the environment does not send it.
+static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const ChannelModel &channel,
+                             ArrayRef<int64_t> values, bool hasPartner, TermContext &terms) {
+  action.message = channel.message;
+  action.isCompound = true;
+  if (action.kind == ActionKind::Write) {
+    action.guard = terms.andOf({withInputs(terms, std::exchange(action.defined, nullptr), {}), action.guard});
+    action.sent = constantMessage(channel, values, terms);
+    return;
+  }
+  for (auto [input, value] : zip(action.inputs, own))
+    if (!hasPartner && input.admits(terms, value) == terms.boolean(false))
+      action.guard = terms.boolean(false);
+  for (Term *term : {&action.guardAfter, &action.definedAfter})
+    *term = withInputs(terms, *term, own);
+  if (action.fits)
+    action.fits = withInputs(terms, action.fits, own);
+  for (ProgramAction::Store &store : action.stores)
+    store.value = withInputs(terms, store.value, own);
+  for (FailureCauses::Cause &cause : action.causes.all)
+    for (Term *term : {&cause.condition, &cause.value})
+      *term = *term ? withInputs(terms, *term, own) : nullptr;
+  action.inputs = messageOf(channel, terms);
+  for (StepInput &input : action.inputs)
+    if (Sort sort = input.name->sort(); (!input.low || (hasPartner && !channel.message && !channel.carries(values))) &&
+                                        (sort.length > 0 ? sort.elementSort() : sort).kind == SortKind::Int) {
+      input.low = DynamicAPInt(*min_element(values));
+      input.high = DynamicAPInt(*max_element(values));
+    }
+  action.blocksOutOfRange = true;
+  restrictMessages(action, isMessage(channel, values, terms), terms);
+}
+
+//===----------------------------------------------------------------------===//
+// Rules
+//===----------------------------------------------------------------------===//
+
+/// The bounds of the numbers that a leaf itself expects in one of its communications.
+ProgramVariable SystemChannels::boundsOf(const SyncRule::Part &part) const {
+  if (!singleValues[part.action.leaf].contains(part.action.label))
+    return variableOf({}, model.channels[*model.findChannel(part.action.label)].type.innermost());
+  std::vector<int64_t> values = known.suffixOf(part.label)->message->values;
+  ProgramVariable bounds;
+  bounds.low = DynamicAPInt(*min_element(values));
+  bounds.high = DynamicAPInt(*max_element(values));
+  return bounds;
+}
+
+static ProgramVariable hullOf(ProgramVariable one, const ProgramVariable &other) {
+  if (!one.low || !other.low)
+    return {};
+  one.low = std::min(*one.low, *other.low);
+  one.high = std::max(*one.high, *other.high);
+  return one;
+}
+
+/// A relabelling can connect channels of different ranges. A reader then takes whatever fits its variable.
+void SystemChannels::admitPassing(ProgramAction &read) const {
+  auto users = channels.find(read.label);
+  if (!read.storable || users == channels.end() || !users->second.passing)
+    return;
+  for (StepInput &input : read.inputs) {
+    input.low = read.storable->low;
+    input.high = read.storable->high;
+    input.narrowTo(*users->second.passing);
+  }
+}
+
+/// A joint step counts for a whole channel, also if it has only some of the values.
+void SystemChannels::renameJointSteps(uint32_t leaf, Program &program, const RuleLabels &images) const {
+  for (const JointStep &step : std::exchange(program.jointSteps, {})) {
+    SmallVector<LabelId, 1> owns{step.label};
+    for (const auto &[own, single] : singleValues[leaf])
+      if (single.channel->label == step.label)
+        owns.push_back(own);
+    for (const LeafAction &value : splitOff)
+      if (value.leaf == leaf && labels.covers(step.label, value.label))
+        owns.push_back(value.label);
+    for (LabelId own : owns)
+      for (LabelId label : images.lookup(own))
+        program.jointSteps.emplace_back(step).label = known.channelOf(label);
+  }
+}
+
+void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const {
+  append_range(program.channels, make_first_range(singleValues[leaf]));
+  for (std::vector<LabelId> *alphabet : {&program.channels, &program.events}) {
+    std::set<LabelId> all;
+    for (LabelId own : *alphabet)
+      for (LabelId label : images.lookup(own))
+        all.insert(alphabet == &program.channels ? known.channelOf(label) : label);
+    alphabet->assign(all.begin(), all.end());
+  }
+  renameJointSteps(leaf, program, images);
+  for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
+    SmallVector<Term, 0> apart;
+    for (const auto &[own, single] : singleValues[leaf]) {
+      if (!transition.action.communicates() || single.channel->label != transition.action.label)
+        continue;
+      Term isMeant = isMessage(*single.channel, single.values, terms);
+      apart.push_back(isMeant);
+      for (LabelId label : images.lookup(own)) {
+        ProgramAction &action = program.transitions.emplace_back(transition).action;
+        restrictMessages(action, isMeant, terms);
+        action.label = known.channelOf(label);
+        translateMessage(action, constantMessage(*single.channel, single.values, terms), *known.find(action.label),
+                         label == action.label ? std::vector<int64_t>() : known.suffixOf(label)->message->values,
+                         channels.at(action.label).isShared, terms);
+      }
+    }
+    if (transition.action.label == LabelTable::Tau)
+      program.transitions.push_back(transition);
+    for (LabelId label : images.lookup(transition.action.label)) {
+      ProgramAction &action = program.transitions.emplace_back(transition).action;
+      action.label = label;
+      admitPassing(action);
+      for (Term isMeant : apart)
+        restrictMessages(action, terms.notOf(isMeant), terms);
+    }
+  }
+}
+
+/// False after an error.
+bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics) {
+  if (rule.scope != 0)
+    result.hidden.push_back(rule.label);
+  else if (rule.label != rule.name)
+    result.seenAs[rule.label] = rule.name;
+  const ChannelModel *channel = known.find(rule.name);
+  if (!channel)
+    return true;
+  known.add(rule.label, *channel);
+  Users users = channels.lookup(rule.name);
+  SmallDenseSet<uint32_t> leaves;
+  for (const SyncRule::Part &part : rule.parts)
+    if (part.action.role != LeafAction::Role::Joins)
+      leaves.insert(part.action.leaf);
+  users.isShared = leaves.size() > 1;
+  if (channel->buffer)
+    result.buffered.insert(rule.label);
+  for (auto [action, label] : rule.parts)
+    if (singleValues[action.leaf].contains(action.label) &&
+        (label == rule.label ? channel != &ChannelNames::signal() : !known.suffixOf(label)->isWhole())) {
+      diagnostics.error(system.leaves[action.leaf].range,
+                        "'" + labels.text(action.label) + "' is one value, and cannot become the channel '" +
+                            labels.plainText(rule.name).str() + "'; name one of its values");
+      return false;
+    }
+  bool hasNumbers = channel != &ChannelNames::signal() && !channel->isOperation() &&
+                    channel->type.innermost().valueType() == DataType();
+  for (const SyncRule::Part &part : rule.parts)
+    if (users.isShared && hasNumbers && part.action.role != LeafAction::Role::Joins)
+      users.passing = users.passing ? hullOf(*users.passing, boundsOf(part)) : boundsOf(part);
+  channels[rule.label] = std::move(users);
+  return true;
+}
+
+void sendArguments(ProgramAction &step, TermContext &terms) {
+  // What fails behind the arguments does so without waiting for the guard, as it does in an event.
+  if (step.defined && step.guard)
+    step.guard = terms.orOf({terms.notOf(step.defined), step.guard});
+  std::swap(step.defined, step.definedAfter);
+  step.kind = ActionKind::Write;
+  step.sent = step.arguments;
+  step.message = step.signature;
+}
+
+void SystemChannels::limitEnvironment(Program &program, TermContext &terms) const {
+  for (ProgramTransition &transition : program.transitions)
+    if (ProgramAction &action = transition.action; !action.inputs.empty() && !passesColumns(action))
+      if (auto users = channels.find(action.label); users != channels.end() && !users->second.isShared)
+        avoidGapsInInputs(action, *known.find(action.label), terms);
+}
+
+/// A step whose arguments are a part of its labels writes them to a channel that nobody reads. Returns false after an
+/// error.
+static bool spellSteps(const SyncRules &rules, const SystemModel &system, const ChannelNames &known,
+                       ProgramSystem &result, DiagnosticEngine &diagnostics) {
+  DenseMap<LabelId, SMRange> spelled;
+  DenseSet<LabelId> good;
+  for (const SyncRule &rule : rules.all)
+    for (const SyncRule::Part &part : rule.parts) {
+      const ComponentModel *component = system.leaves[part.action.leaf].component;
+      const ChannelModel *channel = component && component->isStep(part.action.label) ? known.find(rule.name) : nullptr;
+      Program &program = result.components[part.action.leaf];
+      // A step that is relabelled to one message has no arguments that could spell it.
+      auto isMessage = [&](LabelId event) { return event != rule.label && known.channelOf(event) == rule.label; };
+      if (channel && !is_contained(program.events, rule.label) && any_of(program.events, isMessage))
+        spelled[rule.name] = channel->range;
+      if (!channel || std::erase(program.events, rule.label) == 0)
+        continue;
+      spelled[rule.name] = channel->range;
+      good.insert(rule.label);
+      program.channels.insert(lower_bound(program.channels, rule.label), rule.label);
+      for (ProgramTransition &transition : program.transitions)
+        if (ProgramAction &action = transition.action; action.label == rule.label) {
+          if (action.signature)
+            sendArguments(action, *result.terms);
+          if (!channel->message || !action.signature || *channel->message != *action.signature)
+            good.erase(rule.label);
+        }
+    }
+  for (const SyncRule &rule : rules.all)
+    if (spelled.contains(rule.name) && !good.contains(rule.label)) {
+      diagnostics
+          .error(spelled[rule.name], "in '" + system.name + "', '" + result.labels->plainText(rule.name) +
+                                         "' is the name of a step and of something with other values")
+          .note("only a `property` takes part in a step; give the two different names");
+      return false;
+    }
+  return true;
+}
+
+static bool usesMemory(const ComponentModel &source, const Program &program, Lowering &lowering) {
+  auto isUse = [&](const ProgramTransition &t) { return !sharedVariablesOf(t.action, program.variables).empty(); };
+  return !source.shared.empty() && (any_of(program.transitions, isUse) || usesSharedVariables(source, lowering));
+}
+
+Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowering, bool isOpen,
+                                               const ChannelValues &outer) {
+  ProgramSystem result{parts.terms, lowering.theModel().labels, {}, std::move(parts.programs), {}, {}};
+  std::vector<LtsRef> processes;
+  SystemModel split = system;
+  DenseSet<std::pair<uint32_t, LabelId>> used;
+  for (const LeafAction &action : connected)
+    used.insert({action.leaf, action.label});
+  for (uint32_t number = 0; number < system.leaves.size(); ++number) {
+    const SystemLeaf &leaf = system.leaves[number];
+    Program &program = result.components[number];
+    program.name = leaf.name;
+    program.shownName = leaf.shownName == leaf.name ? "" : leaf.shownName;
+    processes.push_back(leaf.component ? nullptr : processWithOuterValues(leaf, known, outer, lowering));
+    if (!namedValues.empty())
+      split.leaves[number] = splitEvents(number, program);
+    for (LabelId event : program.events)
+      connected.push_back({number, event});
+    for (LabelId channel : program.channels)
+      if (!used.contains({number, channel})) // Only an extension of the alphabet has it.
+        connected.push_back({number, channel, LeafAction::Role::Reads});
+  }
+  std::optional<SyncRules> rules = resolveRules(
+      split, connected, model, [&](LabelId label) { return known.channelOf(label); }, lowering.theBudget());
+  if (!rules)
+    return LoweringFailure::outOf(lowering.theBudget());
+  if (rules->nameWithTooManyRules)
+    lowering.theDiagnostics()
+        .error(system.range, "in '" + system.name + "' the merged action '" +
+                                 labels.plainText(*rules->nameWithTooManyRules).str() + "' can happen in more than " +
+                                 Twine(SyncRules::MaxWays) + " ways")
+        .note("the ways multiply with each composition that has several labels of this name; merge fewer of them");
+  if (rules->nameWithTooManyRules ||
+      !all_of(rules->all, [&](const SyncRule &rule) { return addRule(rule, result, lowering.theDiagnostics()); }))
+    return std::nullopt;
+  llvm::sort(result.hidden);
+  std::vector<RuleLabels> images = rules->byLeaf(system.leaves.size());
+  // An event with several names has values only where it is a channel.
+  for (const LeafAction &value : splitOff)
+    erase_if(images[value.leaf][value.label], [&](LabelId label) { return !known.find(known.channelOf(label)); });
+  result.servers = serverParts(*rules, system, processes, images, lowering.theModel());
+  for (uint32_t number = 0; number < system.leaves.size(); ++number)
+    applyRules(number, result.components[number], images[number], *result.terms);
+  if (!spellSteps(*rules, system, known, result, lowering.theDiagnostics()))
+    return std::nullopt;
+  if (system.isFlat)
+    resolveCalls(result.components, system.isAlone || isOpen, *result.terms);
+  if (!isOpen && !system.isPart)
+    for (Program &program : result.components)
+      limitEnvironment(program, *result.terms);
+  for (auto [number, leaf, program] : enumerate(system.leaves, result.components))
+    if (leaf.component && usesMemory(*leaf.component, program, lowering))
+      result.servers[number].needsMark = true;
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Messages in columns
+//===----------------------------------------------------------------------===//
+
+bool SystemChannels::mayPassColumns() const {
+  return namedValues.empty() && any_of(connected, [&](const LeafAction &action) {
+           std::optional<uint32_t> channel = model.findChannel(action.label);
+           return channel && isLongMessage(model.channels[*channel].message.get());
+         });
+}
+
+bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) const {
+  auto isAlike = [&](const ProgramTransition &transition) {
+    const ProgramAction &action = transition.action;
+    const ChannelModel *channel = known.find(action.label);
+    const MessageType *own = action.message.get(), *common = channel ? channel->message.get() : nullptr;
+    if (!action.communicates() || (!isLongMessage(own) && !isLongMessage(common)))
+      return true;
+    // A named step writes the scalars of its arguments.
+    return !action.signature && own && common && (own == common || *own == *common) &&
+           (action.inputs.empty() || channels.lookup(action.label).isShared);
+  };
+  return all_of(connectedParts.components, [&](const Program &part) { return all_of(part.transitions, isAlike); });
+}
+
+//===----------------------------------------------------------------------===//
+// Calls
+//===----------------------------------------------------------------------===//
+
+/// As a plain action, `c.clear` would happen by itself without a user.
+void SystemChannels::dropUnusedClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
+  bool isUsed = known.find(known.channelOf(clear)); // It may have got the name of a channel or a message.
+  for (auto [leaf, program] : zip(system.leaves, programs))
+    isUsed |= !leaf.isProperty && !(leaf.component && leaf.component->isBuffer) && binary_search(program.events, clear);
+  if (!isUsed)
+    erase_if(programs[buffer].transitions, [&](const ProgramTransition &t) { return t.action.label == clear; });
+}
+
+void SystemChannels::resolveCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const {
+  DenseSet<const MessageType *> offered;
+  for (const auto &[name, users] : channels)
+    if (!users.readers.empty())
+      offered.insert(known.find(name)->message.get());
+  for (size_t i = 0; i < programs.size() && !isOpen; ++i) {
+    auto lacksPartner = [&](const ProgramAction &action, ActionKind kind) {
+      return action.kind == kind && action.isOperation() &&
+             all_of(kind == ActionKind::Read ? channels.at(action.label).writers : channels.at(action.label).readers,
+                    [&](size_t other) { return other == i; });
+    };
+    erase_if(programs[i].transitions,
+             [&](const ProgramTransition &t) { return lacksPartner(t.action, ActionKind::Read); });
+    for (ProgramTransition &call : programs[i].transitions)
+      if (lacksPartner(call.action, ActionKind::Write) &&
+          (offered.contains(call.action.message.get()) || channels.at(call.action.label).writers.size() > 1)) {
+        call.text = ("nobody offers " + labels.plainText(call.action.label)).str();
+        call.action =
+            ProgramAction::constraint(forSomeChoice(call.action, withInputs(terms, call.action.guard, {}), terms));
+        call.to = ErrorLocation;
+      }
+  }
+  for (auto [i, leaf] : enumerate(system.leaves))
+    if (leaf.component && leaf.component->isBuffer)
+      for (LabelId clear : programs[i].events)
+        dropUnusedClearing(programs, i, clear);
+}
+
+} // namespace tenon

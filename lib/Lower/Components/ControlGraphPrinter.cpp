@@ -1,0 +1,96 @@
+//===- ControlGraphPrinter.cpp - Printing a control-flow graph ------------===//
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/Lower/Components/ControlGraph.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+static std::string textOfPoint(Point point) {
+  return point == ErrorPoint ? "ERROR" : std::to_string(point);
+}
+
+static std::string markIf(bool isSet, const Twine &word) {
+  return isSet ? (" @" + word).str() : "";
+}
+
+/// All of an edge but its statement. It shows where a jump leads if the action has one.
+static std::string headOfEdge(const ControlEdge &edge) {
+  using Kind = ir::Stmt::Kind;
+  static constexpr const char *Words[] = {"pass", "gate",  "choice", "accept", "access", "entry",
+                                          "exit", "round", "repeat", "finish", "work"};
+  auto has = [&](Kind jump) {
+    return edge.action && contains(*edge.action, [&](const ir::Stmt &s) { return s.kind == jump; });
+  };
+  std::string head = Words[static_cast<size_t>(edge.kind)] + (" -> " + textOfPoint(edge.to));
+  for (auto [jump, word] : {std::pair(Kind::Break, "break"), {Kind::Continue, "continue"}, {Kind::Return, "return"}})
+    head += markIf(has(jump), word + ("(" + textOfPoint(edge.targetOf(jump)) + ")"));
+  return head + markIf(!edge.endsStep, "goes-on") +
+         markIf(has(Kind::Return) && !edge.returnEndsStep, "return-goes-on") + markIf(edge.isIdle, "idle") +
+         markIf(edge.isUnfair, "unfair") + markIf(edge.test && !edge.isBranch, "waits") +
+         markIf(edge.failsAssume.has_value(), "fails-assume(" + textOfPoint(edge.failsAssume.value_or(0)) + ")") +
+         markIf(!edge.chosen.empty(), "with(" + edge.chosen + ")");
+}
+
+static std::string headOfPoint(const ControlGraph &graph, Point number, bool isRest) {
+  const ControlPoint &point = graph.points[number];
+  std::string head = "point " + textOfPoint(number) + (point.name.empty() ? "" : " " + point.name) +
+                     markIf(number == graph.initial, "initial") + markIf(number == graph.end, "end") +
+                     markIf(isRest, "rest") + markIf(!point.isAccepting, "reject") +
+                     markIf(point.endsUnfair, "ends-unfair");
+  if (!point.confinement)
+    return head;
+  auto [first, last] = *point.confinement;
+  return head + markIf(last != ErrorPoint, "confined(" + textOfPoint(first) + ".." + textOfPoint(last) + ")");
+}
+
+/// The edges of a point, and then its retest.
+static std::vector<const ControlEdge *> printedEdgesOf(const ControlPoint &point) {
+  std::vector<const ControlEdge *> all;
+  append_range(all, make_pointer_range(point.edges));
+  if (point.retest)
+    all.push_back(&*point.retest);
+  return all;
+}
+
+/// The statement of each edge that has one. What a test runs before its condition has edges of its own.
+static DenseMap<const ControlEdge *, std::string> statementTextsOf(const ControlGraph &graph,
+                                                                   const ir::PrintNames &names) {
+  std::vector<const ControlEdge *> edges;
+  std::vector<const ir::Stmt *> statements;
+  std::vector<ir::StmtRef> tests;
+  for (const ControlPoint &point : graph.points)
+    for (const ControlEdge *edge : printedEdgesOf(point)) {
+      if (!edge->test && !edge->action)
+        continue;
+      if (const ir::Stmt *test = edge->test)
+        tests.push_back(ir::simple(test->kind, {}, nullptr, edge->isNegated ? negation(test->value()) : test->value()));
+      edges.push_back(edge);
+      statements.push_back(edge->test ? tests.back().get() : edge->action);
+    }
+  DenseMap<const ControlEdge *, std::string> texts;
+  for (auto [edge, text] : zip_equal(edges, ir::print(statements, names)))
+    texts[edge] = join(split(StringRef(text).trim(), '\n'), "\n  ");
+  return texts;
+}
+
+std::string print(const ControlGraph &graph, const ir::PrintNames &names) {
+  DenseMap<const ControlEdge *, std::string> texts = statementTextsOf(graph, names);
+  std::set<Point> rests(graph.restPoints.begin(), graph.restPoints.end());
+  std::string all;
+  for (auto [number, point] : enumerate(graph.points)) {
+    all += "  " + headOfPoint(graph, number, rests.contains(number)) + "\n";
+    for (auto [position, edge] : enumerate(printedEdgesOf(point)))
+      all += (position < point.edges.size() ? "    " : "    retest ") + headOfEdge(*edge) +
+             (texts.contains(edge) ? ": " + texts[edge] : "") + "\n";
+  }
+  return all;
+}
+
+} // namespace tenon

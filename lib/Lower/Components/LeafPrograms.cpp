@@ -1,0 +1,151 @@
+//===- LeafPrograms.cpp - Translating each part of a system only once -----===//
+
+#include "LeafPrograms.h"
+
+#include "Restrictions.h"
+#include "../Channels/SystemChannels.h"
+
+#include "tenon/Core/Program/MessageColumns.h"
+#include "tenon/Front/Sema/BufferMirrors.h"
+#include "tenon/Lower/Channels/ColumnMessages.h"
+
+using namespace tenon;
+
+namespace {
+
+struct LatestPartsInColumns : LatestParts {};
+
+struct EarlierVersion {
+  Lowering *lowering = nullptr;
+};
+
+} // namespace
+
+bool PartCache::takeFrom(const PartCache &known, const PartCacheKey &source) {
+  auto alike = known.positions.find(source.code);
+  if (alike == known.positions.end())
+    return false;
+  auto found = llvm::find_if(alike->second, [&](size_t position) { return known.sources[position] == source; });
+  if (found == alike->second.end())
+    return false;
+  size_t position = *found;
+  add(source, known.parts.programs[position], known.labels[position]);
+  return true;
+}
+
+void PartCache::add(PartCacheKey source, Program program, ComponentLabels ownLabels) {
+  if (source.code)
+    positions[source.code].push_back(sources.size());
+  sources.push_back(std::move(source));
+  parts.programs.push_back(std::move(program));
+  labels.push_back(std::move(ownLabels));
+}
+
+/// The components that are no copies for a single leaf. Such a copy has the code of the original, but may have other
+/// names for its views of buffers (BufferMirrors.h).
+static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
+  llvm::DenseSet<const ComponentModel *> originals;
+  for (const ComponentModel &component : model.components)
+    originals.insert(&component);
+  for (const ChannelModel &channel : model.channels)
+    originals.insert(channel.buffer.get());
+  return originals;
+}
+
+/// `earlier` may be null. It has to be made with the same options.
+static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
+                                          bool inColumns, const PartCache *earlier = nullptr) {
+  if (std::string why = whyPeeksUndefined(system, lowering.theModel()); !why.empty())
+    return LoweringFailure{Budget::Limit::States, std::move(why)};
+  if (options.ranges == RangeTests::AtOnce && system.hasBound())
+    options.ranges = RangeTests::AfterBound;
+  PartCache result;
+  result.parts.terms = earlier ? std::make_shared<TermContext>(earlier->parts.terms, earlier->parts.terms->size())
+                               : std::make_shared<TermContext>();
+  ChannelNames channels(system, lowering.theModel());
+  llvm::DenseSet<const ComponentModel *> originals = originalsIn(lowering.theModel());
+  for (const SystemLeaf &leaf : system.leaves) {
+    if (leaf.component) {
+      PartCacheKey source{leaf.component, elasticVariablesOf(leaf, system), boundedVariablesOf(leaf, system).flip()};
+      if (leaf.component->code && originals.contains(leaf.component))
+        source.code = leaf.component->code.get();
+      if (!result.takeFrom(result, source) && !(earlier && result.takeFrom(*earlier, source))) {
+        ComponentLabels labels;
+        Lowered<Program> program = programWithinBudget(
+            *leaf.component, lowering, *result.parts.terms, options,
+            {.elastic = source.elastic, .inColumns = inColumns, .ignoredByBound = source.ignoredByBound}, &labels);
+        if (!program)
+          return program.failure();
+        result.add(std::move(source), std::move(*program), std::move(labels));
+      }
+    } else if (LoweredLts lts = lowering.process(leaf, channels)) {
+      result.add({}, programOf(*lts, leaf.name), {});
+    } else {
+      return lts.failure();
+    }
+    if (Budget::Limit limit = lowering.pollBudget(0); limit != Budget::Limit::None)
+      return LoweringFailure::at(limit, lowering.theBudget());
+    if (leaf.component && options.ranges == RangeTests::AtOnce && !options.makesAttempts &&
+        lowering.theModel().findSystem(system.name) == &system)
+      lowering.memo<KnownLabels>()[leaf.component] = result.labels.back();
+  }
+  return result;
+}
+
+bool tenon::arePartsCached(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options) {
+  return options.clean && options.ranges != RangeTests::Never &&
+         lowering.theModel().findSystem(system.name) == &system &&
+         llvm::all_of(system.leaves, std::mem_fn(&SystemLeaf::component));
+}
+
+LatestParts &tenon::latestPartsOf(Lowering &lowering, bool inColumns) {
+  return inColumns ? lowering.memo<LatestPartsInColumns>() : lowering.memo<LatestParts>();
+}
+
+void tenon::reusePartsOf(Lowering &earlier, Lowering &lowering) {
+  lowering.memo<EarlierVersion>().lowering = &earlier;
+}
+
+/// Returns the parts that an earlier version has of this system, or null.
+static const PartCache *earlierPartsOf(const SystemModel &system, Lowering &lowering, bool inColumns) {
+  Lowering *earlier = lowering.memo<EarlierVersion>().lowering;
+  if (!earlier || earlier->theModel().writesOutDecisions != lowering.theModel().writesOutDecisions)
+    return nullptr;
+  const LatestParts &latest = latestPartsOf(*earlier, inColumns);
+  bool isSame = latest.system && latest.system->name == system.name && latest.system->hasBound() == system.hasBound();
+  return isSame ? &latest : nullptr;
+}
+
+Lowered<SystemParts> tenon::lowerPartsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
+                                        bool inColumns) {
+  if (!arePartsCached(system, lowering, options)) {
+    Lowered<PartCache> traced = lowerEachPart(system, lowering, options, inColumns);
+    if (!traced)
+      return traced.failure();
+    return std::move(traced->parts);
+  }
+  LatestParts &latest = latestPartsOf(lowering, inColumns);
+  if (latest.system != &system) {
+    Lowered<PartCache> traced =
+        lowerEachPart(system, lowering, options, inColumns, earlierPartsOf(system, lowering, inColumns));
+    if (!traced)
+      return traced.failure();
+    latest = {std::move(*traced), &system};
+  }
+  return SystemParts{std::make_shared<TermContext>(latest.parts.terms, latest.parts.terms->size()),
+                     latest.parts.programs};
+}
+
+Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
+  return lowerPartsInForm(system, lowering, options, /*inColumns=*/false);
+}
+
+bool tenon::triesColumns(const SystemModel &system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  return llvm::any_of(model.channels, [](const ChannelModel &one) { return isLongMessage(one.message.get()); }) &&
+         SystemChannels(system, model).mayPassColumns();
+}
+
+bool tenon::prepareParts(const SystemModel &system, Lowering &lowering) {
+  return static_cast<bool>(lowerPartsInForm(system, lowering, {}, triesColumns(system, lowering)));
+}

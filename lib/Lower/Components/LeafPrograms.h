@@ -1,0 +1,61 @@
+//===- LeafPrograms.h - Translating each part of a system only once -------===//
+//
+// Caches the programs of leaves (processes and components), so that identical leaves, the goals about one system, and
+// the versions of a model in a repair all share them.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_COMPONENTS_LEAFPROGRAMS_H
+#define TENON_LIB_LOWER_COMPONENTS_LEAFPROGRAMS_H
+
+#include "../Steps/AtomicSteps.h"
+#include "ComponentLabels.h"
+
+#include "tenon/Lower/SystemParts.h"
+
+namespace tenon {
+
+/// A cache key: all that a component's program depends on, apart from the options and the model's channels.
+struct PartCacheKey {
+  const void *code = nullptr; ///< Identifies the code, or else the component. Null for a process.
+  llvm::BitVector elastic = {}, ignoredByBound = {};
+
+  bool operator==(const PartCacheKey &) const = default;
+};
+
+/// The parts of a system with their cache keys, so that identical parts are not translated again.
+struct PartCache {
+  /// Appends a copy of the part in `known` with an equal key, if any. Its terms must be in this object's TermContext.
+  bool takeFrom(const PartCache &known, const PartCacheKey &source);
+  void add(PartCacheKey source, Program program, ComponentLabels ownLabels);
+
+  SystemParts parts;
+  std::vector<PartCacheKey> sources = {};
+  std::vector<ComponentLabels> labels = {};
+  llvm::DenseMap<const void *, std::vector<size_t>> positions{}; ///< By PartCacheKey::code.
+};
+
+/// The parts of the most recently lowered system, which its goals and its review all start from.
+struct LatestParts : PartCache {
+  const SystemModel *system = nullptr;
+  std::optional<ProgramSystem> connected = {};
+};
+
+LatestParts &latestPartsOf(Lowering &lowering, bool inColumns);
+/// Returns true if a system's parts are cached in LatestParts. A process's program can be too large to keep twice.
+bool arePartsCached(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options);
+
+/// Like lowerParts(), but the caller decides whether long messages pass in columns (ColumnMessages.h).
+Lowered<SystemParts> lowerPartsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
+                                 bool inColumns);
+/// Returns true if columns may be usable. Only the rules of the connected parts say for certain who sends a list.
+bool triesColumns(const SystemModel &system, Lowering &lowering);
+
+/// Translates a component, and reports its errors. `options` supplies the remaining fields of `rules`.
+Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
+                                     const ProgramOptions &options, StepRules rules = {},
+                                     ComponentLabels *labels = nullptr);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_COMPONENTS_LEAFPROGRAMS_H

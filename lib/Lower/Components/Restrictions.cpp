@@ -1,0 +1,212 @@
+//===- Restrictions.cpp - `initially`, `bound` and `old` as terms ---------===//
+
+#include "Restrictions.h"
+
+#include "DataTerms.h"
+#include "InitialSolver.h"
+
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Program/ArrayTerms.h"
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/Expansion.h"
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Core/Solver/Smt.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Lower/Properties/MappedTerms.h"
+
+#include "llvm/ADT/StringSet.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms, uint64_t most) {
+  // The proof of symmetry has to see how a condition depends on the order of a set.
+  auto isSorted = [&](VariableId id) {
+    return variables[id].written && variables[id].written->type.sortedCapacity() > 1;
+  };
+  if (any_of(variablesOf(condition), isSorted))
+    return condition;
+  Term plain = condition;
+  return expandBinders(plain, variables, terms, Budget(), {.maxInstances = most}) ? condition : plain;
+}
+
+/// A step changes few elements of an array, and the instances for the others then drop out of its guard. Those for the
+/// free places of a list do not.
+static Term withInstancesForSteps(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms) {
+  constexpr uint64_t FewInstances = 256;
+  auto isLongList = [&](VariableId id) { return hasLongLists(variables[id]); };
+  return any_of(variablesOf(condition), isLongList) ? condition
+                                                    : withInstances(condition, variables, terms, FewInstances);
+}
+
+/// Whether a value outside of its ranges loses nothing. A container that has grown too long has lost what came last.
+static bool isElastic(DataType type) {
+  type = type.innermost();
+  return type.isScalar() || type.isSet() || (type.is(DataType::Kind::Record) && all_of(type.parts(), isElastic));
+}
+
+BitVector boundedVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
+  StringSet<> own, shared;
+  auto note = [&](const ir::Expr &e) {
+    if (!e.variable || e.variable->storage != ir::Storage::Observed)
+      return;
+    const SystemLeaf &owner = system.leaves[e.variable->leaf];
+    if (owner.component->isShared || &owner == &leaf)
+      (owner.component->isShared ? shared : own).insert(owner.component->variables[e.variable->number].written.root);
+  };
+  for (const Restriction &restriction : system.restrictions)
+    if (restriction.isBound)
+      walk(*restriction.condition, {.expression = note});
+  BitVector bounded;
+  for (const VariableModel &column : concat<const VariableModel>(leaf.component->variables, leaf.component->shared))
+    bounded.push_back((bounded.size() < leaf.component->variables.size() ? own : shared).contains(column.written.root));
+  return bounded;
+}
+
+BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
+  BitVector bounded = boundedVariablesOf(leaf, system), elastic;
+  for (const VariableModel &column : concat<const VariableModel>(leaf.component->variables, leaf.component->shared)) {
+    elastic.push_back(bounded[elastic.size()] && !column.isLocal &&
+                      (column.declared ? isElastic(*column.declared) : !elastic.empty() && elastic.back()));
+  }
+  return elastic;
+}
+
+Term breachOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs) {
+  TermContext &terms = *programs.terms;
+  std::vector<ProgramVariable> variables = doubledVariables(programs.variables);
+  DefinedTerm broken = DataTerms(terms, variables, variablesOfLeaves(system)).lower(negation);
+  return simplifiedByRanges(withInstancesForSteps(terms.implies(broken.defined, broken.value), variables, terms),
+                            variables, terms);
+}
+
+std::optional<std::vector<Term>> mappedTerms(const ir::Expr &tuple, const SystemModel &system, ProgramSystem &programs,
+                                             DiagnosticEngine &diagnostics) {
+  if (!checkLoopsOf(tuple, diagnostics))
+    return std::nullopt;
+  DataTerms expressions(*programs.terms, programs.variables, variablesOfLeaves(system));
+  std::vector<Term> all{programs.terms->boolean(true)};
+  for (const ir::ExprRef &scalar : tuple.operands) {
+    DefinedTerm lowered = expressions.lower(*scalar);
+    all.front() = programs.terms->andOf({all.front(), lowered.defined});
+    all.push_back(lowered.value);
+  }
+  for (Term term : all)
+    append_range(programs.observed, variablesOf(term));
+  return all;
+}
+
+namespace {
+
+struct InitialSolutions {
+  std::shared_ptr<const InitialRows> rows;
+  bool isEmpty = false;
+  Work tried = 0; ///< So much work was too little for the rows. It is AnyWork if there is no more to try.
+};
+
+constexpr Work AnyWork = UINT64_MAX;
+
+} // namespace
+
+static Term conditionOfStart(const ProgramSystem &programs) {
+  constexpr uint64_t MaxInstances = 1 << 16;
+  return withInstances(programs.initially, programs.variables, *programs.terms, MaxInstances);
+}
+
+std::shared_ptr<const InitialRows> sampleInitialRows(const ProgramSystem &programs, size_t most, const Budget &budget) {
+  return randomInitialRows(programs, conditionOfStart(programs), most, budget);
+}
+
+static InitialSolutions solveInitially(const ProgramSystem &programs, const Budget &budget, Work most) {
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(most);
+  budget.progress({.text = "listing the initial states"});
+  if (std::shared_ptr<const InitialRows> rows = allInitialRows(programs, conditionOfStart(programs), share))
+    return {rows, rows->rows.empty(), AnyWork};
+
+  Work tried = share.exceeded() == Budget::Limit::None ? AnyWork : most;
+  TermContext &terms = *programs.terms;
+  Term condition = programs.initially;
+  if (expandBinders(condition, programs.variables, terms, budget, {.arithmetic = true}))
+    return {nullptr, false, tried};
+  SmtContext context(terms);
+  SmtSolver solver(context);
+  for (Term variable : variableTermsOf(condition))
+    solver.add(withinRange(terms, programs.variables[variable->variable()], variable));
+  return {nullptr, solver.checkWith(condition, budget) == SmtAnswer::Unsatisfiable, tried};
+}
+
+/// Solutions are remembered only for the model's own systems. A premise has the name of one, but other restrictions.
+/// The rows refer to variables by number, and the numbers change if a check adds variables to the parts.
+static InitialSolutions solutionsOf(const ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
+                                    Work most) {
+  const Budget &budget = lowering.theBudget();
+  if (lowering.theModel().findSystem(system.name) != &system)
+    return solveInitially(programs, budget, most);
+  auto &known = lowering.memo<std::map<std::pair<std::string, std::vector<VariableId>>, InitialSolutions>>();
+  std::pair key(system.name, variablesOf(programs.initially));
+  if (auto found = known.find(key); found != known.end() && found->second.tried >= most)
+    return found->second;
+  InitialSolutions solutions = solveInitially(programs, budget, most);
+  if (budget.exceeded() == Budget::Limit::None)
+    known.insert_or_assign(std::move(key), solutions);
+  return solutions;
+}
+
+bool listInitialRows(ProgramSystem &programs, const SystemModel &system, Lowering &lowering, Work most) {
+  if (!programs.initially || programs.initialRows)
+    return true;
+  InitialSolutions solutions = solutionsOf(programs, system, lowering, most);
+  programs.initialRows = solutions.rows;
+  return solutions.tried == AnyWork;
+}
+
+LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering, bool isHasty) {
+  constexpr Work QuickListing = 200 * WorkPerMillisecond;
+  if (system.restrictions.empty())
+    return IsLowered;
+  TermContext &terms = *programs.terms;
+  DataTerms expressions(terms, programs.variables, variablesOfLeaves(system));
+  std::vector<Term> atFirst, bounds;
+  std::vector<ProgramVariable> unranged = withoutRanges(programs.variables);
+  SmallVector<SMRange> places;
+  for (const Restriction &restriction : system.restrictions) {
+    if (!checkLoopsOf(*restriction.condition, lowering.theDiagnostics()))
+      return std::nullopt;
+    DefinedTerm lowered = expressions.lower(*restriction.condition);
+    Term holds = withInstancesForSteps(restriction.isBound ? terms.implies(lowered.defined, lowered.value)
+                                                           : terms.andOf({lowered.defined, lowered.value}),
+                                       restriction.isBound ? unranged : programs.variables, terms);
+    if (restriction.isBound)
+      bounds.push_back(holds);
+    holds = simplifiedByRanges(terms.substitute(holds, [&](VariableId id) { return programs.variables[id].initial; }),
+                               programs.variables, terms);
+    atFirst.push_back(holds->hasVariables() ? holds : constantOf(terms, evaluate(holds, {})));
+    if (atFirst.back() != terms.boolean(true))
+      places.push_back(restriction.range);
+  }
+  programs.bound = bounds.empty() ? nullptr : terms.andOf(bounds);
+  if (places.empty())
+    return IsLowered;
+  programs.initially = terms.andOf(atFirst);
+  InitialSolutions solutions = solutionsOf(programs, system, lowering, isHasty ? QuickListing : AnyWork);
+  if (lowering.theBudget().exceeded() != Budget::Limit::None)
+    return LoweringFailure::outOf(lowering.theBudget());
+  programs.initialRows = solutions.rows;
+  if (!solutions.isEmpty)
+    return IsLowered;
+  Diagnostic &error =
+      lowering.theDiagnostics().error(places.front(), "this holds in no initial state of '" + system.name + "'");
+  for (SMRange other : drop_begin(places))
+    error.note(other, "this has to hold there, too");
+  error.note("a variable with an initializer starts with that value, and one without starts with any of its type");
+  return std::nullopt;
+}
+
+} // namespace tenon

@@ -1,0 +1,29 @@
+//===- Restrictions.h - `initially`, `bound` and `old` as terms -----------===//
+
+#ifndef TENON_LIB_LOWER_COMPONENTS_RESTRICTIONS_H
+#define TENON_LIB_LOWER_COMPONENTS_RESTRICTIONS_H
+
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/BitVector.h"
+
+namespace tenon {
+
+/// Adds the system's `initially` and `bound` restrictions to its programs, after gatherVariables(). Reports an error if
+/// no initial state remains.
+LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
+                               bool isHasty = false);
+
+/// Returns the variables of a leaf, which must be a component, that a bound of the system reads.
+llvm::BitVector boundedVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
+
+/// Returns the boundedVariablesOf() a leaf that may leave their ranges within a step (StepRules::elastic).
+llvm::BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
+
+/// Returns the ProgramTransition::breach for a negated invariant with `old`. It also holds where the invariant is
+/// undefined.
+Term breachOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_COMPONENTS_RESTRICTIONS_H

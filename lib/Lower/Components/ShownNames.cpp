@@ -1,0 +1,142 @@
+//===- ShownNames.cpp - User-visible names of variables and locations -----===//
+
+#include "tenon/Lower/Components/ShownNames.h"
+
+#include "tenon/IR/Types/Primitives.h"
+#include "tenon/Lower/SourceText.h"
+#include "tenon/Lower/Processes/StateNames.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Variables
+//===----------------------------------------------------------------------===//
+
+bool isAuxiliary(const ProgramVariable &variable, const ProgramSystem &system) {
+  return variable.isScratch || variable.linksThreads || programAt(system, variable.component).isBuffer ||
+         (variable.written && isHiddenMember(*variable.written));
+}
+
+std::string declaredName(const ProgramVariable &column) {
+  if (column.isScratch && column.range.isValid())
+    return sourceText(column.range);
+  return column.written ? column.written->root : column.name;
+}
+
+/// The first field of these types says which of the others are in use.
+static std::string shownFirstField(DataType type, const std::string &whole) {
+  if (type.isOption())
+    return "(" + whole + " != none)";
+  return type.isUnion() ? "(tag of " + whole + ")" : "#" + whole;
+}
+
+/// Indices at the end are left out, because whoever prints an element adds its own.
+static std::string shownColumnBehind(StringRef owner, const ProgramVariable &column) {
+  if (!column.written)
+    return column.name;
+  std::string path = owner.str() + declaredName(column), indices;
+  if (column.isScratch)
+    return path;
+  DataType type = column.written->type;
+  for (const PartStep &step : column.written->steps) {
+    if (type.isArray()) {
+      indices += "[..]";
+      type = type.element();
+      continue;
+    }
+    std::optional<uint32_t> field = type.hasFields() ? type.find(step.member) : std::nullopt;
+    if (!field || isPrimitive(type))
+      break;
+    bool isRecord = type.is(DataType::Kind::Record);
+    if (!isRecord && *field == 0)
+      return shownFirstField(type, path);
+    if (isRecord || type.isUnion())
+      path += std::exchange(indices, {}) + "." + step.member;
+    else if (*field > 1)
+      return "(doubled in " + path + ")";
+    type = type.part(*field);
+  }
+  return path;
+}
+
+std::string shownColumn(const ProgramVariable &column) {
+  return shownColumnBehind("", column);
+}
+
+static const std::string &shownNameOfProgram(const Program &program) {
+  return program.shownName.empty() ? program.name : program.shownName;
+}
+
+std::string shownColumn(const ProgramSystem &system, VariableId id) {
+  const ProgramVariable &column = system.variables[id];
+  const Program &owner = programAt(system, column.component);
+  return shownColumnBehind(owner.isShared || column.isScratch ? "" : shownNameOfProgram(owner) + ".", column);
+}
+
+/// What cannot be said becomes true where the condition is wanted to be true, and false under a negation.
+static Term weakened(Term condition, bool isWanted, const ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  if (condition->op() == TermOp::Not)
+    return terms.notOf(weakened(condition->operand(0), !isWanted, system));
+  if (condition->op() == TermOp::And || condition->op() == TermOp::Or) {
+    std::vector<Term> operands;
+    for (Term operand : condition->operands())
+      operands.push_back(weakened(operand, isWanted, system));
+    return condition->op() == TermOp::And ? terms.andOf(operands) : terms.orOf(operands);
+  }
+  bool isHidden = any_of(variablesOf(condition), [&](VariableId id) {
+    return id < system.variables.size() && isAuxiliary(system.variables[id], system);
+  });
+  return isHidden ? terms.boolean(isWanted) : condition;
+}
+
+Term withoutAuxiliaries(Term condition, const ProgramSystem &system) {
+  return weakened(condition, /*isWanted=*/true, system);
+}
+
+//===----------------------------------------------------------------------===//
+// Locations
+//===----------------------------------------------------------------------===//
+
+std::string shownLocation(const Program &program, Location location) {
+  if (location == ErrorLocation)
+    return "ERROR";
+  const ProgramLocation &own = program.locations[location];
+  if (own.end)
+    return "END";
+  if (program.isSpawned && location == program.initial)
+    return "not started";
+  if (program.isBuffer || program.isShared)
+    return "idle";
+  // The location of a local process is at its name.
+  if (own.range.isValid() && sourceText(own.range) == own.name)
+    return own.name;
+  if (own.idle)
+    return "idle";
+  ArrayRef<ProgramTransition> next = program.from(location);
+  SMRange statement = own.range.isValid() || next.empty() ? own.range : next.front().range;
+  if (!statement.isValid() || !program.process.empty())
+    return "state " + std::to_string(location);
+  return "`" + quoteOf(statement) + "`";
+}
+
+std::string shownPlace(const ProgramSystem &system, const Place &place) {
+  std::vector<std::string> named;
+  std::string last;
+  for (auto [number, location] : enumerate(place)) {
+    const Program &program = programAt(system, number);
+    if (program.locations.size() == 1 && location != ErrorLocation)
+      continue;
+    last = shownLocation(program, location);
+    named.push_back(shownNameOfProgram(program) + ": " + last);
+  }
+  if (named.empty())
+    return "all times";
+  return named.size() == 1 ? last : "(" + join(named, ", ") + ")";
+}
+
+} // namespace tenon

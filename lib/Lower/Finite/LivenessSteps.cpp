@@ -1,0 +1,267 @@
+//===- LivenessSteps.cpp - Compiled steps for liveness searches -----------===//
+
+#include "tenon/Lower/Finite/LivenessSteps.h"
+
+#include "../Components/DataTerms.h"
+#include "../Channels/FairQueues.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Lower/Lower.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named) {
+  if (named.step->movers.empty() || named.step->isCut)
+    return LabelTable::Tau;
+  const ProgramAction &action = transitionAt(system, named.step->movers.front()).action;
+  return action.communicates() ? valueLabel(*system.labels, action, named.message, named.step->delivery) : action.label;
+}
+
+SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
+  return seenAs(system, named, ruleWithValues(system, named));
+}
+
+SeenStep seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule) {
+  LabelId name = named.step->movers.empty() || named.step->isCut
+                     ? rule
+                     : transitionAt(system, named.step->movers.front()).action.label;
+  LabelId seen = system.visible(name);
+  if (seen == LabelTable::Tau || rule == name)
+    return {seen, seen};
+  return {seen == name ? rule : system.labels->plain(rule), seen};
+}
+
+BitVector passiveComponents(const ProgramSystem &system, ArrayRef<SystemLeaf> leaves, const Model &model) {
+  BitVector passive;
+  for (auto [leaf, program] : zip(leaves, system.components))
+    passive.push_back(program.isBuffer || program.isShared || isWatcher(leaf, model));
+  return passive;
+}
+
+LivenessSteps::LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
+                         const GraphOptions &view, StateRoom room, const Budget *proofs)
+    : system(programs), valuations{BitVector(view.conditions.size())}, strong(source.leaves.size()),
+      leaves(source.leaves), isFair(view.threads == GraphOptions::Threads::Fair) {
+  DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
+  for (const ir::ExprRef &condition : view.conditions) {
+    DefinedTerm term = expressions.lower(*condition);
+    conditions.push_back(system.terms->andOf({term.defined, term.value}));
+  }
+  passive = passiveComponents(system, leaves, model);
+  StepPlan steps = plan(view, proofs);
+  steps.room = room;
+  compiled = std::make_shared<const CompiledSteps>(system, std::move(steps), /*stopsAtViolation=*/true);
+  for (Term condition : conditions) {
+    tests.push_back(compiled->testOf(condition));
+    tree.emplace_back(tests.size() == conditions.size() ? 0 : tree.size() + 2);
+    tree.emplace_back();
+  }
+}
+
+uint32_t LivenessSteps::valuationOf(const uint64_t *state) {
+  uint32_t position = 0;
+  for (const auto &test : tests) {
+    size_t entry = position + test(state);
+    if (!tree[entry] && &test != &tests.back()) {
+      tree[entry] = tree.size();
+      tree.resize(tree.size() + 2);
+    } else if (!tree[entry]) {
+      tree[entry] = valuations.size();
+      BitVector &holding = valuations.emplace_back();
+      for (const auto &each : tests)
+        holding.push_back(each(state));
+    }
+    position = *tree[entry];
+  }
+  return position;
+}
+
+/// Whether it can depend on the location or the variables of this component that another thread is able to move.
+bool LivenessSteps::isAwaited(uint32_t component) const {
+  return any_of(system.components[component].transitions, [&](const ProgramTransition &transition) {
+    const ProgramAction &action = transition.action;
+    return any_of(system.components, [&](const Program &other) {
+      bool isServed =
+          system.buffered.contains(action.label) || (action.isOperation() && action.kind == ActionKind::Write);
+      return &other != &system.components[component] &&
+             (binary_search(other.events, action.label) || (binary_search(other.channels, action.label) && !isServed));
+    });
+  });
+}
+
+static bool isStoredOnDuty(VariableId id, const ProgramSystem &system) {
+  DenseSet<LabelId> labels;
+  for (const Program &program : system.components)
+    for (const ProgramTransition &transition : program.transitions)
+      if (!transition.action.duties.empty() && transition.action.label != LabelTable::Tau)
+        labels.insert(transition.action.label);
+  return any_of(system.components, [&](const Program &program) {
+    return any_of(program.transitions, [&](const ProgramTransition &t) {
+      return (!t.action.duties.empty() || labels.contains(t.action.label)) &&
+             is_contained(t.action.variablesWritten(), id);
+    });
+  });
+}
+
+void observeWrites(ProgramSystem &system) {
+  BitVector decides(system.variables.size());
+  for (const Program &program : system.components)
+    for (const ProgramTransition &step : program.transitions)
+      if ((step.action.label == LabelTable::Tau || step.isQuiet) &&
+          step.action.overwrites != system.terms->boolean(true))
+        for (const ProgramAction::Store &store : step.action.stores)
+          decides.set(store.variable);
+  for (const Program &program : system.components)
+    for (const ProgramTransition &step : program.transitions)
+      for (VariableId id : step.action.variablesRead())
+        decides.reset(id);
+  for (VariableId id : decides.set_bits())
+    if (const ProgramVariable &variable = system.variables[id];
+        variable.isShared && (variable.initial || smallDomainOf(variable)))
+      system.observed.push_back(id);
+}
+
+/// The passes keep whatever a monitor sees, so they are shown one that sees what the view does.
+StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
+  ProgramSystem &watched = planned.emplace(system);
+  if (!conditions.empty() || !view.labels.empty()) {
+    Program &monitor = watched.monitor.emplace().program;
+    monitor.locations.emplace_back();
+    for (Term condition : conditions)
+      monitor.transitions.push_back({0, ProgramAction::constraint(condition), 0, {}, {}});
+    for (const Program &component : system.components)
+      for (LabelId rule : concat<const LabelId>(component.events, component.channels))
+        if (any_of(view.labels, [&](LabelId label) { return system.labels->covers(system.visible(rule), label); }))
+          monitor.events.push_back(system.visible(rule));
+    llvm::sort(monitor.events);
+  }
+  // A duty is about the steps that change the state, also in a variable that nobody reads.
+  if (any_of(leaves, [](const SystemLeaf &leaf) { return leaf.component && leaf.component->fairness.isValid(); }) &&
+      isFair) {
+    for (VariableId id = 0; const SystemLeaf &leaf : leaves)
+      for (const VariableModel &variable :
+           leaf.component ? ArrayRef(leaf.component->variables) : ArrayRef<VariableModel>()) {
+        if (!variable.isLocal && isStoredOnDuty(id, system))
+          watched.observed.push_back(id);
+        ++id;
+      }
+    StepPlan steps = planSteps(watched, {});
+    steps.namesSteps = true;
+    return steps;
+  }
+  if (view.threads == GraphOptions::Threads::Stuck)
+    observeWrites(watched);
+  // Whether a call has changed its provider shows only in the variables that are kept.
+  StepPasses passes{.resetDead = view.passes.resetDead,
+                    .dropUnused = view.passes.dropUnused && view.threads != GraphOptions::Threads::Stuck,
+                    .mergeLocal = view.passes.mergeLocal,
+                    .orderBuffers = view.passes.orderBuffers && (!isFair || hasExclusiveQueue(system)),
+                    .mergePrivate = view.passes.mergePrivate,
+                    .symmetry = proofs != nullptr,
+                    .keepsRoles = proofs != nullptr,
+                    .longestList = proofs ? view.passes.longestList : 0};
+  StepPlan steps = proofs ? planSteps(watched, passes, *proofs) : planSteps(watched, passes);
+  isSymmetric = hasSymmetry(steps);
+  if (isFair)
+    keepOrderAtContestedQueues(system, steps);
+  // An eager component has to move, but it never has to crash or to take an unfair step.
+  bool seesThreads = view.threads != GraphOptions::Threads::Ignored || view.crashesAreSpurious;
+  for (uint32_t component = 0; seesThreads && component < leaves.size(); ++component)
+    if (const ComponentModel *source = leaves[component].component;
+        (source && (source->crash || source->unfair.isValid())) || (isFair && isAwaited(component)))
+      for (StepPlan::AtLocation &at : steps.components[component])
+        at.safe.clear();
+  steps.namesSteps = true;
+  return steps;
+}
+
+/// A component with `weak` or `strong` has no fairness as a thread, and is no reliable partner without a duty.
+void LivenessSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) const {
+  BitVector served;
+  const std::string *values = named.dutyValues.data();
+  for (auto mover : named.step->movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    if (!transition.hasOwnFairness)
+      continue;
+    role.moves.reset(mover.first);
+    role.due.reset(mover.first);
+    if (transition.action.duties.empty() || !named.changesState) {
+      role.due.reset();
+      continue;
+    }
+    for (const StepDuty &duty : transition.action.duties) {
+      auto [entry, isNew] = dutyNumbers.try_emplace({mover.first, duty.site.getPointer(), *values++}, strong.size());
+      if (isNew)
+        strong.push_back(duty.isStrong);
+      served.resize(strong.size());
+      served.set(entry->second);
+    }
+  }
+  role.moves |= served;
+  if (!role.isUnfair)
+    role.due |= served;
+  role.isUnfair = role.due.none();
+}
+
+ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, ArrayRef<SystemLeaf> leaves,
+                              const BitVector &passive) {
+  const SystemStep &step = *named.step;
+  BitVector nobody(leaves.size());
+  ThreadRoles::Role role{nobody, nobody, nobody};
+  ArrayRef<std::pair<uint32_t, uint32_t>> movers = step.movers;
+  role.isCut = step.isCut;
+  role.isCrash = any_of(movers, [&](auto mover) {
+    const ComponentModel *source = leaves[mover.first].component;
+    return source && source->crash && transitionAt(system, mover).range.Start == source->crash->range.Start;
+  });
+  if (movers.empty() || role.isCrash)
+    return role;
+  role.isSpurious = transitionAt(system, movers.front()).isSpurious;
+  const ProgramAction &first = transitionAt(system, movers.front()).action;
+  bool writes = named.overwrites || (named.changesReader && storesShared(first, system.variables));
+  bool onlyReads = false, isQuiet = false;
+  for (auto mover : movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    const ProgramAction &action = transition.action;
+    isQuiet |= transition.isQuiet;
+    // A step that is cut stays where it is, so its change does not show.
+    writes |= transition.isQuiet && (named.changesReader || step.isCut) && storesShared(action, system.variables);
+    if (action.kind == ActionKind::Read && action.isOperation())
+      onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesReader));
+    else if (!transition.isBystander && !passive[mover.first])
+      role.moves.set(mover.first);
+  }
+  // The environment is as fair as a thread.
+  if (role.moves.none())
+    role.moves.set(movers.front().first);
+  role.due = role.moves;
+  if ((first.label != LabelTable::Tau && !(isQuiet && role.moves.count() == 1)) || writes)
+    role.acts = role.moves;
+  if (onlyReads && !writes)
+    role.acts.reset(movers.front().first);
+  return role;
+}
+
+ThreadRoles::Role LivenessSteps::roleOf(const NamedStep &named) const {
+  ThreadRoles::Role role = plainRoleOf(named, system, leaves, passive);
+  if (named.step->movers.empty() || role.isCrash)
+    return role;
+  if (named.isEager)
+    role.due.set();
+  if (!isFair)
+    return role;
+  for (auto mover : named.step->movers)
+    if (transitionAt(system, mover).isUnfair) {
+      role.isUnfair = true;
+      role.due.reset();
+      role.moves.reset(mover.first);
+      role.acts.reset(mover.first);
+    }
+  addDuties(named, role);
+  return role;
+}
+
+} // namespace tenon

@@ -1,0 +1,65 @@
+//===- RuleMeanings.cpp - Names for the actions that lowering adds --------===//
+
+#include "tenon/Lower/Finite/RuleMeanings.h"
+
+#include "tenon/Core/Program/SharedMemory.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// FSP has to quote a word of a label that begins with a capital.
+static std::string asActionPath(StringRef name) {
+  SmallVector<StringRef, 4> words;
+  SplitString(name, words, "[].#(), ");
+  auto lowered = [](StringRef word) { return word.take_front().lower() + word.drop_front().str(); };
+  return join(map_range(words, lowered), ".");
+}
+
+std::string actionPrefixOf(const SystemLeaf &leaf) {
+  return asActionPath(leaf.name);
+}
+
+static std::string sharedNameOf(const ProgramVariable &variable) {
+  return asActionPath(variable.written ? variable.written->root : variable.name);
+}
+
+/// A parent's `spawn` sets a flag. A thread that ends clears its own, or counts.
+static std::string linkNameOf(const ProgramTransition &step, const Program &user) {
+  if (user.isSpawned && step.from == user.initial)
+    return "starts";
+  bool setsFlag = any_of(step.action.stores, [&](const ProgramAction::Store &store) {
+    return user.variables[store.variable].isShared && isConstant(store.value) && store.value->constant() != Rational();
+  });
+  if (setsFlag)
+    return "spawns";
+  return storesShared(step.action, user.variables) ? "ends" : "joins";
+}
+
+std::string accessNameOf(const ProgramTransition &step, const Program &user) {
+  const ProgramAction &action = step.action;
+  ArrayRef<ProgramVariable> variables = user.variables;
+  std::vector<VariableId> used = sharedVariablesOf(action, variables);
+  if (any_of(used, [&](VariableId id) { return variables[id].linksThreads; }))
+    return linkNameOf(step, user);
+
+  const ProgramVariable *changed = nullptr;
+  bool dependsOnShared = mentionsShared(action.guard, variables);
+  bool keepsValue = false;
+  for (const ProgramAction::Store &store : action.stores) {
+    const ProgramVariable &variable = variables[store.variable];
+    Term value = store.value->op() == TermOp::Store ? store.value->operand(2) : store.value;
+    if (variable.written && variable.written->isMutex && isConstant(value))
+      return sharedNameOf(variable) + (value->constant() == Rational() ? ".unlock" : ".lock");
+    if (variable.isShared && !changed)
+      changed = &variable;
+    (variable.isShared ? dependsOnShared : keepsValue) |= mentionsShared(value, variables);
+  }
+  if (changed)
+    return sharedNameOf(*changed) + (dependsOnShared || keepsValue ? ".update" : ".write");
+  return sharedNameOf(variables[used.front()]) + (keepsValue ? ".read" : ".test");
+}
+
+} // namespace tenon

@@ -1,0 +1,77 @@
+//===- WholeSystem.cpp - The external behavior of a system with data ------===//
+
+#include "tenon/Lower/Finite/WholeSystem.h"
+
+#include "tenon/Lower/Lower.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Advice.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::vector<LabelId> visibleEvents(const ProgramSystem &system) {
+  std::vector<LabelId> labels;
+  for (const Program &component : system.components)
+    for (LabelId event : component.events)
+      if (none_of(system.components, [&](const Program &other) { return binary_search(other.channels, event); }))
+        labels.push_back(system.visible(event));
+  return labels;
+}
+
+bool choosesValues(const Component &component) {
+  return component.origin && component.origin->meaningOf(Lts::initial()).isChoosing;
+}
+
+static Lts withFirstStepsNamed(const Lts &lts, LabelId name) {
+  LtsBuilder builder(lts.alphabet().table());
+  builder.copy(
+      lts, [](StateId s, const Transition &t) { return s == Lts::initial() ? std::nullopt : std::optional(t.target); });
+  builder.copyMarks(lts);
+  for (const Transition &choice : lts.successors(Lts::initial()))
+    builder.add(Lts::initial(), name, choice.target);
+  return builder.build(lts.name(), LtsBuilder::Keep::All);
+}
+
+Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budget) {
+  // A search makes all successors of a state before it asks the budget again.
+  constexpr uint64_t DefaultMaxChoices = 20'000'000;
+  if (!network || network->components.size() == 1 || none_of(network->components, choosesValues))
+    return network;
+  assert(!network->priority && !network->hiding && "a system with data hides by its rules, and has no priority");
+  LabelId choice = network->table->intern("(initial values)");
+  uint64_t choices = 1;
+  for (Component &component : make_filter_range(network->components, choosesValues)) {
+    choices = SaturatingMultiply<uint64_t>(choices, component.lts->successors(Lts::initial()).size());
+    component.lts = std::make_shared<const Lts>(withFirstStepsNamed(*component.lts, choice));
+  }
+  if (choices > (budget.stateLimit() == UINT64_MAX ? DefaultMaxChoices : budget.stateLimit()))
+    return LoweringFailure{Budget::Limit::States, "'" + network->name + "' has too many initial states" +
+                                                      optionAdvice("; --max-states raises the limit")};
+  network->priority = Priority{LabelMatcher(network->table, {choice}), /*listedAreLow=*/false};
+  network->hiding = Hiding{LabelMatcher(network->table, {choice})};
+  return network;
+}
+
+LoweredLts orExploreWhole(LoweredLts composed, StringRef name, Lowering &lowering) {
+  const SystemModel *system = lowering.theModel().findSystem(name);
+  if (!composed.failure().hasTooManyStates() || !system || system->leaves.size() < 2)
+    return composed;
+  if (const CompositeModel *composite = lowering.theModel().findComposite(name);
+      composite && isComposedFirst(*composite))
+    return composed;
+  std::optional<ProgramSystem> programs = lowerSystem(*system, lowering);
+  if (!programs)
+    return composed;
+  Budget limits;
+  limits.inherit(lowering.theBudget());
+  limits.onProgress = lowering.theBudget().onProgress;
+  if (limits.stateLimit() == UINT64_MAX)
+    limits.setMaxStates(DefaultGraphStates);
+  Expected<Lts> whole = lowerToLts(*programs, limits);
+  if (!whole)
+    return LoweringFailure{limits.causeOfFailure(), toString(whole.takeError())};
+  return std::make_shared<const Lts>(whole->renamed(name.str()));
+}
+
+} // namespace tenon

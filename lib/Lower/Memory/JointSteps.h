@@ -1,0 +1,23 @@
+//===- JointSteps.h - The shared variables of steps with partners ---------===//
+
+#ifndef TENON_LIB_LOWER_MEMORY_JOINTSTEPS_H
+#define TENON_LIB_LOWER_MEMORY_JOINTSTEPS_H
+
+#include "../Steps/AtomicSteps.h"
+#include "../Steps/StepPaths.h"
+
+#include "tenon/Core/Program/Program.h"
+#include "tenon/Front/Sema/Model.h"
+
+namespace tenon {
+
+/// Returns a JointStep for each communication, call and action in the code of a path, if the component uses shared
+/// variables. `notes` belong to the path. An operation runs in one piece and needs no ProgramAction::halves, so it has
+/// an obstacle only if it `mayEndOutOfRange`. The time is the size of the code times the number of these
+/// synchronizations.
+std::vector<JointStep> jointStepsOf(const StepPath &path, llvm::SMRange range, const StepNotes &notes,
+                                    bool mayEndOutOfRange, const ComponentModel &component, const Model &model);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_MEMORY_JOINTSTEPS_H

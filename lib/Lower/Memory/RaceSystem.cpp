@@ -1,0 +1,402 @@
+//===- RaceSystem.cpp - Systems that fail at a data race ------------------===//
+
+#include "tenon/Lower/Memory/RaceSystem.h"
+
+#include "SharedUses.h"
+#include "SystemMemory.h"
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/IR/Passes/AccessSites.h"
+#include "tenon/Lower/Properties/Targets.h"
+#include "tenon/Lower/Components/VariableTypes.h"
+
+#include "llvm/ADT/MapVector.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A plain action is its own attempt, unless it picks among the results of an operation, whose attempts have none.
+static void addAttemptsOfWatchers(ProgramSystem &system) {
+  DenseSet<LabelId> withResults;
+  for (const Program &program : system.components)
+    for (const ProgramTransition &step : program.transitions)
+      if (step.action.isOperation() && step.action.message->result)
+        withResults.insert(step.action.label);
+  for (Program &program : system.components)
+    for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
+      program.transitions.push_back(step);
+      const ProgramAction &action = step.action;
+      if (action.kind != ActionKind::Event || !action.guardAfter || !withResults.contains(action.label))
+        continue;
+      ProgramTransition &attempt = program.transitions.emplace_back(step);
+      attempt.isAttempt = true;
+      attempt.to = step.from;
+      attempt.action.guardAfter = nullptr;
+    }
+}
+
+Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lowering) {
+  std::map<const ComponentModel *, ComponentModel> components;
+  SystemModel marked = system;
+  for (SystemLeaf &leaf : marked.leaves) {
+    if (!leaf.component || !leaf.component->ports)
+      continue;
+    auto [known, isNew] = components.try_emplace(leaf.component);
+    if (isNew)
+      known->second = withSites(*leaf.component, lowering);
+    leaf.component = &known->second;
+  }
+  Lowered<ProgramSystem> programs =
+      lowerSystem(marked, lowering, {.keepsChoices = true, .makesAttempts = true, .isClosed = true});
+  if (programs)
+    addAttemptsOfWatchers(*programs);
+  return programs;
+}
+
+/// The condition that the place of an access has one of so many scalars from `first` on.
+static Term overlaps(const SharedAccess &access, Term first, int64_t count, TermContext &terms) {
+  return terms.andOf({terms.less(first, terms.add(access.offset, terms.integer(access.site->size))),
+                      terms.less(access.offset, terms.add(first, terms.integer(count)))});
+}
+
+/// Lets an action happen only if it makes the access of its origin, at a place that is sought.
+static void requireAccess(ProgramAction &action, const RaceSystem::Origin &origin,
+                          function_ref<Term(const SharedAccess &)> isSought, TermContext &terms) {
+  for (auto [number, access] : enumerate(origin.accesses)) {
+    Term happens = terms.andOf({isSought(access), access.condition});
+    for (const StepChoice &index : reverse(access.indices))
+      happens = terms.bind(TermOp::Exists, index.index, index.low, index.high, terms.boolean(true), happens);
+    addGuard(number == 0 ? action : action.halves.back(), happens, terms);
+  }
+}
+
+void RaceSystem::narrow(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const {
+  TermContext &terms = *programs.terms;
+  requireAccess(
+      probe, origin, [&](const SharedAccess &access) { return overlaps(access, terms.integer(first), count, terms); },
+      terms);
+}
+
+/// Whether the action is the part of a provider in a call.
+static bool answersCall(const ProgramAction &action) {
+  return action.kind == ActionKind::Read && action.isOperation();
+}
+
+namespace {
+
+class RaceSystemBuilder {
+public:
+  explicit RaceSystemBuilder(ProgramSystem given) : result{std::move(given)} {}
+
+  RaceSystem build() && {
+    bool hasRuns = !is_contained(initialPlace(system), ErrorLocation);
+    system.cuts = CutSteps::Vanish;
+    keepFinalSteps();
+    blockFailures(system);
+    for (uint32_t component = 0; hasRuns && component < system.components.size(); ++component)
+      collectUses(component);
+    for (auto &[variable, list] : uses)
+      findRivals(list);
+    addMemory();
+    steps.resize(system.components.size());
+    stops.resize(system.components.size());
+    for (const auto &[variable, list] : uses)
+      for (const Use &use : list)
+        noteUse(use);
+    for (const auto &[variable, list] : uses)
+      for (const Use &use : list) {
+        if (use.claim != 0)
+          addClaim(use);
+        if (!use.rivals.empty())
+          addProbe(use);
+      }
+    for (uint32_t component = 0; component < system.components.size(); ++component)
+      mergeSteps(component);
+    result.hasClaims = !claims.empty();
+    return std::move(result);
+  }
+
+private:
+  using Origin = RaceSystem::Origin;
+
+  /// An access that a component can make next at some location.
+  struct Use {
+    uint32_t component;
+    Location from;
+    const ProgramTransition *step;     ///< It has to be possible, unless it is null.
+    std::vector<SharedAccess> accesses; ///< As in Origin.
+    int64_t begin = 0, end = 0;        ///< It stays between these scalars.
+    int64_t claim = 0;                 ///< The number of the claim that it makes, from 1.
+    std::set<int64_t> rivals = {};     ///< Those that it may conflict with.
+
+    const SharedAccess &access() const { return accesses.front(); }
+    bool isAlone() const { return !step || step->action.label == LabelTable::Tau; }
+    bool isOfOperation() const { return step && answersCall(step->action); }
+    /// An operation runs for its caller, so it is a rival of what its own provider does next.
+    bool isBeside(const Use &other) const {
+      return component != other.component || (isOfOperation() && from == other.from);
+    }
+  };
+
+  /// All that a claim says beside its offset.
+  struct Claim {
+    const ir::Variable *variable;
+    int64_t size;
+    bool isWrite;
+    friend bool operator==(const Claim &, const Claim &) = default;
+  };
+
+  /// A step such as `a -> ERROR` does not fail, so its accesses and those of its partners count. No run goes on after
+  /// it.
+  void keepFinalSteps() {
+    for (auto [component, program] : enumerate(system.components))
+      for (auto [position, step] : enumerate(program.transitions))
+        if (step.to == ErrorLocation) {
+          step.to = step.from;
+          finalSteps.emplace(component, position);
+        }
+  }
+
+  void addUse(Use use) {
+    const ir::AccessSite &site = *use.access().site;
+    auto last = static_cast<int64_t>(site.variable->type.scalarCount()) - site.size;
+    auto within = [&](const std::optional<Rational> &bound, int64_t otherwise) {
+      return bound ? int64_t(std::clamp(bound->numerator, DynamicAPInt(0), DynamicAPInt(last))) : otherwise;
+    };
+    TermBounds bounds = boundsOf(use.accesses.back().offset, system.variables);
+    use.begin = within(bounds.low, 0);
+    use.end = within(bounds.high, last) + site.size;
+    uses[site.variable.get()].push_back(std::move(use));
+  }
+
+  void collectUses(uint32_t component) {
+    const Program &program = system.components[component];
+    for (Location at = 0; at < program.locations.size(); ++at)
+      for (const SharedAccess &read : program.locations[at].reads)
+        addUse({component, at, nullptr, {read}});
+    for (const ProgramTransition &step : program.transitions)
+      for (auto [number, access] : enumerate(step.action.accesses))
+        if (!step.action.halves.empty())
+          addUse({component, step.from, &step, {access, step.action.general().accesses[number]}});
+        else if (!is_contained(program.locations[step.from].reads, access))
+          addUse({component, step.from, &step, {access}});
+  }
+
+  int64_t claimOf(const SharedAccess &access) {
+    Claim claim{access.site->variable.get(), access.site->size, access.isWrite};
+    if (!is_contained(claims, claim))
+      claims.push_back(claim);
+    return 1 + (find(claims, claim) - claims.begin());
+  }
+
+  /// One of two accesses has to claim. If both could, a read leaves that to the write.
+  void findRivals(MutableArrayRef<Use> list) {
+    for (Use &use : list) {
+      if (use.access().site->isAtomic || !use.isAlone())
+        continue;
+      for (Use &other : list) {
+        if (!other.isBeside(use) || other.end <= use.begin || use.end <= other.begin ||
+            !(use.access().isWrite || (other.access().isWrite && other.access().site->isAtomic)))
+          continue;
+        if (use.claim == 0)
+          use.claim = claimOf(use.access());
+        other.rivals.insert(use.claim);
+        lastOffset = std::max(lastOffset, use.end - use.access().site->size);
+      }
+    }
+  }
+
+  void addMemory() {
+    auto addVariable = [&](StringRef name, uint64_t most) {
+      ProgramVariable &variable = system.variables.emplace_back(variableOf(name.str(), DataType::positions(most + 1)));
+      variable.initial = terms.integer(0);
+      variable.component = static_cast<uint32_t>(system.components.size());
+      variable.isShared = variable.isScratch = true;
+      return terms.variable(static_cast<VariableId>(system.variables.size() - 1), variable.sort);
+    };
+    claimed = addVariable("_claim", claims.size());
+    claimedOffset = addVariable("_claimedOffset", lastOffset);
+    awaitsAttempt = terms.equal(forAttempts = addVariable("_forAttempts", 1), terms.integer(1));
+    isSpoiled = terms.equal(spoiled = addVariable("_spoiled", 1), terms.integer(1));
+    isUnclaimed = terms.equal(claimed, terms.integer(0));
+    result.claimedOffset = claimedOffset->variable();
+    Program &memory = system.components.emplace_back();
+    memory.name = "_Claims";
+    memory.isShared = true;
+    memory.locations.push_back({"Idle", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
+  }
+
+  /// An action that is possible where the step of a use is. It has effects only if partners may depend on them.
+  ProgramTransition testOf(const Use &use, Location to) const {
+    ProgramTransition test{
+        use.from, ProgramAction::constraint(terms.boolean(true)), to, use.access().site->statement, {}};
+    if (!use.isAlone()) {
+      test.action = use.step->action;
+    } else if (use.step) {
+      test.action.choices = use.step->action.choices;
+      addGuard(test.action, use.step->action.guard, terms);
+    }
+    test.action.isCompound = true;
+    return test;
+  }
+
+  void noteUse(const Use &use) {
+    if (use.claim != 0)
+      addStop(use.component, use.from);
+    if (!use.rivals.empty() && !use.isAlone())
+      (use.step->isAttempt ? attempted : probed).insert(use.step->action.label);
+  }
+
+  /// Gives a component the location at which it waits after a claim. A provider still takes calls there, so it has one
+  /// for each location from which it claims.
+  void addStop(uint32_t component, Location from) {
+    Program &program = system.components[component];
+    std::map<Location, Location> &known = stops[component];
+    if (known.contains(from))
+      return;
+    auto isAnswer = [](const ProgramTransition &step) { return answersCall(step.action) && !step.isAttempt; };
+    if (!known.empty() && none_of(program.transitions, isAnswer)) {
+      known.emplace(from, known.begin()->second);
+      return;
+    }
+    auto stop = static_cast<Location>(program.locations.size());
+    known.emplace(from, stop);
+    program.locations.push_back({"Claimed", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
+    for (const ProgramTransition &step : make_filter_range(program.from(from), isAnswer)) {
+      auto position = static_cast<uint32_t>(&step - program.transitions.data());
+      ProgramTransition &answer = steps[component].emplace_back(step, Origin{Origin::Kind::Step, position}).first;
+      answer.from = stop;
+      withdrawClaim(answer.action);
+    }
+  }
+
+  /// An operation may change what the claim rests on. It cannot wait instead, because its caller may be a probe.
+  void withdrawClaim(ProgramAction &operation) const {
+    for (Term variable : {claimed, claimedOffset})
+      operation.stores.push_back({variable->variable(), nullptr, terms.integer(0)});
+  }
+
+  void addClaim(const Use &use) {
+    ProgramTransition claim = testOf(use, stops[use.component].at(use.from));
+    ProgramAction &action = claim.action;
+    action.kind = ActionKind::Assign;
+    append_range(action.choices, use.access().indices);
+    action.stores = {{claimed->variable(), nullptr, terms.integer(use.claim)},
+                     {claimedOffset->variable(), nullptr, use.access().offset}};
+    addGuard(action, use.access().condition, terms);
+    for (VariableId id : action.variablesRead())
+      if (system.variables[id].isShared)
+        grounds.insert(id);
+    addGuard(action, isUnclaimed, terms);
+    // A claim is either for whole steps or for attempts, so that the probe of a whole step meets only whole steps.
+    for (int64_t mode = 0; mode < (attempted.empty() ? 1 : 2); ++mode) {
+      ProgramTransition &added =
+          steps[use.component].emplace_back(claim, Origin{Origin::Kind::Claim, 0, use.accesses}).first;
+      if (!attempted.empty())
+        added.action.stores.push_back({forAttempts->variable(), nullptr, terms.integer(mode)});
+    }
+  }
+
+  void addProbe(const Use &use) {
+    auto isClaimed = [&](const SharedAccess &access) {
+      std::vector<Term> cases;
+      for (int64_t number : use.rivals) {
+        int64_t size = claims[number - 1].size; // Two places of one size are the same, or have nothing in common.
+        cases.push_back(terms.andOf({terms.equal(claimed, terms.integer(number)),
+                                     size == access.site->size ? terms.equal(claimedOffset, access.offset)
+                                                               : overlaps(access, claimedOffset, size, terms)}));
+      }
+      return terms.orOf(cases);
+    };
+    ProgramTransition probe = testOf(use, ErrorLocation);
+    Origin origin{Origin::Kind::Probe, 0, use.accesses};
+    requireAccess(probe.action, origin, isClaimed, terms);
+    if (!attempted.empty())
+      addGuardToHalves(probe.action, use.step && use.step->isAttempt ? awaitsAttempt : terms.notOf(awaitsAttempt));
+    if (!attempted.empty() || !finalSteps.empty())
+      addGuardToHalves(probe.action, terms.notOf(isSpoiled));
+    steps[use.component].emplace_back(probe, origin);
+    if (auto stop = stops[use.component].find(use.from); use.isOfOperation() && stop != stops[use.component].end())
+      steps[use.component].emplace_back(probe, origin).first.from = stop->second;
+  }
+
+  void addGuardToHalves(ProgramAction &action, Term condition) const {
+    for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(action), action.halves))
+      addGuard(part, condition, terms);
+  }
+
+  /// Leaves an action only as a partner for probes. If it meets an ordinary step instead, the run is no longer one of
+  /// the system, so it rules out all later probes.
+  void reserveForProbes(ProgramAction &action) const {
+    addGuardToHalves(action, terms.notOf(terms.orOf({isUnclaimed, isSpoiled})));
+    ProgramAction::Store spoils{spoiled->variable(), nullptr, terms.integer(1)};
+    action.stores.push_back(spoils);
+    if (!action.halves.empty())
+      action.halves.back().stores.push_back(spoils);
+  }
+
+  /// An attempt that ends at a read is only a probe itself.
+  bool mayMeetProbe(const ProgramTransition &step) const {
+    LabelId label = step.action.label;
+    if (step.isAttempt)
+      return step.action.accesses.empty() && attempted.contains(label);
+    return label != LabelTable::Tau && (attempted.contains(label) || probed.contains(label));
+  }
+
+  /// Puts the new steps of a component among its own. None of these may take away the grounds of a claim.
+  void mergeSteps(uint32_t component) {
+    Program &program = system.components[component];
+    std::vector<std::pair<ProgramTransition, Origin>> &all = steps[component];
+    for (uint32_t position = 0; ProgramTransition & step : std::exchange(program.transitions, {})) {
+      bool changesGrounds = any_of(step.action.variablesWritten(), [&](VariableId id) { return grounds.contains(id); });
+      bool isFinal = finalSteps.contains({component, position});
+      Origin origin{Origin::Kind::Step, position++};
+      if ((step.isAttempt || isFinal) && !mayMeetProbe(step))
+        continue;
+      if (step.isAttempt)
+        addGuardToHalves(step.action, awaitsAttempt);
+      if (step.isAttempt || isFinal)
+        reserveForProbes(step.action);
+      else if (changesGrounds && answersCall(step.action))
+        withdrawClaim(step.action);
+      else if (changesGrounds)
+        addGuardToHalves(step.action, isUnclaimed);
+      all.emplace_back(std::move(step), std::move(origin));
+    }
+    stable_sort(all, [](const auto &a, const auto &b) { return a.first.from < b.first.from; });
+    std::vector<Origin> &origins = result.origins.emplace_back();
+    for (auto &[step, origin] : all) {
+      for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(step.action), step.action.halves))
+        part.accesses.clear();
+      noteMemories(step, system);
+      program.transitions.push_back(std::move(step));
+      origins.push_back(std::move(origin));
+    }
+  }
+
+  RaceSystem result;
+  ProgramSystem &system = result.programs;
+  TermContext &terms = *system.terms;
+  MapVector<const ir::Variable *, std::vector<Use>> uses;
+  std::vector<Claim> claims;
+  int64_t lastOffset = 0;
+  Term claimed = nullptr, claimedOffset = nullptr, isUnclaimed = nullptr;
+  Term forAttempts = nullptr, awaitsAttempt = nullptr, spoiled = nullptr, isSpoiled = nullptr;
+  /// The labels of the probes that are attempts, and of those that are whole steps.
+  DenseSet<LabelId> attempted, probed;
+  std::set<std::pair<size_t, size_t>> finalSteps; ///< These transitions of these components have led to ERROR.
+  DenseSet<VariableId> grounds;                   ///< The shared variables that decide what a thread can claim.
+  std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< By component.
+  std::vector<std::map<Location, Location>> stops; ///< By component, and by the location of the claim.
+};
+
+} // namespace
+
+RaceSystem raceSystemOf(ProgramSystem system) {
+  return RaceSystemBuilder(std::move(system)).build();
+}
+
+} // namespace tenon

@@ -1,0 +1,451 @@
+//===- SharedAccesses.cpp - Steps with shared variables as calls ----------===//
+
+#include "SharedAccesses.h"
+
+#include "../Components/DataTerms.h"
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/LabelMaps.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringMap.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// The sides of a step, without labels. Both are over the variables of the component.
+struct AccessSides {
+  ProgramAction caller, provider;
+};
+
+/// Equal signatures are one object, so that equal steps of different components stay equal.
+using AccessSignatures = StringMap<std::shared_ptr<const MessageType>>;
+
+class AccessCutter {
+public:
+  AccessCutter(ArrayRef<ProgramVariable> variables, TermContext &terms) : variables(variables), terms(terms) {}
+
+  AccessSides cut(const ProgramAction &action, AccessSignatures &signatures);
+
+private:
+  enum Owners : unsigned { Own = 1, Shared = 2 };
+  /// The terms that one side gets from the other, and what its own terms have become.
+  struct Side {
+    Owners lacks;
+    MapVector<Term, DataType> received = {};
+    DenseMap<Term, Term> done{};
+  };
+
+  unsigned ownersOf(Term term);
+  std::optional<DataType> typeOf(Term term) const;
+  SmallVector<Term, 4> operandsToPass(Term term, const Side &side);
+  Term translated(Term term, Side &side);
+  std::vector<StepInput> inputsOf(const Side &side) const;
+
+  ArrayRef<ProgramVariable> variables;
+  TermContext &terms;
+  DenseMap<Term, unsigned> owners;
+};
+
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// One step
+//===----------------------------------------------------------------------===//
+
+unsigned AccessCutter::ownersOf(Term term) {
+  if (term->op() == TermOp::Variable)
+    return term->variable() < FirstInput && variables[term->variable()].isShared ? Shared : Own;
+  if (auto known = owners.find(term); known != owners.end())
+    return known->second;
+  unsigned all = 0;
+  for (Term operand : term->operands())
+    all |= ownersOf(operand);
+  return owners[term] = all;
+}
+
+/// An index of an unrolled loop is a constant, and can still be outside of its array.
+static bool isSurelyInside(Term element) {
+  Term index = element->operand(1);
+  return isConstant(index) && index->constant().numerator >= 0 &&
+         index->constant().numerator < static_cast<int64_t>(element->operand(0)->sort().length);
+}
+
+/// The type with which a term passes. There is none if its operands had better pass, because they have fewer values.
+std::optional<DataType> AccessCutter::typeOf(Term term) const {
+  constexpr int64_t FewValues = 256;
+  DataType type;
+  const Sort &sort = term->sort();
+  if (sort.kind == SortKind::Array)
+    return std::nullopt;
+  if (sort.kind != SortKind::Int) {
+    return sort.kind == SortKind::Bool   ? DataType::boolean()
+           : sort.kind == SortKind::Bits ? DataType::bits(sort.width)
+                                         : DataType::real();
+  }
+  // It is computed even where the step does not need it, and an element outside of its array is then 0.
+  std::vector<ProgramVariable> widened;
+  for (Term part : subtermsOf(term))
+    if (part->op() == TermOp::Select && part->operand(0)->op() == TermOp::Variable && !isSurelyInside(part))
+      if (VariableId id = part->operand(0)->variable(); variables[id].low) {
+        if (widened.empty())
+          widened = variables;
+        widened[id].low = std::min(*variables[id].low, Rational());
+        widened[id].high = std::max(*variables[id].high, Rational());
+      }
+  TermBounds bounds = boundsOf(term, widened.empty() ? variables : ArrayRef(widened));
+  if (bounds.low && bounds.high)
+    type = DataType::range(bounds.low->numerator, bounds.high->numerator);
+  bool isStored = (term->op() == TermOp::Select ? term->operand(0) : term)->op() == TermOp::Variable;
+  return isStored || (type.hasBounds() && type.valueCount() <= FewValues) ? std::optional(type) : std::nullopt;
+}
+
+/// The operands of a term. In a conjunction or disjunction, all conditions that the other side computes are joined into
+/// one operand, because each condition that is passed doubles the values of the call.
+SmallVector<Term, 4> AccessCutter::operandsToPass(Term term, const Side &side) {
+  SmallVector<Term, 4> operands(term->operands());
+  if (term->op() != TermOp::And && term->op() != TermOp::Or)
+    return operands;
+  auto *foreign = std::stable_partition(operands.begin(), operands.end(),
+                                        [&](Term operand) { return ownersOf(operand) != side.lacks; });
+  if (operands.end() - foreign < 2)
+    return SmallVector<Term, 4>(term->operands());
+  *foreign = terms.make(term->op(), ArrayRef(foreign, operands.end()), term->sort());
+  operands.erase(foreign + 1, operands.end());
+  return operands;
+}
+
+Term AccessCutter::translated(Term term, Side &side) {
+  if (!(ownersOf(term) & side.lacks))
+    return term;
+  if (Term known = side.done.lookup(term))
+    return known;
+  // The provider picks the element of a shared array, so that only the index and the element pass.
+  bool isForeign = ownersOf(term) == side.lacks ||
+                   (side.lacks == Shared && term->op() == TermOp::Select && (ownersOf(term->operand(0)) & Shared));
+  Term result = nullptr;
+  if (std::optional<DataType> type = isForeign ? typeOf(term) : std::nullopt) {
+    result = terms.variable(FirstInput + static_cast<VariableId>(side.received.size()), term->sort());
+    side.received[term] = *type;
+  } else if (term->op() == TermOp::Variable) {
+    for (uint64_t i = 0; i < term->sort().length; ++i) {
+      Term index = terms.integer(static_cast<int64_t>(i)), element = translated(terms.select(term, index), side);
+      result = result ? terms.store(result, index, element) : terms.fill(element, term->sort().length);
+    }
+  } else {
+    SmallVector<Term, 4> operands;
+    for (Term operand : operandsToPass(term, side))
+      operands.push_back(translated(operand, side));
+    result = terms.make(term->op(), operands, term->sort());
+  }
+  return side.done[term] = result;
+}
+
+std::vector<StepInput> AccessCutter::inputsOf(const Side &side) const {
+  std::vector<StepInput> inputs;
+  for (const DataType &type : make_second_range(side.received)) {
+    ProgramVariable variable = variableOf({}, type);
+    inputs.push_back({terms.variable(FirstInput + static_cast<VariableId>(inputs.size()), variable.sort), variable.low,
+                      variable.high});
+  }
+  return inputs;
+}
+
+static std::shared_ptr<const MessageType> signatureOf(const std::vector<DataType> &parameters,
+                                                      const std::vector<DataType> &results,
+                                                      AccessSignatures &signatures) {
+  auto textOf = [](ArrayRef<DataType> types) {
+    return join(map_range(types, [](const DataType &type) { return toString(type); }), ",");
+  };
+  std::shared_ptr<const MessageType> &known = signatures[textOf(parameters) + ";" + textOf(results)];
+  if (known)
+    return known;
+  std::optional<DataType> result = results.empty() ? std::nullopt : std::optional(results.front());
+  if (results.size() > 1)
+    result = DataType::record("Values", std::vector<std::string>(results.size(), "value"), results);
+  return known = std::make_shared<MessageType>(true, parameters, result);
+}
+
+AccessSides AccessCutter::cut(const ProgramAction &action, AccessSignatures &signatures) {
+  auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
+  AccessSides sides;
+  auto &[caller, provider] = sides;
+  Side callers{Shared}, providers{Own};
+  SplitCondition defined = splitBySharing(action.defined, variables, terms);
+  provider.definedAfter = unlessTrue(translated(defined.shared, providers));
+  // A step fails even where its guard does not hold, so the caller must not hold back one that can fail later.
+  SplitCondition guard = provider.definedAfter && action.guard ? SplitCondition{terms.boolean(true), action.guard}
+                                                                 : splitBySharing(action.guard, variables, terms);
+  provider.guardAfter = unlessTrue(translated(guard.shared, providers));
+  caller.defined = unlessTrue(defined.own);
+  caller.guard = unlessTrue(guard.own);
+  for (const ProgramAction::Store &store : action.stores)
+    if (variables[store.variable].isShared)
+      provider.stores.push_back({store.variable, nullptr, translated(store.value, providers)});
+    else
+      caller.stores.push_back({store.variable, nullptr, translated(store.value, callers)});
+  for (Term result : make_first_range(callers.received))
+    provider.sent.push_back(translated(result, providers));
+  append_range(caller.sent, make_first_range(providers.received));
+  caller.inputs = inputsOf(callers);
+  provider.inputs = inputsOf(providers);
+  auto typesOf = [](const Side &side) {
+    std::vector<DataType> types;
+    append_range(types, make_second_range(side.received));
+    return types;
+  };
+  caller.message = provider.message = signatureOf(typesOf(providers), typesOf(callers), signatures);
+  caller.kind = ActionKind::Write;
+  provider.kind = ActionKind::Read;
+  caller.isCompound = provider.isCompound = true;
+  return sides;
+}
+
+/// What is left of a side as a plain action, if these values pass.
+static ProgramAction asEvent(const ProgramAction &side, ArrayRef<Term> sent, ArrayRef<Term> received,
+                             TermContext &terms) {
+  auto given = [&](Term term) { return withInputs(terms, term, received); };
+  std::vector<Term> passes;
+  for (auto [term, value] : zip(side.sent, sent))
+    passes.push_back(terms.equal(given(term), value));
+  ProgramAction event;
+  event.isCompound = true;
+  event.guard = terms.andOf({terms.andOf(passes), given(side.guard), given(side.guardAfter)});
+  if (side.defined || side.definedAfter)
+    event.defined = terms.andOf({given(side.defined), given(side.definedAfter)});
+  for (const ProgramAction::Store &store : side.stores)
+    event.stores.push_back({store.variable, nullptr, given(store.value)});
+  return event;
+}
+
+//===----------------------------------------------------------------------===//
+// A system
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+class SharedConnector {
+public:
+  SharedConnector(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
+                  const Budget &budget, RuleMeanings &meanings)
+      : programs(programs), system(system), isChannel(isChannel), budget(budget), meanings(meanings) {}
+
+  Error run();
+
+private:
+  struct Home {
+    uint32_t provider = 0;
+    VariableId variable = 0;
+  };
+  /// A plain action whose steps use shared variables.
+  struct Joint {
+    uint32_t user = 0;
+    std::vector<LabelId> rules = {};
+  };
+
+  Error connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used, AccessCutter &cutter);
+  Error addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step, const AccessSides &sides);
+  void addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule, AccessSides sides);
+  void followJoints(uint32_t number);
+  LabelId newRule(LabelId name);
+  Error payForCopies(const ProgramAction &action, uint64_t count) const;
+
+  ProgramSystem &programs;
+  const SystemModel &system;
+  function_ref<bool(LabelId)> isChannel;
+  const Budget &budget;
+  RuleMeanings &meanings;
+  TermContext &terms = *programs.terms;
+  LabelTable &labels = *programs.labels;
+  StringMap<Home> homes;
+  DenseSet<LabelId> taken;
+  DenseMap<LabelId, unsigned> numbers; ///< The last one that a rule of this name has got.
+  MapVector<LabelId, Joint> joints;
+  AccessSignatures signatures;
+};
+
+} // namespace
+
+LabelId SharedConnector::newRule(LabelId name) {
+  for (unsigned &number = numbers[name];;)
+    if (LabelId label = labels.scoped(name, ++number); taken.insert(label).second)
+      return label;
+}
+
+Error SharedConnector::payForCopies(const ProgramAction &action, uint64_t count) const {
+  constexpr Work WorkOfTerm = 300;
+  Budget::Limit limit = budget.spend(WorkOfTerm * count * countSubterms(action.terms()));
+  return limit == Budget::Limit::None ? Error::success() : problem(budget.describe(limit));
+}
+
+void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule,
+                              AccessSides sides) {
+  sides.caller.label = sides.provider.label = rule;
+  // A memory that is about to fail, because a guess about its values was wrong, needs no further states.
+  if (ArrayRef<ProgramTransition> own = programs.components[provider].transitions;
+      !own.empty() && own.front().to == ErrorLocation)
+    sides.provider.guard = terms.andOf(
+        {terms.notOf(own.front().action.guard), sides.provider.guard ? sides.provider.guard : terms.boolean(true)});
+  for (uint32_t number : {user, provider})
+    (sides.caller.communicates() ? programs.components[number].channels : programs.components[number].events)
+        .push_back(rule);
+  programs.components[provider].transitions.push_back({0, std::move(sides.provider), 0, step.range, step.shownText()});
+  step.action = std::move(sides.caller);
+  programs.components[user].transitions.push_back(std::move(step));
+}
+
+Error SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step,
+                                 const AccessSides &sides) {
+  constexpr uint64_t MaxCases = 256;
+  LabelId action = step.action.label;
+  std::string name = "'" + labels.plainText(action).str() + "'";
+  Joint &joint = joints.insert({action, {user}}).first->second;
+  std::vector<StepInput> fields = sides.provider.inputs;
+  append_range(fields, sides.caller.inputs);
+  if (joint.user != user)
+    return problem("several components use shared variables in the action " + name);
+  if (countValues(fields) > MaxCases)
+    return problem("more than " + Twine(MaxCases) + " values pass to and from shared variables in the action " + name);
+  if (Error limit = payForCopies(step.action, countValues(fields)))
+    return limit;
+  forEachValue(fields, [&](ArrayRef<DataValue> values) {
+    std::vector<Term> message;
+    for (const DataValue &value : values)
+      message.push_back(constantOf(terms, value));
+    ArrayRef<Term> arguments = ArrayRef(message).take_front(sides.caller.sent.size()),
+                   results = ArrayRef(message).drop_front(arguments.size());
+    LabelId rule = joint.rules.emplace_back(newRule(action));
+    addStep(user, provider, step, rule,
+            {asEvent(sides.caller, arguments, results, terms), asEvent(sides.provider, results, arguments, terms)});
+  });
+  // A step fails even where its guard does not hold, so a failure of the user's own must not wait for the provider.
+  if (sides.caller.defined && sides.provider.guardAfter) {
+    ProgramAction failure;
+    failure.label = action;
+    failure.isCompound = true;
+    failure.guard = terms.boolean(false);
+    failure.defined = sides.caller.defined;
+    programs.components[user].transitions.emplace_back(step).action = std::move(failure);
+  }
+  return Error::success();
+}
+
+Error SharedConnector::connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used,
+                               AccessCutter &cutter) {
+  ArrayRef<ProgramVariable> variables = programs.components[user].variables;
+  uint32_t provider = homes.lookup(variables[used.front()].name).provider;
+  if (LabelId label = step.action.label; step.action.communicates() || (label != LabelTable::Tau && isChannel(label)))
+    return problem("a step of '" + programs.components[user].name + "' uses both shared variables and '" +
+                   labels.plainText(label) + "'");
+  if (any_of(used, [&](VariableId id) { return homes.lookup(variables[id].name).provider != provider; }))
+    return problem("a step of '" + programs.components[user].name + "' uses shared variables that are kept apart");
+  if (Error limit = payForCopies(step.action, 1))
+    return limit;
+  AccessSides sides = cutter.cut(step.action, signatures);
+  sides.provider.renumber(terms, [&](VariableId id) { return homes.lookup(variables[id].name).variable; });
+  if (step.action.label != LabelTable::Tau)
+    return addEvents(user, provider, step, sides);
+  const SystemLeaf &leaf = system.leaves[user];
+  LabelId rule = newRule(labels.intern(joinedPath(leaf.prefix, readPath(variables[used.front()].name))));
+  programs.hidden.push_back(rule);
+  meanings[rule] = {actionPrefixOf(leaf) + "." + accessNameOf(step, programs.components[user]), step.shownText(),
+                    step.range};
+  addStep(user, provider, step, rule, std::move(sides));
+  return Error::success();
+}
+
+/// The others who take part in an action do so by each of its new rules.
+void SharedConnector::followJoints(uint32_t number) {
+  Program &program = programs.components[number];
+  for (const auto &[action, joint] : joints) {
+    if (joint.user == number || !is_contained(program.events, action))
+      continue;
+    append_range(program.events, joint.rules);
+    for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
+      program.transitions.push_back(step);
+      for (LabelId rule : step.action.label == action ? ArrayRef(joint.rules) : ArrayRef<LabelId>())
+        program.transitions.emplace_back(step).action.label = rule;
+    }
+  }
+}
+
+Error SharedConnector::run() {
+  for (auto [number, program] : enumerate(programs.components)) {
+    taken.insert(program.events.begin(), program.events.end());
+    taken.insert(program.channels.begin(), program.channels.end());
+    for (VariableId id = 0; program.isShared && id < program.variables.size(); ++id)
+      homes[program.variables[id].name] = {static_cast<uint32_t>(number), id};
+  }
+  for (auto [number, program] : enumerate(programs.components)) {
+    if (program.isShared || none_of(program.variables, std::mem_fn(&ProgramVariable::isShared)))
+      continue;
+    AccessCutter cutter(program.variables, terms);
+    for (ProgramTransition &step : std::exchange(program.transitions, {})) {
+      std::vector<VariableId> used = sharedVariablesOf(step.action, program.variables);
+      if (used.empty())
+        program.transitions.push_back(std::move(step));
+      else if (Error obstacle = connect(static_cast<uint32_t>(number), step, used, cutter))
+        return obstacle;
+    }
+    erase_if(program.variables, std::mem_fn(&ProgramVariable::isShared));
+  }
+  llvm::sort(programs.hidden);
+  for (const auto &[action, joint] : joints)
+    for (LabelId rule : joint.rules)
+      if (LabelId seen = programs.visible(action); seen != LabelTable::Tau)
+        programs.seenAs[rule] = seen;
+      else
+        programs.hidden.insert(lower_bound(programs.hidden, rule), rule);
+  for (auto [number, program] : enumerate(programs.components)) {
+    followJoints(static_cast<uint32_t>(number));
+    llvm::sort(program.events);
+    llvm::sort(program.channels);
+  }
+  return Error::success();
+}
+
+Error splitSharedAccesses(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
+                       const Budget &budget, RuleMeanings &meanings) {
+  if (none_of(programs.components, std::mem_fn(&Program::isShared)))
+    return Error::success();
+  return SharedConnector(programs, system, isChannel, budget, meanings).run();
+}
+
+/// Makes a communication take what it receives from new shared variables.
+static void receiveFromMemory(ProgramAction &action, std::vector<ProgramVariable> &variables, TermContext &terms) {
+  std::vector<Term> received;
+  for (const StepInput &input : action.inputs) {
+    received.push_back(terms.variable(static_cast<VariableId>(variables.size()), input.name->sort()));
+    variables.emplace_back(input.type()).isShared = true;
+  }
+  action = asEvent(action, {}, received, terms);
+}
+
+Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms) {
+  AccessSignatures signatures;
+  for (auto [number, step] : enumerate(program.transitions)) {
+    step.action.halves.clear();
+    if (sharedVariablesOf(step.action, program.variables).empty())
+      continue;
+    LabelId action = step.action.label;
+    if (step.action.communicates())
+      receiveFromMemory(step.action, program.variables, terms);
+    step.action = AccessCutter(program.variables, terms).cut(step.action, signatures).caller;
+    step.action.label = labels.scoped(action, static_cast<uint32_t>(number) + 1);
+    program.channels.push_back(step.action.label);
+  }
+  erase_if(program.variables, std::mem_fn(&ProgramVariable::isShared));
+  llvm::sort(program.channels);
+  return program;
+}
+
+} // namespace tenon

@@ -1,0 +1,61 @@
+//===- SharedLists.cpp - Systems that are not worth decomposing -----------===//
+
+#include "tenon/Lower/Memory/SharedLists.h"
+
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Program/MessageColumns.h"
+#include "tenon/IR/Code/LongMessages.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+struct WholeSystems : std::map<std::pair<std::string, uint64_t>, bool> {};
+} // namespace
+
+static bool sharesLists(const SystemModel &system) {
+  return any_of(system.leaves, [](const SystemLeaf &leaf) {
+    return leaf.component && any_of(leaf.component->shared,
+                                    [](const VariableModel &column) { return ir::holdsSequence(column.written.type); });
+  });
+}
+
+/// By itself, each user of such a channel has a label for every possible list.
+static bool passesLists(const SystemModel &system, const Model &model) {
+  auto hasList = [&](uint32_t channel) {
+    const MessageType *message = model.channels[channel].message.get();
+    return message && any_of(partsOfMessage(*message), [](DataType part) { return ir::holdsSequence(part); });
+  };
+  return any_of(system.leaves, [&](const SystemLeaf &leaf) {
+    return leaf.component && (any_of(leaf.component->reads, hasList) || any_of(leaf.component->writes, hasList));
+  });
+}
+
+static bool hasSmallerWhole(const SystemModel &system, Lowering &lowering, uint64_t maxStates) {
+  constexpr uint64_t FewTransitions = uint64_t(1) << 14;
+  auto graph = lowering.graph(system, {.maxStates = maxStates});
+  if (!graph)
+    return false;
+  // The parts tell more about the runs that end in ERROR, and those with short lists are often small too.
+  const Component &whole = graph->network.components.front();
+  bool mayPay = whole.lts->hasError() || !hasLongLists(whole.origin->system->variables);
+  return !mayPay || (!lowering.hasSmallParts(system, FewTransitions) && lowering.whyIndivisible(system.name).empty());
+}
+
+bool staysWhole(StringRef system, Lowering &lowering, uint64_t maxStates) {
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  if (!data || !(sharesLists(*data) || passesLists(*data, lowering.theModel())) ||
+      !whyUnbounded(*data, lowering).empty())
+    return false;
+  auto [known, isNew] = lowering.memo<WholeSystems>().try_emplace({system.str(), maxStates});
+  if (isNew)
+    known->second = hasSmallerWhole(*data, lowering, maxStates);
+  return known->second;
+}
+
+} // namespace tenon

@@ -1,0 +1,21 @@
+//===- SystemMemory.h - The variables of a whole system -------------------===//
+
+#ifndef TENON_LIB_LOWER_MEMORY_SYSTEMMEMORY_H
+#define TENON_LIB_LOWER_MEMORY_SYSTEMMEMORY_H
+
+#include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Support/Diagnostics.h"
+
+namespace tenon {
+
+/// Removes ProgramAction::halves from each step whose partners neither write what it uses nor use what it writes. The
+/// programs must have the labels of their rules, and still their own variables. Reports an error and returns false if a
+/// step needs halves and has none. The time is linear in the steps times the partners of each.
+bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics);
+
+/// Records in a transition which memories (owners of shared variables) its action uses.
+void noteMemories(ProgramTransition &step, const ProgramSystem &system);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_MEMORY_SYSTEMMEMORY_H

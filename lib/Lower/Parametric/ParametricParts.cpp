@@ -1,0 +1,175 @@
+//===- ParametricParts.cpp - Lowering the leaves of a parametric system ---===//
+
+#include "ParametricLowering.h"
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Lower/Components/VariableTypes.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ParametricPartLowering {
+public:
+  ParametricPartLowering(ParametricConstant &open, Lowering &lowering, const LanguageOptions &language)
+      : open(open), lowering(lowering), language(language) {}
+
+  SystemParts run() {
+    for (auto [leaf, own] : zip(open.system.leaves, open.leaves)) {
+      parts.programs.push_back(leaf.component ? ofComponent(leaf, own) : ofProcess(leaf, own));
+      if (diagnostics.hasErrors())
+        return {};
+    }
+    for (auto [program, own] : zip(parts.programs, open.leaves))
+      initialize(own.initializer, program, program);
+    size_t memories = count_if(parts.programs, std::mem_fn(&Program::isShared));
+    initialize(open.sharedInitializer, MutableArrayRef(parts.programs).take_back(memories),
+               MutableArrayRef(parts.programs).drop_back(memories));
+    for (auto [program, own] : zip(parts.programs, open.leaves))
+      simplify(program, own);
+    return std::move(parts);
+  }
+
+private:
+  static VariableModel addedColumn(StringRef name, DataType type, const ir::ConstantRef &initial) {
+    return ir::columnsOf(
+               {.name = name.str(), .type = type, .storage = ir::Storage::Own, .initial = initial, .isCursor = true},
+               name.str())
+        .front();
+  }
+
+  static void replaceComponent(SystemLeaf &leaf, ComponentModel component) {
+    auto kept =
+        std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(std::move(component), leaf.store);
+    leaf.component = &kept->first;
+    leaf.store = kept;
+  }
+
+  Program ofComponent(SystemLeaf &leaf, const ParametricLeaf &own) {
+    ComponentModel component = *leaf.component;
+    if (own.member)
+      component.variables.push_back(addedColumn(PositionName, DataType(), nullptr));
+    if (const ir::VariableRef &lock = open.code.splitStepLock;
+        lock && is_contained(map_range(component.shared, std::mem_fn(&VariableModel::name)), lock->name))
+      component.variables.push_back(addedColumn(HoldsStepName, lock->type, lock->initial));
+    replaceComponent(leaf, std::move(component));
+    return programFor(*leaf.component, {});
+  }
+
+  Program programFor(const ComponentModel &component, const ProgramOptions &options) {
+    std::optional<Program> program = lowering.program(component, terms, options);
+    if (!program)
+      open.code.decline(component.range, "the translation has reached a limit");
+    return std::move(program).value_or(Program());
+  }
+
+  /// The ordinary lowering fails at a symbolic constant. But it would take a symbolic parameter for a label, also in a
+  /// process that this one runs.
+  bool mayHaveSymbolicParameter(const ProcessModel &process, const ParametricLeaf &own) const {
+    auto isSymbolic = [&](const ParameterModel &one) { return open.unpacked(one.defaultValue).symbolic != nullptr; };
+    return any_of(own.arguments, [](const ParametricValue &value) { return value.symbolic != nullptr; }) ||
+           (runsOthers(process) && any_of(lowering.theModel().processes, [&](const ProcessModel &other) {
+              return any_of(other.parameters, isSymbolic);
+            }));
+  }
+
+  static bool runsOthers(const BodyModel *body) {
+    return body && (!body->calls.empty() || runsOthers(body->otherwise) ||
+                    any_of(body->branches, [](const BodyModel::Branch &branch) { return runsOthers(branch.body); }) ||
+                    any_of(body->alternatives,
+                           [](const AlternativeModel *alternative) { return runsOthers(alternative->body); }));
+  }
+
+  static bool runsOthers(const ProcessModel &process) {
+    return any_of(process.locals, [](const LocalModel &local) { return runsOthers(local.body); });
+  }
+
+  Program ofProcess(SystemLeaf &leaf, const ParametricLeaf &own) {
+    const ProcessModel *process = lowering.theModel().findProcess(leaf.definition);
+    Program program;
+    if (process && !runsOthers(*process)) {
+      program = lowerParametricProcess(*process, own, lowering, language, terms);
+    } else if (LtsRef lts = process && mayHaveSymbolicParameter(*process, own) ? LtsRef() : lowering.process(leaf)) {
+      program = programOf(*lts, leaf.name);
+    } else {
+      open.code.decline(leaf.range, "'" + leaf.definition + "' runs other processes in sequence, and may depend on " +
+                                        open.code.constant);
+    }
+    if (own.member) {
+      ProgramVariable &position = program.variables.emplace_back(variableOf(PositionName.str(), DataType()));
+      position.isScratch = true;
+      position.written = std::make_shared<const ColumnPath>(ColumnPath{position.name});
+    }
+    ComponentModel component;
+    component.name = component.declaredName = leaf.definition;
+    component.checked = component.code = std::make_shared<const ir::Unit>();
+    component.alphabet = program.events;
+    for (const ProgramVariable &variable : program.variables)
+      component.variables.push_back(addedColumn(variable.name, DataType(), nullptr));
+    replaceComponent(leaf, std::move(component));
+    return program;
+  }
+
+  /// A value outside of the range would leave no initial state, and so none from which to fail.
+  Term keptInRange(const ProgramVariable &variable, Term value, Term defined) {
+    return variable.low && defined ? terms.ifThenElse(defined, value, constantOf(terms, leastValue(variable))) : value;
+  }
+
+  /// Where an initial value fails, the `reporters` can go to ERROR at once. A memory takes no steps.
+  void initialize(const ComponentModel *initializer, MutableArrayRef<Program> owners,
+                  MutableArrayRef<Program> reporters) {
+    if (!initializer)
+      return;
+    Program code = programFor(*initializer, {.clean = false});
+    if (code.transitions.size() != 1 || !code.transitions.front().action.variablesRead().empty())
+      return open.code.decline({}, "an initial value depends on " + open.code.constant + ", and is no formula");
+    const ProgramAction &action = code.transitions.front().action;
+    for (const ProgramAction::Store &store : action.stores)
+      for (Program &owner : owners)
+        for (ProgramVariable &variable : owner.variables)
+          if (variable.isShared == owner.isShared && variable.name == code.variables[store.variable].name)
+            variable.initial = keptInRange(variable, store.value, action.defined);
+    if (!action.defined)
+      return;
+    ProgramAction failure = ProgramAction::constraint(terms.boolean(false));
+    failure.defined = action.defined;
+    failure.causes = action.causes;
+    SMRange range = action.causes.all.empty() ? SMRange() : action.causes.all.front().range;
+    for (Program &reporter : reporters) {
+      reporter.transitions.push_back({reporter.initial, failure, reporter.initial, range, {}});
+      sortBySourceLocation(reporter);
+    }
+  }
+
+  void simplify(Program &program, const ParametricLeaf &own) {
+    ParametricSimplifier simplified(terms, open.code, own.member);
+    Term symbol = termOfSymbol(ir::positionSymbol(), terms), position = symbol;
+    for (auto [id, variable] : enumerate(program.variables))
+      if (variable.isScratch && variable.name == PositionName)
+        position = terms.variable(id, variable.sort);
+    for (ProgramTransition &transition : program.transitions)
+      transition.action.rewrite([&](Term term) { return terms.instantiate(simplified(term), symbol, position); });
+    // An initial value keeps the symbol until the variables have their ids in the system.
+    for (ProgramVariable &variable : program.variables)
+      variable.initial = simplified(variable.initial);
+    std::vector<ProgramVariable> variables = program.variables;
+    program = cleaned(std::move(program), variables, terms);
+  }
+
+  ParametricConstant &open;
+  Lowering &lowering;
+  const LanguageOptions &language;
+  DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  SystemParts parts{std::make_shared<TermContext>(), {}};
+  TermContext &terms = *parts.terms;
+};
+
+} // namespace
+
+SystemParts lowerParametricParts(ParametricConstant &open, Lowering &lowering, const LanguageOptions &language) {
+  return ParametricPartLowering(open, lowering, language).run();
+}
+
+} // namespace tenon

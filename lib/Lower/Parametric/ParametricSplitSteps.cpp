@@ -1,0 +1,76 @@
+//===- ParametricSplitSteps.cpp - Mutual exclusion for split atomic steps -===//
+
+#include "ParametricLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// What an action stores in a variable, or null.
+static Term valueStoredIn(const ProgramAction &action, Term variable) {
+  auto found =
+      find_if(action.stores, [&](const ProgramAction::Store &store) { return store.variable == variable->variable(); });
+  return found == action.stores.end() ? nullptr : found->value;
+}
+
+static bool interruptsCode(const ProgramTransition &transition, const ComponentModel &source) {
+  return transition.isRestart || (transition.action.kind == ActionKind::Read && transition.action.isOperation()) ||
+         (source.crash && transition.range.Start == source.crash->range.Start);
+}
+
+/// The locations at which a component holds the lock.
+static DenseSet<Location> locationsWithinSteps(const Program &program, const ComponentModel &source, Term lock,
+                                               Term taken) {
+  DenseSet<Location> inside;
+  for (bool grows = true; std::exchange(grows, false);)
+    for (const ProgramTransition &transition : program.transitions) {
+      Term stored = valueStoredIn(transition.action, lock);
+      bool holds = stored ? stored == taken : inside.contains(transition.from) && !interruptsCode(transition, source);
+      if (holds && transition.to != ErrorLocation && transition.to != transition.from)
+        grows |= inside.insert(transition.to).second;
+    }
+  return inside;
+}
+
+static void followLock(ParametricSystem &system, uint32_t number, Term lock, Term holds, const ParametricConstant &open) {
+  Program &program = system.programs.components[number];
+  const ComponentModel &source = *open.system.leaves[number].component;
+  DenseSet<Location> inside = locationsWithinSteps(program, source, lock, system.programs.terms->boolean(true));
+  erase_if(program.transitions,
+           [&](const ProgramTransition &one) { return inside.contains(one.from) && interruptsCode(one, source); });
+  for (ProgramTransition &transition : program.transitions) {
+    ProgramAction &action = transition.action;
+    Term stored = valueStoredIn(action, lock);
+    if (stored)
+      action.stores.push_back({holds->variable(), nullptr, stored});
+    if (!stored && !inside.contains(transition.from))
+      continue;
+    for (auto [other, partner] : enumerate(system.programs.components))
+      if (other != number && system.mayMove[other] &&
+          (is_contained(partner.events, action.label) || is_contained(partner.channels, action.label)))
+        open.code.decline(transition.range,
+                          "this step has a partner, and loops over the threads in rounds that depend on each other");
+  }
+}
+
+Term guardSplitSteps(ParametricSystem &system, const ParametricConstant &open) {
+  ProgramSystem &programs = system.programs;
+  TermContext &terms = *programs.terms;
+  auto found = find_if(programs.variables, [&](const ProgramVariable &variable) {
+    return open.code.splitStepLock && variable.name == open.code.splitStepLock->name;
+  });
+  if (found == programs.variables.end())
+    return terms.boolean(false);
+  Term lock = terms.variable(found - programs.variables.begin(), Sort::boolean());
+  // A component without shared variables cannot tell that a step is under way.
+  for (const SystemLeaf &leaf : open.system.leaves)
+    system.mayMove.push_back(leaf.component->shared.empty() ? nullptr : terms.notOf(lock));
+  for (uint32_t number = 0; number < programs.components.size(); ++number)
+    if (Term holds = addedVariableOf(programs, number, HoldsStepName)) {
+      system.mayMove[number] = terms.implies(lock, holds);
+      followLock(system, number, lock, holds, open);
+    }
+  return lock;
+}
+
+} // namespace tenon

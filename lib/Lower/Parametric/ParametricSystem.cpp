@@ -1,0 +1,229 @@
+//===- ParametricSystem.cpp - A system for every N ------------------------===//
+//
+// These constructs keep the symbol N:
+// - A constant, an argument or an initializer becomes an expression over N and the member's position.
+// - A range from a number to N plus a number becomes an `int` whose stores are checked. An array or a set over it
+//   becomes a flat array whose indices are checked against N.
+// - A `spawn` in a counted loop becomes one flag per iteration, and a wait on a condition variable a spurious wakeup.
+// - A quantifier, `count` or `sum` between steps becomes a loop that reads one value in each step.
+// - An atomic loop over the threads becomes binders if its iterations are independent, or else steps under a lock.
+// - `w[1..N]` becomes one label for each representative, and an index of a process up to N becomes a variable.
+//
+// Any other use is an obstacle. The ordinary analysis sees no value for a name that depends on N, so an unforeseen use
+// is an error. But constants also influence some things silently. For each of these, one file accepts what is the same
+// for all N, and declines the rest: which threads exist (ParametricAlwaysPassed.cpp), the alphabet (ParametricNames.cpp), the calls and
+// choices that contribute to it (ParametricUses.cpp), whether an initializer holds from the start (ParametricInstances.cpp),
+// whether a buffer is shared (ParametricBuffers.cpp), and whether two labels are equal (ParametricAlphabets.cpp).
+//
+//===----------------------------------------------------------------------===//
+
+#include "ParametricLowering.h"
+
+#include "tenon/Front/Sema/BufferMirrors.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Front/Sema/Sema.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/SourceText.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Adds to the joined programs what an ParametricSystem says about their variables.
+class OpenVariables {
+public:
+  OpenVariables(ParametricSystem &system, const ParametricConstant &open) : system(system), open(open) {}
+
+  void run() {
+    VariableId id = 0;
+    for (const SystemLeaf &leaf : open.system.leaves)
+      for (const VariableModel &column : leaf.component->variables)
+        describe(id++, column);
+    system.size = terms.variable(id - open.system.leaves.back().component->variables.size(), Sort::integer());
+    if (Term all = withSize(simplified(terms.andOf(initially))); all != terms.boolean(true))
+      programs.initially = all;
+    Term isWithinStep = guardSplitSteps(system, open);
+    if (open.invariant) {
+      addSelectors(*open.invariant);
+      system.violation = withSize(terms.andOf({terms.notOf(isWithinStep), terms.notOf(termOf(*open.invariant))}));
+      system.violationRange = open.invariant->range;
+    }
+    for (ProgramVariable &variable : programs.variables)
+      variable.initial = withSize(variable.initial);
+    for (Program &program : programs.components)
+      for (ProgramTransition &transition : program.transitions)
+        transition.action.rewrite([&](Term term) { return withSize(term); });
+  }
+
+private:
+  Term withSize(Term term) { return term ? terms.instantiate(term, sizeSymbol, system.size) : nullptr; }
+
+  void describe(VariableId id, const VariableModel &column) {
+    ProgramVariable &variable = programs.variables[id];
+    Term length = terms.integer(column.type.size());
+    if (ir::isParametricContainer(column.type)) {
+      uint32_t width = column.type.size() / DataType::array(DataType(), column.type.index()).size();
+      system.arrays.push_back({id, ir::sizeOffsetOf(column.type), width});
+      length = terms.multiply(terms.integer(width), terms.add(sizeSymbol, terms.integer(ir::sizeOffsetOf(column.type))));
+    }
+    if (Term position = variable.initial ? addedVariableOf(programs, variable.component, PositionName) : nullptr)
+      variable.initial = terms.instantiate(variable.initial, termOfSymbol(ir::positionSymbol(), terms), position);
+    // A local variable is mostly assigned before it is read, and more initial values do no harm.
+    if (variable.initial || column.isLocal || !column.item.parametricOffset())
+      return;
+    DataTerms ranges(terms, {}, {});
+    Term whole = terms.variable(id, variable.sort), at = terms.index(0, std::nullopt, std::nullopt);
+    Term isOutside =
+        terms.notOf(ranges.isWithinParametric(column.type.isArray() ? terms.select(whole, at) : whole, column.item));
+    if (column.type.isArray())
+      isOutside = terms.bind(TermOp::Exists, at, terms.integer(0), terms.add(length, terms.integer(-1)),
+                             terms.boolean(true), isOutside);
+    initially.push_back(terms.notOf(isOutside));
+  }
+
+  void addSelectors(const ir::Expr &condition) {
+    auto count = static_cast<VariableId>(programs.variables.size());
+    auto note = [&](const ir::Expr &e) {
+      if (e.op != ir::Op::Variable || e.variable->storage != ir::Storage::Observed)
+        return;
+      VariableId id = idsInRows(*e.variable);
+      if (id < count || !selectors.try_emplace(id, programs.variables.size()).second)
+        return;
+      system.selectors.push_back({selectors[id], id - count});
+      ProgramVariable all = programs.variables[id - count];
+      all.name = "each " + all.name;
+      all.sort = sortOf(e.type);
+      all.initial = nullptr;
+      all.component = programs.components.size() - 1;
+      all.isScratch = all.isShared = true;
+      programs.variables.push_back(std::move(all));
+    };
+    walk(condition, {.expression = note});
+  }
+
+  /// It holds where the condition is defined and true.
+  Term termOf(const ir::Expr &condition) {
+    DataTerms expressions(terms, programs.variables, [&](const ir::Variable &variable) {
+      VariableId id = idsInRows(variable);
+      return selectors.contains(id) ? selectors.lookup(id) : id;
+    });
+    DefinedTerm lowered = expressions.lower(condition);
+    if (expressions.problem)
+      open.code.decline(expressions.problem->range,
+                        "a condition loops over the threads in rounds that depend on each other");
+    return simplified(terms.andOf({lowered.defined, lowered.value}));
+  }
+
+  ParametricSystem &system;
+  const ParametricConstant &open;
+  ProgramSystem &programs = system.programs;
+  TermContext &terms = *programs.terms;
+  Term sizeSymbol = termOfSymbol(ir::sizeSymbol(), terms);
+  ParametricSimplifier simplified{terms, open.code, std::nullopt};
+  VariableIds idsInRows = variablesOfLeaves(open.system);
+  DenseMap<VariableId, VariableId> selectors; ///< By their ids in the second row.
+  std::vector<Term> initially;
+};
+
+} // namespace
+
+static std::string whyNotParametric(const Model &model, StringRef system, StringRef property) {
+  // An `initially` is not among them, because it applies only at the sizes at which the system uses its variables.
+  constexpr FeatureSet Handled{Feature::Invariant, Feature::Acceptance, Feature::Fairness, Feature::StepArguments,
+                               Feature::StepValues};
+  if (!model.analyzeAgain)
+    return "the model has no source";
+  if (!model.findDefinition(system) && system != defaultSystemName(model))
+    return "'" + system.str() + "' is no system";
+  const ProcessModel *process = model.findProcess(property);
+  if (!property.empty() && !isInvariant(property, model) &&
+      !(process && process->modifiers.property && !isTarget(property)))
+    return "'" + property.str() + "' is neither an invariant nor a `property` over actions";
+  return whyDeclined(featuresOf(system, property, model), Handled);
+}
+
+/// People see `w[i]` and `w[j]`.
+static void nameRepresentatives(ParametricConstant &open) {
+  for (SystemLeaf &leaf : open.system.leaves) {
+    leaf.shownName.clear();
+    for (PathPart part : leaf.prefix)
+      if (std::optional<MemberIndex> member = open.memberIn(part))
+        if (size_t at = leaf.name.find("." + part.text().str()); at != std::string::npos)
+          leaf.name.replace(at, part.text().size() + 1, member->side == 0 ? "[i]" : "[j]");
+  }
+}
+
+static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, DiagnosticEngine &diagnostics, const Budget &budget,
+                                               const LanguageOptions &language) {
+  ParametricConstant &open = *model.open;
+  if (std::string why = whyPeeksUndefined(open.system, model); !why.empty())
+    open.code.decline({}, why);
+  nameRepresentatives(open);
+  Lowering lowering(model, diagnostics, budget, language);
+  SystemParts parts = lowerParametricParts(open, lowering, language);
+  checkParametricAlphabets(open, parts.programs, model);
+  if (diagnostics.hasErrors())
+    return std::nullopt;
+  Lowered<ProgramSystem> programs = joinParts(open.system, std::move(parts), lowering, {.keepsChoices = true});
+  if (!programs)
+    return std::nullopt;
+  ParametricSystem system{.programs = std::move(*programs), .leastSize = open.code.leastSize};
+  findFamilies(system, open);
+  // Only a number of threads or copies cannot come near the end of 32 bits.
+  if (system.families.empty() && open.code.overflowProneRange.isValid())
+    open.code.decline(open.code.overflowProneRange,
+                      "FSP computes this with 32 bits, which a large " + open.code.constant + " may exceed");
+  OpenVariables(system, open).run();
+  return diagnostics.hasErrors() ? std::nullopt : std::optional(std::move(system));
+}
+
+/// The model has no errors with a value for the constant. So one that is not a clause already is due to the symbol.
+static SizeObstacle firstObstacleIn(const DiagnosticEngine &diagnostics, const StringSet<> &clauses,
+                                    StringRef constant) {
+  for (const Diagnostic &error : diagnostics.all()) {
+    if (error.severity != Severity::Error)
+      continue;
+    if (clauses.contains(error.message))
+      return {error.range, error.message};
+    constexpr size_t ShortText = 40;
+    std::string text = sourceText(error.range);
+    return {error.range, (text.empty() || text.size() > ShortText ? "this" : "`" + text + "`") +
+                             " can only be translated for a fixed " + constant.str()};
+  }
+  return {{}, "the translation has reached a limit"};
+}
+
+std::variant<ParametricSystem, SizeObstacle> lowerParametricSystem(const Model &model, const SourceMgr &sources, StringRef constant,
+                                                       StringRef system, StringRef property, const Budget &budget) {
+  if (std::string why = whyNotParametric(model, system, property); !why.empty())
+    return SizeObstacle{{}, why};
+  DiagnosticEngine diagnostics(sources);
+  StringSet<> clauses;
+  auto open = std::make_shared<ParametricConstant>();
+  open->original = &model;
+  open->systemName = system;
+  open->propertyName = property;
+  open->code.constant = constant;
+  open->code.decline = [&](SMRange range, const Twine &clause) {
+    clauses.insert(clause.str());
+    diagnostics.error(range, clause);
+  };
+  LanguageOptions language;
+  auto change = [&](SemaOptions &options) {
+    options.parametricConstant = open;
+    language = options.language;
+  };
+  std::shared_ptr<const Model> again = model.analyzeAgain(change, diagnostics);
+  std::optional<ParametricSystem> result = again ? lowerAnalyzed(*again, diagnostics, budget, language) : std::nullopt;
+  open->code.decline = nullptr;
+  if (!result)
+    return firstObstacleIn(diagnostics, clauses, constant);
+  result->store = again;
+  return std::move(*result);
+}
+
+} // namespace tenon

@@ -1,0 +1,317 @@
+//===- ControlLowering.cpp - Lowering a plant and its specification to a game -===//
+
+#include "tenon/Lower/Processes/ControlTask.h"
+
+#include "tenon/Lower/Lower.h"
+
+#include "tenon/Core/Lts/LabelSpelling.h"
+#include "tenon/Support/LabelSets.h"
+
+#include "llvm/ADT/ScopeExit.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Adds the members of a spec to a task that has its plant.
+class SpecLowering {
+public:
+  SpecLowering(Lowering &lowering, ControlTask &task)
+      : lowering(lowering), model(lowering.theModel()), diagnostics(lowering.theDiagnostics()), task(task),
+        spec(task.spec), problem(task.problem) {}
+
+  LoweredInPlace run();
+
+private:
+  using Op = TemporalFormula::Op;
+
+  static TemporalFormulaRef apply(Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
+    return std::make_shared<TemporalFormula>(TemporalFormula{op, {}, 0, std::move(lhs), std::move(rhs)});
+  }
+  /// An operand that is null is left out.
+  static TemporalFormulaRef combine(Op op, const TemporalFormulaRef &lhs, const TemporalFormulaRef &rhs) {
+    return !lhs ? rhs : !rhs ? lhs : apply(op, lhs, rhs);
+  }
+  static bool holds(const TemporalFormula &formula, function_ref<bool(uint32_t)> fluent);
+  static StateCondition condition(StringRef name, const TemporalFormulaRef &formula) {
+    return {name.str(), [formula](function_ref<bool(uint32_t)> fluent) { return holds(*formula, fluent); }};
+  }
+
+  LoweredInPlace addSafety(const Name &name);
+  void addRecurrence();
+  TemporalFormulaRef track(PlantFluent fluent);
+  TemporalFormulaRef translate(const TemporalFormula &formula, SMRange use);
+  TemporalFormulaRef formulaOf(const Name &name);
+  void warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const Twine &consequence);
+
+  Lowering &lowering;
+  const Model &model;
+  DiagnosticEngine &diagnostics;
+  ControlTask &task;
+  const SpecModel &spec;
+  ControlProblem &problem;
+  DenseSet<LabelId> known; ///< The actions of the plant, and those that a warning has named.
+  std::map<std::tuple<std::vector<LabelId>, std::vector<LabelId>, bool, bool>, uint32_t> tracked;
+  bool hasErrors = false;
+};
+
+} // namespace
+
+bool SpecLowering::holds(const TemporalFormula &formula, function_ref<bool(uint32_t)> fluent) {
+  switch (formula.op) {
+  case Op::Fluent:
+    return fluent(formula.fluent);
+  case Op::Not:
+    return !holds(*formula.lhs, fluent);
+  case Op::And:
+    return holds(*formula.lhs, fluent) && holds(*formula.rhs, fluent);
+  case Op::Or:
+    return holds(*formula.lhs, fluent) || holds(*formula.rhs, fluent);
+  case Op::Implies:
+    return !holds(*formula.lhs, fluent) || holds(*formula.rhs, fluent);
+  case Op::Iff:
+    return holds(*formula.lhs, fluent) == holds(*formula.rhs, fluent);
+  default:
+    return formula.op == Op::True;
+  }
+}
+
+void SpecLowering::warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const Twine &consequence) {
+  std::vector<LabelId> absent;
+  for (LabelId label : labels)
+    if (known.insert(label).second)
+      absent.push_back(label);
+  if (absent.empty())
+    return;
+  LabelSpelling spelling;
+  for (const Component &component : problem.plant.components)
+    spelling.add(component.lts->alphabet());
+  auto paths = to_vector(map_range(absent, [&](LabelId label) { return model.labels->path(label); }));
+  std::string hint = any_of(paths, [&](LabelPath path) { return spelling.matches(path); })
+                         ? "; a label is meant exactly here, so write its indices"
+                         : spelling.suggestion(model.labels->path(spelling.bestLabelToReport(absent, *model.labels)));
+  diagnostics.warning(Warning::AbsentAction, place,
+                      "the plant does not have " + compactSet(paths) + consequence + hint);
+}
+
+TemporalFormulaRef SpecLowering::track(PlantFluent fluent) {
+  auto [entry, isNew] =
+      tracked.try_emplace({fluent.starting, fluent.ending, fluent.initially, fluent.isInstant}, tracked.size());
+  if (isNew)
+    problem.fluents.push_back(std::move(fluent));
+  return std::make_shared<TemporalFormula>(TemporalFormula{Op::Fluent, {}, entry->second, nullptr, nullptr});
+}
+
+TemporalFormulaRef SpecLowering::translate(const TemporalFormula &formula, SMRange use) {
+  if (formula.op == Op::Action) {
+    warnOfAbsent(formula.labels, use, "");
+    return track({formula.labels, {}, false, /*isInstant=*/true});
+  }
+  if (formula.op == Op::Fluent) {
+    const Fluent &fluent = model.fluents[formula.fluent];
+    warnOfAbsent(to_vector_of<LabelId>(concat<const LabelId>(fluent.starting, fluent.ending)), use,
+                 ", which can happen at any time because of the fluent '" + fluent.name + "'");
+    return track({fluent.starting, fluent.ending, fluent.initially});
+  }
+  TemporalFormulaRef lhs = formula.lhs ? translate(*formula.lhs, use) : nullptr;
+  return apply(formula.op, lhs, formula.rhs ? translate(*formula.rhs, use) : nullptr);
+}
+
+TemporalFormulaRef SpecLowering::formulaOf(const Name &name) {
+  const AssertionModel *assertion = model.findAssertion(name.text);
+  if (!assertion)
+    return translate({Op::Fluent, {}, *model.findFluent(name.text), nullptr, nullptr}, name.range);
+  hasErrors |= lowering.reportDeferred(assertion->deferredErrors);
+  return translate(*assertion->formula, name.range);
+}
+
+LoweredInPlace SpecLowering::addSafety(const Name &name) {
+  std::optional<DefinitionRef> definition = model.findDefinition(name.text);
+  std::optional<std::vector<Component>> parts;
+  if (definition && definition->kind == DefinitionKind::Composite &&
+      !isComposedFirst(model.composites[definition->index]) && !model.composites[definition->index].hiding) {
+    Lowered<Network> network = lowering.network(*definition);
+    if (!network)
+      return network.failure();
+    if (network->seenAs.empty())
+      parts = std::move(network->components);
+  }
+  if (!parts) {
+    LoweredLts whole =
+        definition ? lowering.lts(*definition) : lowering.constraint(*model.findAssertion(name.text), {});
+    if (!whole)
+      return whole.failure();
+    parts.emplace().push_back({"", whole});
+  }
+  for (const Component &part : *parts) {
+    warnOfAbsent(part.lts->alphabet().labels(), name.range, ", which can happen because of '" + name.text + "' alone");
+    problem.safety.push_back({name.text.str(), part.lts});
+  }
+  return IsLowered;
+}
+
+void SpecLowering::addRecurrence() {
+  TemporalFormulaRef failure, assumed, promised;
+  for (const Name &name : spec.failures)
+    failure = combine(Op::Or, failure, formulaOf(name));
+  if (task.composite.control == ControlKind::Compatibility)
+    for (const PlantFluent &fluent : problem.fluents)
+      problem.controllable.insert(fluent.starting.begin(), fluent.starting.end());
+  auto recurring = [&](const Name &name, const TemporalFormulaRef &excuse, TemporalFormulaRef &all) {
+    TemporalFormulaRef formula = combine(Op::Or, formulaOf(name), excuse);
+    all = combine(Op::And, all, apply(Op::Always, apply(Op::Eventually, formula)));
+    return condition(name.text, formula);
+  };
+  for (const Name &name : spec.assumptions)
+    problem.assumptions.push_back(recurring(name, nullptr, assumed));
+  if (task.composite.control == ControlKind::Compatibility)
+    return;
+  for (const Name &name : spec.liveness)
+    problem.liveness.push_back(recurring(name, failure, promised));
+  task.goal = promised ? combine(Op::Implies, assumed, promised) : nullptr;
+  for (const Name &name : spec.buchi)
+    problem.buchi = recurring(name, nullptr, task.goal);
+}
+
+LoweredInPlace SpecLowering::run() {
+  ControlKind kind = task.composite.control;
+  problem.controllable.insert(spec.controllable.labels.begin(), spec.controllable.labels.end());
+  if (kind == ControlKind::Determinized)
+    return IsLowered;
+  for (const Component &component : problem.plant.components)
+    for (LabelId label : component.lts->alphabet().labels())
+      known.insert(label);
+  for (const Name &name : spec.safety)
+    if (LoweredInPlace added = addSafety(name); !added)
+      return added;
+
+  bool hasMarking = spec.marking.range.isValid(), hasLiveness = !spec.liveness.empty() || !spec.buchi.empty();
+  bool isDirector = kind == ControlKind::Director;
+  if (isDirector ? !hasMarking : kind == ControlKind::Heuristic && hasMarking && hasLiveness) {
+    diagnostics
+        .error(task.composite.spec.range, isDirector ? "`monolithicDirector` needs a spec with `marking`"
+                                                     : "`heuristic` takes `liveness` or `marking`, but not both")
+        .note(spec.name.range, "the spec is defined here");
+    return std::nullopt;
+  }
+  if (hasMarking && hasLiveness && task.composite.isController())
+    diagnostics.warning(Warning::IgnoredConstruct, task.composite.spec.range,
+                        isDirector ? "`monolithicDirector` ignores `liveness`"
+                                   : "`controller` ignores `marking` beside `liveness` or `buchi`");
+  if (isDirector || (hasMarking && !hasLiveness && kind != ControlKind::Compatibility))
+    problem.marking =
+        condition("marking", translate({Op::Action, spec.marking.labels, 0, nullptr, nullptr}, spec.marking.range));
+  else
+    addRecurrence();
+  warnOfAbsent(spec.controllable.labels, spec.controllable.range, "");
+  problem.wantsDirector = isDirector || kind == ControlKind::Heuristic;
+  problem.mayEndMarked = isDirector;
+  if (isDirector)
+    problem.disturbances.insert(spec.disturbances.labels.begin(), spec.disturbances.labels.end());
+  else if (spec.disturbances.range.isValid() && task.composite.isController())
+    diagnostics.warning(Warning::IgnoredConstruct, task.composite.spec.range,
+                        "only `monolithicDirector` reads `disturbances`");
+  if (hasErrors)
+    return std::nullopt;
+  return IsLowered;
+}
+
+const Synthesis &ControlTask::solve(Lowering &lowering) {
+  if (solution)
+    return *solution;
+  solution = synthesize(problem, lowering.theBudget());
+  DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  for (size_t i : solution->neverTrue)
+    diagnostics.warning(Warning::ImpossibleGoal, spec.liveness[i].range,
+                        "'" + spec.liveness[i].text + "' is never true in the plant");
+  for (size_t i : solution->abandoned)
+    diagnostics
+        .warning(Warning::AbandonedGoal, composite.name.range,
+                 "after some runs '" + problem.plant.name + "' cannot reach '" + spec.liveness[i].text +
+                     "' any more, and wins only because an assumption fails")
+        .note(spec.name.range, "an assumption should depend on the environment alone; `checkCompatibility` tests that");
+  return *solution;
+}
+
+static Network networkOfOne(Lts lts, const Network &like) {
+  return {like.name, like.table, {{like.name, std::make_shared<const Lts>(std::move(lts))}}, {}, {}, like.ltsaEndRule};
+}
+
+OrFailure<std::shared_ptr<ControlTask>> Lowering::controlTask(const CompositeModel &composite,
+                                                              ArrayRef<Value> arguments) {
+  std::string name = instanceName(composite.name.text, arguments, *model.labels);
+  for (const std::shared_ptr<ControlTask> &task : tasks)
+    if (task->problem.plant.name == name)
+      return task;
+  if (!tasksInProgress.insert(name).second) {
+    diagnostics.error(composite.name.range, "'" + name + "' is part of its own plant or spec");
+    return nullptr;
+  }
+  llvm::scope_exit leave([&] { tasksInProgress.erase(name); });
+  Lowered<DividedNetwork> body = bodyNetwork(&composite, arguments);
+  auto spec = find_if(model.specs, [&](const SpecModel &one) { return one.name.text == composite.spec.text; });
+  if (spec == model.specs.end() || reportDeferred(spec->deferredErrors))
+    return nullptr;
+  if (!body)
+    return body.failure();
+  Network &plant = body->network;
+  if (plant.hiding || plant.priority || !plant.seenAs.empty() || composite.control == ControlKind::Determinized) {
+    Expected<Lts> whole = compose(plant, budget);
+    if (!whole)
+      return LoweringFailure::of(whole.takeError(), budget);
+    plant = networkOfOne(std::move(*whole), plant);
+  }
+  auto task = std::make_shared<ControlTask>(ControlTask{composite, *spec});
+  task->problem.plant = std::move(plant);
+  if (LoweredInPlace lowered = SpecLowering(*this, *task).run(); !lowered)
+    return lowered.failure();
+  return tasks.emplace_back(task);
+}
+
+Lowered<Network> Lowering::controlledNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
+  OrFailure<std::shared_ptr<ControlTask>> task = controlTask(composite, arguments);
+  if (!task)
+    return task.failure();
+  const Network &plant = task->problem.plant;
+  if (composite.control == ControlKind::Determinized) {
+    if (std::optional<Lts> lts =
+            determinizedForControl(*plant.components.front().lts, task->problem.controllable, budget))
+      return networkOfOne(std::move(*lts), plant);
+    return LoweringFailure::outOf(budget);
+  }
+  if (!composite.isController())
+    return gameNetwork(task->problem);
+  const Synthesis &solution = task->solve(*this);
+  if (solution.controller)
+    return networkOfOne(*solution.controller, plant);
+  std::string missing = "there is no controller '" + plant.name + "'";
+  if (!solution.play)
+    return LoweringFailure::at(solution.limit, budget);
+  if (toleratesMissing)
+    return LoweringFailure{Budget::Limit::States, missing};
+  diagnostics.error(composite.name.range, missing).note("`tenon synthesize` shows how the environment wins");
+  return std::nullopt;
+}
+
+void Lowering::warnOfDeferred() {
+  auto warn = [&](const auto &definitions) {
+    for (const auto &definition : definitions)
+      if (!definition.deferredErrors.empty() && deferredReported.insert(&definition.deferredErrors).second)
+        for (Diagnostic diagnostic : definition.deferredErrors) {
+          diagnostic.demote(Warning::UnusableDefinition);
+          diagnostics.add(diagnostic.note("'" + definition.name.text + "' cannot be used"));
+        }
+  };
+  if (model.specs.empty())
+    return;
+  warn(model.processes);
+  warn(model.composites);
+  warn(model.assertions);
+  warn(model.specs);
+}
+
+} // namespace tenon

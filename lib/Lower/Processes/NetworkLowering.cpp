@@ -1,0 +1,466 @@
+//===- NetworkLowering.cpp - Building networks from leaves and rules ------===//
+
+#include "../Channels/ChannelMatching.h"
+#include "../Ranges/CounterRanges.h"
+#include "../Memory/SharedAccesses.h"
+#include "../Channels/SystemChannels.h"
+#include "../Memory/SystemMemory.h"
+
+#include "../Components/Restrictions.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
+#include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
+#include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
+#include "tenon/Lower/BinderExpansion.h"
+#include "tenon/Support/Advice.h"
+#include "llvm/ADT/IntEqClasses.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The operands of a system with operations or buffers are named after their first leaves.
+static std::vector<Operand> operandsOf(const SystemModel &system, const Network &network) {
+  MapVector<uint32_t, Operand> operands;
+  for (auto [leaf, component] : zip(system.leaves, network.components)) {
+    Operand &operand = operands[leaf.operand];
+    if (operand.components.empty())
+      operand.name = system.isFlat ? leaf.name : leaf.operandName(*network.table);
+    operand.components.push_back(component);
+  }
+  std::vector<Operand> all;
+  llvm::move(make_second_range(operands), std::back_inserter(all));
+  return all;
+}
+
+void Lowering::noteUnits(const SystemModel &system, const DenseSet<const CompositeModel *> &merged) {
+  for (const SystemLeaf &leaf : system.leaves) {
+    auto border = find_if(reverse(leaf.operations), [&](const auto &operation) {
+      return !operation->instance.empty() && (operation->composite->hiding || merged.contains(operation->composite));
+    });
+    if (border == leaf.operations.rend())
+      continue;
+    SystemLeaf unit;
+    unit.definition = (*border)->instance;
+    unit.operations.assign(border.base(), leaf.operations.end());
+    units[system.name][leaf.machineName(*model.labels)] = unit.machineName(*model.labels);
+  }
+}
+
+std::string Lowering::unitOf(const Network &network, StringRef component) const {
+  auto known = units.find(network.name);
+  return known != units.end() && known->second.contains(component) ? known->second.at(component) : component.str();
+}
+
+/// Moves the components that compete for a value of a channel to the operand of the first, so that an assumption need
+/// not tell their pairs apart.
+static std::vector<Operand> withRivalsTogether(ArrayRef<Operand> operands, const LabelTable &table) {
+  IntEqClasses rivals;
+  DenseMap<LabelId, unsigned> firstWith;
+  std::vector<std::pair<const Operand *, const Component *>> all;
+  for (const Operand &operand : operands)
+    for (const Component &component : operand.components) {
+      rivals.grow(all.size() + 1);
+      for (LabelId rule : component.lts->alphabet().labels())
+        if (std::optional<LabelId> value = table.original(rule))
+          rivals.join(all.size(), firstWith.try_emplace(*value, all.size()).first->second);
+      all.emplace_back(&operand, &component);
+    }
+  std::vector<Operand> result(operands.size());
+  for (unsigned i = 0; i < all.size(); ++i) {
+    const Operand *host = all[rivals.findLeader(i)].first;
+    Operand &operand = result[host - operands.begin()];
+    operand.name = host == all[i].first ? host->name : operand.name + "||" + all[i].second->name;
+    operand.components.push_back(*all[i].second);
+  }
+  erase_if(result, [](const Operand &operand) { return operand.components.empty(); });
+  return result;
+}
+
+Lowered<std::vector<Operand>> Lowering::operands(const DefinitionRef &definition) {
+  Lowered<DividedNetwork> body;
+  if (definition.kind == DefinitionKind::Composite && model.composites[definition.index].control == ControlKind::None)
+    body = bodyNetwork(&model.composites[definition.index], {});
+  else if (Lowered<Network> whole = network(definition))
+    body = DividedNetwork{std::move(*whole), {}};
+  else
+    return whole.failure();
+  if (!body)
+    return body.failure();
+  std::vector<Operand> byUnit, byLeaf;
+  for (const Component &component : body->network.components) {
+    std::string unit = unitOf(body->network, component.name);
+    if (unit == component.name || byUnit.empty() || byUnit.back().name != unit)
+      byUnit.push_back({unit, {}});
+    byUnit.back().components.push_back(component);
+    byLeaf.push_back({component.name, {component}});
+  }
+  std::vector<std::vector<Operand>> choices{body->operands, byUnit};
+  if (model.findSystem(body->network.name))
+    choices.insert(choices.begin(),
+                   {withRivalsTogether(body->operands, *model.labels), withRivalsTogether(byUnit, *model.labels)});
+  auto chosen = find_if(choices, [](ArrayRef<Operand> choice) { return choice.size() > 1; });
+  return chosen == choices.end() ? byLeaf : *chosen;
+}
+
+//===----------------------------------------------------------------------===//
+// Processes
+//===----------------------------------------------------------------------===//
+
+/// Tells the network what its rules look like. It counts the rules of each name anew, so that the labels of copies
+/// differ only in their prefixes, by which symmetries are found. The system's own hiding is left to the network,
+/// because it comes after priority.
+static void spellRules(SyncRules &rules, const SystemModel &system, Network &network) {
+  DenseMap<LabelId, unsigned> counts;
+  for (SyncRule &rule : rules.all) {
+    LabelId name = network.table->plain(rule.name);
+    bool isHidden = rule.scope != 0 && rule.scope != system.ownScope;
+    if (isHidden || rule.label != rule.name) {
+      rule.label = network.table->variant(name, ++counts[name]);
+      network.seenAs[rule.label] = isHidden ? LabelTable::Tau : name;
+    } else {
+      rule.label = name;
+    }
+    for (SyncRule::Part &part : rule.parts)
+      part.label = rule.label;
+  }
+}
+
+static Network networkOfRules(const SystemModel &system, ArrayRef<LtsRef> processes, SyncRules rules,
+                              const Model &model) {
+  Network network{system.name, model.labels, {}, {}, {}};
+  spellRules(rules, system, network);
+  std::vector<RuleLabels> images = rules.byLeaf(processes.size());
+  for (auto [leaf, lts, own] : zip(system.leaves, processes, images)) {
+    network.components.push_back({leaf.machineName(*model.labels), lts});
+    if (any_of(own, [](const auto &entry) { return ArrayRef(entry.second) != ArrayRef(entry.first); }))
+      network.components.back().lts = std::make_shared<const Lts>(
+          mapLabels(*lts, [&own = own](LabelId label, SmallVectorImpl<LabelId> &result) { result = own[label]; }));
+  }
+  for (auto &[number, server] : serverParts(rules, system, processes, images, model)) {
+    Component &component = network.components[number];
+    server.hasIdle = component.lts->hasIdle();
+    server.awaited = component.lts->alphabet().labels();
+    component.rest = std::make_shared<const RestProfile>(std::move(server));
+  }
+  return network;
+}
+
+Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel *composite, ArrayRef<Value> arguments,
+                                                           DenseSet<const CompositeModel *> whole,
+                                                           const ChannelValues &values) {
+  auto staysWhole = [&](const CompositeModel &inner) {
+    return isComposedFirst(inner) || whole.contains(&inner) || (composesLikeLtsa && inner.hiding);
+  };
+  Budget::Limit limit = Budget::Limit::None;
+  auto isWithinBudget = [&](size_t) {
+    limit = pollBudget(0);
+    return limit == Budget::Limit::None;
+  };
+  std::optional<SystemModel> system = flatten(composite, arguments, model, evaluator, {staysWhole, isWithinBudget});
+  if (!system)
+    return LoweringFailure::at(limit, budget);
+  std::vector<LtsRef> plain, processes;
+  std::vector<LeafAction> actions;
+  std::vector<std::pair<uint32_t, const Substitute *>> outlined;
+  // A process that runs this composite in sequence goes on at its END.
+  auto restMatters = [&](const Substitute *other) { return other->restMatters || !processesInProgress.empty(); };
+  auto hasMarks = [](const Component &part) { return part.lts->end() || part.lts->hasIdle(); };
+  for (uint32_t number = 0; number < system->leaves.size(); ++number) {
+    const Substitute *other = uncomposed(system->leaves[number].definition);
+    bool isOutlined = other && !other->system.priority &&
+                      !(restMatters(other) && system->leaves.size() > 1 && any_of(other->system.components, hasMarks));
+    if (isOutlined)
+      outlined.emplace_back(number, other);
+    if (!isWithinBudget(number))
+      return LoweringFailure::at(limit, budget);
+    LoweredLts lts = isOutlined ? LoweredLts(other->outline) : process(system->leaves[number]);
+    plain.push_back(lts);
+    if (lts && !isOutlined && !values.empty())
+      lts = process(system->leaves[number], valuesInLeaf(values, system->leaves[number], lts->alphabet()));
+    if (!lts)
+      return lts.failure();
+    processes.push_back(std::move(lts));
+    for (LabelId label : processes.back()->alphabet().labels())
+      actions.push_back({number, label});
+  }
+  std::optional<SyncRules> rules = values.empty() ? resolveRules(*system, actions, model, std::identity(), budget)
+                                                  : rulesWithValues(*system, actions, plain, values, model, budget);
+  if (!rules)
+    return LoweringFailure::outOf(budget);
+  if (!rules->merged.empty() && (composesLikeLtsa || rules->nameWithTooManyRules)) {
+    whole.insert(rules->merged.begin(), rules->merged.end());
+    return processNetwork(composite, arguments, std::move(whole), values);
+  }
+  warnOfSlips(*system, actions);
+  noteUnits(*system, rules->merged);
+  Network network = networkOfRules(*system, processes, std::move(*rules), model);
+  network.ltsaEndRule = options.ltsa;
+  DenseSet<const LabelOperation *> seen;
+  for (auto [leaf, lts, component] : zip(system->leaves, processes, network.components)) {
+    if (std::shared_ptr<const Network> parts = partsOf(*lts))
+      composedOf[component.lts.get()] = {component.lts, parts};
+    for (size_t i = 0; i < leaf.operations.size() && seen.insert(leaf.operations[i]).second; ++i)
+      if (const LabelOperation &operation = *leaf.operations[i]; operation.instance == operation.composite->name.text)
+        nestedComposites.insert(operation.composite);
+  }
+  std::vector<Operand> operands = outlined.empty() ? operandsOf(*system, network) : std::vector<Operand>();
+  // Whether a part of a server serves depends on its state, which is that of the product.
+  for (auto [number, other] : outlined)
+    if (restMatters(other) && network.components[number].rest && network.restRule().isPossible()) {
+      if (LoweredLts composed = process(system->leaves[number]); !composed)
+        return composed.failure();
+      return processNetwork(composite, arguments, std::move(whole), values);
+    }
+  for (auto [number, other] : reverse(outlined))
+    splice(network, number, other->system);
+  return DividedNetwork{std::move(network), std::move(operands)};
+}
+
+//===----------------------------------------------------------------------===//
+// Finite data
+//===----------------------------------------------------------------------===//
+
+/// The whole system as the only component of a network. There is none if the budget ends.
+static std::optional<Network> undividedNetwork(std::shared_ptr<const ProgramSystem> programs, const std::string &name,
+                                               const Budget &budget) {
+  auto origin = std::make_shared<ComponentOrigin>();
+  origin->system = std::move(programs);
+  std::optional<Lts> lts = expectedToStdOptional(lowerToLts(*origin->system, budget, &origin->meaningOf));
+  if (!lts)
+    return std::nullopt;
+  Network only = networkOfOne(std::make_shared<const Lts>(lts->renamed(name)));
+  only.components.front().origin = origin;
+  return only;
+}
+
+static void reportUnbounded(const SystemModel &system, const std::string &why, DiagnosticEngine &diagnostics) {
+  diagnostics.error(system.range, "'" + system.name + "' has no transition system: " + why)
+      .note("`check` decides deadlock and properties of any data");
+}
+
+static void boundAllCounters(ProgramSystem &parts, const SystemModel &system) {
+  for (auto [leaf, part] : zip(system.leaves, parts.components))
+    if (leaf.component)
+      inferCounterRanges(part, *leaf.component, *parts.terms);
+}
+
+/// Why some part by itself has too many states or steps. It is empty if none has.
+static std::string whyInfiniteParts(const ProgramSystem &parts) {
+  for (const Program &part : parts.components) {
+    std::vector<ProgramVariable> variables = part.variables;
+    std::stable_partition(variables.begin(), variables.end(), std::mem_fn(&ProgramVariable::isShared));
+    if (const ProgramVariable *found = findInfiniteVariable(variables)) {
+      ProgramVariable named = *found;
+      named.name = found->isShared ? found->name : part.name + "." + found->name;
+      return missingRangeMessage(named);
+    }
+    for (const ProgramTransition &step : part.transitions)
+      if (any_of(step.action.inputs, [](const StepInput &input) { return !smallDomainOf(input.type()); }))
+        return "what '" + part.name + "' receives on '" + parts.labels->plainText(step.action.label).str() +
+               "' has too many values; it takes a range or a few bits, with up to 65,536 values";
+  }
+  return {};
+}
+
+Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &system, ChannelValues outer) {
+  outer.remove_if([&](const auto &entry) { return channelsOf(system.name).find(entry.first) != nullptr; });
+  if (auto cached = dataCache.find(system.name); cached != dataCache.end() && outer.empty())
+    return cached->second;
+  if (std::string why = whyUnbounded(system, *this); !why.empty()) {
+    reportUnbounded(system, why, diagnostics);
+    return std::nullopt;
+  }
+  if (!system.isFlat || !outer.empty())
+    return lowerApart(system, budget, /*mayStayWhole=*/true, {}, outer);
+  // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
+  // the parts and the whole are tried in turn, with a limit of transitions that grows.
+  // If a part has too many states, the whole may have as many. That is worth its time only if liveness is asked for.
+  constexpr uint64_t SpeedOfWhole = 16;
+  bool isPartTooLarge = false;
+  LoweringFailure failureOfParts;
+  for (uint64_t most = 500'000; !isPartTooLarge && budget.exceeded() == Budget::Limit::None; most *= 16)
+    for (bool inParts : {true, false}) {
+      Budget limits;
+      limits.inherit(budget);
+      limits.onProgress = [&](const SearchProgress &progress) {
+        budget.progress(progress);
+        if (progress.transitions > (inParts || isPartTooLarge ? most : SpeedOfWhole * most) ||
+            (isPartTooLarge && progress.states > maxStates))
+          limits.cancel();
+      };
+      if (inParts) {
+        Lowered<DividedNetwork> parts = lowerApart(system, limits, /*mayStayWhole=*/false);
+        if (parts.failure().isIndivisible)
+          return lowerApart(system, budget, /*mayStayWhole=*/true);
+        isPartTooLarge =
+            parts.failure().hasTooManyStates() && (!model.progressTests.empty() || !model.assertions.empty());
+        if ((limits.exceeded() != Budget::Limit::Cancelled && !isPartTooLarge) || parts)
+          return parts;
+        failureOfParts = parts.failure();
+      } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
+        if (auto only = undividedNetwork(std::make_shared<const ProgramSystem>(std::move(*whole)), system.name, limits))
+          return dataCache[system.name] = {*only, {{system.name, only->components}}};
+      }
+    }
+  return isPartTooLarge && budget.exceeded() == Budget::Limit::None ? failureOfParts : LoweringFailure::outOf(budget);
+}
+
+bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions) {
+  if (dataCache.contains(system.name) || largeSystems.lookup(system.name) >= maxTransitions)
+    return dataCache.contains(system.name);
+  Budget limits;
+  limits.inherit(budget);
+  // A part with few transitions is not small either if each takes long to find.
+  constexpr Work MostWorkOfTransition = 5000;
+  limits.limitWork(SaturatingMultiply<Work>(MostWorkOfTransition, maxTransitions));
+  limits.onProgress = [&](const SearchProgress &progress) {
+    if (progress.transitions > maxTransitions)
+      limits.cancel();
+  };
+  Lowered<DividedNetwork> parts = lowerApart(system, limits, /*mayStayWhole=*/false);
+  if (!parts)
+    largeSystems[system.name] = parts.failure().isIndivisible ? UINT64_MAX : maxTransitions;
+  return parts.has_value();
+}
+
+bool Lowering::hasQuickParts(const SystemModel &system, Work work) {
+  if (dataCache.contains(system.name) || indivisibleSystems.contains(system.name) ||
+      slowSystems.lookup(system.name) >= work)
+    return dataCache.contains(system.name);
+  Budget limits;
+  limits.inherit(budget);
+  limits.limitWork(work);
+  if (lowerApart(system, limits, /*mayStayWhole=*/false))
+    return true;
+  slowSystems[system.name] = work;
+  return false;
+}
+
+OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphOptions &view) {
+  Lowered<ProgramSystem> programs = lowerSystem(system, *this, {.keepsChoices = true, .isClosed = true});
+  if (!programs)
+    return programs.failure();
+  if (!FiniteStates::canEnumerate(*programs))
+    return LoweringFailure{Budget::Limit::States, whyUnbounded(system, *this)};
+  GraphOptions limited = view;
+  if (budget.stateLimit() == UINT64_MAX)
+    limited.maxStates = std::min(view.maxStates, DefaultGraphStates);
+  auto result = std::make_shared<const SystemGraph>(
+      lowerToGraph(std::make_shared<const ProgramSystem>(std::move(*programs)), system, limited, *this));
+  if (result->limit == Budget::Limit::None)
+    return result;
+  std::string progress = std::to_string(result->expanded) + " states of the graph";
+  if (result->limit != Budget::Limit::States)
+    return LoweringFailure{result->limit, budget.describe(result->limit), progress};
+  return LoweringFailure{Budget::Limit::States,
+                         "'" + system.name + "' has too many states for a graph, or too many steps in one state" +
+                             optionAdvice("; --max-states raises the limit"),
+                         progress};
+}
+
+Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_ref<void(ProgramSystem &)> extend) {
+  Lowered<DividedNetwork> divided = lowerApart(system, budget, /*mayStayWhole=*/false, extend);
+  if (!divided)
+    return divided.failure();
+  return std::move(divided->network);
+}
+
+/// Those who limit the lowering of parts count transitions, so the work of the expansion is shown to them as such.
+/// Loops over long lists stay, unless a step has to be cut at its uses of shared variables.
+static LoweredInPlace writeOutParts(ProgramSystem &parts, bool areToBeCut, Lowering &lowering, const Budget &limits) {
+  constexpr Work WorkOfTransition = 1000;
+  Work spent = 0;
+  Budget own;
+  own.inherit(limits);
+  own.onWork = [&](Work work) {
+    limits.progress({.transitions = (spent += work) / WorkOfTransition});
+    return true;
+  };
+  for (Program &part : parts.components) {
+    bool isCut = areToBeCut && any_of(part.variables, std::mem_fn(&ProgramVariable::isShared));
+    if (std::optional<ExpansionFailure> failure =
+            expandBinders(part, part.variables, *parts.terms, own, {.binders = isCut || !hasLongLists(part.variables)}))
+      return asLowered(failure, lowering);
+  }
+  return IsLowered;
+}
+
+Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
+                                                       bool mayStayWhole, function_ref<void(ProgramSystem &)> extend,
+                                                       const ChannelValues &outer) {
+  // No transition system has acceptance, so it is no reason to keep the system in one piece.
+  std::string whole = whyDeclined(featuresOf(system), FeaturesOfParts | FeatureSet{Feature::Acceptance});
+  if (!whole.empty() && !mayStayWhole)
+    return LoweringFailure{Budget::Limit::States, indivisibleSystems[system.name] = whole, {}, /*isIndivisible=*/true};
+  Lowered<SystemParts> parts = lowerParts(system, *this);
+  if (parts && !outer.empty())
+    parts = withOuterValues(std::move(*parts), system, outer, *this);
+  if (!parts)
+    return parts.failure();
+  SystemChannels channels(system, model);
+  Lowered<ProgramSystem> programs = channels.connect(std::move(*parts), *this, false, outer);
+  if (!programs)
+    return programs.failure();
+  if (!system.isFlat)
+    warnOfSlips(system, channels.leafActions());
+  noteUnits(system, {});
+  // An integer that takes few values in the whole system may take any in a part.
+  bool lacksRanges = whole.empty() && !whyInfinite(system).empty();
+  if (lacksRanges && !extend && outer.empty())
+    addInferredRanges(*programs, system, *this);
+  if (lacksRanges)
+    boundAllCounters(*programs, system);
+  if (extend)
+    extend(*programs);
+  std::string infinite = lacksRanges ? whyInfiniteParts(*programs) : whole;
+  if (LoweredInPlace copied = writeOutParts(*programs, /*areToBeCut=*/infinite.empty(), *this, limits); !copied)
+    return copied.failure();
+  auto following = std::make_shared<ProgramSystem>(*programs);
+  for (Program &program : following->components)
+    channels.followValues(program, *programs->terms);
+  if (!keepNeededHalves(*following, diagnostics) || !keepNeededHalves(*programs, diagnostics))
+    return std::nullopt;
+  gatherVariables(*following);
+  if (LoweredInPlace restricted = addRestrictions(*following, system, *this); !restricted)
+    return restricted.failure();
+  auto kept = [&](const DividedNetwork &made) {
+    return extend || !outer.empty() ? made : dataCache[system.name] = made;
+  };
+  auto isChannel = [&](LabelId label) { return channels.names().find(channels.names().channelOf(label)) != nullptr; };
+  if (Error obstacle = infinite.empty()
+                           ? splitSharedAccesses(*programs, system, isChannel, limits, ruleMeaningsOf(system.name, *this))
+                           : createStringError(infinite)) {
+    std::string reason = toString(std::move(obstacle));
+    if (Budget::Limit limit = limits.exceeded(); limit != Budget::Limit::None && infinite.empty())
+      return LoweringFailure::at(limit, limits);
+    indivisibleSystems[system.name] = reason;
+    if (!mayStayWhole)
+      return LoweringFailure{Budget::Limit::States, reason, {}, /*isIndivisible=*/true};
+    if (std::optional<Network> only = undividedNetwork(following, system.name, limits))
+      return kept({*only, {{system.name, only->components}}});
+    return LoweringFailure::outOf(budget);
+  }
+  DenseSet<LabelId> values;
+  for (auto [leaf, program] : zip(system.leaves, programs->components)) {
+    channels.normalizeValueLabels(program, values);
+    // The names of the states of a process are found by the name of its LTS.
+    program.name =
+        leaf.component && system.isFlat ? leaf.name : instanceName(leaf.definition, leaf.arguments, *model.labels);
+  }
+  Expected<Network> network = lowerToNetwork(*programs, limits, maxStates, values, following);
+  if (!network)
+    return LoweringFailure::of(network.takeError(), budget);
+  network->name = system.name;
+  for (auto [number, leaf, component] : enumerate(system.leaves, network->components)) {
+    component.name = system.isFlat ? leaf.name : leaf.machineName(*model.labels);
+    component.rest = std::make_shared<const RestProfile>(restProfileOf(*following, number));
+  }
+  return kept({*network, operandsOf(system, *network)});
+}
+
+} // namespace tenon

@@ -1,0 +1,25 @@
+//===- NetworkRules.h - Rules of synchronization and transition systems ---===//
+
+#ifndef TENON_LIB_LOWER_PROCESSES_NETWORKRULES_H
+#define TENON_LIB_LOWER_PROCESSES_NETWORKRULES_H
+
+#include "tenon/Core/Lts/Network.h"
+#include "tenon/Front/Sema/SyncRules.h"
+
+namespace tenon {
+
+/// Returns RestProfile::inner and RestProfile::serves for the leaves that belong to servers, by leaf number.
+/// `processes` has the LTS of each leaf, or null for a component. `images` is SyncRules::byLeaf().
+llvm::DenseMap<uint32_t, RestProfile> serverParts(const SyncRules &rules, const SystemModel &system,
+                                                  llvm::ArrayRef<LtsRef> processes, llvm::ArrayRef<RuleLabels> images,
+                                                  const Model &model);
+
+/// Replaces the placeholder component at `place` by the components of `inner`, which must have no priority. State i of
+/// the placeholder has a loop for each outer rule that includes rule i of `inner`, or a silent loop if that rule is
+/// hidden. The result has the same steps as with the product of `inner` at this place. It has the same deadlocks too,
+/// if there is no other component, or if nothing in `inner` is END or idle.
+void splice(Network &network, size_t place, const Network &inner);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_PROCESSES_NETWORKRULES_H

@@ -1,0 +1,122 @@
+//===- FittingRequirements.cpp - Matching requirements to systems ---------===//
+
+#include "tenon/Lower/Properties/FittingRequirements.h"
+
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Front/Sema/Requirements.h"
+#include "tenon/Front/Syntax/Ast.h"
+#include "tenon/Lower/Processes/Participants.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::vector<LabelId> actionsOfRequirement(StringRef requirement, StringRef system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  if (const ObserverModel *observer = model.findObserver(requirement)) {
+    DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+    const SystemModel *data = model.findSystem(system);
+    auto bound = data ? bindObserver(*observer, *data, model, unheard) : nullptr;
+    return bound ? bound->alphabet : std::vector<LabelId>();
+  }
+  if (std::optional<DefinitionRef> definition = model.findDefinition(requirement)) {
+    LtsRef property = lowering.lts(*definition);
+    return property ? property->alphabet().labels() : std::vector<LabelId>();
+  }
+  std::vector<LabelId> labels;
+  if (const AssertionModel *assertion = model.findAssertion(requirement))
+    collectLabels(model, *assertion->formula, labels);
+  for (const ProgressTest *test : model.findProgressTests(requirement))
+    append_range(labels, concat<const LabelId>(test->condition, test->labels));
+  return labels;
+}
+
+namespace {
+struct ActionsOfSystem {
+  DenseSet<LabelId> labels, channels;
+  StringSet<> verbs;    ///< The last words of the labels.
+  bool isKnown = false; ///< It is false if the system is too large to be taken apart, and counts as having all actions.
+};
+struct ActionsOfSystems : StringMap<ActionsOfSystem> {};
+} // namespace
+
+/// How many of these actions a system has. Unless the count `isExact`, their prefixes and indices may differ.
+static size_t countActionsIn(StringRef system, ArrayRef<LabelId> labels, bool isExact, Lowering &lowering) {
+  const LabelTable &table = *lowering.theModel().labels;
+  auto [entry, isNew] = lowering.memo<ActionsOfSystems>().try_emplace(system);
+  ActionsOfSystem &own = entry->second;
+  for (const Participant &who : isNew ? participantsOf(system, lowering) : std::vector<Participant>()) {
+    own.isKnown = true;
+    for (const Participant::Part &part : who.isProperty ? ArrayRef<Participant::Part>() : ArrayRef(who.parts)) {
+      own.labels.insert(part.label);
+      own.verbs.insert(lastWordOf(table.path(part.label)));
+      if (part.isChannel)
+        own.channels.insert(part.label);
+    }
+  }
+  return count_if(labels, [&](LabelId label) {
+    return !own.isKnown || own.labels.contains(withoutValue(label, own.channels, table)) ||
+           (!isExact && own.verbs.contains(lastWordOf(table.path(label))));
+  });
+}
+
+/// The systems on which the file itself may check a requirement.
+static SetVector<StringRef> candidatesFor(StringRef requirement, const Model &model, const SourceMgr &sources) {
+  SetVector<StringRef> systems;
+  for (const Goal &goal : model.goals)
+    if (goal.property.text == requirement && (goal.kind == Goal::Kind::Satisfies || goal.kind == Goal::Kind::Repair))
+      systems.insert(goal.kind == Goal::Kind::Repair ? goal.system.text : goal.subject.text);
+  if (!model.goals.empty())
+    return systems;
+  for (const CompositeModel &composite : model.composites)
+    if (!composite.modifiers.property && model.usersOf(composite).empty() &&
+        hasVariablesFor(requirement, composite.name.text, model, sources))
+      systems.insert(composite.name.text);
+  if (model.composites.empty())
+    systems.insert(defaultSystemName(model));
+  return systems;
+}
+
+bool requirementAppliesTo(StringRef requirement, StringRef system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::vector<LabelId> labels = actionsOfRequirement(requirement, system, lowering);
+  size_t exact = countActionsIn(system, labels, /*isExact=*/true, lowering);
+  if (exact == labels.size())
+    return true;
+  SetVector<StringRef> candidates = candidatesFor(requirement, model, lowering.theDiagnostics().sourceManager());
+  auto isNamedBy = [&](const Goal &goal) { return !goal.isPart && goal.property.text == requirement; };
+  if (candidates.empty() || (exact == 0 && (!candidates.contains(system) || any_of(model.goals, isNamedBy))))
+    return false;
+  // A system must not lose a requirement only because it has fewer threads, or calls them differently.
+  auto fitOf = [&](StringRef one) { return countActionsIn(one, labels, /*isExact=*/false, lowering); };
+  size_t own = fitOf(system);
+  return all_of(candidates, [&](StringRef other) { return fitOf(other) <= own; });
+}
+
+bool isAsked(const Goal &goal, Lowering &lowering) {
+  return !goal.isPart || goal.kind != Goal::Kind::Satisfies || isInvariant(goal.property.text, lowering.theModel()) ||
+         requirementAppliesTo(goal.property.text, goal.subject.text, lowering);
+}
+
+std::vector<StringRef> defaultPropertiesOf(StringRef system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::vector<StringRef> properties;
+  if (model.components.empty())
+    return properties;
+  for (const ast::Definition *requirement : standaloneRequirements(model.source.definitions, model)) {
+    StringRef name = requirement->name.name;
+    // DEFAULT has the file's other properties among its parts.
+    bool isApart = model.findObserver(name) ||
+                   (model.findDefinition(name) && name != system && system != defaultSystemName(model));
+    if (isApart && isa<ast::ProcessDefinition, ast::CompositeDefinition>(requirement) &&
+        hasVariablesFor(name, system, model, lowering.theDiagnostics().sourceManager()) &&
+        requirementAppliesTo(name, system, lowering))
+      properties.push_back(name);
+  }
+  return properties;
+}
+
+} // namespace tenon

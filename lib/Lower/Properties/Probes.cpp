@@ -1,0 +1,173 @@
+//===- Probes.cpp - Conditions on variables as properties of actions ------===//
+
+#include "tenon/Lower/Properties/Probes.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/Finite/RuleMeanings.h"
+#include "tenon/Lower/SystemParts.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ProbeBuilder {
+public:
+  /// The programs still have their own variables.
+  ProbeBuilder(ProgramSystem &programs, const BoundObserver &observer, const SystemModel &system,
+               const GuessedRanges &imposed, RuleMeanings &meanings)
+      : programs(programs), system(system), imposed(imposed), meanings(meanings), terms(*programs.terms),
+        joined(programs), property(programs.labels) {
+    gatherVariables(joined);
+    std::vector<Term> ways;
+    for (const ProgramTransition &transition : lowerMonitor(observer, system, joined).program.transitions) {
+      Term defined = transition.action.defined ? transition.action.defined : terms.boolean(true);
+      ways.push_back(isTarget(observer.name) ? terms.andOf({defined, transition.action.guard})
+                                             : terms.implies(defined, transition.action.guard));
+    }
+    condition = terms.orOf(ways);
+  }
+
+  Expected<LtsRef> run(const std::string &name) {
+    property.reserveStates(2);
+    level.insert({condition, Lts::initial()});
+    if (condition == terms.boolean(true))
+      property.add(Lts::initial(), LabelTable::Tau, ErrorState);
+    MapVector<uint32_t, std::vector<StepInput>> shown;
+    for (VariableId id : variablesOf(condition)) {
+      const ProgramVariable &variable = joined.variables[id];
+      StepInput input{terms.variable(id, variable.sort), variable.low, variable.high};
+      if (auto count = static_cast<int64_t>(sparseValuesOf(input).size()); count > 0)
+        input = {input.name, Rational(), Rational(DynamicAPInt(count - 1))};
+      shown[variable.component].push_back(std::move(input));
+    }
+    for (const auto &[component, variables] : shown) {
+      if (countValues(variables) > MaxValues)
+        return problem("the condition reads more than " + Twine(MaxValues) + " values of '" +
+                       programs.components[component].name + "'");
+      addLevel(component, variables);
+    }
+    // A probe that comes out of its turn ends the reading.
+    for (StateId state = 0; state < property.stateCount(); ++state)
+      for (LabelId probe : probes)
+        if (!read.contains({state, probe}))
+          property.add(state, probe, Done);
+    return std::make_shared<const Lts>(property.build(name));
+  }
+
+private:
+  static constexpr uint64_t MaxValues = 4096;
+  static constexpr size_t MaxExamples = 3;
+  static constexpr StateId Done = 1;
+
+  /// A variable with such values is counted by their positions. With any other, its part fails.
+  ArrayRef<int64_t> sparseValuesOf(const StepInput &shown) const {
+    auto found = imposed.find(joined.variables[shown.name->variable()].name);
+    return found == imposed.end() ? ArrayRef<int64_t>() : ArrayRef(found->second.sparse);
+  }
+
+  std::string textOfValues(ArrayRef<StepInput> variables, ArrayRef<DataValue> values) const {
+    std::vector<std::string> texts;
+    for (auto [shown, value] : zip(variables, values)) {
+      const ProgramVariable &variable = joined.variables[shown.name->variable()];
+      texts.push_back(variable.name + " = " + printValue(value, variable.item));
+    }
+    return join(texts, ", ");
+  }
+
+  void addLevel(uint32_t component, ArrayRef<StepInput> variables) {
+    auto offset = static_cast<VariableId>(
+        find_if(joined.variables, [&](const ProgramVariable &v) { return v.component == component; }) -
+        joined.variables.begin());
+    MapVector<Term, StateId> before = std::exchange(level, {});
+    std::map<std::vector<StateId>, std::vector<Term>> classes; // By where they take the states of the level before.
+    std::map<std::vector<StateId>, std::string> examples;
+    forEachValue(variables, [&](std::vector<DataValue> values) {
+      for (auto [variable, value] : zip(variables, values))
+        if (ArrayRef<int64_t> numbers = sparseValuesOf(variable); !numbers.empty())
+          for (Rational &element : value.elements.edit())
+            element = Rational(DynamicAPInt(numbers[static_cast<size_t>(static_cast<int64_t>(element.numerator))]));
+      DenseMap<VariableId, Term> constants;
+      std::vector<Term> tests;
+      for (auto [variable, value] : zip(variables, values)) {
+        Term constant = constants[variable.name->variable()] = constantOf(terms, value);
+        tests.push_back(terms.equal(terms.variable(variable.name->variable() - offset, value.sort), constant));
+      }
+      std::vector<StateId> targets;
+      for (Term rest : make_first_range(before))
+        targets.push_back(stateOf(terms.substitute(rest, [&](VariableId id) { return constants.lookup(id); })));
+      if (size_t known = classes[targets].size(); known < MaxExamples)
+        examples[targets] += (known == 0 ? "the goal sees " : "; or ") + textOfValues(variables, values);
+      classes[targets].push_back(terms.andOf(tests));
+    });
+    Program &program = programs.components[component];
+    auto stopped = static_cast<Location>(program.locations.size());
+    for (ProgramLocation &location : program.locations)
+      location.end = false; // An END would forget the values.
+    program.locations.emplace_back().name = "Shown";
+    size_t first = probes.size();
+    for (const auto &[targets, tests] : classes) {
+      ProgramAction probe;
+      probe.label = probes.emplace_back(freshLabel("probe." + Twine(component) + "." + Twine(probes.size() - first)));
+      probe.guard = terms.orOf(tests);
+      meanings[probe.label] = {actionPrefixOf(system.leaves[component]) + ".shows." +
+                                   std::to_string(probes.size() - first - 1),
+                               examples[targets] + (tests.size() > MaxExamples ? "; or others" : "")};
+      program.events.push_back(probe.label);
+      for (Location from = 0; from < stopped; ++from)
+        program.transitions.push_back({from, probe, stopped, {}, {}});
+      for (auto [state, target] : zip(make_second_range(before), targets)) {
+        property.add(state, probe.label, target);
+        read.insert({state, probe.label});
+      }
+    }
+    llvm::sort(program.events);
+    std::ranges::stable_sort(program.transitions, {}, &ProgramTransition::from);
+  }
+
+  StateId stateOf(Term rest) {
+    if (variablesOf(rest).empty())
+      return evaluate(rest, [](VariableId) { return DataValue(); }).scalar() == Rational() ? Done : ErrorState;
+    auto [entry, isNew] = level.insert({rest, 0});
+    return isNew ? entry->second = property.addState() : entry->second;
+  }
+
+  LabelId freshLabel(const Twine &wanted) const {
+    for (std::string text = wanted.str();; text.insert(0, "_"))
+      if (LabelId label = programs.labels->intern(text); none_of(programs.components, [&](const Program &program) {
+            return is_contained(program.events, label) ||
+                   any_of(program.channels, [&](LabelId channel) { return programs.labels->covers(channel, label); });
+          }))
+        return label;
+  }
+
+  ProgramSystem &programs;
+  const SystemModel &system;
+  const GuessedRanges &imposed;
+  RuleMeanings &meanings;
+  TermContext &terms;
+  ProgramSystem joined;
+  Term condition = nullptr;
+  LtsBuilder property;
+  MapVector<Term, StateId> level; ///< What can be left of the condition after the components so far.
+  std::vector<LabelId> probes;
+  DenseSet<std::pair<StateId, LabelId>> read;
+};
+
+} // namespace
+
+Expected<LtsRef> addProbes(ProgramSystem &parts, const BoundObserver &observer, const SystemModel &system,
+                           const GuessedRanges &imposed, Lowering &lowering) {
+  return ProbeBuilder(parts, observer, system, imposed, ruleMeaningsOf(system.name, lowering)).run(observer.name);
+}
+
+} // namespace tenon

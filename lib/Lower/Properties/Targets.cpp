@@ -1,0 +1,129 @@
+//===- Targets.cpp - Systems in which only a target counts ----------------===//
+
+#include "tenon/Lower/Properties/Targets.h"
+
+#include "tenon/Lower/Processes/Participants.h"
+#include "tenon/Lower/Properties/UnstartedThreads.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The condition on the variables and inputs of an action under which it takes the monitor to ERROR.
+static Term hitsTarget(const ProgramAction &action, const ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  if (!system.monitor)
+    return terms.boolean(false);
+  std::vector<Term> message, ways;
+  if (action.kind == ActionKind::Write)
+    message = action.sent;
+  for (const StepInput &input : action.inputs)
+    message.push_back(input.name);
+  if (action.kind == ActionKind::Read)
+    append_range(message, action.sent);
+  LabelId seen = system.visible(action.label);
+  for (const ProgramTransition &watched : system.monitor->program.transitions)
+    if (Term picks = watched.action.guardAfter;
+        seen != LabelTable::Tau && watched.action.label == seen && watched.to == ErrorLocation)
+      ways.push_back(picks && !action.communicates() ? picks : withInputs(terms, picks, message));
+  return terms.orOf(ways);
+}
+
+void addGuard(ProgramAction &action, Term condition, TermContext &terms) {
+  if (!condition || condition == terms.boolean(true))
+    return;
+  Term &guard = mentionsInputs(condition) ? action.guardAfter : action.guard;
+  guard = guard ? terms.andOf({guard, condition}) : condition;
+  action.isCompound |= action.kind != ActionKind::Constraint && action.kind != ActionKind::Event;
+}
+
+static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  bool checksRanges = action.isCompound;
+  for (const ProgramAction::Store &store : action.stores)
+    if (const ProgramVariable &target = system.variables[store.variable]; target.low && !checksRanges) {
+      addGuard(action, withinRange(terms, target, store.value, store.index != nullptr), terms);
+      action.isCompound = true;
+    }
+  addGuard(action, std::exchange(action.defined, nullptr), terms);
+  addGuard(action, std::exchange(action.definedAfter, nullptr), terms);
+  // A target is also tested after a step that passes both the bound and a range, so stepsFrom() has to see that step.
+  if (!system.monitor || system.monitor->role != Monitor::Role::Target)
+    addGuard(action, std::exchange(action.fits, nullptr), terms);
+  action.causes = {};
+  for (ProgramAction &half : action.halves)
+    blockFailuresOf(half, system);
+}
+
+void adaptToMonitor(ProgramSystem &system) {
+  if (!system.monitor)
+    return;
+  if (system.monitor->role == Monitor::Role::Property)
+    return letThreadsStayUnstarted(system);
+  for (Program &program : system.components)
+    for (ProgramLocation &location : program.locations)
+      location.accepting = true;
+  for (ProgramTransition &transition : system.monitor->program.transitions)
+    transition.testsCutSteps = system.bound && transition.action.kind == ActionKind::Constraint;
+  if (system.monitor->role != Monitor::Role::Target)
+    return;
+  for (ProgramTransition &transition : system.monitor->program.transitions)
+    blockFailuresOf(transition.action, system);
+  blockFailures(system);
+}
+
+void blockFailures(ProgramSystem &system) {
+  auto failsAtOnce = [](const Program &program) { return program.initial == ErrorLocation; };
+  if (system.monitor && any_of(system.components, failsAtOnce)) { // The system has no run at all.
+    system.monitor->program.transitions.clear();
+    system.monitor->program.events.clear();
+  }
+  for (Program &program : system.components) {
+    if (program.initial == ErrorLocation) {
+      program.initial = static_cast<Location>(program.locations.size());
+      program.locations.emplace_back().name = "Failed";
+    }
+    for (ProgramTransition &transition : program.transitions) {
+      blockFailuresOf(transition.action, system);
+      if (transition.to != ErrorLocation)
+        continue;
+      Term hits = hitsTarget(transition.action, system);
+      addGuard(transition.action, hits, *system.terms);
+      if (!transition.action.halves.empty())
+        addGuard(transition.action.halves.back(), hits, *system.terms);
+      if (hits == system.terms->boolean(false))
+        transition.to = transition.from;
+    }
+  }
+}
+
+void blockFailures(Network &network, const Lts &property, MutableArrayRef<Operand> operands) {
+  LtsRef seen = network.restrictToVisible(property);
+  DenseSet<LabelId> harmless = transitionLabelsOf(*seen, /*isProperty=*/true);
+  auto isTarget = [&](LabelId rule) { return seen->alphabet().contains(rule) && !harmless.contains(rule); };
+  DenseMap<const Lts *, std::pair<LtsRef, LtsRef>> blocked; // The old one is kept, so that its address stays its own.
+  auto block = [&](Component &component) {
+    const Lts &lts = *component.lts;
+    if (!lts.hasError())
+      return;
+    auto &[before, after] = blocked[&lts];
+    if (!before) {
+      LtsBuilder builder(lts.alphabet());
+      builder.copy(lts, [&](StateId, const Transition &t) {
+        bool stays = t.target != ErrorState || (t.action != TauAction && isTarget(lts.alphabet().label(t.action)));
+        return stays ? std::optional(t.target) : std::nullopt;
+      });
+      builder.copyMarks(lts);
+      before = component.lts;
+      after = std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::All));
+    }
+    component.lts = after;
+  };
+  for_each(network.components, block);
+  for (Operand &operand : operands)
+    for_each(operand.components, block);
+}
+
+} // namespace tenon

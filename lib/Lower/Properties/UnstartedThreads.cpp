@@ -1,0 +1,53 @@
+//===- UnstartedThreads.cpp - Threads that a run never starts -------------===//
+
+#include "tenon/Lower/Properties/UnstartedThreads.h"
+
+#include "tenon/Lower/Properties/Targets.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// No run spawns a thread twice, so this blocks only the `spawn` of a thread that has set its own flag.
+static void blockSecondSpawn(ProgramAction &action, Term runs, TermContext &terms) {
+  for (const ProgramAction::Store &store : action.stores)
+    if (store.variable == runs->variable()) {
+      Term spawns = terms.substitute(store.value, [&](VariableId id) {
+        return declaredVariable(id) == store.variable ? terms.boolean(false) : nullptr;
+      });
+      addGuard(action, terms.notOf(terms.andOf({runs, spawns})), terms);
+    }
+  for (ProgramAction &half : action.halves)
+    blockSecondSpawn(half, runs, terms);
+}
+
+static void letStayUnstarted(Program &thread, ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  ProgramTransition stay = thread.from(thread.initial).front();
+  Term runs = variableTermsOf(stay.action.guard).front();
+  for (Program &program : system.components)
+    for (ProgramTransition &transition : program.transitions)
+      blockSecondSpawn(transition.action, runs, terms);
+  stay.action = ProgramAction::assignment(runs->variable(), terms.boolean(true));
+  addGuard(stay.action, terms.notOf(runs), terms);
+  stay.remark = "is never started";
+  stay.asides = {stay.remark.str()};
+  stay.to = static_cast<Location>(thread.locations.size());
+  thread.locations.push_back({"NeverStarted", /*accepting=*/true, /*end=*/false, stay.range, /*idle=*/true});
+  auto behindStart = std::ranges::upper_bound(thread.transitions, thread.initial, {}, &ProgramTransition::from);
+  thread.transitions.insert(behindStart, std::move(stay));
+}
+
+void letThreadsStayUnstarted(ProgramSystem &system) {
+  for (Program &program : system.components)
+    if (program.isSpawned && !program.locations[program.initial].accepting)
+      letStayUnstarted(program, system);
+}
+
+bool staysUnstarted(const Program &program, const ProgramTransition &transition) {
+  // The start waits for the flag of the thread, and this step for its negation.
+  Term guard = transition.action.guard;
+  return program.isSpawned && transition.from == program.initial && guard && guard->op() == TermOp::Not;
+}
+
+} // namespace tenon

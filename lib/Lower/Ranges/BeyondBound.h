@@ -1,0 +1,47 @@
+//===- BeyondBound.h - Whether a thread could move beyond a bound ---------===//
+//
+// A thread that waits within a `bound` is stuck only if nothing beyond the bound could unblock (*free*) it. There may
+// be infinitely many states beyond the bound, so the question can stay undecided. A thread counts as freed only if a
+// run shows it (BeyondRuns.h). It counts as stuck if all runs have been tried, or if interval analysis rules them out
+// (BeyondIntervals.h).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_RANGES_BEYONDBOUND_H
+#define TENON_LIB_LOWER_RANGES_BEYONDBOUND_H
+
+#include "BeyondIntervals.h"
+#include "BeyondRuns.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+namespace tenon {
+
+class BeyondBound {
+public:
+  /// `bounded` is lowerSystem() of `source`, and `passive` comes from passiveComponents(). All work is deferred.
+  BeyondBound(std::shared_ptr<const ProgramSystem> bounded, const SystemModel &source, llvm::BitVector passive,
+              Lowering &lowering)
+      : bounded(std::move(bounded)), source(source), passive(std::move(passive)), lowering(lowering) {}
+
+  /// Implements ThreadRoles::freedBeyond.
+  std::optional<ThreadRoles::Freed> freed(StateMeaning state, const llvm::BitVector &waiting, const Budget &budget);
+
+private:
+  void prepare();
+
+  std::shared_ptr<const ProgramSystem> bounded;
+  const SystemModel &source;
+  llvm::BitVector passive;
+  Lowering &lowering;
+  bool isPrepared = false;
+  std::optional<ProgramSystem> system; ///< The system with the variables of `bounded`, but no bound and no ranges.
+  /// For each component, maps locations in `bounded` to those in `system`.
+  std::vector<std::vector<Location>> locations;
+  std::optional<BeyondIntervals> roughIntervals, intervals; ///< `roughIntervals` exists only for systems with lists.
+  std::optional<BeyondRuns> runs; ///< Empty if the variables do not fit into machine words.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_RANGES_BEYONDBOUND_H

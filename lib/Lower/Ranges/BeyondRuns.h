@@ -1,0 +1,52 @@
+//===- BeyondRuns.h - Runs beyond a bound ---------------------------------===//
+//
+// This is a breadth-first search of the system without its bound. It merges states that differ only in variables that
+// control no step, so a clock that is never read does not prevent termination. If a thread can only make progress by
+// changing such a variable, a second search compares these variables too.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_RANGES_BEYONDRUNS_H
+#define TENON_LIB_LOWER_RANGES_BEYONDRUNS_H
+
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Search/ThreadSearch.h"
+#include "tenon/Front/Sema/SystemModel.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
+
+namespace tenon {
+
+class BeyondRuns {
+public:
+  /// The system must satisfy FiniteStates::canEnumerate(), and its variables are the `declared` ones without their
+  /// ranges. `passive` comes from passiveComponents(). The arguments must outlive this object.
+  BeyondRuns(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> declared, llvm::ArrayRef<SystemLeaf> leaves,
+             const llvm::BitVector &passive);
+
+  /// Returns which of the `waiting` threads act or come to rest in some run from a state. The search stops when all
+  /// have, after `maxSteps` steps, or after a few hundred thousand. Returns nothing if the budget runs out.
+  std::optional<ThreadRoles::Freed> freed(const StateMeaning &state, const llvm::BitVector &waiting,
+                                          const Budget &budget, uint64_t maxSteps = UINT64_MAX);
+
+private:
+  class Search;
+
+  /// Returns true if the variable's value at this place can affect which steps are enabled, now or later.
+  bool affectsEnabledness(const Place &place, VariableId variable) const;
+  /// Returns true if the lowered code agrees with the source in this state (TrustedRanges.h).
+  bool agreesWithSource(const FiniteStates::UnstoredState &state) const;
+
+  const ProgramSystem &system;
+  llvm::ArrayRef<ProgramVariable> declared;
+  llvm::ArrayRef<SystemLeaf> leaves;
+  const llvm::BitVector &passive;
+  FiniteStates states;
+  RowLayout layout;
+  StepPlan needed;
+  std::vector<VariableId> trusted;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_RANGES_BEYONDRUNS_H

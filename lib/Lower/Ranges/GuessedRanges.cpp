@@ -1,0 +1,219 @@
+//===- GuessedRanges.cpp - Ranges that a proof has to confirm -------------===//
+
+#include "tenon/Lower/Ranges/GuessedRanges.h"
+
+#include "CounterRanges.h"
+
+#include "tenon/Core/CompiledSteps/GrowingValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
+#include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/SetOperations.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+bool needsGuessedRanges(const SystemModel &system, Lowering &lowering) {
+  return featuresOf(system).isSubsetOf(FeaturesOfParts) && !whyNotFiniteParts(system, lowering).empty();
+}
+
+static TermBounds boundsOfRange(SmallDomain range) {
+  return {Rational(DynamicAPInt(range.low)), Rational(DynamicAPInt(range.high))};
+}
+
+/// A thread's copy of a shared variable gets all values of that. Otherwise a proof would have to show which of them the
+/// thread can read.
+static void widenCopies(std::map<VariableId, std::set<int64_t>> &values, const ProgramSystem &whole) {
+  for (const Program &part : whole.components)
+    for (const ProgramTransition &step : part.transitions)
+      for (const ProgramAction::Store &store : step.action.stores) {
+        Term source = store.value->op() == TermOp::Select ? store.value->operand(0) : store.value;
+        if (source->op() == TermOp::Variable && values.contains(source->variable()) &&
+            values.contains(store.variable) && whole.variables[source->variable()].isShared &&
+            !whole.variables[store.variable].isShared)
+          set_union(values[store.variable], values[source->variable()]);
+      }
+}
+
+/// Takes the initializers from the integers that are written before anybody reads them, since these would widen their
+/// ranges for nothing. It fails if another integer has none.
+static Error dropUnseenStarts(ProgramSystem &whole, ArrayRef<VariableId> watched) {
+  for (auto [number, part] : enumerate(whole.components)) {
+    std::vector<BitVector> live = liveVariables(whole, number);
+    for (auto [id, variable] : enumerate(whole.variables)) {
+      if (variable.component != number || smallDomainOf(variable))
+        continue;
+      bool isSeen = is_contained(watched, id) || (part.initial != ErrorLocation && live[part.initial][id]);
+      if (isSeen && !variable.initial)
+        return problem("'" + variable.name + "' starts with any of too many values; give it an initializer or a range");
+      if (!isSeen && !variable.isShared && variable.sort.kind != SortKind::Array)
+        variable.initial = nullptr;
+    }
+  }
+  return Error::success();
+}
+
+/// There is none if the range would be too wide.
+static std::optional<GuessedRange> rangeAround(std::set<int64_t> values, const ProgramVariable &variable,
+                                               const Program &owner) {
+  constexpr size_t Sparseness = 4, MostTests = 256;
+  // The search has no room for the unused places of a long list, but a part has.
+  if (variable.initial)
+    for (DataValue first = evaluate(variable.initial, [](VariableId) { return DataValue(); });
+         const Rational &element : first.elements) {
+      std::optional<SmallDomain> single = smallDomainWithin({element, element});
+      if (!single)
+        return std::nullopt;
+      values.insert(single->low);
+    }
+  GuessedRange guess{values.empty() ? SmallDomain() : SmallDomain{*values.begin(), *values.rbegin()}};
+  if (!smallDomainWithin(boundsOfRange(guess.range)))
+    return std::nullopt;
+  if ((owner.isShared || owner.isBuffer) && variable.initial && Sparseness * values.size() < guess.range.size() &&
+      values.size() * std::max<uint64_t>(variable.sort.length, 1) <= MostTests)
+    guess.sparse.assign(values.begin(), values.end());
+  return guess;
+}
+
+Expected<GuessedRanges> guessRanges(const SystemModel &system, const BoundObserver *goal, Lowering &lowering) {
+  if (std::string why = whyUnbounded(system, lowering); !why.empty())
+    return problem(why);
+  Lowered<ProgramSystem> whole = lowerSystem(system, lowering, {.keepsChoices = true});
+  if (!whole)
+    return problem(whole.failure().reason);
+  std::vector<VariableId> watched;
+  if (goal)
+    for (Monitor monitor = lowerMonitor(*goal, system, *whole);
+         const ProgramTransition &test : monitor.program.transitions)
+      append_range(watched, test.action.variablesRead());
+  if (Error arbitrary = dropUnseenStarts(*whole, watched))
+    return arbitrary;
+  std::map<VariableId, std::set<int64_t>> seen = sampleValues(*whole, lowering.theBudget());
+  widenCopies(seen, *whole);
+
+  GuessedRanges ranges;
+  for (const auto &[id, values] : seen) {
+    const ProgramVariable &variable = whole->variables[id];
+    bool isInteger =
+        (variable.sort.kind == SortKind::Array ? variable.sort.element : variable.sort.kind) == SortKind::Int;
+    std::optional<GuessedRange> guess =
+        isInteger ? rangeAround(values, variable, whole->components[variable.component]) : std::nullopt;
+    if (!guess)
+      return problem(missingRangeMessage(variable));
+    ranges[variable.name] = std::move(*guess);
+  }
+  return ranges;
+}
+
+static void narrowBounds(std::optional<Rational> &low, std::optional<Rational> &high, SmallDomain range) {
+  TermBounds bounds = boundsOfRange(range);
+  Rational least = low ? std::clamp(*bounds.low, *low, *high) : *bounds.low;
+  high = high ? std::clamp(*bounds.high, *low, *high) : *bounds.high;
+  low = least;
+}
+
+/// All values that a step can send as this term.
+static std::optional<SmallDomain> rangeOfSent(Term sent, const ProgramAction &action, const Program &part,
+                                              TermContext &terms) {
+  if (sent->sort().kind != SortKind::Int)
+    return std::nullopt;
+  std::vector<ProgramVariable> variables = part.variables;
+  // An element outside of its array is 0.
+  for (ProgramVariable &variable : variables)
+    if (variable.sort.kind == SortKind::Array && variable.low) {
+      variable.low = std::min(*variable.low, Rational());
+      variable.high = std::max(*variable.high, Rational());
+    }
+  std::vector<Term> inputs;
+  for (const StepInput &input : action.inputs) {
+    inputs.push_back(terms.variable(static_cast<VariableId>(variables.size()), input.name->sort()));
+    variables.push_back(input.type());
+  }
+  return smallDomainWithin(boundsOf(withInputs(terms, sent, inputs), variables));
+}
+
+/// Narrows what the partners of one kind of step receive. The environment may still send anything.
+static void narrowMessagesOf(ActionKind senders, ProgramSystem &parts) {
+  std::map<std::pair<LabelId, size_t>, std::optional<SmallDomain>> sent;
+  DenseMap<LabelId, unsigned> users;
+  for (const Program &part : parts.components) {
+    for (LabelId channel : part.channels)
+      ++users[channel];
+    for (const ProgramTransition &step : part.transitions)
+      for (size_t i = 0; step.action.kind == senders && i < step.action.sent.size(); ++i) {
+        std::optional<SmallDomain> own = rangeOfSent(step.action.sent[i], step.action, part, *parts.terms);
+        std::optional<SmallDomain> &all = sent.try_emplace({step.action.label, i}, own).first->second;
+        all = all && own ? std::optional(hullOf(*all, *own)) : std::nullopt;
+      }
+  }
+
+  for (Program &part : parts.components)
+    for (ProgramTransition &step : part.transitions) {
+      ProgramAction &action = step.action;
+      if (!action.communicates() || action.kind == senders || users[action.label] < 2)
+        continue;
+      for (auto [i, input] : enumerate(action.inputs)) {
+        // Where no partner sends, one value is as good as all.
+        std::optional<SmallDomain> range = sent.try_emplace({action.label, i}, SmallDomain()).first->second;
+        if (range && input.name->sort().kind == SortKind::Int && !smallDomainOf(input.type()))
+          narrowBounds(input.low, input.high, *range);
+      }
+    }
+}
+
+/// Whether each element of a variable is one of these numbers.
+static Term isAmong(Term variable, ArrayRef<int64_t> numbers, TermContext &terms) {
+  bool isArray = variable->sort().kind == SortKind::Array;
+  std::vector<Term> elements;
+  for (int64_t i = 0; i < static_cast<int64_t>(isArray ? variable->sort().length : 1); ++i) {
+    std::vector<Term> matches;
+    for (int64_t number : numbers)
+      matches.push_back(
+          terms.equal(isArray ? terms.select(variable, terms.integer(i)) : variable, terms.integer(number)));
+    elements.push_back(terms.orOf(matches));
+  }
+  return terms.andOf(elements);
+}
+
+/// Where the condition is false, the only step of the part leads to ERROR.
+static void failUnless(Term condition, Program &part, TermContext &terms) {
+  for (ProgramTransition &step : part.transitions)
+    step.action.guard = step.action.guard ? terms.andOf({condition, step.action.guard}) : condition;
+  for (Location at = 0; at < part.locations.size(); ++at)
+    part.transitions.push_back({at, ProgramAction::constraint(terms.notOf(condition)), ErrorLocation, {}, {}});
+  std::ranges::stable_sort(part.transitions, {}, &ProgramTransition::from);
+}
+
+void imposeRanges(ProgramSystem &parts, const GuessedRanges &ranges) {
+  TermContext &terms = *parts.terms;
+  for (Program &part : parts.components) {
+    std::vector<Term> tests;
+    for (auto [id, variable] : enumerate(part.variables)) {
+      auto found = ranges.find(variable.isShared ? variable.name : part.name + "." + variable.name);
+      if (found == ranges.end())
+        continue;
+      const auto &[range, sparse] = found->second;
+      if (!sparse.empty() && (part.isShared || !variable.isShared))
+        tests.push_back(isAmong(terms.variable(static_cast<VariableId>(id), variable.sort), sparse, terms));
+      if (smallDomainOf(variable))
+        continue;
+      narrowBounds(variable.low, variable.high, range);
+      // A range lacks the initial value only if nobody sees that.
+      if (variable.initial && isConstant(variable.initial) && !range.contains(variable.initial->constant()))
+        variable.initial = nullptr;
+    }
+    if (!tests.empty())
+      failUnless(terms.andOf(tests), part, terms);
+  }
+  // The result of an operation depends on its arguments.
+  narrowMessagesOf(ActionKind::Write, parts);
+  narrowMessagesOf(ActionKind::Read, parts);
+}
+
+} // namespace tenon

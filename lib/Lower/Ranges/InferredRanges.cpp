@@ -1,0 +1,73 @@
+//===- InferredRanges.cpp - The ranges of integers in a closed system -----===//
+
+#include "tenon/Lower/Ranges/InferredRanges.h"
+
+#include "CounterRanges.h"
+#include "../Components/DataTerms.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
+#include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+struct SystemRanges {
+  StringMap<TermBounds> byName; ///< The names are qualified. There are none unless all variables are finite.
+  std::string whyInfinite;      ///< It names a variable for which no range was found.
+};
+
+} // namespace
+
+/// By itself, a component has to take each value of the type of a message, even if it does not keep that.
+static bool hasWideInputs(const Program &component) {
+  return any_of(component.transitions, [](const ProgramTransition &step) {
+    return step.action.communicates() &&
+           any_of(step.action.inputs, [](const StepInput &input) { return !smallDomainOf(input.type()); });
+  });
+}
+
+static const SystemRanges &rangesOf(const SystemModel &system, Lowering &lowering) {
+  auto &known = lowering.memo<StringMap<SystemRanges>>();
+  if (auto [entry, isNew] = known.try_emplace(system.name); !isNew)
+    return entry->second;
+  SystemRanges ranges;
+  Lowered<ProgramSystem> whole =
+      lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true, .isHasty = true});
+  if (const ProgramVariable *infinite = whole ? findInfiniteVariable(whole->variables) : nullptr)
+    ranges.whyInfinite = infinite->written ? missingRangeMessage(*infinite) : "";
+  else if (whole && none_of(whole->components, hasWideInputs))
+    for (const ProgramVariable &variable : whole->variables)
+      ranges.byName[variable.name] = {variable.low, variable.high};
+  return known[system.name] = std::move(ranges);
+}
+
+/// The declarations show most wide inputs, so that the system need not be lowered.
+static bool receivesIntegers(const SystemLeaf &leaf) {
+  return leaf.component && any_of(leaf.component->received, [](const VariableModel &message) {
+           return findInfiniteVariable(variableOf({}, message.type)) != nullptr;
+         });
+}
+
+std::string whyNotFiniteParts(const SystemModel &system, Lowering &lowering) {
+  std::string why = whyNotExplicit(system);
+  if (why.empty() || !featuresOf(system).isSubsetOf(FeaturesOfParts) || any_of(system.leaves, receivesIntegers))
+    return why;
+  const SystemRanges &ranges = rangesOf(system, lowering);
+  return ranges.byName.empty() && ranges.whyInfinite.empty() ? why : ranges.whyInfinite;
+}
+
+void addInferredRanges(ProgramSystem &parts, const SystemModel &system, Lowering &lowering) {
+  const StringMap<TermBounds> &ranges = rangesOf(system, lowering).byName;
+  for (Program &part : parts.components)
+    for (ProgramVariable &variable : part.variables)
+      if (auto found = ranges.find(variable.isShared ? variable.name : part.name + "." + variable.name);
+          found != ranges.end() && !variable.low)
+        std::tie(variable.low, variable.high) = std::tie(found->second.low, found->second.high);
+}
+
+} // namespace tenon

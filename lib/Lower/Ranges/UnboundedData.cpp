@@ -1,0 +1,91 @@
+//===- UnboundedData.cpp - Integers without a range -----------------------===//
+
+#include "tenon/Lower/Ranges/UnboundedData.h"
+
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/GrowingValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Components/ShownNames.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+struct UnboundedSystems {
+  StringMap<std::string> reasons;
+};
+} // namespace
+
+static std::string hasTooManyValues(const ProgramVariable &variable) {
+  // The qualified name is fine if the source has its last part.
+  std::string shown = shownColumn(variable);
+  return "'" + (variable.name.ends_with("." + shown) ? variable.name : shown) + "' has too many values (" +
+         toString(variable.item) + ")";
+}
+
+std::string missingRangeMessage(const ProgramVariable &variable) {
+  return hasTooManyValues(variable) + "; it takes a range or a few bits, with up to 65,536 values";
+}
+
+/// A partner sends one value at a time, but the environment sends all.
+static bool receivesTooMany(const ProgramAction &action, const ProgramSystem &programs) {
+  auto isUser = [&](const Program &program) { return binary_search(program.channels, action.label); };
+  return action.communicates() && any_of(action.inputs, [&](const StepInput &input) {
+           return !smallDomainOf(input.type()) &&
+                  (!FiniteStates::domainOf(input.type()) || count_if(programs.components, isUser) < 2);
+         });
+}
+
+/// The reasons that show without a search.
+static std::string whyArbitrary(const ProgramSystem &programs, const SystemModel &system) {
+  for (const ProgramVariable &variable : programs.variables)
+    if (!FiniteStates::domainOf(variable))
+      return missingRangeMessage(variable);
+  for (auto [number, program] : enumerate(programs.components)) {
+    for (const ProgramTransition &step : program.transitions) {
+      if (!receivesTooMany(step.action, programs))
+        continue;
+      for (const ProgramAction::Store &store : step.action.stores)
+        if (mentionsInputs(store.value) && !smallDomainOf(programs.variables[store.variable]))
+          return missingRangeMessage(programs.variables[store.variable]);
+      return whyInfinite(system);
+    }
+    for (auto [id, variable] : enumerate(programs.variables))
+      if (variable.component == number && !variable.initial && !smallDomainOf(variable) &&
+          program.initial != ErrorLocation && liveVariables(programs, number)[program.initial][id])
+        return hasTooManyValues(variable) + "; it starts with any of them, unless it gets an initializer or a range";
+  }
+  return {};
+}
+
+static std::string whyGrowing(const ProgramSystem &programs, const Budget &budget) {
+  std::optional<GrowingVariable> found = findGrowingVariable(programs, budget);
+  if (!found)
+    return {};
+  return hasTooManyValues(programs.variables[found->variable]) +
+         (found->overflows ? "; a search has met a number beyond 32 bits"
+                           : "; a search keeps finding new ones, so bound it, or give it its range if it has one");
+}
+
+std::string whyUnbounded(const SystemModel &system, Lowering &lowering) {
+  std::string byTypes = whyInfinite(system);
+  if (byTypes.empty())
+    return {};
+  // Lowering the system may ask again, and then gets the empty reason.
+  StringMap<std::string> &reasons = lowering.memo<UnboundedSystems>().reasons;
+  if (auto [known, isNew] = reasons.try_emplace(system.name); !isNew)
+    return known->second;
+  Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
+  std::string reason = programs ? whyArbitrary(*programs, system) : byTypes;
+  if (programs && reason.empty())
+    reason = whyGrowing(*programs, lowering.theBudget());
+  if (lowering.theBudget().exceeded() == Budget::Limit::None)
+    return reasons[system.name] = reason;
+  reasons.erase(system.name);
+  return reason;
+}
+
+} // namespace tenon

@@ -1,0 +1,378 @@
+//===- AtomicRunner.h - Symbolic execution of one step --------------------===//
+//
+// Executes the statements of a step on terms, along all paths at once. A *duty* is the fairness obligation of a `weak`
+// or `strong` statement. An *attempt* is a partial step for the race search (ProgramTransition::isAttempt).
+//
+// The functions are documented at their definitions, in AtomicSteps.cpp unless a heading names another file.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_STEPS_ATOMICRUNNER_H
+#define TENON_LIB_LOWER_STEPS_ATOMICRUNNER_H
+
+#include "AtomicSteps.h"
+#include "../Ranges/BoundSlice.h"
+
+#include "tenon/Core/Program/ArrayTerms.h"
+#include "tenon/Core/Program/Clean.h"
+
+#include "llvm/ADT/SmallPtrSet.h"
+
+#include <map>
+#include <set>
+
+namespace tenon {
+
+class AtomicRunner {
+public:
+  /// Maps each `weak` and `strong` to a temporary that counts its executions. One temporary per value follows that.
+  using DutyRecords = llvm::DenseMap<const ir::Stmt *, VariableId>;
+
+  /// How to translate loops over the members of a container that make choices, but have no label or fairness.
+  enum class MemberLoops {
+    BestForEach, ///< Each loop gets the form that would be best if it were the only one.
+    WhileFew, ///< Like the previous mode, but the step is refused once these loops together cost too much.
+    Compact, ///< A loop is never unrolled if it has a compact form.
+  };
+
+  /// The context of a step. `variables` lists the component's own variables, then shared ones, then temporaries.
+  struct Frame {
+    llvm::ArrayRef<ProgramVariable> variables;
+    VariableId firstShared, firstTemporary;
+    VariableIds idOf;
+    llvm::ArrayRef<ChannelModel> channels = {};
+    StepRules rules = {};
+    bool rangesEndLoops = false; ///< True if ranges end loops even on a path where a value may have left its range.
+    bool keepsLoops = true; ///< If false, every loop is unrolled, which may make more of its results constant.
+    bool writesOutDecisions = false; ///< See SemaOptions::writesOutDecisions.
+    DutyRecords dutyRecords = DutyRecords();
+    MemberLoops memberLoops = MemberLoops::BestForEach;
+  };
+
+  static DutyRecords addDutyRecords(llvm::ArrayRef<StepPath::Piece> pieces, std::vector<ProgramVariable> &variables);
+
+  AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem);
+  ComputedBody compute(const ir::Stmt &body, const llvm::DenseMap<const ir::Variable *, VariableId> &own);
+  std::vector<AtomicStep> steps(llvm::ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants);
+
+  std::vector<SharedAccess> earlyReads; ///< The reads for ProgramLocation::reads.
+  bool leavesRange = false; ///< True if a value may leave its range, which rules out ProgramAction::halves.
+  bool hasManyLoops = false; ///< True if the step was refused because of MemberLoops::WhileFew.
+  std::set<VariableId> returning; ///< The variables that may leave their ranges and return (see JointStep).
+
+private:
+  using Kind = ir::Stmt::Kind;
+  using Cause = FailureCauses::Cause;
+
+  /// The guard and the failure condition, either before or after the step's communication.
+  struct Phase {
+    std::vector<Term> guard;
+    Term failure = nullptr;
+  };
+
+  /// A variable, or one of its elements, that may be outside of its range.
+  struct Stretched {
+    VariableId variable;
+    Term index;
+    llvm::SMRange statement;
+    bool operator==(const Stretched &other) const { return variable == other.variable && index == other.index; }
+  };
+
+  /// The symbolic state of one path through the step. Paths with the same `choice` have mutually exclusive guards, and
+  /// agree up to their communication.
+  struct PathState {
+    AtomicStep step;
+    Phase before, now;
+    std::map<VariableId, Term> values; ///< The current values of the assigned variables.
+    unsigned choice = 0;
+    bool surelyFails = false;
+    /// Under a bound, `overflow` holds if a value has left its range, and `lateFailure` if the step fails unless the
+    /// bound cuts it.
+    Term overflow = nullptr, lateFailure = nullptr;
+    std::vector<Stretched> stretched;
+    /// `hasRead` holds if the step has read a shared variable, and `overwrites` if it has written one without reading
+    /// any.
+    Term hasRead = nullptr, overwrites = nullptr;
+    bool hasDecided = false; ///< True if the path may have taken one of several branches of a `select`.
+    Term numbers = nullptr; ///< While an iteration's decisions are counted, an upper bound on their outcomes so far.
+  };
+
+  /// Not a std::vector, which would copy the paths when it grows, because their move constructor may throw.
+  using Paths = llvm::SmallVector<PathState, 0>;
+
+  llvm::ArrayRef<ProgramVariable> trustedVariables() const;
+  Term simplified(Term term) const;
+  Diagnostic &refuse(llvm::SMRange where, const llvm::Twine &message);
+
+  // Values
+  Term current(const PathState &way, VariableId id) const;
+  Term substituted(Term term, const PathState &way, llvm::DenseMap<Term, Term> &done);
+  void noteAccess(SharedAccess access, PathState &way);
+  void addAttempt(PathState way, llvm::ArrayRef<SharedAccess> reads = {});
+  void addAttemptsAtSync(const PathState &way);
+  Term valueOf(const ir::Expr &expression, PathState &way);
+  Term valueOf(const ir::Expr &expression, PathState &way, llvm::DenseMap<Term, Term> &done);
+  std::vector<Term> scalarsOf(Term value);
+  static llvm::ArrayRef<ir::ExprRef> partsOf(const ir::ExprRef &e);
+  std::vector<Term> valuesOf(const ir::ExprRef &row, PathState &way);
+  std::vector<Term> sentOf(const ir::ExprRef &row, llvm::ArrayRef<DataType> types, PathState &way);
+  std::vector<DataType> typesOfResult(const MessageType *message) const;
+  void check(PathState &way, Term condition, Cause cause = {});
+  void checkDespiteTypes(PathState &way, Term condition);
+  Term orNever(Term condition) const;
+  void checkStretched(PathState &way);
+  static void addCauses(PathState &way, llvm::ArrayRef<Cause> more);
+  bool trustsInputs(const ProgramAction &action) const;
+  bool isKnownWithin(const PathState &way, const ProgramVariable &type, Term value) const;
+  Term staysInParametricRange(DataType range, Term array, llvm::DenseMap<Term, Term> &done);
+  void checkParametricRange(PathState &way, const ProgramVariable &type, Term value);
+  void checkRange(PathState &way, const ProgramVariable &type, Term scalar);
+  bool looksForPartner(const PathState &way) const { return needsPartner && !way.step.communication; }
+  void await(PathState &way, Term condition);
+  void assume(PathState &way, Term condition);
+  Term evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure, bool mayPartPartners);
+  Term withDefinedElements(Term term, llvm::DenseMap<Term, Term> &done);
+  Term afterFailure(Term earlierFailure, Term condition);
+  void keepFailure(PathState &way, Term earlierFailure, Term outcome);
+  void narrow(PathState &way, Term condition);
+  void require(PathState &way, const ir::Expr &condition, bool isNegated, bool isBranch);
+  static bool hasComputedPositions(Term array, llvm::SmallPtrSetImpl<Term> &seen);
+  Term mayLeaveRange(const PathState &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
+  Term lastUncheckedPosition(const PathState &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
+  void checkByLoop(PathState &way, const ProgramVariable &type, Term array, Term tested = nullptr);
+  Term storedArray(PathState &way, const ProgramVariable &type, Term array, bool checks, Term tested = nullptr);
+  void store(PathState &way, const ir::ExprRef &target, llvm::ArrayRef<Term> values, bool checks = true,
+             const decltype(PathState::values) *earlier = nullptr);
+
+  // Actions
+  bool isBuffered(const ir::Stmt &action) const;
+  void suggestSharing(const ir::Stmt &action);
+  void pause(PathState &way);
+  void refuseOverflow(const PathState &way);
+  void meet(PathState &way, const ir::Stmt &source, ActionKind kind, LabelId label);
+  void communicate(PathState &way, const ir::Stmt &source);
+  Paths pick(const ir::Stmt &source, PathState way);
+  void addDuty(const ir::Stmt &s, std::vector<Term> recorded, PathState &way);
+  void askFairness(const ir::Stmt &s, PathState &way);
+  void noteRead(const ir::Stmt &read, PathState &way);
+  Paths runSimple(const ir::Stmt &s, PathState way);
+
+  // Control
+  void join(PathState &way, const PathState &other);
+  Paths joined(Paths ways, Kind arrived = Kind::Block);
+  Paths advance(const ir::Stmt &statement, Paths ways);
+  bool isRuledOut(const ir::Expr &condition, const PathState &way);
+  bool endsByRanges(const ir::Expr &test, Term goesOn, PathState &way);
+  Paths branch(const ir::Stmt &statement, Paths ways, Paths &others);
+
+  // The forms of a loop (StepLoops.cpp)
+
+  /// A snapshot of the state that rollBack() restores.
+  struct Checkpoint {
+    unsigned statements;
+    uint64_t effortOverMembers;
+    std::vector<SharedAccess> earlyReads;
+    size_t attempts;
+  };
+
+  /// A loop with several paths through its body, in a form whose size is independent of the number of iterations.
+  struct CompactLoop {
+    Paths ways = {};
+    bool followsMembers = false; ///< True if the cost depends on the number of members in the current state.
+    int64_t capacity = 0; ///< The maximum number of iterations in any state, if each one multiplies the paths.
+    int64_t wastedNumbers = 0; ///< A rough upper bound on the choice numbers that are tried but encode no path.
+  };
+
+  Checkpoint mark() const { return {statements, effortOverMembers, earlyReads, attempts.size()}; }
+  void rollBack(const Checkpoint &mark);
+  void chooseUpTo(Term index, Term high, const llvm::DynamicAPInt &most, PathState &way);
+  bool isSettled(const PathState &way) const;
+  Paths runBody(const ir::Stmt &loop, Paths ways, Paths &left);
+  Paths runIteration(const ir::Stmt &loop, PathState way, Paths &left);
+  bool endsByItself(const ir::Stmt &loop, PathState way);
+  bool mattersToBound(const ir::Stmt &loop);
+  Paths runFailedIterations(const ir::Stmt &loop, PathState way, Paths &left);
+  void finishFailed(const ir::Stmt &loop, Paths &ways, Paths &left);
+  std::optional<Paths> unrollStepLoop(const ir::Stmt &loop, Paths ways, llvm::function_ref<bool(size_t ways)> givesUp = {});
+  std::optional<Paths> unrollIfItFits(const ir::Stmt &loop, const PathState &way, unsigned most, int64_t capacity = 0);
+  bool countsMembers(Term rounds) const;
+  bool iteratesOverMembers(const ir::Stmt &loop, const PathState &way);
+  bool hasFewFixedIterations(const ir::Stmt &loop, PathState way);
+  std::optional<CompactLoop> compactLoop(const ir::Stmt &loop, const PathState &way);
+  std::optional<Paths> runBranchingLoop(const ir::Stmt &loop, const PathState &way);
+  std::optional<Paths> runLoopOverMembers(const ir::Stmt &loop, const PathState &way);
+  Paths runLoop(const ir::Stmt &loop, PathState way);
+
+  // Loops that become Loop terms (KeptLoops.cpp)
+
+  /// The branch of each `select` that continues the current path instead of starting a new one.
+  enum class UsualBranch { None, First, Last };
+
+  /// What is known about the decisions (`select` and `choose`) in one iteration.
+  struct DecisionCount {
+    Term numbers = nullptr; ///< The maximum of PathState::numbers after any decision.
+    std::optional<std::vector<Term>> commonGuard = {}; ///< The conditions that hold at every decision.
+    bool hasGaps = false; ///< True if a path decides twice, so another may leave digits unused.
+    bool isComplete = true; ///< True if every inner loop has been counted.
+    bool followsMembers = true; ///< True if no `choose` would get digits that it cannot use.
+  };
+
+  /// One symbolic iteration of a loop. It starts with a placeholder (an Index term) for each value that it may change.
+  struct Iteration {
+    std::map<VariableId, Term> indices = {};
+    /// Placeholders for further variables, used only if these turn out to change.
+    std::map<VariableId, Term> spareIndices = {};
+    bool countsDecisions = false;
+    std::array<Term, 5> flagIndices = {};
+    std::vector<Stretched> stretched = {};
+
+    Term test = nullptr;
+    std::vector<CarriedValue> values = {}; ///< The loop-carried values, starting with those of `indices`.
+    /// The paths that leave the loop, followed by the one that continues, which has its values from before the
+    /// iteration.
+    Paths ways = {};
+    bool hasOtherPaths = false; ///< True if further paths continue the loop, which `ways` omits.
+    bool hasRivals = false; ///< True if another path may be enabled together with the continuing one.
+    bool hasAttempts = false; ///< True if some path ends an attempt after its communication.
+    bool hasAccesses = false; ///< True if any path has accesses. They are not recorded in `ways`.
+    std::vector<SharedAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the continuing path.
+    DecisionCount decisions = {};
+  };
+
+  static std::array<Term *, 5> flagsOf(PathState &way);
+  Term carriedIndex(size_t number, const Sort &sort, const IndexRange &range);
+  std::map<VariableId, Term> indicesFor(const ir::Stmt &loop);
+  PathState pathAtIterationStart(const Iteration &round, PathState way) const;
+  bool executeLoopBody(const ir::Stmt &loop, PathState &before, Iteration &round);
+  bool dropRefutedGuesses(PathState &before, Iteration &round);
+  bool findLoopFixpoint(const ir::Stmt &loop, PathState &before, Iteration &round);
+  std::optional<int64_t> maxIterationsOf(const ir::Stmt &loop, const Iteration &round, const PathState &before);
+  bool isWorthUnrolling(const Iteration &round, int64_t rounds);
+  void addResults(const Iteration &round, Term test, int64_t rounds, llvm::ArrayRef<Term> wanted,
+                  std::vector<Term> &results);
+  std::vector<Term> allResultsOf(const Iteration &round, Term test, int64_t rounds);
+  std::vector<Term> resultsOf(const Iteration &round, Term test, int64_t rounds, const PathState &before);
+  void instantiate(llvm::ArrayRef<Term *> places, const Iteration &round, llvm::ArrayRef<Term> values);
+  Paths pathsAfterLoop(Iteration round, int64_t rounds, const PathState &before);
+  bool keepWaitsAfterMessage(const ir::Stmt &loop, PathState &way);
+  bool hasSinglePathBody(const ir::Stmt &loop) const;
+  void guessCounters(const ir::Stmt &loop, const PathState &before, Iteration &round);
+  std::optional<Paths> buildLoopTerm(const ir::Stmt &loop, PathState way);
+  std::optional<int64_t> findUsualIteration(const ir::Stmt &loop, PathState &way, Iteration &round);
+  void noteLoopAccesses(Iteration &round, int64_t rounds, Term counter, Term isCompleted, PathState &way);
+  Term choosePosition(const Iteration &round, int64_t rounds, PathState &way);
+  Paths runUsualIterations(const ir::Stmt &loop, Iteration round, int64_t rounds, PathState way, Paths &left);
+  std::optional<CompactLoop> skipUsualIterations(const ir::Stmt &loop, const PathState &start, UsualBranch usual);
+
+  // Loops whose decisions are one choice (LoopChoices.cpp)
+
+  /// The temporaries that hold the digits of the number that encodes a loop's decisions.
+  struct Digits {
+    VariableId ofLaterIterations, ofIteration;
+    VariableId unused; ///< The sum of the digits that earlier iterations have left unused.
+  };
+
+  /// The count of numbers from which a loop chooses in a state. `all` is `ofIteration` to the power of `rounds`.
+  struct LoopNumbers {
+    Term ofIteration = nullptr, rounds = nullptr, all = nullptr;
+    bool hasGaps = false, spansFollowMembers = true; ///< As in DecisionCount.
+  };
+
+  static bool makesDecisions(const ir::Stmt &code);
+  bool splitsPaths(const ir::Stmt &code) const;
+  Digits digits() const;
+  Term takeDigit(PathState &way, VariableId from, Term base);
+  void takeIterationDigit(PathState &way);
+  Paths decideBranch(const ir::Stmt &select, PathState way);
+  Paths decideValue(const ir::Stmt &pick, PathState way);
+  void countDecision(PathState &way, Term outcomes);
+  Paths countInnerLoop(const ir::Stmt &loop, PathState way);
+  std::optional<LoopNumbers> numbersOf(const ir::Stmt &loop, PathState way);
+  Term chooseNumber(const LoopNumbers &numbers, const llvm::DynamicAPInt &most, PathState &way);
+  std::optional<Paths> runByNumber(const ir::Stmt &loop, Term number, PathState way, Paths &left);
+  std::optional<CompactLoop> numberDecisions(const ir::Stmt &loop, PathState way);
+
+  // Loops that ask for fairness (LoopDuties.cpp)
+
+  /// A `weak` or `strong` that, while its loop runs, only records its executions (passes) in temporaries.
+  struct DeferredDuty {
+    const ir::Stmt *statement;
+    VariableId passes;
+    std::vector<VariableId> values = {}; ///< The values of the chosen pass. Empty if all passes have the same values.
+  };
+
+  const DeferredDuty *deferred(const ir::Stmt &s) const;
+  bool recordsDuty(VariableId id) const;
+  Term wantedPass() const;
+  void recordPass(const DeferredDuty &duty, PathState &way);
+  Term choosePass(Term passes, PathState &way);
+  void serveRecorded(PathState &way);
+  Paths claimDuties(Paths ways);
+  std::optional<CompactLoop> deferDuties(const ir::Stmt &loop, const PathState &way);
+
+  // Statements
+  Term hasNoBranch(const ir::Stmt &select, const PathState &way);
+  Paths runSelect(const ir::Stmt &select, PathState way);
+  Paths withoutBlocked(Paths ways) const;
+  bool spend(const ir::Stmt &statement);
+  Paths runLocked(const ir::Stmt &locked, PathState way);
+  static Paths only(PathState way);
+  Paths run(const ir::Stmt &statement, PathState way);
+  Paths follow(const StepPath::Piece &piece, PathState way);
+  AtomicStep finished(PathState &way);
+  void completeHalves(ProgramAction &action);
+
+  static constexpr unsigned MaxStatements = 100'000;
+  /// The first IDs of the runner's own Index terms. The layout pass numbers the indices of binders from 0.
+  static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
+  /// Loops nested deeper than MaxLoopDepth are unrolled, for at most MaxIterations iterations.
+  static constexpr unsigned MaxLoopDepth = 4, MaxIterations = 256;
+  static constexpr uint32_t FirstIterationIndex = FirstOwnIndex - MaxLoopDepth, WantedPassIndex = FirstIterationIndex - 1;
+
+  llvm::ArrayRef<ChannelModel> channels;
+  RangeTests rangeTests;
+  llvm::BitVector elastic, ignoredByBound;
+  bool makesAttempts, inColumns, rangesEndLoops, keepsLoops, writesOutDecisions;
+  MemberLoops memberLoops;
+  VariableId ownVariables;
+  VariableId stateVariables; ///< The number of `variables` that are not temporaries.
+  llvm::ArrayRef<ProgramVariable> variables;
+  TermContext &terms;
+  mutable RangeSimplifier ranges{trustedVariables(), terms};
+  RangeSimplifier declaredRanges{variables, terms};
+  Term never = terms.boolean(false);
+  Term deferredFailure = never; ///< The failure condition that evaluateBranch() has removed from the current path.
+  std::optional<Diagnostic> &problem;
+  DataTerms expressions, unranged;
+  ArrayElements elements{terms};
+  llvm::SMRange running; ///< The innermost statement that is being run.
+  size_t polledTerms = terms.size();
+  unsigned choices = 0, statements = 0, loopDepth = 0;
+  uint64_t effortOverMembers = 0; ///< The part of `effort` spent in runLoopOverMembers() and not rolled back.
+  uint64_t effort = 0; ///< The number of statements executed, including those rolled back.
+  uint64_t mostEffort = UINT64_MAX; ///< The value of `effort` at which unrolling a loop is abandoned.
+  bool needsPartner = false; ///< True if some path through the step has a communication, a call or an action.
+  enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< Always Now, except during a store.
+  Stretched storing{};
+  Paths attempts;
+  llvm::ArrayRef<StepPath::Piece> path;
+  std::optional<BoundSlice> boundSlice; ///< Built on demand, since few steps need it.
+  bool makesHalves = false;
+  bool isInLoopOverMembers = false; ///< True while running an iteration whose test satisfies countsMembers().
+  bool seeksCompactForm = false; ///< True while running iterations for compactLoop().
+  const ir::Stmt *decidingLoop = nullptr; ///< The loop whose chosen number decides each `select` being run.
+  const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that the path had on entering `decidingLoop`.
+  Term iterationBase = nullptr; ///< If set, each iteration of `decidingLoop` consumes one digit in this base.
+  DecisionCount *counted = nullptr; ///< The decisions of the current iteration, if they are being counted.
+  DutyRecords dutyRecords;
+  std::vector<DeferredDuty> deferredDuties;
+  UsualBranch usualBranch = UsualBranch::None;
+  bool mayLeaveEarly = false; ///< True inside a loop, a `switch` or a function.
+  bool hasReachedLimit = false;
+  bool cutsLoops = false; ///< True inside a Retest, which drops paths with too many iterations.
+  bool picksConstants = false; ///< True if each value of a choice gets a separate path.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_STEPS_ATOMICRUNNER_H

@@ -1,0 +1,1217 @@
+//===- AtomicSteps.cpp - Statements as one step ---------------------------===//
+
+#include "AtomicSteps.h"
+
+#include "AtomicRunner.h"
+#include "LoopBounds.h"
+#include "../Channels/MessageRows.h"
+
+#include "tenon/Core/Program/MessageColumns.h"
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/IR/Code/LongMessages.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Passes/Stretching.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+AtomicRunner::AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
+    : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
+      ignoredByBound(frame.rules.ignoredByBound), makesAttempts(frame.rules.makesAttempts),
+      inColumns(frame.rules.inColumns), rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops),
+      writesOutDecisions(frame.writesOutDecisions), memberLoops(frame.memberLoops), ownVariables(frame.firstShared),
+      stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
+      expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf),
+      dutyRecords(frame.dutyRecords) {
+  unranged.trustsRanges = false;
+  expressions.mayGoOn = unranged.mayGoOn = frame.rules.mayGoOn;
+}
+
+ComputedBody AtomicRunner::compute(const ir::Stmt &body, const DenseMap<const ir::Variable *, VariableId> &own) {
+  PathState start;
+  start.now.failure = never;
+  Paths ways = run(body, std::move(start));
+  assert((problem || ways.size() == 1) && "the function neither waits nor chooses");
+  PathState way = problem ? PathState() : std::move(ways.front());
+  ComputedBody result{
+      .defined = problem ? never : terms.notOf(way.now.failure), .causes = way.step.action.causes, .reads = earlyReads};
+  // The order of the ids keeps that of the terms free of addresses.
+  std::map<VariableId, const ir::Variable *> byId;
+  for (auto [variable, id] : own)
+    byId[id] = variable;
+  for (auto [id, variable] : byId)
+    result.values[variable] = current(way, id);
+  return result;
+}
+
+std::vector<AtomicStep> AtomicRunner::steps(ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants) {
+  path = pieces;
+  makesHalves = withHalves;
+  picksConstants = withConstants;
+  Paths ways(1);
+  ways.front().now.failure = ways.front().before.failure = never;
+  needsPartner = any_of(pieces, [](const StepPath::Piece &piece) {
+    return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::isSynchronization));
+  });
+  for (const StepPath::Piece &piece : pieces)
+    for (PathState &way : std::exchange(ways, {}))
+      llvm::move(follow(piece, std::move(way)), std::back_inserter(ways));
+  std::vector<AtomicStep> all;
+  for (PathState &way : concat<PathState>(ways, attempts))
+    if (!problem)
+      completeHalves(all.emplace_back(finished(way)).action);
+  return all;
+}
+
+ArrayRef<ProgramVariable> AtomicRunner::trustedVariables() const {
+  return rangeTests == RangeTests::Never ? ArrayRef<ProgramVariable>() : variables;
+}
+
+Term AtomicRunner::simplified(Term term) const {
+  return ranges.simplified(term);
+}
+
+Diagnostic &AtomicRunner::refuse(SMRange where, const Twine &message) {
+  return problem.emplace(Diagnostic{Severity::Error, where, message.str(), {}});
+}
+
+//===----------------------------------------------------------------------===//
+// Values
+//===----------------------------------------------------------------------===//
+
+Term AtomicRunner::current(const PathState &way, VariableId id) const {
+  if (auto assigned = way.values.find(id); assigned != way.values.end())
+    return assigned->second;
+  return id < stateVariables ? terms.variable(id, variables[id].sort) : constantOf(terms, leastValue(variables[id]));
+}
+
+Term AtomicRunner::substituted(Term term, const PathState &way, DenseMap<Term, Term> &done) {
+  if (term->operands().empty())
+    return term->op() != TermOp::Variable ? term : current(way, term->variable());
+  if (Term known = done.lookup(term))
+    return known;
+  SmallVector<Term, 4> operands;
+  for (Term operand : term->operands())
+    operands.push_back(substituted(operand, way, done));
+  // Sums are flat, so one that is added to itself would double in length each time.
+  if (term->op() == TermOp::Add && operands.size() == 2 && operands[0] == operands[1])
+    return done[term] = terms.multiply(terms.number(term->sort(), DynamicAPInt(2)), operands[0]);
+  return done[term] = term->op() == TermOp::Select ? elements.of(operands[0], operands[1])
+                                                   : terms.make(term->op(), operands, term->sort());
+}
+
+void AtomicRunner::noteAccess(SharedAccess access, PathState &way) {
+  Term isReached = terms.andOf(way.now.guard);
+  bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
+  if (!access.isWrite && !isEarly)
+    addAttempt(way, access);
+  // A partner may store before this way begins.
+  if (access.isWrite || (isEarly && needsPartner))
+    addAccesses(way.step.action.accesses, access, isReached, terms);
+  if (!isEarly)
+    return;
+  access.indices.insert(access.indices.begin(), way.step.action.choices.begin(), way.step.action.choices.end());
+  Term hasFailed = terms.orOf({way.now.failure, deferredFailure, orNever(way.lateFailure)});
+  addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
+}
+
+/// Ends a copy of a way that has met its partner, whatever the rest of the step would do.
+void AtomicRunner::addAttempt(PathState way, ArrayRef<SharedAccess> reads) {
+  if (!makesAttempts)
+    return;
+  way.now.guard.push_back(terms.notOf(orNever(way.lateFailure)));
+  way.overflow = way.lateFailure = nullptr;
+  // A variable of the bound may still be outside of its range. No partner sees it, so the attempt leaves it alone.
+  for (const Stretched &place : std::exchange(way.stretched, {}))
+    way.values.erase(place.variable);
+  way.step.isAttempt = true;
+  ProgramAction &action = way.step.action;
+  action.accesses = reads;
+  // Nobody looks at the result of an operation that has not ended.
+  if (action.kind == ActionKind::Read && action.isOperation() && action.sent.empty())
+    for (const DataType &type : typesOfResult(action.message.get()))
+      action.sent.push_back(constantOf(terms, leastValue(variableOf({}, type))));
+  attempts.push_back(std::move(way));
+}
+
+/// Adds the attempts that end at the meeting. One lets the partners get to their reads. The other makes the reads so
+/// far, to which a partner may have opened the way by what it has stored in its first half.
+void AtomicRunner::addAttemptsAtSync(const PathState &way) {
+  addAttempt(way);
+  std::vector<SharedAccess> reads = way.step.action.accesses;
+  erase_if(reads, std::mem_fn(&SharedAccess::isWrite));
+  if (!reads.empty() && !way.step.action.isOperation())
+    addAttempt(way, reads);
+}
+
+Term AtomicRunner::valueOf(const ir::Expr &expression, PathState &way) {
+  DenseMap<Term, Term> done;
+  return valueOf(expression, way, done);
+}
+
+/// `done` has the substitutions that were made since the last store of the way.
+Term AtomicRunner::valueOf(const ir::Expr &expression, PathState &way, DenseMap<Term, Term> &done) {
+  DefinedTerm lowered = expressions.lower(expression);
+  if (!problem)
+    problem = expressions.problem;
+  for (Cause cause : expressions.namedFailures(expression)) {
+    cause.condition =
+        terms.andOf({terms.andOf(way.now.guard), simplified(substituted(simplified(cause.condition), way, done))});
+    cause.range = running;
+    addCauses(way, cause);
+  }
+  auto withinRanges = [&](Term term) { return way.overflow ? term : simplified(term); };
+  for (SharedAccess &access : expressions.accessesOf(expression)) {
+    access.rewrite([&](Term term) { return substituted(withinRanges(term), way, done); });
+    noteAccess(std::move(access), way);
+  }
+  check(way, substituted(withinRanges(lowered.defined), way, done));
+  if (!way.stretched.empty())
+    checkDespiteTypes(way, substituted(unranged.lower(expression).defined, way, done));
+  return substituted(withinRanges(lowered.value), way, done);
+}
+
+std::vector<Term> AtomicRunner::scalarsOf(Term value) {
+  std::vector<Term> scalars;
+  for (uint64_t i = 0; i < value->sort().length; ++i)
+    scalars.push_back(elements.of(value, terms.integer(static_cast<int64_t>(i))));
+  return scalars.empty() ? std::vector{value} : scalars;
+}
+
+ArrayRef<ir::ExprRef> AtomicRunner::partsOf(const ir::ExprRef &e) {
+  return e->op == ir::Op::Tuple ? ArrayRef(e->operands) : ArrayRef(e);
+}
+
+std::vector<Term> AtomicRunner::valuesOf(const ir::ExprRef &row, PathState &way) {
+  DenseMap<Term, Term> done; // The columns of a container share most of their terms.
+  std::vector<Term> values;
+  for (const ir::ExprRef &part : partsOf(row))
+    values.push_back(valueOf(*part, way, done));
+  return values;
+}
+
+/// What passes of a message whose parts have these types.
+std::vector<Term> AtomicRunner::sentOf(const ir::ExprRef &row, ArrayRef<DataType> types, PathState &way) {
+  std::vector<Term> values = valuesOf(row, way);
+  return row->op == ir::Op::Tuple ? sentOfRow(values, types, inColumns, terms) : scalarsOf(values.front());
+}
+
+std::vector<DataType> AtomicRunner::typesOfResult(const MessageType *message) const {
+  return message && message->result ? typesOfRow(*message->result, inColumns) : std::vector<DataType>();
+}
+
+/// The way goes to ERROR unless the condition holds.
+void AtomicRunner::check(PathState &way, Term condition, Cause cause) {
+  Term broken = terms.notOf(simplified(condition));
+  if (broken == never)
+    return;
+  if (rangeTest == RangeTest::AtEnd) {
+    way.overflow = terms.orOf({orNever(way.overflow), broken});
+    if (!is_contained(way.stretched, storing))
+      way.stretched.push_back(storing);
+    return;
+  }
+  way.surelyFails |= isConstant(broken);
+  cause.condition = terms.andOf({terms.andOf(way.now.guard), broken});
+  cause.range = running;
+  addCauses(way, cause);
+  if (rangeTest == RangeTest::Late)
+    way.overflow = terms.orOf({orNever(way.overflow), broken});
+  if (way.overflow)
+    way.lateFailure = terms.orOf({orNever(way.lateFailure), broken});
+  if (rangeTest != RangeTest::Late)
+    way.now.failure = terms.orOf({way.now.failure, terms.andOf({cause.condition, terms.notOf(orNever(way.overflow))})});
+}
+
+/// Tests what the types alone would guarantee, on a way on which a variable may be outside of its range.
+void AtomicRunner::checkDespiteTypes(PathState &way, Term condition) {
+  check(way, terms.implies(way.overflow, condition));
+}
+
+Term AtomicRunner::orNever(Term condition) const {
+  return condition ? condition : never;
+}
+
+/// Tests the variables that have been outside of their ranges, at the end of the step.
+void AtomicRunner::checkStretched(PathState &way) {
+  SaveAndRestore late(rangeTest, RangeTest::Late);
+  for (auto [id, index, statement] : way.stretched) {
+    running = statement;
+    const ProgramVariable &type = variables[id];
+    if (index)
+      checkRange(way, type,
+                 terms.ifThenElse(simplified(expressions.isInside(index, type.sort)),
+                                  elements.of(current(way, id), index), terms.number(Sort::integer(), *type.low)));
+    else if (type.sort.kind == SortKind::Array)
+      storedArray(way, type, current(way, id), /*checks=*/true);
+    else
+      checkRange(way, type, current(way, id));
+  }
+}
+
+/// Ways are copied at each branch, so a step that can fail in very many places names only the first of them.
+void AtomicRunner::addCauses(PathState &way, ArrayRef<Cause> more) {
+  constexpr size_t MaxCauses = 200;
+  std::vector<Cause> &causes = way.step.action.causes.all;
+  append_range(causes, more.take_front(MaxCauses - causes.size()));
+}
+
+/// Whether the partner has tested what it sends against the signature. Under a bound, a writer may do so too late.
+bool AtomicRunner::trustsInputs(const ProgramAction &action) const {
+  return action.isOperation() ||
+         (action.message && action.message->parameters.front().isPadded() && rangeTests == RangeTests::AtOnce);
+}
+
+/// Whether a number, or each element of an array, is within the range of a type without any test.
+bool AtomicRunner::isKnownWithin(const PathState &way, const ProgramVariable &type, Term value) const {
+  auto fits = [&](const auto &bounds) {
+    return bounds.low && bounds.high && !(*bounds.low < *type.low) && !(*type.high < *bounds.high);
+  };
+  if (value->op() == TermOp::Variable && value->variable() >= FirstInput)
+    return trustsInputs(way.step.action) && fits(way.step.action.inputs[value->variable() - FirstInput]);
+  return value->op() == TermOp::Select ? isKnownWithin(way, type, value->operand(0)) : fits(ranges.bounds(value));
+}
+
+/// A condition without a part for each element, under which all of an array is within an open range. It is null unless
+/// the array is made of single values and of variables with that range.
+Term AtomicRunner::staysInParametricRange(DataType range, Term array, DenseMap<Term, Term> &done) {
+  if (auto known = done.find(array); known != done.end())
+    return known->second;
+  auto of = [&](Term part) { return staysInParametricRange(range, part, done); };
+  auto both = [&](Term a, Term b) { return a && b ? terms.andOf({a, b}) : nullptr; };
+  Term result = nullptr;
+  if (array->op() == TermOp::Variable && array->variable() < variables.size() &&
+      variables[array->variable()].item == range)
+    result = terms.boolean(true);
+  else if (array->op() == TermOp::Fill)
+    result = expressions.isWithinParametric(array->operand(0), range);
+  else if (array->op() == TermOp::Store)
+    result = both(of(array->operand(0)), expressions.isWithinParametric(array->operand(2), range));
+  else if (array->op() == TermOp::Copy)
+    result = both(of(array->operand(0)), of(CopyParts(array).source));
+  else if (array->op() == TermOp::IfThenElse && of(array->operand(1)) && of(array->operand(2)))
+    result = terms.ifThenElse(array->operand(0), of(array->operand(1)), of(array->operand(2)));
+  return done[array] = result;
+}
+
+/// Each check copies the failures before it, so one for each element of an array would take the square of its length.
+void AtomicRunner::checkParametricRange(PathState &way, const ProgramVariable &type, Term value) {
+  DenseMap<Term, Term> done;
+  Term stays = value->sort().kind == SortKind::Array ? staysInParametricRange(type.item, value, done)
+                                                     : expressions.isWithinParametric(value, type.item);
+  if (!stays) {
+    std::vector<Term> conditions;
+    for (Term scalar : scalarsOf(value))
+      conditions.push_back(expressions.isWithinParametric(scalar, type.item));
+    stays = terms.andOf(conditions);
+  }
+  check(way, stays, {.range = {}, .detail = "a value is outside of its range"});
+}
+
+void AtomicRunner::checkRange(PathState &way, const ProgramVariable &type, Term scalar) {
+  if (type.item.parametricOffset())
+    checkParametricRange(way, type, scalar);
+  if (!type.low || rangeTests == RangeTests::Never || isKnownWithin(way, type, scalar))
+    return;
+  Cause cause{FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high};
+  if (type.written && type.written->column == 0 && type.written->type.innermost().isSequence())
+    cause.detail = type.written->type.innermost().isList() ? "the list has no room: its length "
+                                                           : "the set has no room: its size ";
+  check(way, withinRange(terms, type, scalar, /*element=*/true), cause);
+}
+
+/// The way waits for a condition. No condition undoes a failure that only the bound can still excuse.
+void AtomicRunner::await(PathState &way, Term condition) {
+  // A way that has failed still looks for its partner. Its guard must keep telling where it goes, because that ends a
+  // Loop, and decides among the ways that have left early when they are joined.
+  Term hasFailed = mayLeaveEarly && looksForPartner(way) ? way.now.failure : never;
+  assume(way, terms.orOf({condition, orNever(way.lateFailure), hasFailed}));
+}
+
+void AtomicRunner::assume(PathState &way, Term condition) {
+  condition = simplified(condition);
+  // What does not depend on the message is tested before it, so that a partner does not fail in front of a closed
+  // door.
+  bool isEarly =
+      way.step.action.communicates() && way.now.guard.empty() && way.now.failure == never && !mentionsInputs(condition);
+  (isEarly ? way.before : way.now).guard.push_back(condition);
+}
+
+/// The same term, in which an element outside of its array is zero. Solvers would otherwise pick values of their own.
+Term AtomicRunner::withDefinedElements(Term term, DenseMap<Term, Term> &done) {
+  if (term->operands().empty() || isBinder(term->op()) || term->sort().kind == SortKind::Array)
+    return term;
+  if (Term known = done.lookup(term))
+    return known;
+  SmallVector<Term, 4> operands;
+  for (Term operand : term->operands())
+    operands.push_back(withDefinedElements(operand, done));
+  Term result = terms.make(term->op(), operands, term->sort());
+  if (term->op() == TermOp::Select)
+    result = terms.ifThenElse(simplified(expressions.isInside(operands[1], operands[0]->sort())), result,
+                              terms.number(term->sort(), Rational()));
+  return done[term] = result;
+}
+
+/// A way that has failed goes to ERROR only when its own partner is ready. So if a condition may decide which partner
+/// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
+Term AtomicRunner::evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure, bool mayPartPartners) {
+  earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
+  SaveAndRestore withheld(deferredFailure, earlierFailure);
+  return simplified(valueOf(condition, way));
+}
+
+/// The failure may have been a wrong index, whose element then decides which way fails. All engines must agree on that.
+Term AtomicRunner::afterFailure(Term earlierFailure, Term condition) {
+  DenseMap<Term, Term> done;
+  return earlierFailure == never ? condition
+                                 : terms.ifThenElse(earlierFailure, withDefinedElements(condition, done), condition);
+}
+
+void AtomicRunner::keepFailure(PathState &way, Term earlierFailure, Term outcome) {
+  if (earlierFailure != never)
+    way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
+}
+
+/// Leaves the cases in which a condition is false to other ways. That includes a failure whose partner is still open.
+void AtomicRunner::narrow(PathState &way, Term condition) {
+  way.now.guard.push_back(condition);
+  if (looksForPartner(way))
+    way.now.failure = terms.andOf({way.now.failure, condition});
+}
+
+void AtomicRunner::require(PathState &way, const ir::Expr &condition, bool isNegated, bool isBranch) {
+  Term earlierFailure = nullptr, value = evaluateBranch(condition, way, earlierFailure, isBranch);
+  value = afterFailure(earlierFailure, value);
+  Term outcome = isNegated ? terms.notOf(value) : value;
+  keepFailure(way, earlierFailure, outcome);
+  isBranch ? assume(way, outcome) : await(way, outcome);
+}
+
+/// Whether the elements of an array stand at positions that only a run can tell.
+bool AtomicRunner::hasComputedPositions(Term array, SmallPtrSetImpl<Term> &seen) {
+  for (; array->op() == TermOp::Store; array = array->operand(0))
+    if (!isConstant(array->operand(1)))
+      return true;
+  if (array->op() == TermOp::IfThenElse)
+    return seen.insert(array).second &&
+           (hasComputedPositions(array->operand(1), seen) || hasComputedPositions(array->operand(2), seen));
+  return is_contained({TermOp::Copy, TermOp::Result, TermOp::Index}, array->op());
+}
+
+/// A condition without loops that holds wherever an array has an element outside of a range.
+Term AtomicRunner::mayLeaveRange(const PathState &way, const ProgramVariable &type, Term array, DenseMap<Term, Term> &done) {
+  if (Term known = done.lookup(array))
+    return known;
+  if (isKnownWithin(way, type, array))
+    return never;
+  std::vector<Term> reasons;
+  auto addElement = [&](Term value) {
+    if (!isKnownWithin(way, type, value))
+      reasons.push_back(simplified(terms.notOf(withinRange(terms, type, value, /*element=*/true))));
+  };
+  auto of = [&](Term part) { return mayLeaveRange(way, type, part, done); };
+  Term base = array;
+  for (; base->op() == TermOp::Store; base = base->operand(0))
+    addElement(base->operand(2));
+  if (base != array)
+    reasons.push_back(of(base));
+  else if (array->op() == TermOp::Fill)
+    addElement(array->operand(0));
+  else if (array->op() == TermOp::IfThenElse)
+    reasons = {of(array->operand(1)), of(array->operand(2))};
+  else if (array->op() == TermOp::Copy)
+    reasons = {of(array->operand(0)), of(CopyParts(array).source)};
+  else
+    reasons = {terms.boolean(true)};
+  return done[array] = terms.orOf(reasons);
+}
+
+/// A position behind which all elements of an array are within a range, so that a test can skip a list's free places.
+Term AtomicRunner::lastUncheckedPosition(const PathState &way, const ProgramVariable &type, Term array,
+                                        DenseMap<Term, Term> &done) {
+  if (Term known = done.lookup(array))
+    return known;
+  Term none = terms.integer(-1), last = terms.integer(static_cast<int64_t>(array->sort().length) - 1);
+  if (isKnownWithin(way, type, array))
+    return none;
+  auto of = [&](Term part) { return lastUncheckedPosition(way, type, part, done); };
+  auto later = [&](Term a, Term b) {
+    return a == none ? b : b == none ? a : terms.ifThenElse(terms.lessEqual(a, b), b, a);
+  };
+  Term result = none, base = array;
+  for (; base->op() == TermOp::Store; base = base->operand(0))
+    if (!isKnownWithin(way, type, base->operand(2)))
+      result = later(result, base->operand(1));
+  if (base != array) {
+    result = later(result, of(base));
+  } else if (array->op() == TermOp::IfThenElse) {
+    result = later(of(array->operand(1)), of(array->operand(2)));
+  } else if (array->op() == TermOp::Copy) {
+    CopyParts copy(array);
+    result = later(of(copy.array), of(copy.source) == none ? none : terms.add(terms.add(copy.at, copy.count), none));
+  } else if (array->op() != TermOp::Fill || !isKnownWithin(way, type, array->operand(0))) {
+    result = last;
+  }
+  return done[array] = result;
+}
+
+/// The elements that come from the array `tested` need no second test: if one is outside, the way has failed already.
+void AtomicRunner::checkByLoop(PathState &way, const ProgramVariable &type, Term array, Term tested) {
+  if (type.item.parametricOffset())
+    checkParametricRange(way, type, array);
+  if (!type.low || rangeTests == RangeTests::Never)
+    return;
+  DenseMap<Term, Term> done, positions;
+  if (tested) {
+    done[tested] = never;
+    positions[tested] = terms.integer(-1);
+  }
+  Term mayLeave = mayLeaveRange(way, type, array, done);
+  if (mayLeave == never)
+    return;
+  Term last = terms.integer(static_cast<int64_t>(type.sort.length) - 1),
+       inside = terms.number(Sort::integer(), *type.low);
+  Term at = terms.index(FirstOwnIndex, DynamicAPInt(0), last->constant().numerator), element = terms.select(array, at);
+  Term isOutside = simplified(terms.notOf(withinRange(terms, type, element, /*element=*/true)));
+  Term doubtful = lastUncheckedPosition(way, type, array, positions);
+  Term end = simplified(terms.ifThenElse(terms.lessEqual(doubtful, last), doubtful, last));
+  Term outside = terms.bind(TermOp::First, at, terms.integer(0), end, isOutside, element, inside);
+  checkRange(way, type, terms.ifThenElse(mayLeave, outside, inside));
+}
+
+/// The value that a whole array gets. A short one is made of its elements, and any other is checked by a loop.
+Term AtomicRunner::storedArray(PathState &way, const ProgramVariable &type, Term array, bool checks, Term tested) {
+  constexpr uint64_t Short = 64;
+  if (SmallPtrSet<Term, 8> seen; type.sort.length > Short || hasComputedPositions(array, seen)) {
+    if (checks)
+      checkByLoop(way, type, array, tested);
+    return array;
+  }
+  std::vector<Term> scalars = scalarsOf(array);
+  for (Term scalar : checks ? ArrayRef(scalars) : ArrayRef<Term>())
+    checkRange(way, type, scalar);
+  return arrayOfElements(scalars, terms);
+}
+
+/// Each part of the target gets one value. All indices are computed before anything is stored, from the values
+/// `earlier` if there are any.
+void AtomicRunner::store(PathState &way, const ir::ExprRef &target, ArrayRef<Term> values, bool checks,
+                         const decltype(PathState::values) *earlier) {
+  auto indexOf = [&](const ir::Expr &index) {
+    if (!earlier)
+      return valueOf(index, way);
+    SaveAndRestore then(way.values, *earlier);
+    return valueOf(index, way);
+  };
+  SmallVector<std::pair<VariableId, Term>, 4> places;
+  for (const ir::ExprRef &part : partsOf(target)) {
+    VariableId id = expressions.idOf(*rootOf(*part));
+    Term index = part->op == ir::Op::Element ? indexOf(part->operand(1)) : nullptr;
+    if (index && checks && part->mayFail)
+      check(way, expressions.isInside(index, part->operand(0).type));
+    else if (index && !way.stretched.empty())
+      checkDespiteTypes(way, expressions.isInside(index, variables[id].sort));
+    places.emplace_back(id, index);
+  }
+  for (auto [place, given] : zip_equal(places, values)) {
+    auto [id, index] = place;
+    Sort sort = index ? variables[id].sort.elementSort() : variables[id].sort;
+    Term value = given->sort() == sort ? given : terms.make(TermOp::IntToReal, given, sort);
+    SaveAndRestore test(rangeTest, rangeTests != RangeTests::AfterBound ? RangeTest::Now
+                                   : id < elastic.size() && elastic[id] ? RangeTest::AtEnd
+                                                                        : RangeTest::Late);
+    storing = {id, index, running};
+    if (id >= ownVariables && is_contained(map_range(way.stretched, std::mem_fn(&Stretched::variable)), id))
+      returning.insert(id);
+    // A variable that is tested at the end may be outside of its range now, on a way that has not failed.
+    if (sort.kind == SortKind::Array)
+      value =
+          storedArray(way, variables[id], value, checks, rangeTest == RangeTest::AtEnd ? nullptr : current(way, id));
+    else if (checks)
+      checkRange(way, variables[id], value);
+    if (id >= ownVariables && id < stateVariables && !variables[id].isLock)
+      way.overwrites = terms.notOf(orNever(way.hasRead));
+    Term old = index ? current(way, id) : nullptr;
+    way.values[id] = !index ? value : terms.select(old, index) == value ? old : terms.store(old, index, value);
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Actions
+//===----------------------------------------------------------------------===//
+
+bool AtomicRunner::isBuffered(const ir::Stmt &action) const {
+  return (action.kind == ir::Stmt::Kind::Receive || action.kind == ir::Stmt::Kind::Send) &&
+         channels[action.channel].buffer;
+}
+
+void AtomicRunner::suggestSharing(const ir::Stmt &action) {
+  if (isBuffered(action))
+    problem->note("a step can use any number of buffers if they are declared `shared channel`");
+}
+
+/// Ends the first half. From here on, the shared variables have what the partners leave in them.
+void AtomicRunner::pause(PathState &way) {
+  ProgramAction &first = way.step.action.halves.emplace_back();
+  first.isCompound = true;
+  first.choices = way.step.action.choices;
+  first.guard = terms.andOf(way.now.guard);
+  first.defined = terms.notOf(way.now.failure);
+  for (VariableId id = ownVariables; id < stateVariables; ++id) {
+    if (Term value = current(way, id); value != terms.variable(id, value->sort()))
+      first.stores.push_back({id, nullptr, value});
+    way.values[id] = terms.variable(FirstResumed + id, variables[id].sort);
+  }
+}
+
+/// The halves of a step rely on the ranges.
+void AtomicRunner::refuseOverflow(const PathState &way) {
+  if (!way.overflow)
+    return;
+  leavesRange = true;
+  refuse(running, "a partner could see a value outside of its range");
+}
+
+void AtomicRunner::meet(PathState &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
+  if (const ir::Stmt *first = way.step.communication; first && (isNameOfStep(*first) || isNameOfStep(source))) {
+    refuse(source.range,
+           isNameOfStep(*first) && isNameOfStep(source)
+               ? "a step can have only one name"
+               : "a step with a name makes nobody wait, so it cannot communicate, call an operation or do an action")
+        .note(first->range, isNameOfStep(*first) ? "it gets a name here; `atomic { … }` makes one step without a name"
+                                                 : "it does that here; `atomic { … }` makes one step without a name");
+    suggestSharing(isBuffered(source) ? source : *first);
+  } else if (first) {
+    refuse(source.range,
+           "a `when` or `atomic` step can have only one communication, call or action on each way through it")
+        .note(way.step.communication->range, way.step.communication->range.Start == source.range.Start
+                                                 ? "it is done more than once"
+                                                 : "the first is here");
+    suggestSharing(isBuffered(source) ? source : *way.step.communication);
+  }
+  way.step.communication = &source;
+  way.step.action.kind = kind;
+  way.step.action.label = label;
+  way.choice = ++choices;
+  if (makesHalves && !isNameOfStep(source) && !(kind == ActionKind::Read && way.step.action.isOperation())) {
+    refuseOverflow(way);
+    pause(way);
+  }
+  if (kind != ActionKind::Event)
+    way.before = std::exchange(way.now, {{}, never});
+}
+
+void AtomicRunner::communicate(PathState &way, const ir::Stmt &source) {
+  const ChannelModel &channel = channels[source.channel];
+  ProgramAction &action = way.step.action;
+  action.message = channel.message;
+  bool reads = source.kind == ir::Stmt::Kind::Receive;
+  const MessageType *message = channel.message.get();
+  std::vector<DataType> arguments = message ? typesOfRow(message->parameters, inColumns) : std::vector{channel.type};
+  if (!reads) {
+    action.sent = message ? sentOf(source.value(), message->parameters, way) : valuesOf(source.value(), way);
+    for (auto [value, type] : zip(action.sent, arguments))
+      if (message && type.isArray())
+        checkByLoop(way, variableOf({}, type), value);
+      else
+        for (Term scalar : scalarsOf(value))
+          checkRange(way, variableOf({}, type), scalar);
+  }
+  auto beforeMeeting = way.values;
+  meet(way, source, reads ? ActionKind::Read : ActionKind::Write, channel.label);
+  std::vector<Term> received;
+  for (const DataType &type : reads ? arguments : typesOfResult(message)) {
+    StepInput input{terms.variable(FirstInput + static_cast<VariableId>(action.inputs.size()), sortOf(type)), {}, {}};
+    if (!channel.isOperation() && channel.type.innermost().isNumeric()) {
+      input.narrowTo(variableOf({}, rootOf(*partsOf(source.target).front())->type));
+      action.storable = input;
+    }
+    input.narrowTo(variableOf({}, type));
+    action.inputs.push_back(input);
+    append_range(received, message ? std::vector{input.name} : scalarsOf(input.name));
+  }
+  // An operation ends before its caller goes on, and so does a writer before its reader.
+  if (reads != channel.isOperation())
+    addAttemptsAtSync(way);
+  if (!source.target)
+    return;
+  auto oldValueOf = [&](const ir::Variable &column) { return current(way, expressions.idOf(column)); };
+  if (source.target->type.isArray())
+    received = {arrayOfElements(received, terms)};
+  else if (message)
+    received = rowOfInputs(received, reads ? message->parameters : std::vector{message->result.value_or(DataType())},
+                           partsOf(source.target), oldValueOf, terms);
+  store(way, source.target, received, /*checks=*/true, &beforeMeeting);
+}
+
+/// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.
+AtomicRunner::Paths AtomicRunner::pick(const ir::Stmt &source, PathState way) {
+  const ir::Expr &span = *source.value();
+  Term low = valueOf(span.low(), way), high = valueOf(span.high(), way);
+  StepChoice choice{nullptr, low, terms.ifThenElse(terms.less(high, low), low, high), source.text, source.type};
+  auto isEarly = [&](Term bound) {
+    return all_of(variablesOf(bound), [&](VariableId id) { return id < stateVariables; });
+  };
+  std::optional<DynamicAPInt> least, most;
+  if (span.bounds) {
+    choice.low = terms.number(Sort::integer(), least.emplace(span.bounds->low));
+    choice.high = terms.number(Sort::integer(), most.emplace(span.bounds->high));
+  } else if (!isEarly(low) || !isEarly(high)) {
+    refuse(source.range, "after a communication, the bounds of a `choose` need types with finitely many values");
+  }
+  // Each statement has an index of its own, by which the expansion knows its branches.
+  size_t number = way.step.action.choices.size() * variables.size() + expressions.idOf(*rootOf(*source.target));
+  choice.index = terms.index(FirstOwnIndex + 1 + number, least, most);
+  Paths ways;
+  auto take = [&](Term value) {
+    PathState &one = ways.emplace_back(way);
+    one.choice = ++choices;
+    one.step.action.choices.push_back(choice);
+    store(one, source.target, value, /*checks=*/false);
+    await(one, terms.andOf({terms.lessEqual(low, value), terms.lessEqual(value, high)}));
+    await(one, valueOf(span.filter(), one));
+  };
+  if (!picksConstants || !least || !most)
+    take(choice.index);
+  else
+    for (DynamicAPInt value = *least; value <= *most && spend(source); ++value)
+      take(choice.low = choice.high = terms.number(Sort::integer(), value));
+  return withoutBlocked(std::move(ways));
+}
+
+void AtomicRunner::askFairness(const ir::Stmt &s, PathState &way) {
+  if (way.step.communication && !isNameOfStep(*way.step.communication))
+    refuse(s.range, "fairness is asked for a whole step, and this one has met its partner already")
+        .note(way.step.communication->range, "write the word in front of this");
+  if (const DeferredDuty *duty = deferred(s))
+    recordPass(*duty, way);
+  else
+    addDuty(s, {}, way);
+}
+
+/// Unless a loop has recorded the values, they are the present ones.
+void AtomicRunner::addDuty(const ir::Stmt &s, std::vector<Term> recorded, PathState &way) {
+  StepDuty duty{s.range.Start, s.kind == Kind::Strong, std::move(recorded)};
+  if (duty.values.empty() && !s.operands.empty())
+    duty.values = valuesOf(s.value(), way);
+  way.step.action.duties.push_back(std::move(duty));
+  way.choice = ++choices;
+}
+
+void AtomicRunner::noteRead(const ir::Stmt &read, PathState &way) {
+  Term reads = valueOf(*read.value(), way);
+  way.hasRead = terms.orOf({orNever(way.hasRead), reads});
+  way.overwrites = terms.andOf({orNever(way.overwrites), terms.notOf(reads)});
+}
+
+AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
+  Paths ways;
+  switch (s.kind) {
+  case Kind::Weak:
+  case Kind::Strong:
+    askFairness(s, way);
+    break;
+  case Kind::Action:
+    way.step.action.signature = s.signature;
+    if (!s.operands.empty()) {
+      way.step.action.arguments = valuesOf(s.value(), way);
+      way.step.action.definedAfter = terms.notOf(way.now.failure);
+    }
+    for (LabelId label : s.labels) {
+      meet(ways.emplace_back(way), s, ActionKind::Event, label);
+      if (!isNameOfStep(s))
+        addAttemptsAtSync(ways.back());
+    }
+    return ways;
+  case Kind::Receive:
+  case Kind::Send:
+  case Kind::Invoke:
+    communicate(way, s);
+    break;
+  case Kind::Reply:
+    way.step.action.sent = sentOf(s.value(), way.step.action.message->result.value_or(DataType()), way);
+    break;
+  case Kind::Assign:
+  case Kind::Store:
+    store(way, s.target, valuesOf(s.value(), way), s.kind == Kind::Assign);
+    break;
+  case Kind::Evaluate:
+    valueOf(*s.value(), way);
+    break;
+  case Kind::Read:
+    noteRead(s, way);
+    break;
+  case Kind::Assume:
+  case Kind::Branch:
+    // What waits behind the test of a message stays behind the message, so the test keeps its place (see assume()).
+    if (inColumns && isMessageCheck(s) && isLongMessage(way.step.action.message.get()))
+      way.now.guard.push_back(terms.boolean(true));
+    else
+      require(way, *s.value(), /*isNegated=*/false, s.kind == Kind::Branch);
+    break;
+  case Kind::Assert:
+    check(way, valueOf(*s.value(), way), causeOf(s));
+    break;
+  case Kind::Fail:
+    check(way, never);
+    break;
+  default:
+    assert(is_contained({Kind::Break, Kind::Continue, Kind::Return}, s.kind) && "the others are several steps");
+    way.step.exit = s.kind;
+  }
+  ways.push_back(std::move(way));
+  return ways;
+}
+
+//===----------------------------------------------------------------------===//
+// Control
+//===----------------------------------------------------------------------===//
+
+/// Makes `way` stand for `other`, too.
+void AtomicRunner::join(PathState &way, const PathState &other) {
+  way.surelyFails &= other.surelyFails;
+  way.hasDecided |= other.hasDecided;
+  if (way.numbers != other.numbers)
+    way.numbers = greaterOf(way.numbers, other.numbers, terms);
+  std::vector<Term> &guard = way.now.guard;
+  size_t common = std::ranges::mismatch(guard, other.now.guard).in1 - guard.begin();
+  ArrayRef<Term> ownRest = ArrayRef(guard).drop_front(common), otherRest = ArrayRef(other.now.guard).drop_front(common);
+  Term own = terms.andOf(ownRest), theirs = terms.andOf(otherRest);
+  Term isOther = !ownRest.empty() && !otherRest.empty() && ownRest.front() == terms.notOf(otherRest.front())
+                     ? otherRest.front()
+                     : theirs;
+  for (const auto &[id, value] : other.values)
+    way.values.emplace(id, current(way, id));
+  for (auto &[id, value] : way.values)
+    value = terms.ifThenElse(isOther, current(other, id), value);
+  for (Term PathState::*member : {&PathState::overflow, &PathState::lateFailure, &PathState::hasRead, &PathState::overwrites})
+    if (way.*member != other.*member)
+      way.*member = terms.ifThenElse(isOther, orNever(other.*member), orNever(way.*member));
+  for (const Stretched &place : other.stretched)
+    if (!is_contained(way.stretched, place))
+      way.stretched.push_back(place);
+  guard.resize(common);
+  if (own != terms.notOf(theirs))
+    guard.push_back(terms.orOf({theirs, own}));
+  way.now.failure = terms.orOf({other.now.failure, way.now.failure});
+  ArrayRef<Cause> causes = other.step.action.causes.all;
+  auto firstNew = std::ranges::mismatch(way.step.action.causes.all, causes, {}, &Cause::condition, &Cause::condition);
+  addCauses(way, {firstNew.in2, causes.end()});
+  addAccesses(way.step.action.accesses, other.step.action.accesses, terms.boolean(true), terms);
+}
+
+/// Those that leave by `arrived` go on from here.
+AtomicRunner::Paths AtomicRunner::joined(Paths ways, Kind arrived) {
+  Paths result;
+  std::map<std::pair<unsigned, Kind>, size_t> positions;
+  for (PathState &way : reverse(ways)) {
+    if (way.step.exit == arrived)
+      way.step.exit = Kind::Block;
+    auto [position, isNew] = positions.try_emplace({way.choice, way.step.exit}, result.size());
+    if (isNew)
+      result.push_back(std::move(way));
+    else
+      join(result[position->second], way);
+  }
+  std::ranges::reverse(result);
+  return result;
+}
+
+/// Runs a statement on those ways that have not left.
+AtomicRunner::Paths AtomicRunner::advance(const ir::Stmt &statement, Paths ways) {
+  Paths result;
+  for (PathState &way : ways)
+    if (way.step.exit == Kind::Block)
+      llvm::move(run(statement, std::move(way)), std::back_inserter(result));
+    else
+      result.push_back(std::move(way));
+  return result;
+}
+
+/// Whether constants and ranges rule a condition out. A variable that has been given another value than a constant is
+/// still within its range, unless the way has failed. The bounds of that value can be much wider.
+bool AtomicRunner::isRuledOut(const ir::Expr &condition, const PathState &way) {
+  PathState known;
+  Term value = expressions.lower(condition).value;
+  for (VariableId id : variablesOf(value)) {
+    Term now = current(way, id);
+    known.values[id] = isConstant(now) ? now : terms.variable(id, variables[id].sort);
+  }
+  DenseMap<Term, Term> done;
+  return declaredRanges.simplified(substituted(value, known, done)) == never;
+}
+
+/// Whether a loop is over because of the ranges, although its test has the value `goesOn`. If a value has left its
+/// range, nobody can tell then whether the bound would cut the step, so it fails.
+bool AtomicRunner::endsByRanges(const ir::Expr &test, Term goesOn, PathState &way) {
+  if (isConstant(goesOn) || (way.overflow && !rangesEndLoops) || !isRuledOut(test, way))
+    return false;
+  way.now.failure =
+      terms.orOf({way.now.failure, terms.andOf({terms.andOf(way.now.guard), orNever(way.overflow), goesOn})});
+  return true;
+}
+
+/// The ways on which the condition of an `if` or a loop holds. The others are added to `others`.
+AtomicRunner::Paths AtomicRunner::branch(const ir::Stmt &statement, Paths ways, Paths &others) {
+  Paths taken;
+  const ir::Stmt &test = statement.test();
+  for (PathState &way : test.children.empty() ? std::move(ways) : advance(test.child(0), std::move(ways))) {
+    Term earlierFailure = never, condition = evaluateBranch(*test.value(), way, earlierFailure, needsPartner);
+    if (!statement.isLoop())
+      condition = afterFailure(earlierFailure, condition);
+    else if (endsByRanges(*test.value(), condition, way))
+      condition = never;
+    if (!isConstant(condition)) {
+      others.emplace_back(way).now.guard.push_back(terms.notOf(condition));
+      keepFailure(others.back(), earlierFailure, terms.notOf(condition));
+      way.now.guard.push_back(condition);
+    }
+    keepFailure(way, earlierFailure, isConstant(condition) ? terms.boolean(true) : condition);
+    (condition == never ? others : taken).push_back(std::move(way));
+  }
+  return taken;
+}
+
+//===----------------------------------------------------------------------===//
+// Statements
+//===----------------------------------------------------------------------===//
+
+/// A name with data in it is a `select` with a Branch for each value that the types of its indices allow. This is the
+/// condition that an index has none of these, because a value has left its range earlier in the step.
+Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const PathState &way) {
+  const ir::Stmt *first = select.children.empty() ? nullptr : &select.child(0);
+  while (first && first->kind == Kind::Block && !first->children.empty())
+    first = &first->child(0);
+  std::vector<Term> outside;
+  DenseMap<Term, Term> done;
+  auto add = [&](const ir::Expr &test) {
+    if (test.op != ir::Op::Equal || test.operand(0).type != DataType() || !test.operand(0).bounds)
+      return;
+    const ir::Interval &all = *test.operand(0).bounds;
+    Term index = substituted(expressions.lower(test.operand(0)).value, way, done);
+    outside.push_back(terms.less(index, terms.number(Sort::integer(), all.low)));
+    outside.push_back(terms.less(terms.number(Sort::integer(), all.high), index));
+  };
+  if (first && first->kind == Kind::Branch && !way.step.communication)
+    walk(*first->value(), {.expression = add});
+  Term hasLeftRange =
+      rangeTests == RangeTests::Never ? terms.boolean(true) : terms.orOf({way.now.failure, orNever(way.overflow)});
+  return simplified(terms.andOf({hasLeftRange, terms.orOf(outside)}));
+}
+
+AtomicRunner::Paths AtomicRunner::runSelect(const ir::Stmt &select, PathState way) {
+  // Branches that each have a label part the ways anyway.
+  if (decidingLoop && !all_of(select.children, [&](const ir::StmtRef &child) { return splitsPaths(*child); }))
+    return decideBranch(select, std::move(way));
+  Paths ways;
+  if (Term isLost = hasNoBranch(select, way); isLost != never) {
+    PathState &alone = ways.emplace_back(way);
+    alone.choice = ++choices;
+    alone.now.failure = terms.andOf({alone.now.failure, isLost});
+    alone.now.guard.push_back(isLost);
+    alone.lateFailure = alone.overflow;
+  }
+  way.hasDecided |= select.children.size() > 1;
+  unsigned reachedOn = way.choice;
+  for (const ir::StmtRef &child : select.children) {
+    bool isUsual = (usualBranch == UsualBranch::First && &child == &select.children.front()) ||
+                   (usualBranch == UsualBranch::Last && &child == &select.children.back());
+    way.choice = isUsual ? reachedOn : ++choices;
+    llvm::move(run(*child, way), std::back_inserter(ways));
+  }
+  return withoutBlocked(std::move(ways));
+}
+
+AtomicRunner::Paths AtomicRunner::withoutBlocked(Paths ways) const {
+  erase_if(ways, [&](const PathState &one) {
+    return (is_contained(one.before.guard, never) && one.before.failure == never) ||
+           (is_contained(one.now.guard, never) && one.before.failure == never && one.now.failure == never);
+  });
+  return ways;
+}
+
+/// Counts a statement, and returns whether the step can go on.
+bool AtomicRunner::spend(const ir::Stmt &statement) {
+  if (++effort > mostEffort && !problem)
+    refuse(running, "the loop is not worth writing out"); // unrollIfItFits() takes this back.
+  if (++statements > MaxStatements && !problem)
+    refuse(statement.range.isValid() ? statement.range : running,
+           "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
+  // Ways that are run again make no new terms.
+  constexpr size_t TermsBetweenPolls = 2000, StatementsBetweenPolls = 256;
+  if (expressions.mayGoOn &&
+      (terms.size() >= polledTerms + TermsBetweenPolls || effort % StatementsBetweenPolls == 0)) {
+    polledTerms = terms.size();
+    hasReachedLimit = !expressions.mayGoOn(running);
+    if (hasReachedLimit)
+      refuse(running, "the translation has reached a limit");
+  }
+  return !problem;
+}
+
+AtomicRunner::Paths AtomicRunner::runLocked(const ir::Stmt &locked, PathState way) {
+  Paths ways;
+  for (PathState &one : run(*locked.lockedBody(), std::move(way))) {
+    Kind exit = std::exchange(one.step.exit, Kind::Block);
+    for (PathState &released : run(*locked.release(), std::move(one)))
+      ways.emplace_back(std::move(released)).step.exit = exit;
+  }
+  return ways;
+}
+
+AtomicRunner::Paths AtomicRunner::only(PathState way) {
+  Paths ways;
+  ways.push_back(std::move(way));
+  return ways;
+}
+
+AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState way) {
+  if (is_contained({Kind::Block, Kind::Branch, Kind::Read}, statement.kind) ? problem.has_value() : !spend(statement))
+    return {};
+  SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
+  SaveAndRestore leaves(mayLeaveEarly, mayLeaveEarly || statement.isLoop() ||
+                                           is_contained({Kind::Breakable, Kind::Body}, statement.kind));
+  // A way that gets a label within the deciding loop makes its own choices from there on.
+  bool followsNumber = way.step.communication == labelBeforeLoop;
+  SaveAndRestore deciding(decidingLoop, followsNumber ? decidingLoop : nullptr);
+  SaveAndRestore counting(counted, followsNumber ? counted : nullptr);
+  switch (statement.kind) {
+  case Kind::Block:
+  case Kind::Atomic:
+  case Kind::Retest:
+  case Kind::Prelude:
+  case Kind::Instance:
+  case Kind::Arguments:
+  case Kind::Breakable:
+  case Kind::Body: {
+    SaveAndRestore cuts(cutsLoops, cutsLoops || statement.kind == Kind::Retest);
+    Paths ways = only(std::move(way));
+    for (const ir::StmtRef &child : statement.children)
+      ways = advance(*child, std::move(ways));
+    return joined(std::move(ways), statement.kind == Kind::Body        ? Kind::Return
+                                   : statement.kind == Kind::Breakable ? Kind::Break
+                                                                       : Kind::Block);
+  }
+  case Kind::If: {
+    Paths others, ways = advance(*statement.thenBranch(), branch(statement, only(std::move(way)), others));
+    llvm::move(advance(*statement.elseBranch(), std::move(others)), std::back_inserter(ways));
+    return joined(std::move(ways));
+  }
+  case Kind::While:
+  case Kind::DoWhile:
+    return runLoop(statement, std::move(way));
+  case Kind::Select:
+  case Kind::Confined:
+    return runSelect(statement, std::move(way));
+  case Kind::Pick:
+    return decidingLoop ? decideValue(statement, std::move(way)) : pick(statement, std::move(way));
+  case Kind::Locked:
+    return runLocked(statement, std::move(way));
+  default:
+    break;
+  }
+  if (!statement.isSynchronization())
+    return runSimple(statement, std::move(way));
+  Paths ways;
+  for (PathState &one : claimDuties(only(std::move(way))))
+    llvm::move(runSimple(statement, std::move(one)), std::back_inserter(ways));
+  return ways;
+}
+
+AtomicRunner::Paths AtomicRunner::follow(const StepPath::Piece &piece, PathState way) {
+  using Wanted = StepPath::Piece::Paths;
+  const ControlEdge &edge = *piece.edge;
+  running = edge.range();
+  Paths ways = edge.test ? only(std::move(way)) : run(*edge.action, std::move(way));
+  if (piece.ways != Wanted::All)
+    erase_if(ways,
+             [&](const PathState &one) { return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning); });
+  for (PathState &one : ways) {
+    if (piece.ways == Wanted::Returning)
+      one.step.exit = Kind::Block;
+    if (edge.test)
+      require(one, *edge.test->value(), edge.isNegated, edge.isBranch);
+  }
+  return ways;
+}
+
+AtomicStep AtomicRunner::finished(PathState &way) {
+  ProgramAction &action = way.step.action;
+  auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
+  action.isCompound = true;
+  if (!action.halves.empty())
+    refuseOverflow(way);
+  checkStretched(way);
+  action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));
+  if ((action.label == LabelTable::Tau || action.signature) && orNever(way.overwrites) != never)
+    action.overwrites = way.overwrites;
+  VariableId resumed = action.halves.empty() ? 0 : FirstResumed;
+  for (auto [id, value] : way.values)
+    if (id < stateVariables && value != terms.variable(id < ownVariables ? id : resumed + id, variables[id].sort))
+      action.stores.push_back({id, nullptr, value});
+  Term guard = terms.andOf(way.now.guard);
+  if (!action.communicates()) {
+    way.before = way.now;
+    // A named step keeps here when it has its arguments, for sendArguments(). That follows from `defined`.
+    if (action.definedAfter)
+      action.definedAfter = unlessTrue(terms.orOf({action.definedAfter, terms.notOf(way.now.failure)}));
+  } else {
+    if (action.inputs.empty())
+      way.before.guard.push_back(terms.orOf({guard, way.now.failure}));
+    else
+      action.guardAfter = unlessTrue(guard);
+    action.definedAfter = unlessTrue(terms.notOf(way.now.failure));
+  }
+  action.guard = unlessTrue(terms.andOf(way.before.guard));
+  action.defined = unlessTrue(terms.notOf(way.before.failure));
+  if (action.label == LabelTable::Tau && (action.guard || !action.stores.empty()))
+    action.kind = action.stores.empty() ? ActionKind::Constraint : ActionKind::Assign;
+  return std::move(way.step);
+}
+
+/// An action that has paused becomes its own second half. Its members then say what it does if nobody comes between.
+void AtomicRunner::completeHalves(ProgramAction &action) {
+  if (action.halves.empty())
+    return;
+  std::vector<ProgramAction> halves = std::exchange(action.halves, {});
+  halves.push_back(action);
+  std::map<VariableId, Term> stored;
+  for (const ProgramAction::Store &store : halves.front().stores)
+    stored[store.variable] = store.value;
+  PathState alone;
+  for (VariableId id = ownVariables; id < stateVariables; ++id)
+    alone.values[FirstResumed + id] = stored.contains(id) ? stored[id] : terms.variable(id, variables[id].sort);
+  for (const StepInput &input : action.inputs)
+    alone.values[input.name->variable()] = input.name;
+  DenseMap<Term, Term> done;
+  // What it sends was computed before the pause, and a list in it has to stay one array.
+  std::vector<Term> sent = std::exchange(action.sent, {});
+  action.rewrite([&](Term term) { return substituted(term, alone, done); });
+  action.sent = std::move(sent);
+  for (const ProgramAction::Store &store : std::exchange(action.stores, {}))
+    stored[store.variable] = store.value;
+  for (auto [id, value] : stored)
+    if (value != terms.variable(id, variables[id].sort))
+      action.stores.push_back({id, nullptr, value});
+  if (any_of(halves, [&](const ProgramAction &half) { return !sharedVariablesOf(half, variables).empty(); }))
+    action.halves = std::move(halves);
+}
+
+FailureCauses::Cause causeOf(const ir::Stmt &assertion) {
+  FailureCauses::Cause cause{FailureCauses::Kind::Assertion, nullptr, assertion.range};
+  cause.detail = assertion.remark;
+  return cause;
+}
+
+ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer) {
+  std::vector<ProgramVariable> variables = outer.variables;
+  auto first = static_cast<VariableId>(variables.size());
+  DenseMap<const ir::Variable *, VariableId> own;
+  auto add = [&](const ir::Expr &place) {
+    if (const ir::Variable *root = rootOf(place); own.try_emplace(root, variables.size()).second)
+      variables.push_back(variableOf(root->name, root->type));
+  };
+  add(computation.operand(0));
+  walk(*computation.body, {[&](const ir::Stmt &s) {
+    if (s.target)
+      for_each(make_pointee_range(s.target->op == ir::Op::Tuple ? ArrayRef(s.target->operands) : ArrayRef(s.target)),
+               add);
+  }});
+  auto idOf = [&](const ir::Variable &variable) {
+    return own.contains(&variable) ? own.lookup(&variable) : outer.idOf(variable);
+  };
+  // The step around the function may have taken a variable out of its range.
+  walk(computation, {.expression = [&](const ir::Expr &e) {
+         if (const ir::Variable *root = isStretchedValue(e) ? rootOf(e.operand(0)) : nullptr)
+           variables[idOf(*root)].low = variables[idOf(*root)].high = std::nullopt;
+       }});
+  std::optional<Diagnostic> obstacle;
+  ComputedBody result;
+  for (bool keepsLoops : {true, false}) {
+    obstacle = outer.problem;
+    AtomicRunner runner(
+        {variables, first, first, idOf, {}, {.mayGoOn = outer.mayGoOn}, /*rangesEndLoops=*/false, keepsLoops},
+        outer.terms, obstacle);
+    result = runner.compute(*computation.body, own);
+    if (!obstacle)
+      break;
+  }
+  outer.problem = obstacle;
+  return result;
+}
+
+std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
+                                    const ComponentModel &component, ArrayRef<ProgramVariable> variables,
+                                    TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,
+                                    StepNotes *notes) {
+  auto own = static_cast<VariableId>(component.variables.size()),
+       state = own + static_cast<VariableId>(component.shared.size());
+  auto idOf = [=](const ir::Variable &variable) {
+    uint32_t number = variable.number;
+    return number < FirstShared      ? number
+           : number < FirstTemporary ? own + number - FirstShared
+                                     : state + number - FirstTemporary;
+  };
+  bool picks = any_of(pieces, [](const StepPath::Piece &piece) {
+    return piece.edge->action &&
+           contains(*piece.edge->action, [](const ir::Stmt &s) { return s.kind == ir::Stmt::Kind::Pick; });
+  });
+  // A step may have bounded loops and one label only for each single value of a choice, which is then written out. Or
+  // it has them only because of what it has stored in shared variables. It then gets no halves, and is still good in a
+  // system whose partners leave these alone.
+  // Under a bound, the ranges end a loop only if nothing else does.
+  // A loop may be bounded only by the result of an earlier one that is written out.
+  constexpr std::pair<bool, bool> Attempts[] = {{false, true}, {false, false}, {true, true}, {true, false}};
+  bool hasLoops = any_of(pieces, [](const StepPath::Piece &piece) {
+    return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::isLoop));
+  });
+  std::vector<ProgramVariable> extended;
+  AtomicRunner::DutyRecords records;
+  if (hasLoops) {
+    extended = variables;
+    records = AtomicRunner::addDutyRecords(pieces, extended);
+    variables = extended;
+  }
+  using MemberLoops = AtomicRunner::MemberLoops;
+  std::optional<Diagnostic> obstacle = problem;
+  bool leavesRange = false;
+  for (bool rangesEndLoops : {false, true})
+    for (bool withHalves : {true, false})
+      for (auto [withConstants, keepsLoops] : Attempts) {
+        if (problem || (withHalves && own == state) || (withConstants && !picks) || (!keepsLoops && !hasLoops) ||
+            (rangesEndLoops && rules.tests != RangeTests::AfterBound))
+          continue;
+        AtomicRunner::Frame frame{
+            variables, own, state, idOf, model.channels, rules, rangesEndLoops, keepsLoops, model.writesOutDecisions,
+            records};
+        std::optional<AtomicRunner> runner;
+        std::vector<AtomicStep> all;
+        for (MemberLoops form : {MemberLoops::WhileFew, MemberLoops::Compact, MemberLoops::BestForEach}) {
+          if (form != MemberLoops::BestForEach && (!keepsLoops || model.writesOutDecisions))
+            continue;
+          obstacle.reset();
+          frame.memberLoops = form;
+          all = runner.emplace(frame, terms, obstacle).steps(pieces, withHalves, withConstants);
+          if (form == MemberLoops::WhileFew ? !runner->hasManyLoops : !obstacle)
+            break;
+        }
+        leavesRange |= runner->leavesRange;
+        if (obstacle)
+          continue;
+        if (notes) {
+          notes->reads = std::move(runner->earlyReads);
+          notes->returning.assign(runner->returning.begin(), runner->returning.end());
+          if (!withHalves)
+            notes->obstacle = leavesRange ? JointStep::Obstacle::Range : JointStep::Obstacle::Control;
+        }
+        return all;
+      }
+  problem = obstacle;
+  return {};
+}
+
+} // namespace tenon

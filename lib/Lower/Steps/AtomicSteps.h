@@ -1,0 +1,68 @@
+//===- AtomicSteps.h - Statements as one step -----------------------------===//
+//
+// Statements are executed symbolically, on terms. Paths that a condition has split are merged again with conditional
+// terms. So there is one step per communication, `select` branch and exit, however many `if`s there are.
+//
+// Under a `bound`, a value that leaves its range does not end the step, because the bound may still cut the step off.
+// The step then ignores further guards, and is either cut or goes to ERROR. Only a variable that the bound reads may
+// return to its range.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_STEPS_ATOMICSTEPS_H
+#define TENON_LIB_LOWER_STEPS_ATOMICSTEPS_H
+
+#include "../Components/DataTerms.h"
+#include "StepPaths.h"
+
+#include "tenon/Front/Sema/Model.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/BitVector.h"
+
+namespace tenon {
+
+/// Options for lowering the steps of a component: when ranges are checked, and what else is generated.
+struct StepRules {
+  RangeTests tests = RangeTests::AtOnce;
+  /// Under a bound, these variables may leave their ranges within a step, as long as they come back.
+  llvm::BitVector elastic = {};
+  bool makesAttempts = false;          ///< As in ProgramOptions.
+  bool inColumns = false; ///< True if long lists pass in columns (ColumnMessages.h), and only components send them.
+  llvm::BitVector ignoredByBound = {}; ///< The variables that no bound reads, as far as is known.
+  /// If set, a long step polls this and stops on false. The step then sets a `problem` that is not meant for the user.
+  llvm::function_ref<bool(llvm::SMRange statement)> mayGoOn = {};
+};
+
+/// One of the transitions that an `atomic` block is translated to.
+struct AtomicStep {
+  ProgramAction action;
+  ir::Stmt::Kind exit = ir::Stmt::Kind::Block; ///< Break, Continue or Return, or Block if it runs to the end.
+  const ir::Stmt *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
+  bool isAttempt = false;                      ///< As in ProgramTransition.
+};
+
+/// Further results of atomicSteps().
+struct StepNotes {
+  std::vector<SharedAccess> reads; ///< The reads for ProgramLocation::reads.
+  JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< None if the steps have ProgramAction::halves.
+  std::vector<VariableId> returning = {};                   ///< As in JointStep.
+};
+
+/// Returns the cause of failure for an `assert`, without the condition.
+FailureCauses::Cause causeOf(const ir::Stmt &assertion);
+
+/// Executes the body of an ir::Op::Do over the variables of `outer`, which also receives any error.
+ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer);
+
+/// Returns the steps that run the pieces of a path in sequence. `variables` lists the component's own variables, the
+/// shared ones that it uses, and its temporaries. Sets `problem` if an execution has two communications, or a
+/// communication and a shared variable, or if a loop has no bound.
+std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
+                                    const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
+                                    TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,
+                                    StepNotes *notes = nullptr);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_STEPS_ATOMICSTEPS_H

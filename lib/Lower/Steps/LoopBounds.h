@@ -1,0 +1,60 @@
+//===- LoopBounds.h - Interval analysis of a loop within a step -----------===//
+
+#ifndef TENON_LIB_LOWER_STEPS_LOOPBOUNDS_H
+#define TENON_LIB_LOWER_STEPS_LOOPBOUNDS_H
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/LinearForm.h"
+
+namespace tenon {
+
+Term greaterOf(Term a, Term b, TermContext &terms);
+Term lesserOf(Term a, Term b, TermContext &terms);
+
+/// Analyzes one iteration of a loop, in the states in which the loop's test holds.
+class LoopBounds {
+public:
+  /// `variables` has the ranges that can be trusted.
+  LoopBounds(Term test, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
+
+  /// Returns those bounds of a carried value's index that hold initially and that every iteration preserves.
+  IndexRange keptRange(const CarriedValue &value);
+  /// Returns an upper bound on the iterations, if some value is a counter that each iteration moves toward a limit.
+  std::optional<llvm::DynamicAPInt> rounds(llvm::ArrayRef<CarriedValue> values);
+  /// Adds the assumption that a number lies within these limits.
+  void assume(Term number, const TermBounds &limits);
+
+  /// Returns a term that bounds the iterations which pass the test. If the test compares two numbers that each
+  /// iteration brings closer, as in `i < #q`, that is their distance before the loop. Otherwise returns null.
+  Term iterationsInState(llvm::ArrayRef<CarriedValue> values) { return iterationsBegun(values, test); }
+  /// Like iterationsInState(), for the iterations that get to a point where `reached` holds. The last may then fail the
+  /// test.
+  Term iterationsBegun(llvm::ArrayRef<CarriedValue> values, Term reached);
+  /// Returns the maximum of iterationsInState() over all states, if there is one.
+  std::optional<llvm::DynamicAPInt> iterationsByDistance(llvm::ArrayRef<CarriedValue> values);
+  /// Returns a loop-invariant upper bound on a number over all iterations, or null.
+  Term greatest(Term number, llvm::ArrayRef<CarriedValue> values) {
+    return extreme(number, /*isGreatest=*/true, values);
+  }
+
+  /// If set, this index may have any value in each iteration, regardless of its `first` and `next`.
+  Term arbitrary = nullptr;
+
+private:
+  std::optional<llvm::DynamicAPInt> iterationsBy(const CarriedValue &value);
+  Term distanceOf(Term comparison, llvm::ArrayRef<CarriedValue> values);
+  Term withoutArbitrary(Term number);
+  bool isAtMost(const LinearForm &sum, int64_t limit, unsigned cases);
+  bool fallsBy(Term number, int64_t amount, llvm::ArrayRef<CarriedValue> values);
+  bool isNotNegative(Term number);
+  Term extreme(Term number, bool isGreatest, llvm::ArrayRef<CarriedValue> values);
+
+  Term test;
+  TermContext &terms;
+  RangeSimplifier before, within;
+  bool isNeverRun;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_STEPS_LOOPBOUNDS_H

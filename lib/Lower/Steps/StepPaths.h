@@ -1,0 +1,92 @@
+//===- StepPaths.h - Cutting a control-flow graph into steps --------------===//
+//
+// This is where a component is cut into steps (docs/semantics.md, Steps). A step follows edges until one of them ends
+// it, or until a second access (a shared variable, call or communication) would begin. So passing arguments, saving an
+// operand and using a value take no step of their own. Each location is described by the steps that start there.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_STEPS_STEPPATHS_H
+#define TENON_LIB_LOWER_STEPS_STEPPATHS_H
+
+#include "tenon/Lower/Components/ControlGraph.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+namespace tenon {
+
+/// Returns true if an action is only the name that `step` gives, and so needs no partner.
+inline bool isNameOfStep(const ir::Stmt &action) {
+  return action.kind == ir::Stmt::Kind::Action && action.signature;
+}
+
+struct StepPath {
+  /// A Work edge, and which exits of its action the path takes.
+  struct Piece {
+    enum class Paths { All, Returning, Others };
+    const ControlEdge *edge;
+    Paths ways = Paths::All;
+  };
+  llvm::SmallVector<Piece, 2> pieces;
+  std::optional<Point> to; ///< The target. If empty, the last piece ends the step and determines the target.
+  bool onlyFails = false; ///< True if the path is a step only when it fails, as when an argument is out of range.
+  bool awaitsPartner = false; ///< True if `onlyFails`, and a continuation of the path may have to wait for a partner.
+  bool isUnfair = false;
+};
+
+/// A location: a point at which control rests between steps, with the steps that start there.
+struct StepLocation {
+  std::vector<StepPath> paths;
+  std::string name;
+  llvm::SMRange range;
+  bool isAccepting = false, isIdle = false, isEnd = false;
+};
+
+class StepFinder {
+public:
+  /// Returns whether an action can exit by `return`, and whether it can exit otherwise.
+  using ExitKinds = std::function<std::pair<bool, bool>(const ir::Stmt &)>;
+  /// The limit on the total number of pieces in a component's paths. That number is quadratic in the accesses of an
+  /// expression if each access can be skipped.
+  static constexpr size_t MaxPieces = 4'000'000;
+
+  StepFinder(const ControlGraph &graph, ExitKinds exitKinds) : graph(graph), exitKinds(std::move(exitKinds)) {}
+
+  /// Returns where control comes to rest after a step that ends at this point.
+  Point restAfter(Point point);
+  /// Returns the steps that start at a point, or nothing if MaxPieces is exceeded.
+  std::optional<StepLocation> stepsFrom(Point point);
+
+private:
+  struct Progress {
+    uint32_t path = 0; ///< A unique ID of the current list of pieces.
+    uint32_t laps = 0; ///< The number of Repeat edges passed. After each, a point may be visited again.
+    uint32_t iterationsWithoutAccess = 0; ///< The iterations begun since the path's access, or since its start.
+    bool hasAccessed = false, hasBegun = false, hasChosen = false;
+  };
+
+  Point skip(Point point, llvm::DenseMap<Point, Point> &known, llvm::ArrayRef<ControlEdge::Kind> kinds) const;
+  /// Returns true if the function after an Entry begins with `accept`, or with an `idle` that its call lacks.
+  bool addsMark(const ControlEdge &entry) const;
+  void walk(Point at, Progress progress);
+  void take(Point from, const ControlEdge &edge, Progress progress);
+  void enterWithArguments(Point from, const ControlEdge &entry, Progress progress);
+  void takeWork(const ControlEdge &edge, Progress progress);
+  void add(std::optional<Point> to, bool onlyFails = false);
+
+  const ControlGraph &graph;
+  ExitKinds exitKinds;
+  llvm::DenseMap<Point, Point> passedTo, restsAt;
+  size_t totalPieces = 0;
+
+  StepLocation place;
+  llvm::SmallVector<StepPath::Piece, 2> pieces;
+  uint32_t paths = 0;
+  bool isUnfair = false; ///< True if the current path is unfair so far.
+  llvm::DenseSet<std::pair<Point, uint32_t>> onPath; ///< The points on the current path, each with its Progress::laps.
+  llvm::DenseSet<std::tuple<Point, uint32_t, uint8_t>> seen;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_STEPS_STEPPATHS_H

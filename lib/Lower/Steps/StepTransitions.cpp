@@ -1,0 +1,313 @@
+//===- StepTransitions.cpp - The transitions of one step ------------------===//
+
+#include "StepTransitions.h"
+
+#include "../Memory/JointSteps.h"
+
+#include "tenon/Lower/Processes/StateNames.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Types/Primitives.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Texts
+//===----------------------------------------------------------------------===//
+
+/// `x = e` is `x := e`; `x += e`, `x++` and what calls assign print as the assignments they stand for.
+static std::string assignmentText(const ir::Stmt &action) {
+  std::string source = sourceText(action.range), target = sourceText(action.target->range);
+  StringRef rest(source);
+  if (rest.contains(":="))
+    return source;
+  if (target.empty() || !rest.consume_front(target))
+    return {};
+  rest = rest.ltrim();
+  if (!rest.consume_front("=") || rest.starts_with("="))
+    return {};
+  return target + " := " + rest.trim(" ;").str();
+}
+
+/// An operand of a comparison keeps its parentheses if it binds less tightly.
+static std::string comparedText(const ir::Expr &operand) {
+  bool isLoose = (operand.op >= ir::Op::Or && operand.op <= ir::Op::GreaterEqual) ||
+                 (operand.op == ir::Op::Conditional && operand.operand(0).range.isValid());
+  return isLoose ? "(" + sourceText(operand.range) + ")" : sourceText(operand.range);
+}
+
+static bool endsInTouch(const ir::Expr &e) {
+  return e.op == ir::Op::Touch || (e.op == ir::Op::Then && endsInTouch(e.operand(1)));
+}
+
+/// The negation of a condition in the source's words.
+static std::string negatedText(const ir::Expr &condition) {
+  if (condition.op == ir::Op::Then && endsInTouch(condition.operand(0)))
+    return negatedText(condition.operand(1));
+  StringRef negated = condition.op == ir::Op::Less           ? " >= "
+                      : condition.op == ir::Op::LessEqual    ? " > "
+                      : condition.op == ir::Op::Greater      ? " <= "
+                      : condition.op == ir::Op::GreaterEqual ? " < "
+                      : condition.op == ir::Op::Equal        ? " != "
+                      : condition.op == ir::Op::NotEqual     ? " == "
+                                                             : "";
+  auto textOf = [](const ir::Expr &e) { return sourceText(e.range); };
+  // The operands of a call that has become a formula stand in its function, and have other names.
+  bool isSpelledOut = all_of(condition.operands, [&](const ir::ExprRef &operand) {
+    return operand->range.Start.getPointer() >= condition.range.Start.getPointer() &&
+           operand->range.End.getPointer() <= condition.range.End.getPointer();
+  });
+  if (!negated.empty() && isSpelledOut)
+    return comparedText(condition.operand(0)) + negated.str() + comparedText(condition.operand(1));
+  if (condition.op == ir::Op::Not && isSpelledOut)
+    return textOf(condition.operand(0));
+  std::string text = textOf(condition);
+  // A temporary has the text of the whole comparison or junction whose value it keeps.
+  bool isAtom = (condition.op == ir::Op::Variable || condition.op == ir::Op::Element) &&
+                text.find_first_of("<>=&|?") == std::string::npos;
+  return text.empty() ? text : isAtom ? "!" + text : "!(" + text + ")";
+}
+
+static std::string testText(const ControlEdge &edge) {
+  // The premise of `==>` stands under a negation that has no text.
+  if (const ir::Expr &test = *edge.test->value(); !edge.isNegated && test.op == ir::Op::Not && test.range.isValid() &&
+                                                  test.operand(0).range.Start == test.range.Start &&
+                                                  test.operand(0).range.End == test.range.End)
+    return negatedText(test.operand(0));
+  return edge.isNegated ? negatedText(*edge.test->value()) : sourceText(edge.test->value()->range);
+}
+
+/// A test that Sema has added, such as whether the set of a quantifier has a member, has no text.
+static bool isWrittenTest(const ControlEdge &edge) {
+  return edge.test && edge.test->value()->range.isValid();
+}
+
+/// The written tests at the end of the pieces, as one condition.
+static std::string testsText(ArrayRef<StepPath::Piece> pieces) {
+  size_t count = 0;
+  while (count < pieces.size() && isWrittenTest(*pieces.rbegin()[count].edge))
+    ++count;
+  std::vector<std::string> texts;
+  for (const StepPath::Piece &piece : pieces.take_back(count)) {
+    ir::Op op = piece.edge->test->value()->op;
+    bool isLoose = count > 1 && !piece.edge->isNegated && (op == ir::Op::Or || op == ir::Op::Conditional);
+    texts.push_back(isLoose ? "(" + testText(*piece.edge) + ")" : testText(*piece.edge));
+  }
+  return "[" + join(texts, " && ") + "]";
+}
+
+/// The pieces up to the one that people know the step by. Those behind it only prepare the next step.
+static ArrayRef<StepPath::Piece> shownPieces(ArrayRef<StepPath::Piece> pieces) {
+  for (ArrayRef<StepPath::Piece> front = pieces; !front.empty(); front = front.drop_back())
+    if (const ControlEdge &edge = *front.back().edge;
+        edge.endsStep || ((edge.test || !onlyStores(*edge.action)) && edge.range().isValid()))
+      return front;
+  return pieces;
+}
+
+//===----------------------------------------------------------------------===//
+// Plain actions
+//===----------------------------------------------------------------------===//
+
+StepTransitions::StepTransitions(const ComponentModel &component, const Model &model,
+                                 ArrayRef<ProgramVariable> variables, TermContext &terms,
+                                 std::optional<Diagnostic> &problem)
+    : component(component), model(model), variables(variables), terms(terms), problem(problem),
+      expressions(terms, variables, [](const ir::Variable &variable) { return variable.number; }),
+      withTemporaries(variables) {
+  for (const VariableModel &temporary : component.temporaries)
+    withTemporaries.push_back(variableOf(temporary.name, temporary.type));
+}
+
+void StepTransitions::setDefined(ProgramAction &action, ArrayRef<Term> conditions) {
+  Term defined = terms.andOf(conditions);
+  action.defined = defined == terms.boolean(true) ? nullptr : defined;
+}
+
+/// It is defined where it is inside. The value is null for a whole variable.
+DefinedTerm StepTransitions::indexOf(const ir::Expr &target) {
+  if (target.op != ir::Op::Element)
+    return {nullptr, terms.boolean(true)};
+  DefinedTerm index = expressions.lower(target.operand(1));
+  return {index.value, terms.andOf({index.defined, expressions.isInside(index.value, sortOf(target.operand(0).type))})};
+}
+
+ProgramTransition StepTransitions::ofRead(const ir::Stmt &source) {
+  const ChannelModel &channel = model.channels[source.channel];
+  DefinedTerm index = indexOf(*source.target);
+  ProgramAction action = ProgramAction::read(terms, channel.label, variableOf({}, channel.type), variables,
+                                             rootOf(*source.target)->number, index.value);
+  setDefined(action, index.defined);
+  return {0, action, 0, source.range, sourceText(source.target->range)};
+}
+
+ProgramTransition StepTransitions::ofWrite(const ir::Stmt &source) {
+  const ChannelModel &channel = model.channels[source.channel];
+  DefinedTerm value = expressions.lower(*source.value());
+  ProgramAction action = ProgramAction::write(channel.label, value.value);
+  ProgramVariable type = variableOf({}, channel.type);
+  Term fits = withinRange(terms, type, value.value);
+  setDefined(action, {value.defined, fits});
+  if (type.low)
+    action.causes.all.push_back({FailureCauses::Kind::OutOfRange, terms.andOf({value.defined, terms.notOf(fits)}),
+                                 source.range, value.value, *type.low, *type.high});
+  return {0, action, 0, source.range, sourceText(source.value()->range)};
+}
+
+ProgramTransition StepTransitions::ofAssignment(const ir::Stmt &source) {
+  DefinedTerm value = expressions.lower(*source.value()), index = indexOf(*source.target);
+  ProgramAction action = ProgramAction::assignment(rootOf(*source.target)->number, value.value, index.value);
+  setDefined(action, {value.defined, index.defined});
+  return {0, action, 0, source.range, assignmentText(source)};
+}
+
+/// The negated test of an `assert` is the step by which it fails.
+static bool failsAssertion(const ControlEdge &edge) {
+  return edge.test && edge.isNegated && edge.test->kind == ir::Stmt::Kind::Assert;
+}
+
+static void noteAssertion(ProgramAction &action, const ControlEdge &edge, TermContext &terms) {
+  if (failsAssertion(edge))
+    action.causes.all.emplace_back(causeOf(*edge.test)).condition =
+        action.defined ? action.defined : terms.boolean(true);
+}
+
+ProgramTransition StepTransitions::ofTest(const ControlEdge &edge) {
+  DefinedTerm lowered = expressions.lower(*edge.test->value());
+  ProgramAction action = ProgramAction::constraint(edge.isNegated ? terms.notOf(lowered.value) : lowered.value);
+  setDefined(action, lowered.defined);
+  noteAssertion(action, edge, terms);
+  return {0, action, 0, edge.test->range, testText(edge)};
+}
+
+bool StepTransitions::isPlain(const ControlEdge &edge) const {
+  if (edge.test)
+    return edge.endsStep && !edge.test->value()->effects.has(ir::Effects::ReadsShared);
+  if (model.open) // Only a compound action tests open ranges.
+    return false;
+  const ir::Stmt &source = *edge.action;
+  // A plain action tests its ranges at once.
+  if (rules.tests == RangeTests::AfterBound ? source.target != nullptr : rules.tests == RangeTests::Never)
+    return false;
+  if (rules.makesAttempts && source.kind == ir::Stmt::Kind::Receive)
+    return false;
+  bool communicates = source.kind == ir::Stmt::Kind::Receive || source.kind == ir::Stmt::Kind::Send;
+  return edge.endsStep && !source.isAtomic() && !(source.target && source.target->op == ir::Op::Tuple) &&
+         !(communicates && model.channels[source.channel].message);
+}
+
+/// A set of labels is several transitions.
+std::vector<ProgramTransition> StepTransitions::ofPlain(const ControlEdge &edge) {
+  if (edge.test)
+    return {ofTest(edge)};
+  const ir::Stmt &source = *edge.action;
+  switch (source.kind) {
+  case ir::Stmt::Kind::Action: {
+    std::vector<ProgramTransition> all(source.labels.size(), {0, {}, 0, source.range, {}});
+    for (auto [transition, label] : zip(all, source.labels))
+      transition.action.label = label;
+    return all;
+  }
+  case ir::Stmt::Kind::Receive:
+    return {ofRead(source)};
+  case ir::Stmt::Kind::Send:
+    return {ofWrite(source)};
+  case ir::Stmt::Kind::Assign:
+    return {ofAssignment(source)};
+  default:
+    assert(source.kind == ir::Stmt::Kind::Assume && "other statements are no steps by themselves");
+  }
+  DefinedTerm condition = expressions.lower(*source.value());
+  ProgramAction action = ProgramAction::constraint(condition.value);
+  setDefined(action, condition.defined);
+  return {{0, action, 0, source.range, !source.text.empty() ? source.text : sourceText(source.value()->range)}};
+}
+
+//===----------------------------------------------------------------------===//
+// Paths
+//===----------------------------------------------------------------------===//
+
+std::pair<bool, bool> StepTransitions::exitKinds(const ir::Stmt &action) {
+  auto [known, isNew] = knownExits.try_emplace(&action);
+  ControlEdge alone{ControlEdge::Kind::Work, 0, &action};
+  if (isNew)
+    for (const AtomicStep &step :
+         atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem, rules))
+      (step.exit == ir::Stmt::Kind::Return ? known->second.first : known->second.second) |= !step.isAttempt;
+  return known->second;
+}
+
+/// Makes an action wait unless it fails, and returns whether it can fail. A value that has left its range under a bound
+/// goes on into the function, where the step may be cut, unless it would have to wait for a partner there.
+static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermContext &terms) {
+  if (Term fits = std::exchange(action.fits, nullptr); fits && awaitsPartner) {
+    Term isSpared = action.guard ? terms.implies(action.guard, fits) : fits;
+    action.defined = action.defined ? terms.andOf({action.defined, isSpared}) : isSpared;
+  }
+  action.guard = terms.boolean(false);
+  return action.defined != nullptr;
+}
+
+std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path) {
+  ArrayRef<StepPath::Piece> shown = shownPieces(path.pieces);
+  const ControlEdge &last = *path.pieces.back().edge;
+  SMRange range = shown.back().edge->range();
+  std::vector<ProgramTransition> all;
+  StepNotes notes;
+  std::vector<AtomicStep> steps =
+      atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, rules, &notes);
+  addAccesses(reads, notes.reads, terms.boolean(true), terms);
+  bool mayEndOutOfRange = any_of(steps, [](const AtomicStep &step) { return step.action.fits != nullptr; });
+  append_range(jointSteps, jointStepsOf(path, range, notes, mayEndOutOfRange, component, model));
+  for (AtomicStep &step : steps) {
+    if (path.onlyFails && (step.isAttempt || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
+      continue;
+    // A step that fails is part of no race, unlike any other step to ERROR.
+    if (rules.makesAttempts && !step.isAttempt && failsAssertion(last))
+      continue;
+    noteAssertion(step.action, last, terms);
+    ProgramTransition &transition =
+        all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});
+    transition.isAttempt = step.isAttempt;
+    if (const ir::Stmt *own = step.communication; own && !isRendezvous(step.action.message.get())) {
+      transition.text = sourceText(!own->operands.empty() ? own->value()->range
+                                   : own->target          ? own->target->range
+                                                          : SMRange());
+      transition.remark = own->remark;
+    } else {
+      transition.text = isWrittenTest(*shown.back().edge) ? testsText(shown) : quoteOf(range);
+      if (const ControlEdge &edge = *shown.back().edge; edge.isAtomic()) {
+        transition.remark = edge.action->remark;
+        if (!edge.chosen.empty() && transition.remark.empty())
+          transition.asides.push_back("with " + edge.chosen);
+      }
+      if (!transition.remark.empty())
+        transition.asides.push_back(transition.remark.str());
+    }
+  }
+  return all;
+}
+
+std::vector<ProgramTransition> StepTransitions::of(const StepPath &path) {
+  if (path.pieces.empty())
+    return {{0, {}, *path.to, {}, {}}};
+  const ControlEdge &edge = *path.pieces.front().edge;
+  if (path.pieces.size() > 1 || path.to || !isPlain(edge))
+    return ofCompound(path);
+  std::vector<ProgramTransition> all = ofPlain(edge);
+  if (!problem)
+    problem = expressions.problem;
+  for (ProgramTransition &transition : all) {
+    transition.to = edge.to;
+    for (const ir::ExprRef &used : valuesOf(edge.test ? *edge.test : *edge.action))
+      append_range(transition.action.causes.all, expressions.namedFailures(*used));
+  }
+  return all;
+}
+
+} // namespace tenon

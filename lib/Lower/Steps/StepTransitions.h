@@ -1,0 +1,50 @@
+//===- StepTransitions.h - The transitions of one step --------------------===//
+
+#ifndef TENON_LIB_LOWER_STEPS_STEPTRANSITIONS_H
+#define TENON_LIB_LOWER_STEPS_STEPTRANSITIONS_H
+
+#include "AtomicSteps.h"
+#include "StepPaths.h"
+
+namespace tenon {
+
+/// Turns paths into transitions, whose targets are still control points. A path with one plain action becomes a basic
+/// read, write, assignment, constraint or event. Any other is executed symbolically, like an `atomic` block.
+class StepTransitions {
+public:
+  /// `variables` are those of the component's program, and outlive this. `problem` gets the error of an invalid step.
+  StepTransitions(const ComponentModel &component, const Model &model, llvm::ArrayRef<ProgramVariable> variables,
+                  TermContext &terms, std::optional<Diagnostic> &problem);
+
+  std::vector<ProgramTransition> of(const StepPath &path);
+  /// Implements StepFinder::ExitKinds.
+  std::pair<bool, bool> exitKinds(const ir::Stmt &action);
+
+  StepRules rules;
+  std::vector<SharedAccess> reads; ///< The reads for ProgramLocation::reads, which of() collects.
+  std::vector<JointStep> jointSteps; ///< The joint steps of the paths, which of() collects.
+
+private:
+  bool isPlain(const ControlEdge &edge) const;
+  std::vector<ProgramTransition> ofPlain(const ControlEdge &edge);
+  std::vector<ProgramTransition> ofCompound(const StepPath &path);
+  ProgramTransition ofTest(const ControlEdge &edge);
+  ProgramTransition ofRead(const ir::Stmt &source);
+  ProgramTransition ofWrite(const ir::Stmt &source);
+  ProgramTransition ofAssignment(const ir::Stmt &source);
+  DefinedTerm indexOf(const ir::Expr &target);
+  void setDefined(ProgramAction &action, llvm::ArrayRef<Term> conditions);
+
+  const ComponentModel &component;
+  const Model &model;
+  llvm::ArrayRef<ProgramVariable> variables;
+  TermContext &terms;
+  std::optional<Diagnostic> &problem;
+  DataTerms expressions;
+  std::vector<ProgramVariable> withTemporaries;
+  llvm::DenseMap<const ir::Stmt *, std::pair<bool, bool>> knownExits;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_STEPS_STEPTRANSITIONS_H

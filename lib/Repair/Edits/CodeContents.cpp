@@ -1,0 +1,153 @@
+//===- CodeContents.cpp - The names, calls and statements in a piece of code -===//
+
+#include "CodeContents.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool namesTruthValue(StringRef name) {
+  return name == "true" || name == "false";
+}
+
+/// The grammar gives the names in upper case to definitions and parameters.
+static bool namesDefinition(StringRef name) {
+  return !name.empty() && isUpper(name.front());
+}
+
+bool isComparisonOperator(ast::BinaryOperator op) {
+  return op >= ast::BinaryOperator::Equal && op <= ast::BinaryOperator::GreaterEqual;
+}
+
+StringRef signOf(ast::BinaryOperator op) {
+  static constexpr StringLiteral Signs[] = {"||", "&&", "|",  "^", "&", "==", "!=", "<", "<=", ">",
+                                            ">=", "<<", ">>", "+", "-", "*",  "/",  "%", "**", "in"};
+  static_assert(std::size(Signs) == static_cast<size_t>(ast::BinaryOperator::In) + 1);
+  return Signs[static_cast<size_t>(op)];
+}
+
+bool isNumberLiteral(const ast::Expr &expression, int32_t value) {
+  const auto *number = dyn_cast<ast::IntegerExpr>(&expression);
+  return number && number->fits && number->value == value;
+}
+
+bool isTruthLiteral(const ast::Expr &expression) {
+  const auto *name = dyn_cast<ast::NameExpr>(&expression);
+  return name && namesTruthValue(name->name);
+}
+
+const ast::Expr *constraintIn(const ast::Action &action) {
+  return action.label && action.label->parts.size() == 1 ? action.label->parts.front().index.low : nullptr;
+}
+
+const ast::LabelPart &lastWordIn(const ast::LabelElement &label) {
+  for (const ast::LabelPart &part : reverse(label.parts))
+    if (part.kind != ast::LabelPart::Kind::Index)
+      return part;
+  return label.parts.front();
+}
+
+std::vector<StringRef> CodeContents::freeNames() const {
+  std::vector<StringRef> found;
+  for (const Name &use : names)
+    if (!namesDefinition(use.name) && !namesTruthValue(use.name) && !is_contained(bound, use.name))
+      found.push_back(use.name);
+  return found;
+}
+
+void CodeContents::addNode(ast::Node node) {
+  if (const auto *definition = node.as<ast::Definition>())
+    return addDefinition(*definition);
+  if (const auto *expression = node.as<ast::Expr>())
+    return addExpression(*expression);
+  if (const auto *step = node.as<ast::SimpleStatement>())
+    return addStep(*step);
+  if (const auto *action = node.as<ast::Action>(); action && action->label)
+    return addStep(asSimpleStatement(*action));
+  if (const auto *statement = node.as<ast::Statement>())
+    statements.push_back(statement);
+  else if (const auto *item = node.as<ast::Declarator>())
+    stores |= item->initial != nullptr;
+  else if (const auto *label = node.as<ast::LabelElement>())
+    for (const ast::LabelPart &part : label->parts)
+      if (part.kind == ast::LabelPart::Kind::Name)
+        actionWords.push_back(&part);
+  const auto *index = node.as<ast::IndexSpec>();
+  if (index && index->variable)
+    bound.push_back(index->variable->name);
+  if (!node.is<ast::Parameter, ast::Formal>() && !(index && index->isOverBool()))
+    addChildren(node);
+}
+
+/// The label of a callee, a lock or a constant is no action.
+void CodeContents::addChildren(ast::Node node) {
+  forEachChild(node, [&](ast::Node child) {
+    child.is<ast::LabelElement>() && node.is<ast::Expr, ast::Statement>() ? addChildren(child) : addNode(child);
+  });
+}
+
+/// Only what says how a system behaves, or should behave, counts as code.
+void CodeContents::addDefinition(const ast::Definition &definition) {
+  if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition))
+    add(composite->body);
+  else if (const auto *formula = dyn_cast<ast::FormulaDefinition>(&definition))
+    add(formula->formula);
+  else if (isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::FunctionDefinition, ast::SetDefinition,
+               ast::ProgressDefinition, ast::FluentDefinition, ast::InvariantDefinition, ast::MacroDefinition,
+               ast::RestrictionDefinition>(definition))
+    addChildren(&definition);
+}
+
+void CodeContents::addStep(const ast::SimpleStatement &step) {
+  using Kind = ast::SimpleStatement::Kind;
+  bool isStore = step.kind == Kind::Assign || step.kind == Kind::Step;
+  stores |= isStore;
+  counts |= step.op.has_value();
+  communicates |= step.kind == Kind::Read || step.kind == Kind::Write;
+  spawns |= step.target->form == ast::CallForm::Spawn;
+  if (step.kind == Kind::Call)
+    calls.push_back({step.target, step.arguments, step.range});
+  ast::forEachChild(&step, [&](ast::Node child) {
+    const auto *label = child.as<ast::LabelElement>();
+    if (!label || step.kind == Kind::Label)
+      addNode(child);
+    else
+      isStore || label == step.place ? addPlace(*label) : addChildren(child);
+  });
+}
+
+void CodeContents::addExpression(const ast::Expr &expression) {
+  if (const auto *name = dyn_cast<ast::NameExpr>(&expression)) {
+    names.push_back({name->name, name->range.Start});
+  } else if (const auto *path = dyn_cast<ast::PathExpr>(&expression)) {
+    names.push_back({path->root.name, path->range.Start});
+    for (auto [i, step] : enumerate(path->steps))
+      if (!step.index)
+        fields.push_back(step.name.name);
+      else if (i == names.back().indices.size())
+        names.back().indices.emplace_back(step.index, step.range.End);
+  } else if (const auto *part = dyn_cast<ast::PartExpr>(&expression)) {
+    for (const ast::PathStep &step : part->steps)
+      if (!step.index)
+        fields.push_back(step.name.name);
+  } else if (const auto *call = dyn_cast<ast::CallExpr>(&expression);
+             call && call->label && !namesDefinition(call->callee.name)) {
+    calls.push_back({call->label, call->arguments, call->range});
+  }
+  quotesLabel |= isa<ast::LabelConstantExpr>(expression);
+  addChildren(&expression);
+}
+
+void CodeContents::addPlace(const ast::LabelElement &place) {
+  names.push_back({place.parts.front().name, place.range.Start});
+  for (const ast::LabelPart &part : place.parts.drop_front()) {
+    if (!part.index.low)
+      break;
+    names.back().indices.emplace_back(part.index.low, part.range.End);
+  }
+  addChildren(&place);
+}
+
+} // namespace tenon

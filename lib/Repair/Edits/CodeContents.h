@@ -1,0 +1,71 @@
+//===- CodeContents.h - The names, calls and statements in a piece of code -===//
+
+#ifndef TENON_LIB_REPAIR_EDITS_CODECONTENTS_H
+#define TENON_LIB_REPAIR_EDITS_CODECONTENTS_H
+
+#include "tenon/Front/Sema/Effects.h"
+#include "tenon/Repair/Edits/ModelEdits.h"
+
+namespace tenon {
+
+/// The nodes below a node of the syntax tree, in the order of the text. Unlike Effects, it does not follow calls.
+struct CodeContents {
+  /// A variable, constant or parameter that is read or written.
+  struct Name {
+    llvm::StringRef name;
+    llvm::SMLoc start;
+    /// The indices that directly follow the name, each with the position after its closing bracket.
+    std::vector<std::pair<const ast::Expr *, llvm::SMLoc>> indices = {};
+  };
+  struct Call {
+    const ast::LabelElement *callee;
+    llvm::ArrayRef<const ast::Expr *> arguments;
+    llvm::SMRange range;
+  };
+
+  CodeContents() = default;
+  template <typename Node> explicit CodeContents(const Node *node) { add(node); }
+
+  /// Adds the contents of a node, unless it is null.
+  template <typename Node> void add(const Node *node) {
+    if (node)
+      addNode(node);
+  }
+
+  /// Returns the names in lower case that the code does not bind itself. They are variables or members of sets.
+  std::vector<llvm::StringRef> freeNames() const;
+
+  std::vector<Name> names;
+  std::vector<llvm::StringRef> fields; ///< The names that follow a dot in an expression.
+  std::vector<llvm::StringRef> bound;  ///< The variables that indices declare.
+  std::vector<Call> calls; ///< The calls of functions and operations.
+  std::vector<const ast::LabelPart *> actionWords;
+  std::vector<const ast::Statement *> statements;
+  bool stores = false;
+  bool counts = false; ///< True if a store depends on the old value, as `++` and `+=` do.
+  bool communicates = false;
+  bool spawns = false;
+  bool quotesLabel = false;
+
+private:
+  void addNode(ast::Node node);
+  void addChildren(ast::Node node);
+  void addDefinition(const ast::Definition &definition);
+  void addStep(const ast::SimpleStatement &step);
+  void addExpression(const ast::Expr &expression);
+  void addPlace(const ast::LabelElement &place);
+};
+
+bool isComparisonOperator(ast::BinaryOperator op);
+llvm::StringRef signOf(ast::BinaryOperator op);
+bool isNumberLiteral(const ast::Expr &expression, int32_t value);
+bool isTruthLiteral(const ast::Expr &expression);
+
+/// Returns the condition of an action of the form `[e]`, or null for any other.
+const ast::Expr *constraintIn(const ast::Action &action);
+/// Returns the last part of a label that is no index, or the first part if all are.
+const ast::LabelPart &lastWordIn(const ast::LabelElement &label);
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_EDITS_CODECONTENTS_H

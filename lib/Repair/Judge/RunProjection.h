@@ -1,0 +1,37 @@
+//===- RunProjection.h - Projections of runs onto some of their events ----===//
+
+#ifndef TENON_LIB_REPAIR_JUDGE_RUNPROJECTION_H
+#define TENON_LIB_REPAIR_JUDGE_RUNPROJECTION_H
+
+#include "tenon/Repair/Judge/EventGraph.h"
+
+namespace tenon {
+
+/// Restricts where a run may switch from one thread to another.
+enum class Schedule : uint8_t {
+  Any,
+  RaceFree, ///< After a racy access, a thread takes its next step at once, if it can.
+  /// A thread runs until it blocks, rests or starts another, or until all threads are between two iterations.
+  NonPreemptive,
+};
+
+/// Maps an event to the one that it counts as in a comparison, or to tau if it does not count.
+using EventProjection = llvm::function_ref<EventId(EventId)>;
+
+/// The runs of a graph that stay within a subset of its states.
+struct RunSet {
+  const EventGraph &graph;
+  llvm::BitVector states;
+
+  bool contains(const EventGraph::Edge &edge) const { return edge.target != ErrorState && states[edge.target]; }
+  /// Returns a bit set of the steps that these runs take.
+  llvm::BitVector takenSteps() const;
+  /// Returns the runs of a schedule, projected by `view`, as a minimal transition system. A step with several events
+  /// becomes a chain, and `silence` is enabled where no visible event can follow. Takes O(threads × edges × log states)
+  /// time, which is added to `work`.
+  Lts project(EventProjection view, Schedule schedule, EventId silence, RunEvents &events, uint64_t &work) const;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_JUDGE_RUNPROJECTION_H

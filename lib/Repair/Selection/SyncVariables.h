@@ -1,0 +1,25 @@
+//===- SyncVariables.h - The variables that only serve synchronization ----===//
+
+#ifndef TENON_LIB_REPAIR_SELECTION_SYNCVARIABLES_H
+#define TENON_LIB_REPAIR_SELECTION_SYNCVARIABLES_H
+
+#include "tenon/Core/Program/ProgramSystem.h"
+
+#include "llvm/ADT/BitVector.h"
+
+namespace tenon {
+
+/// Separates a system's synchronization variables from its data, by what its steps read and write.
+struct SyncVariables {
+  explicit SyncVariables(const ProgramSystem &system);
+
+  /// The provider variables that decide whether a call blocks, unless an operation simply returns them or anything else
+  /// uses them. Includes a caller's variable that only carries a ticket from one of the `calls` to the next.
+  llvm::BitVector variables;
+  llvm::DenseSet<LabelId> calls; ///< The operations that wait or store, and store only to `variables`.
+  llvm::DenseSet<LabelId> readings; ///< The operations that return a value, and neither wait nor store.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_SELECTION_SYNCVARIABLES_H

@@ -1,0 +1,237 @@
+//===- GuardValuations.cpp - The values that a guard would see in a step --===//
+
+#include "GuardValuations.h"
+
+#include "tenon/Core/Program/MessageColumns.h"
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Front/Sema/Effects.h"
+#include "tenon/IR/Code/Unit.h"
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool canFailAssertion(const ProgramAction &action) {
+  return any_of(action.causes.all,
+                [](const FailureCauses::Cause &cause) { return cause.kind == FailureCauses::Kind::Assertion; });
+}
+
+/// Whether some code calls a function whose steps are shown in its own text, and so belong to other sites.
+static bool callsOtherSites(StringRef code, const ir::Unit &unit) {
+  bool isFound = false;
+  auto visit = [&](const ir::Expr &e) {
+    const char *start = e.range.Start.getPointer();
+    isFound |= e.function && e.function->hasOwnSteps() && !e.function->isLibrary && start >= code.begin() &&
+               start < code.end();
+  };
+  walk(unit, {.expression = visit, .entersCalls = true});
+  return isFound;
+}
+
+GuardValuations::GuardValuations(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states)
+    : system(target.system), source(source), states(states), meanings(loaded.frontend().files()) {
+  for (size_t position = 0; const GuardSite &site : guardSitesOf(loaded.frontend().files().back(), target.definition))
+    addSite({site, position++}, target.definition);
+}
+
+void GuardValuations::addSite(Site site, StringRef repaired) {
+  auto linksThreads = [&](VariableId id) { return system.variables[declaredVariable(id)].linksThreads; };
+  for (auto [component, program] : enumerate(system.components))
+    for (auto [position, step] : enumerate(program.transitions)) {
+      if (const char *start = step.range.Start.getPointer(); start < site.code.begin() || start >= site.code.end())
+        continue;
+      // The steps that release a lock have the same place as the one that takes it.
+      if (site.form == GuardSite::Form::Lock && !step.action.guard &&
+          lastWordOf(system.labels->path(step.action.label)) != MutexLock)
+        continue;
+      // A guard of `spawn` or of a join only keeps the threads from their work, or from the test of their result.
+      if (source.leaves[component].component->declaredName != repaired ||
+          (site.isCall && any_of(sharedVariablesOf(step.action, system.variables), linksThreads)))
+        return;
+      site.moves.emplace_back(component, position);
+    }
+  DenseSet<std::pair<uint32_t, Location>> starts;
+  for (GuardedMove move : site.moves)
+    starts.insert({move.first, transitionAt(system, move).from});
+  site.hasSeveralSteps = !site.isOneStep && any_of(site.moves, [&](GuardedMove move) {
+    const ProgramTransition &step = transitionAt(system, move);
+    return step.from != step.to && starts.contains({move.first, step.to});
+  });
+  if (site.moves.empty())
+    return;
+  site.hasSeveralSteps |=
+      !site.isOneStep && callsOtherSites(site.code, *source.leaves[site.moves.front().first].component->checked);
+  for (GuardedMove move : site.moves)
+    readers[move] = {static_cast<uint32_t>(sites.size()), sourcesOf(site, move)};
+  auto sourceIn = [&](GuardedMove move, const GuardOperand &operand) {
+    return std::ranges::find(readers[move].sources, operand, &Source::operand);
+  };
+  for (const Source &first : readers[site.moves.front()].sources)
+    if (all_of(site.moves,
+               [&](GuardedMove move) { return sourceIn(move, first.operand) != readers[move].sources.end(); }))
+      site.operands.push_back(first.operand);
+  for (GuardedMove move : site.moves) {
+    std::vector<Source> common;
+    common.reserve(site.operands.size());
+    for (const GuardOperand &operand : site.operands)
+      common.push_back(*sourceIn(move, operand));
+    readers[move].sources = std::move(common);
+  }
+  sites.push_back(std::move(site));
+}
+
+/// The number that a copy has for a constant of its definition.
+static std::optional<int64_t> fixedNumberOf(StringRef name, const ComponentModel &copy,
+                                            const ast::Definition &definition) {
+  const auto *written = dyn_cast<ast::ComponentDefinition>(&definition);
+  if (!written)
+    return std::nullopt;
+  for (const auto &[known, value] : copy.constants)
+    if (known == name && value->constant && value->type.valueType() == DataType() &&
+        SmallDomain{INT32_MIN, INT32_MAX}.contains(value->number()))
+      return static_cast<int64_t>(value->number());
+  for (auto [parameter, argument] : zip(written->parameters, copy.arguments))
+    if (parameter.name.name == name && !parameter.variable && argument.isNumber())
+      return argument.number();
+  return std::nullopt;
+}
+
+/// Its type is the range of its values in all copies, so that it can be an index.
+std::optional<GuardValuations::Source> GuardValuations::parameterOf(StringRef name, const Site &site, GuardedMove move) const {
+  auto numberIn = [&](GuardedMove some) {
+    return fixedNumberOf(name, *source.leaves[some.first].component, *site.definition);
+  };
+  std::optional<int64_t> own = numberIn(move);
+  if (!own)
+    return std::nullopt;
+  int64_t low = *own, high = *own;
+  for (GuardedMove other : site.moves) {
+    low = std::min(low, numberIn(other).value_or(low));
+    high = std::max(high, numberIn(other).value_or(high));
+  }
+  return Source{{name.str(), DataType::range(DynamicAPInt(low), DynamicAPInt(high))}, Source::Kind::Constant, *own};
+}
+
+/// How many of the values of a duty belong to an index of this type.
+static size_t widthInDuty(DataType type) {
+  return typesOfRow(type, /*inColumns=*/true).size();
+}
+
+std::optional<GuardValuations::Source> GuardValuations::indexOf(StringRef name, GuardedMove move) const {
+  const std::vector<StepDuty> &duties = transitionAt(system, move).action.duties;
+  std::optional<Source> found;
+  auto visit = [&](const ir::Stmt &s) {
+    if (!s.isFairnessMark() || s.range.Start != duties.back().site)
+      return;
+    for (int64_t offset = 0; const ir::ExprRef &index : s.operands) {
+      if (const ir::Variable *variable = rootOf(*index);
+          variable && variable->name == name && widthInDuty(variable->type) == widthInDuty(index->type))
+        found = Source{{name.str(), variable->type}, Source::Kind::Index, offset};
+      offset += static_cast<int64_t>(widthInDuty(index->type));
+    }
+  };
+  if (!duties.empty())
+    walk(*source.leaves[move.first].component->checked, {.statement = visit, .entersCalls = true});
+  return found;
+}
+
+std::optional<GuardValuations::Source> GuardValuations::sourceOf(const Symbol &symbol, const Site &site, GuardedMove move) const {
+  const ProgramTransition &step = transitionAt(system, move);
+  std::string name = symbol.name.str();
+  if (int64_t offset = 0; site.operation && step.action.message)
+    for (auto [formal, type] : zip(site.operation->formals, step.action.message->parameters)) {
+      if (formal.name.name == name)
+        return Source{{name, type}, Source::Kind::Argument, offset};
+      offset += type.scalarCount();
+    }
+  if (std::optional<Source> index =
+          site.form == GuardSite::Form::Receive && symbol.as<ast::Formal>() ? std::nullopt : indexOf(name, move))
+    return index;
+  Place place = initialPlace(system);
+  place[move.first] = site.form == GuardSite::Form::Receive && step.to != ErrorLocation ? step.to : step.from;
+  for (const DeclaredVariable &variable : declared.all())
+    if (const ProgramVariable &first = system.variables[variable.columns.front()];
+        first.range.Start == symbol.definition.Start && (first.isShared || first.component == move.first) &&
+        !first.linksThreads && all_of(variable.columns, [&](VariableId id) { return states.isLive(place, id); }))
+      return Source{{name, variable.type}, Source::Kind::Variable, 0, &variable};
+  return parameterOf(name, site, move);
+}
+
+/// The innermost names come first, and before all those that the step itself uses.
+std::vector<GuardValuations::Source> GuardValuations::sourcesOf(const Site &site, GuardedMove move) const {
+  std::vector<Source> sources;
+  std::vector<const Symbol *> symbols =
+      meanings.variablesAt(SMLoc::getFromPointer(site.guarded.begin()), *site.definition);
+  for (const Symbol *symbol : reverse(symbols))
+    if (std::optional<Source> found = sourceOf(*symbol, site, move);
+        found && !(symbol->type && symbol->type->name.name == ast::CondWord))
+      sources.push_back(*found);
+  for (const DeclaredVariable &variable : declared.all())
+    if (system.variables[variable.columns.front()].queues &&
+        std::ranges::count(symbols, variable.root, &Symbol::name) == 0)
+      sources.push_back({{variable.root, variable.type}, Source::Kind::Variable, 0, &variable});
+  std::vector<VariableId> used = transitionAt(system, move).action.variablesRead();
+  append_range(used, transitionAt(system, move).action.variablesWritten());
+  std::stable_partition(sources.begin(), sources.end(), [&](const Source &one) {
+    return !one.variable || any_of(one.variable->columns, [&](VariableId id) { return is_contained(used, id); });
+  });
+  return sources;
+}
+
+/// The values of the last duty of a move, over the inputs of the step. They are unknown if it follows a failure, and
+/// has choices.
+static ArrayRef<Term> indicesIn(const SystemStep &step, GuardedMove move, const ProgramSystem &system) {
+  for (size_t duties = 0; GuardedMove mover : step.movers) {
+    duties += transitionAt(system, mover).action.duties.size();
+    if (mover == move)
+      return step.duties[duties - 1].values;
+  }
+  const ProgramAction &own = transitionAt(system, move).action;
+  return own.choices.empty() ? ArrayRef(own.duties.back().values) : ArrayRef<Term>();
+}
+
+std::optional<uint32_t> GuardValuations::valuationOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row) {
+  auto found = readers.find(move);
+  if (found == readers.end())
+    return std::nullopt;
+  const Reader &reader = found->second;
+  const ProgramTransition &own = transitionAt(system, move);
+  bool looksBack = sites[reader.site].form == GuardSite::Form::Receive;
+  Place place = states.place(step.state);
+  bool failsOwnTest = place[move.first] == ErrorLocation && (canFailAssertion(own.action) || own.to == ErrorLocation);
+  bool hasNoResult = is_contained(ArrayRef<Location>(place).take_front(system.components.size()), ErrorLocation);
+  if (failsOwnTest || (looksBack && hasNoResult))
+    return std::nullopt;
+  std::vector<int64_t> after = looksBack ? states.row(step.state) : std::vector<int64_t>();
+  GuardValuation values;
+  for (const Source &from : reader.sources) {
+    DataType type = from.operand.type;
+    values.resize(values.size() + type.scalarCount(), from.number);
+    MutableArrayRef<int64_t> scalars = MutableArrayRef(values).take_back(type.scalarCount());
+    if (from.kind == Source::Kind::Variable) {
+      for (auto [id, positions] : zip(from.variable->columns, from.variable->positions))
+        for (auto [element, position] : enumerate(positions))
+          scalars[position] = (looksBack ? ValueRow(after) : row)[layout.offset(id) + element];
+    } else if (from.kind != Source::Kind::Constant) {
+      ArrayRef<Term> terms = from.kind == Source::Kind::Argument ? step.message : indicesIn(step.step, move, system);
+      size_t width = from.kind == Source::Kind::Argument ? scalars.size() : widthInDuty(type);
+      if (terms.size() < from.number + width)
+        return std::nullopt;
+      for (auto [scalar, term] : zip(scalars, scalarsOfRow(terms.slice(from.number, width), type, *system.terms))) {
+        Rational value = states.evaluator().scalar(term, row);
+        if (!SmallDomain{INT64_MIN, INT64_MAX}.contains(value))
+          return std::nullopt;
+        scalar = static_cast<int64_t>(value.numerator);
+      }
+    }
+  }
+  auto [entry, isNew] = numbers.try_emplace({reader.site, values}, views.size());
+  if (isNew)
+    views.push_back({reader.site, std::move(values)});
+  return entry->second;
+}
+
+} // namespace tenon

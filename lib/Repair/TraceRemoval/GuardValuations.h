@@ -1,0 +1,78 @@
+//===- GuardValuations.h - The values that a guard would see in a step ----===//
+
+#ifndef TENON_LIB_REPAIR_TRACEREMOVAL_GUARDVALUATIONS_H
+#define TENON_LIB_REPAIR_TRACEREMOVAL_GUARDVALUATIONS_H
+
+#include "GuardSites.h"
+#include "GuardText.h"
+#include "RepairTarget.h"
+
+#include "tenon/Check/Runs/DeclaredVariables.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Front/Sema/Meanings.h"
+
+#include <map>
+
+namespace tenon {
+
+/// A component and the index of one of its transitions.
+using GuardedMove = std::pair<uint32_t, uint32_t>;
+
+/// Maps the steps of a system to guard sites: those of the repaired definition, and of the functions that only it
+/// calls.
+class GuardValuations {
+public:
+  struct Site : GuardSite {
+    size_t position = 0; ///< The index in the result of guardSitesOf().
+    std::vector<GuardedMove> moves = {};
+    std::vector<GuardOperand> operands = {}; ///< The operands that are in scope and have a value in each move.
+    bool hasSeveralSteps = false;
+  };
+  /// A site, with one valuation of its operands.
+  struct SiteValuation {
+    uint32_t site = 0;
+    GuardValuation values;
+  };
+
+  /// All arguments must outlive this. `states` are those of the target's system, which was lowered from `source`.
+  GuardValuations(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states);
+
+  /// Returns the index in `views` of what the guard of `move` sees in a step from the state `row`. Returns nullopt if
+  /// no guard can block the step, or if the step is the failure of that component's own assertion.
+  std::optional<uint32_t> valuationOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row);
+
+  std::vector<Site> sites;
+  std::vector<SiteValuation> views;
+
+private:
+  struct Source {
+    enum class Kind { Variable, Argument, Index, Constant };
+    GuardOperand operand;
+    Kind kind = Kind::Variable;
+    int64_t number = 0; ///< The position in the message or in the last fairness duty, or the constant's value.
+    const DeclaredVariable *variable = nullptr;
+  };
+  struct Reader {
+    uint32_t site = 0;
+    std::vector<Source> sources;
+  };
+
+  void addSite(Site site, llvm::StringRef repaired);
+  std::vector<Source> sourcesOf(const Site &site, GuardedMove move) const;
+  std::optional<Source> sourceOf(const Symbol &symbol, const Site &site, GuardedMove move) const;
+  std::optional<Source> indexOf(llvm::StringRef name, GuardedMove move) const;
+  std::optional<Source> parameterOf(llvm::StringRef name, const Site &site, GuardedMove move) const;
+
+  const ProgramSystem &system;
+  const SystemModel &source;
+  FiniteStates &states;
+  Meanings meanings;
+  DeclaredVariables declared{system};
+  RowLayout layout{system.variables};
+  llvm::DenseMap<GuardedMove, Reader> readers;
+  std::map<std::pair<uint32_t, GuardValuation>, uint32_t> numbers;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_TRACEREMOVAL_GUARDVALUATIONS_H

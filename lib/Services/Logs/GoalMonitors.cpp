@@ -1,0 +1,93 @@
+//===- GoalMonitors.cpp - Invariants and properties along a log -----------===//
+
+#include "GoalMonitors.h"
+
+#include "tenon/Core/Program/StepConditions.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+void GoalMonitors::begin(Row &row) {
+  for (size_t i = 0; i < watchers.size() && !broken(row); ++i)
+    settle(i, {watchers[i].programs->monitor->program.initial}, row);
+}
+
+/// Takes the constraints that hold. They are urgent, except at the initial location.
+void GoalMonitors::settle(size_t watcher, Place locations, Row &row) {
+  const ProgramSystem &system = *watchers[watcher].programs;
+  const Program &monitor = system.monitor->program;
+  auto holds = [&](Term condition) { return stepper.evaluator.holds(condition, stepper.valuesIn(row)); };
+  Place staying;
+  for (size_t next = 0; next < locations.size(); ++next) {
+    Location at = locations[next];
+    if (at == ErrorLocation || !monitor.locations[at].accepting) {
+      Place place(ValueRow{row}.take_front(system.components.size()));
+      place.push_back(at);
+      if (isViolation(system, place)) {
+        std::fill_n(&row[first], watchers.size(), ~static_cast<int64_t>(watcher));
+        return;
+      }
+    }
+    bool leaves = false;
+    for (const ProgramTransition &transition : monitor.from(at)) {
+      const ProgramAction &action = transition.action;
+      if (action.kind != ActionKind::Constraint || (holds(action.defined) && !holds(action.guard)))
+        continue;
+      leaves = at != monitor.initial;
+      if (Location to = holds(action.defined) ? transition.to : ErrorLocation; !is_contained(locations, to))
+        locations.push_back(to);
+    }
+    if (!leaves && !is_contained(staying, at))
+      staying.insert(lower_bound(staying, at), at);
+  }
+  auto [known, isNew] = numbers.try_emplace(staying, sets.size());
+  if (isNew)
+    sets.push_back(staying);
+  row[first + watcher] = known->second;
+}
+
+bool GoalMonitors::isBreach(const Program &monitor, const Row &before, const Row &after) {
+  return any_of(monitor.from(monitor.initial), [&](const ProgramTransition &transition) {
+    if (!transition.breach)
+      return false;
+    if (!overSteps) {
+      twoRows = doubledVariables(stepper.rules.system.variables);
+      overSteps = std::make_unique<RowEvaluator>(twoRows);
+    }
+    size_t count = stepper.rules.slots.size() - stepper.rules.components.size();
+    Row both = stepper.valuesIn(after).take_front(count);
+    append_range(both, stepper.valuesIn(before).take_front(count));
+    return overSteps->holds(transition.breach, both);
+  });
+}
+
+void GoalMonitors::follow(const Row &before, const Move &move) {
+  const StepRule &rule = stepper.rules.of(move.step);
+  for (size_t i = 0; i < watchers.size() && !broken(move.next); ++i) {
+    if (!rule.access.writes[first + i])
+      continue;
+    const Monitor &monitor = *watchers[i].programs->monitor;
+    LabelId seen = stepper.rules.system.visible(rule.transition->action.label);
+    Place locations = sets[before[first + i]];
+    if (rule.action && (binary_search(monitor.program.events, seen) || binary_search(monitor.program.channels, seen))) {
+      std::vector<DataValue> message = valuesOf(move.step.original.message, move.message);
+      stepper.evaluator.setInputs(message);
+      auto holds = [&](Term condition) { return stepper.evaluator.holds(condition, stepper.valuesIn(before)); };
+      for (Location at : std::exchange(locations, {})) {
+        size_t count = locations.size();
+        for (const ProgramTransition &transition : monitor.program.from(at))
+          if (transition.action.label == seen && holds(transition.action.guard) && holds(transition.action.guardAfter))
+            locations.push_back(transition.to);
+        if (locations.size() == count && !monitor.partial)
+          locations.push_back(ErrorLocation);
+      }
+      stepper.evaluator.setInputs({});
+    }
+    if (isBreach(monitor.program, before, move.next))
+      locations.push_back(ErrorLocation);
+    settle(i, std::move(locations), move.next);
+  }
+}
+
+} // namespace tenon::logs

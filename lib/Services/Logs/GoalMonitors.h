@@ -1,0 +1,41 @@
+//===- GoalMonitors.h - Invariants and properties along a log -------------===//
+
+#ifndef TENON_LIB_SERVICES_LOGS_GOALMONITORS_H
+#define TENON_LIB_SERVICES_LOGS_GOALMONITORS_H
+
+#include "Stepper.h"
+
+namespace tenon::logs {
+
+/// Runs the monitors of the goals on rows, as Watcher does on concrete states. A watcher's slot holds the ID of the set
+/// of locations that it can be in. Once watcher `i` is violated, all their slots hold `~i`.
+class GoalMonitors {
+public:
+  GoalMonitors(Stepper &machine, llvm::ArrayRef<Watcher> all)
+      : stepper(machine), watchers(all), first(machine.rules.slots.size()) {}
+
+  bool hasBegun(const Row &row) const { return watchers.empty() || row[first] != Unspecified; }
+  /// Starts the watchers in this state. No watched slot may be `Unspecified`.
+  void begin(Row &row);
+  void follow(const Row &before, const Move &move);
+  /// Returns the watcher that the path to this state has violated, or null.
+  const Watcher *broken(const Row &row) const {
+    return !watchers.empty() && row[first] < 0 && row[first] != Unspecified ? &watchers[~row[first]] : nullptr;
+  }
+
+private:
+  bool isBreach(const Program &monitor, const Row &before, const Row &after);
+  void settle(size_t watcher, Place locations, Row &row);
+
+  Stepper &stepper;
+  llvm::ArrayRef<Watcher> watchers;
+  unsigned first;
+  std::vector<Place> sets;
+  std::map<Place, int64_t> numbers;
+  std::vector<ProgramVariable> twoRows;
+  std::unique_ptr<RowEvaluator> overSteps; ///< Evaluates `twoRows`. Created for the first invariant with `old`.
+};
+
+} // namespace tenon::logs
+
+#endif // TENON_LIB_SERVICES_LOGS_GOALMONITORS_H

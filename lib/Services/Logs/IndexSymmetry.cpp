@@ -1,0 +1,106 @@
+//===- IndexSymmetry.cpp - Whether a model is symmetric in its threads ----===//
+
+#include "IndexSymmetry.h"
+
+#include "UnloggedClosure.h"
+
+#include "tenon/Core/Lts/Relations.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+namespace {
+
+struct GraphStep {
+  StateId from, to;
+  const StepRule *rule; ///< It is null for a step from state 0 to an initial state.
+  Numbers message;
+};
+
+} // namespace
+
+/// There are none if they are too many, or if some values were left out.
+static std::vector<GraphStep> allStepsOf(Subject &subject) {
+  constexpr size_t MaxSteps = 50'000;
+  std::vector<GraphStep> steps;
+  std::deque<Row> rows(1);
+  StringMap<StateId> numbers;
+  StateKey key;
+  auto numberOf = [&](const Row &row) {
+    if (subject.watch.broken(row))
+      return ErrorState;
+    subject.keys.make(row, key);
+    auto [entry, isNew] = numbers.try_emplace(key.bytes, rows.size());
+    if (isNew)
+      rows.push_back(row);
+    return entry->second;
+  };
+  subject.stepper.omission = nullptr;
+  for (Row &row : subject.stepper.initialRows()) {
+    if (Stepper::firstUnspecified(subject.rules.watched, row))
+      return {};
+    subject.watch.begin(row);
+    steps.push_back({0, numberOf(row), nullptr, {}});
+  }
+  for (StateId from = 1; from < rows.size(); ++from)
+    for (const StepRule *rule : rulesAt(subject.rules, rows[from])) {
+      if (steps.size() > MaxSteps || Stepper::firstUnspecified(rule->access.reads, rows[from]))
+        return {};
+      subject.stepper.take(*rule, rows[from], {}, [&](const Move &move) {
+        if (!move.step.fails)
+          subject.watch.follow(rows[from], move);
+        steps.push_back({from, move.step.fails ? ErrorState : numberOf(move.next), rule, move.message});
+      });
+    }
+  return subject.stepper.omission ? std::vector<GraphStep>() : steps;
+}
+
+bool isSymmetricIn(Subject &subject, const NumberRange &family) {
+  std::vector<GraphStep> steps = allStepsOf(subject);
+  NameParts prefix = partsOf(family.family);
+  auto labels = std::make_shared<LabelTable>();
+  // A label has all that an event can say: the action, its message, and the members of the family that take part.
+  auto permuted = [&](function_ref<int64_t(int64_t)> permutation) {
+    auto renumber = [&](NameParts &name) {
+      int64_t index = 0;
+      bool isMember = name.size() > prefix.size() && ArrayRef(name).take_front(prefix.size()).equals(prefix) &&
+                      to_integer(name[prefix.size()], index, 10);
+      if (isMember)
+        name[prefix.size()] = itostr(permutation(index));
+      return isMember;
+    };
+    LtsBuilder builder(labels);
+    for (const GraphStep &step : steps) {
+      NameParts label;
+      if (step.rule && step.rule->action) {
+        renumber(label = step.rule->action->parts);
+        append_range(label, map_range(step.message, itostr));
+        std::set<NameParts> members;
+        for (uint32_t partner : step.rule->partners)
+          if (NameParts name = partsOf(subject.programs.components[partner].name); renumber(name))
+            members.insert(std::move(name));
+        for (const NameParts &member : members)
+          append_range(label, member);
+      }
+      builder.reserveStates((step.to == ErrorState ? step.from : step.to) + 1);
+      builder.add(step.from, label.empty() ? LabelTable::Tau : labels->intern(join(label, ".")), step.to);
+    }
+    return builder.build("");
+  };
+  if (steps.empty() || family.low == family.high)
+    return family.low == family.high;
+  Lts original = permuted([](int64_t index) { return index; });
+  auto keepsRuns = [&](function_ref<int64_t(int64_t)> permutation) {
+    return cantFail(compareLts(original, permuted(permutation), Equivalence::Branching, Budget())).equivalent;
+  };
+  int64_t low = family.low;
+  return keepsRuns([&](int64_t index) { return index == low       ? low + 1
+                                               : index == low + 1 ? low
+                                                                  : index; }) &&
+         keepsRuns([&](int64_t index) { return index == family.high ? low : index + 1; });
+}
+
+} // namespace tenon::logs

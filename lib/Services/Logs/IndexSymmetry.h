@@ -1,0 +1,17 @@
+//===- IndexSymmetry.h - Whether a model is symmetric in its threads ------===//
+
+#ifndef TENON_LIB_SERVICES_LOGS_INDEXSYMMETRY_H
+#define TENON_LIB_SERVICES_LOGS_INDEXSYMMETRY_H
+
+#include "Subject.h"
+
+namespace tenon::logs {
+
+/// Returns true if the system's runs are invariant under all permutations of a family's indices. Compares the system
+/// with itself under a swap and a rotation, which generate all permutations. Returns false for a system with more than
+/// some ten thousand transitions.
+bool isSymmetricIn(Subject &subject, const NumberRange &family);
+
+} // namespace tenon::logs
+
+#endif // TENON_LIB_SERVICES_LOGS_INDEXSYMMETRY_H

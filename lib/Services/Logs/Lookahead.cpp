@@ -1,0 +1,101 @@
+//===- Lookahead.cpp - Can a thread still do its next event? --------------===//
+
+#include "Lookahead.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+void Lookahead::enter(const Event &event) {
+  for (const Event::ActionMatch &way : event.ways)
+    for (uint32_t rule : way.reading->rules)
+      for (uint32_t partner : rules.all[rule].partners) {
+        std::deque<uint64_t> &ranks = upcoming[partner];
+        while (!ranks.empty() && ranks.front() < firstRank)
+          ranks.pop_front();
+        if (ranks.empty() || ranks.back() != event.rank)
+          ranks.push_back(event.rank);
+      }
+}
+
+uint64_t Lookahead::nextEventOf(uint32_t component, uint64_t rank) {
+  constexpr uint64_t Horizon = 4096;
+  const std::deque<uint64_t> &ranks = upcoming[component];
+  for (entered = std::max(entered, firstRank); ranks.empty() || ranks.back() < rank; ++entered) {
+    const Event *event = entered < rank + Horizon ? order.peek(entered) : nullptr;
+    if (!event)
+      return NoRank;
+    enter(*event);
+  }
+  return *lower_bound(ranks, rank);
+}
+
+bool Lookahead::isPredictable(const StepRule &rule, const Row &state) const {
+  return rule.readsOnlyOwn && !Stepper::firstUnspecified(rule.access.reads, state);
+}
+
+bool Lookahead::mayGive(const StepRule &rule, const Event::ActionMatch &way, const Row &state) {
+  if (!isPredictable(rule, state))
+    return true;
+  bool isPossible = false;
+  subject.stepper.take(rule, state, way.message, [&](const Move &move) { isPossible |= !move.step.fails; });
+  return isPossible;
+}
+
+/// A step that depends on others counts as possible, and what it writes becomes `Unspecified`.
+bool Lookahead::mayArriveBy(const StepRule &rule, Walk &walk, const Row &state) {
+  Location target = rule.transition->to;
+  if (target == ErrorLocation || !walk.event.kind->approaches[target]) {
+    walk.isPrivate &= target == ErrorLocation;
+    return false;
+  }
+  walk.isPrivate &= rule.isPrivate && !rule.access.writes.anyCommon(subject.kept);
+  SmallVector<Row, 1> targets;
+  if (isPredictable(rule, state)) {
+    subject.stepper.take(rule, state, {}, [&](const Move &move) {
+      if (!move.step.fails && targets.size() <= walk.stepsLeft)
+        targets.push_back(move.next);
+    });
+  } else {
+    Row &next = targets.emplace_back(state);
+    for (unsigned slot : rule.access.writes.set_bits())
+      if (slot >= rules.components.size())
+        next[slot] = Unspecified;
+    next[walk.component] = target;
+  }
+  return any_of(targets, [&](const Row &next) { return mayArrive(walk, next); });
+}
+
+bool Lookahead::mayArrive(Walk &walk, const Row &state) {
+  const Rules::AtLocation &at = rules.components[walk.component].at[state[walk.component]];
+  if (walk.stepsLeft == 0 || at.mayBeLed)
+    return true;
+  --walk.stepsLeft;
+  for (uint32_t number : at.led) {
+    const StepRule &rule = rules.all[number];
+    for (const Event::ActionMatch &way : walk.event.ways)
+      if (binary_search(way.reading->rules, number) && mayGive(rule, way, state))
+        return true;
+    if (rule.isUnlogged && mayArriveBy(rule, walk, state))
+      return true;
+  }
+  return false;
+}
+
+Lookahead::LookaheadResult Lookahead::lookAhead(uint32_t component, const Row &state, uint64_t rank) {
+  constexpr unsigned MaxSteps = 16;
+  if (rules.components[component].at[state[component]].isRetired)
+    return {};
+  uint64_t deadline = nextEventOf(component, rank);
+  const Event *event = deadline == NoRank ? nullptr : order.at(0, deadline);
+  if (!event || event->kind->leaders.size() != 1 || event->kind->leaders.front() != component)
+    return {};
+  Walk walk{component, *event, MaxSteps};
+  // A step that is left out here casts doubt on this walk, but not on the search.
+  const char *earlier = std::exchange(subject.stepper.omission, nullptr);
+  bool isPossible = mayArrive(walk, state) || subject.stepper.omission;
+  subject.stepper.omission = earlier;
+  return isPossible ? LookaheadResult() : LookaheadResult{deadline, walk.isPrivate};
+}
+
+} // namespace tenon::logs

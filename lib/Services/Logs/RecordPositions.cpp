@@ -1,0 +1,135 @@
+//===- RecordPositions.cpp - The source positions of a record's parts -----===//
+
+#include "RecordPositions.h"
+
+#include "JsonValues.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+const RecordPositions *RecordPositions::field(StringRef name) const {
+  auto found = find_if(reverse(parts), [&](const RecordPositions &part) { return part.key == name; });
+  return found == parts.rend() ? nullptr : &*found;
+}
+
+void RecordPositions::findRepeatedKeys(std::vector<std::string> &keys) const {
+  StringSet<> seen;
+  for (const RecordPositions &part : parts) {
+    if (!part.key.empty() && !seen.insert(part.key).second)
+      keys.push_back(part.key);
+    part.findRepeatedKeys(keys);
+  }
+}
+
+namespace {
+
+/// The text is known to be well-formed, so this only has to find the bounds of its values.
+struct OutlineScanner {
+  StringRef take(size_t count);
+  StringRef takeToken();
+  void skipBlanks();
+  std::string key();
+  RecordPositions value();
+
+  StringRef rest;
+  bool isEdn;
+  uint64_t line, column;
+};
+
+} // namespace
+
+StringRef OutlineScanner::take(size_t count) {
+  StringRef taken = rest.take_front(count);
+  rest = rest.substr(count);
+  size_t breaks = taken.count('\n');
+  line += breaks;
+  column = breaks == 0 ? column + taken.size() : taken.size() - taken.rfind('\n');
+  return taken;
+}
+
+/// Takes a string or a word.
+StringRef OutlineScanner::takeToken() {
+  if (!rest.starts_with("\""))
+    return take(rest.find_first_of(" \t\r\n,;\"()[]{}", rest.starts_with("\\") ? 2 : 1));
+  size_t end = 1;
+  while (end < rest.size() && rest[end] != '"')
+    end += rest[end] == '\\' ? 2 : 1;
+  return take(end + 1);
+}
+
+/// The comments, tags and discarded values of EDN count as blanks.
+void OutlineScanner::skipBlanks() {
+  while (true) {
+    take(rest.find_first_not_of(isEdn ? " \t\r\n," : " \t\r\n,:"));
+    if (rest.starts_with(";")) {
+      take(rest.find('\n'));
+    } else if (rest.starts_with("#_")) {
+      take(2);
+      value();
+    } else if (rest.starts_with("#") && !rest.starts_with("#{") && !rest.starts_with("##")) {
+      takeToken();
+    } else {
+      return;
+    }
+  }
+}
+
+std::string OutlineScanner::key() {
+  StringRef text = rest;
+  value();
+  text = text.drop_back(rest.size());
+  size_t unused = 0;
+  if (std::optional<json::Value> name =
+          text.contains('\\') ? expectedToOptional(parseLine(text, unused)) : std::nullopt)
+    return plainText(*name);
+  return (text.starts_with(":") ? text.drop_front() : text.trim('"')).str();
+}
+
+RecordPositions OutlineScanner::value() {
+  skipBlanks();
+  RecordPositions outline{line, column};
+  bool isObject = rest.starts_with("{"), isSet = rest.starts_with("#{");
+  if (!isObject && !isSet && !rest.starts_with("[") && !rest.starts_with("(")) {
+    takeToken();
+    return outline;
+  }
+  take(isSet ? 2 : 1);
+  for (skipBlanks(); !rest.empty() && !StringRef("}])").contains(rest.front()); skipBlanks()) {
+    std::string name = isObject ? key() : "";
+    outline.parts.push_back(value());
+    outline.parts.back().key = std::move(name);
+  }
+  take(1);
+  return outline;
+}
+
+RecordPositions recordPositionsOf(StringRef text, bool isEdn, uint64_t line, uint64_t column) {
+  return OutlineScanner{text, isEdn, line, column}.value();
+}
+
+/// Counts the fields of all objects within a value, but may stop once it has found `enough`.
+static size_t countFields(const json::Value &value, size_t enough) {
+  size_t count = 0;
+  if (const json::Object *object = value.getAsObject()) {
+    count = object->size();
+    for (auto field = object->begin(); count < enough && field != object->end(); ++field)
+      count += countFields(field->second, enough - count);
+  } else if (const json::Array *array = value.getAsArray()) {
+    for (const auto *element = array->data(); count < enough && element != array->data() + array->size(); ++element)
+      count += countFields(*element, enough - count);
+  }
+  return count;
+}
+
+void findRepeatedKeys(const json::Value &value, StringRef text, bool isEdn, size_t colons,
+                      std::vector<std::string> &keys) {
+  // JSON has one colon for each field, so most texts need no second reading.
+  if (isEdn || countFields(value, colons) < colons)
+    recordPositionsOf(text, isEdn, 1, 1).findRepeatedKeys(keys);
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,211 @@
+//===- TestRun.cpp - One test of the running program ----------------------===//
+
+#include "TestRun.h"
+
+#include "LogSearch.h"
+#include "PendingSteps.h"
+#include "UnloggedClosure.h"
+
+#include "tenon/Support/FileEncoding.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+TestRun::TestRun(Subject &system, Inputs &table, Adapter &program) : subject(&system), inputs(&table), adapter(&program) {
+  for (const Row &row : system.stepper.initialRows())
+    states.push_back(makeIntrusiveRefCnt<Node>(row));
+  exchange(json::Object{{"reset", true}}, nullptr);
+}
+
+ArrayRef<Input> TestRun::offers() {
+  return passes() ? ArrayRef(inputs->offersIn(states).inputs) : ArrayRef<Input>();
+}
+
+bool TestRun::takes(Input input, bool mayFail) {
+  constexpr size_t MaxStates = 4096;
+  bool isTaken = false;
+  visitUnloggedClosure(*subject, states, MaxStates, [&](const NodeRef &, const Row &row, bool) {
+    for (const StepRule *rule : rulesAt(subject->rules, row))
+      if (rule->action == &inputs->actionOf(input))
+        inputs->stepper.take(*rule, row, inputs->argumentsOf(input),
+                             [&](const Move &move) { isTaken |= mayFail || !move.step.fails; });
+  });
+  return isTaken;
+}
+
+void TestRun::send(Input input) {
+  sent.push_back(input);
+  exchange(inputs->lineOf(input), &inputs->actionOf(input));
+}
+
+void TestRun::sendAll(ArrayRef<Input> test) {
+  for (Input input : test)
+    if (binary_search(offers(), input))
+      send(input);
+}
+
+void TestRun::checkLastSteps() {
+  if (LogResult unused; passes() && !checkPendingSteps(*subject, states, /*doubt=*/nullptr, unused))
+    answer = DriveResult::Answer::Differs;
+}
+
+void TestRun::takeBlameFor(const TestRun &next) {
+  endsInReset = true;
+  log += ResetLine.str() + "\n";
+  answer = next.answer;
+  reason = next.reason;
+  if (!passes() && reason.empty())
+    reason =
+        "the model cannot begin with the reply to the reset: " + join(split(StringRef(next.log).rtrim(), '\n'), ", ");
+}
+
+void TestRun::reset() {
+  if (passes())
+    takeBlameFor(TestRun(*subject, *inputs, *adapter));
+}
+
+bool TestRun::awaitExit() {
+  bool hasEnded = true;
+  endsInExit = passes();
+  if (Error death = passes() ? adapter->finish().moveInto(hasEnded) : Error::success())
+    failWith(std::move(death), " at the end of its input");
+  return hasEnded;
+}
+
+void TestRun::failWith(Error silence, const std::string &occasion) {
+  handleAllErrors(std::move(silence), [&](const ErrorInfoBase &error) {
+    using enum DriveResult::Answer;
+    std::error_code code = error.convertToErrorCode();
+    answer = code == std::errc::timed_out ? Hangs : code == std::errc::operation_canceled ? Unknown : Dies;
+    reason = error.message() + (answer == Unknown ? "" : occasion);
+  });
+}
+
+/// Many adapters always write the member, and leave it empty if all is well.
+static bool reportsError(const json::Object &reply) {
+  const json::Value *error = reply.get("error");
+  return error && !is_contained({"null", "false", "0", R"("")", "[]", "{}"}, jsonText(*error));
+}
+
+/// Whether an object of a reply is an event of its own, and does not just repeat the input. Channels of one name can
+/// differ in their prefixes and in their indices, which lead the values.
+static bool isOutput(const json::Object &object, const json::Object &input, const NamedAction *action) {
+  auto differsIn = [&](StringRef member) {
+    return object.get(member) && (!input.get(member) || *object.get(member) != *input.get(member));
+  };
+  if (!object.get("action") || differsIn("action"))
+    return differsIn("action");
+  return action && !action->type->isOperation && (differsIn("who") || differsIn("values"));
+}
+
+/// An object that is no output has the result and the state of the input. A reply that makes sense, but reports an
+/// error, sets the answer and fails.
+Error TestRun::readReply(StringRef reply, json::Object line, const NamedAction *action, std::vector<Event> &events) {
+  size_t column = 0;
+  Expected<json::Value> value = parseLine(reply, column);
+  if (!value)
+    return value.takeError();
+  std::vector<std::string> repeated;
+  findRepeatedKeys(*value, reply, /*isEdn=*/false, reply.count(':'), repeated);
+  if (!repeated.empty())
+    return problem("it has the key '" + shortened(repeated.front()) + "' more than once");
+  auto complaint = [&] {
+    answer = DriveResult::Answer::Differs;
+    return problem("reports an error");
+  };
+  json::Array *several = value->getAsArray();
+  std::vector<json::Value> lines;
+  for (json::Value &part : several ? MutableArrayRef(several->data(), several->size()) : MutableArrayRef(*value)) {
+    json::Object *object = part.getAsObject();
+    if (!object)
+      return problem("a reply is an object, or an array of objects");
+    object->erase("clock");
+    if (isOutput(*object, line, action)) {
+      lines.push_back(std::move(part));
+      continue;
+    }
+    if (reportsError(*object))
+      return complaint();
+    for (const char *name : {"result", "state"})
+      if (json::Value *member = object->get(name))
+        line[name] = std::move(*member);
+  }
+  if (const json::Value *result = line.get("result");
+      action && action->type->result && (!result || (result->getAsNull() && !action->type->result->isOption())))
+    return problem("it has no result");
+  if (action)
+    lines.insert(lines.begin(), json::Value(std::move(line)));
+  std::string text;
+  for (const json::Value &one : lines) {
+    if (Error error = subject->parser.parse(one, Element(), events.emplace_back()))
+      return error;
+    if (events.back().kind->isIgnored)
+      events.pop_back();
+    else if (reportsError(*one.getAsObject()))
+      return complaint();
+    else
+      text += jsonText(one) + "\n";
+  }
+  log += text;
+  return Error::success();
+}
+
+void TestRun::exchange(json::Object line, const NamedAction *action) {
+  constexpr size_t LongReply = 200;
+  std::string request = jsonText(json::Object(line)), reply;
+  std::vector<Event> events;
+  if (Error silence = adapter->exchange(request).moveInto(reply)) {
+    failWith(std::move(silence), ", after it was sent " + request);
+  } else if (Error nonsense = readReply(inUtf8(reply), std::move(line), action, events)) {
+    bool isNonsense = passes();
+    if (isNonsense)
+      answer = DriveResult::Answer::Nonsense;
+    reply.resize(std::min(reply.size(), LongReply));
+    std::replace_if(reply.begin(), reply.end(), std::not_fn(isPrint), '?');
+    reason = "the reply `" + reply + "` to " + request + (isNonsense ? " makes no sense: " : " ") +
+             toString(std::move(nonsense));
+  } else {
+    return advance(std::move(events));
+  }
+  if (action)
+    log += request + "\n";
+}
+
+/// Whether these slots are all that matters in a state.
+static bool areAllLive(const BitVector &given, const Rules &rules) {
+  return all_of(rules.components, [&](const Rules::OfComponent &component) {
+    return component.at.size() == 1 && all_of(component.at.front().live.set_bits(), [&](unsigned variable) {
+             unsigned first = rules.slots.slotOf(component.first + variable),
+                      end = rules.slots.slotOf(component.first + variable + 1);
+             return end <= given.size() && given.find_first_unset_in(first, end) < 0;
+           });
+  });
+}
+
+void TestRun::advance(std::vector<Event> events) {
+  std::vector<Row> rows;
+  for (const NodeRef &node : std::exchange(states, {}))
+    node->unpack(rows.emplace_back());
+  EventOrder order(std::move(events));
+  LogSearch search(*subject, order, LogSearch::Aim::AllStates);
+  search.run(rows);
+  showsState = areAllLive(order.observed, subject->rules);
+  if (search.limit != Budget::Limit::None) {
+    answer = DriveResult::Answer::Unknown;
+    reason = subject->lowering.theBudget().describe(search.limit);
+    return;
+  }
+  if (search.end) {
+    copy_if(search.furthest(), std::back_inserter(states), [](const NodeRef &node) { return !node->breach; });
+    if (const std::string &due = inputs->offersIn(states).dueOutput; !due.empty())
+      reason = "the last reply lacks an output that is due, such as " + due;
+  }
+  if (!search.end || !reason.empty())
+    answer = DriveResult::Answer::Differs;
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,122 @@
+//===- UnloggedClosure.cpp - All that can happen before the next event ----===//
+
+#include "UnloggedClosure.h"
+
+#include "tenon/Core/Program/StepParts.h"
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/StringMap.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+std::vector<const StepRule *> rulesAt(const Rules &rules, const Row &row) {
+  std::vector<const StepRule *> found;
+  for (auto [number, component] : enumerate(rules.components))
+    for (uint32_t rule : component.at[row[number]].led)
+      found.push_back(&rules.all[rule]);
+  return found;
+}
+
+bool mayHappen(Subject &subject, const StepRule &rule, const Row &row) {
+  const ProgramAction &action = rule.transition->action;
+  if (Stepper::firstUnspecified(rule.access.reads, row))
+    return true;
+  if (!action.inputs.empty() && !rule.reader) // The environment has too many values to try them for this.
+    return !action.guard || !action.choices.empty() || mentionsInputs(action.guard) ||
+           subject.stepper.evaluator.holds(action.guard, subject.stepper.valuesIn(row));
+  bool isPossible = false;
+  subject.stepper.take(rule, row, {}, [&](const Move &move) { isPossible |= !move.step.fails; });
+  return isPossible;
+}
+
+bool mayEventHappen(Subject &subject, const Row &row) {
+  return any_of(rulesAt(subject.rules, row),
+                [&](const StepRule *rule) { return rule->action && mayHappen(subject, *rule, row); });
+}
+
+bool visitUnloggedClosure(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
+                       function_ref<void(const NodeRef &, const Row &, bool)> visit, SilentSteps *silent,
+                       bool followsWatchers) {
+  std::vector<NodeRef> nodes = starts.take_front(most);
+  bool isComplete = starts.size() <= most;
+  StringMap<uint32_t> numbers;
+  for (auto [number, node] : enumerate(nodes))
+    numbers.try_emplace(node->key.bytes, number);
+  Row row;
+  StateKey key;
+  for (size_t next = 0; next < nodes.size(); ++next) {
+    NodeRef node = nodes[next];
+    auto child = [&](const Row &state) {
+      auto made = makeIntrusiveRefCnt<Node>(state);
+      made->parent = node;
+      return made;
+    };
+    auto add = [&](const Row &state) {
+      subject.keys.make(state, key);
+      if (!numbers.try_emplace(key.bytes, nodes.size()).second)
+        return false;
+      isComplete &= nodes.size() < most;
+      if (isComplete)
+        nodes.push_back(child(state));
+      return isComplete;
+    };
+    node->unpack(row);
+    std::vector<const StepRule *> rules = rulesAt(subject.rules, row);
+    if (followsWatchers && subject.watch.broken(row))
+      rules.clear();
+    for (const StepRule *rule : rules)
+      while (std::optional<unsigned> slot = Stepper::firstUnspecified(rule->access.reads, row)) {
+        Numbers values = subject.stepper.choicesAt(*slot);
+        if (values.empty())
+          return false;
+        for (int64_t value : drop_begin(values)) {
+          row[*slot] = value;
+          add(row);
+        }
+        row[*slot] = values.front();
+        node = child(row);
+      }
+    SilentSteps::value_type targets;
+    for (const StepRule *rule : rules)
+      if (rule->isUnlogged)
+        subject.stepper.take(*rule, row, {}, [&](const Move &move) {
+          if (move.step.fails)
+            return;
+          if (followsWatchers && subject.watch.hasBegun(row))
+            subject.watch.follow(row, move);
+          if (add(move.next)) {
+            nodes.back()->step = &move.step;
+            nodes.back()->message = move.message;
+          }
+          if (!rule->action)
+            targets.push_back(numbers.lookup(key.bytes));
+        });
+    visit(node, row, targets.empty());
+    if (silent)
+      silent->push_back(std::move(targets));
+  }
+  return isComplete;
+}
+
+std::vector<std::vector<uint32_t>> terminalCycles(const SilentSteps &silent) {
+  auto unvisited = static_cast<uint32_t>(silent.size());
+  Components components = findComponents(unvisited + 1, [&](uint32_t state, size_t i) -> std::optional<uint32_t> {
+    if (state == unvisited || i >= silent[state].size())
+      return std::nullopt;
+    return std::min(silent[state][i], unvisited);
+  });
+  std::vector<std::vector<uint32_t>> cycles(components.count());
+  for (uint32_t state = 0; state < unvisited; ++state)
+    if (!components.trivial[components.of[state]])
+      cycles[components.of[state]].push_back(state);
+  for (uint32_t state = 0; state < unvisited; ++state)
+    for (uint32_t target : silent[state])
+      if (components.of[std::min(target, unvisited)] != components.of[state])
+        cycles[components.of[state]].clear();
+  llvm::erase_if(cycles, [](const std::vector<uint32_t> &cycle) { return cycle.empty(); });
+  return cycles;
+}
+
+} // namespace tenon::logs
