@@ -75,7 +75,7 @@ enum class Severity { Error, Warning, Note };
 struct Diagnostic {
   Severity severity = Severity::Error;
   std::string message;
-  std::string name; ///< The name of a refusal, warning or remark, which `// tenon: allow NAME` suppresses.
+  std::string name;    ///< The name of a refusal, warning or remark, which `// tenon: allow NAME` suppresses.
   Position begin, end; ///< `end` is one past the last byte.
   std::vector<Diagnostic> notes;
 };
@@ -86,7 +86,7 @@ using Values = std::map<std::string, std::string>;
 struct Step {
   std::string action;                  ///< A label, a statement such as `n := n + 1`, or `tau` if it is hidden.
   std::vector<std::string> components; ///< The components that take part in the step.
-  std::vector<Position> statements; ///< The source lines that components with data execute.
+  std::vector<Position> statements;    ///< The source lines that components with data execute.
   Values values;                       ///< The variables that the step sets.
 };
 
@@ -104,8 +104,8 @@ struct Result {
   std::string system;   ///< The system that the goal is about.
   std::string property; ///< The property's name. Empty if the kind needs none.
   Verdict verdict = Verdict::Unknown;
-  bool isVacuous = false; ///< True if the property observed nothing, so the verdict says nothing about the system.
-  bool isAsWanted = false; ///< True if the goal holds and is not vacuous, or if it matches its `expect` clause.
+  bool isVacuous = false;     ///< True if the property observed nothing, so the verdict says nothing about the system.
+  bool isAsWanted = false;    ///< True if the goal holds and is not vacuous, or if it matches its `expect` clause.
   std::string reason;         ///< Why the verdict is unknown, or a remark on it.
   std::optional<Trace> trace; ///< A counterexample, or the path to the target of `reaches`.
   std::vector<std::string> assumptions; ///< The assumptions of a compositional proof, as FSP definitions.
@@ -113,8 +113,8 @@ struct Result {
 
 /// The values are the exit codes of the command.
 enum class Status {
-  Success = 0, ///< Every goal has the wanted verdict, or has been repaired.
-  Failure = 1, ///< Some goal does not have the wanted verdict.
+  Success = 0,  ///< Every goal has the wanted verdict, or has been repaired.
+  Failure = 1,  ///< Some goal does not have the wanted verdict.
   BadInput = 2, ///< The model or an option is wrong, and a diagnostic says how.
   Undecided = 3 ///< A limit was reached, or no method decides some goal. A reason or a diagnostic says which.
 };
@@ -123,9 +123,9 @@ struct Report {
   Status status = Status::Undecided;
   std::vector<Result> results;
   std::vector<Diagnostic> diagnostics; ///< All diagnostics, including those from loading the model.
-  std::string repairedText; ///< The model's text with all repairs. Empty if nothing was changed.
+  std::string repairedText;            ///< The model's text with all repairs. Empty if nothing was changed.
   std::string diff;                    ///< The same changes as a unified diff.
-  std::string text; ///< The diagnostics and results as human-readable text. The wording may change.
+  std::string text;                    ///< The diagnostics and results as human-readable text. The wording may change.
   std::string json;                    ///< All details, as `--format=json` prints them and schema.json describes them.
 };
 
@@ -135,9 +135,9 @@ struct Options {
   /// says nothing about the goals; use Model::checkGoalsAbout() for those. repair() considers only the goals about this
   /// system.
   std::string system;
-  std::string property; ///< If set, repair() considers only the goals about this property.
+  std::string property;  ///< If set, repair() considers only the goals about this property.
   std::string component; ///< If set, repair() changes only this component.
-  bool certify = false; ///< If true, independent code checks each verdict again.
+  bool certify = false;  ///< If true, independent code checks each verdict again.
   double timeout = 0;    ///< The seconds that the call may take, or 0 for no limit.
   /// The GiB by which the resident memory of the process may grow during the call. With 0, the process may fill most of
   /// the machine or of its container.

@@ -9,9 +9,9 @@
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Lts/Transform.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Lower/Finite/WholeSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Substitution.h"
-#include "tenon/Lower/Finite/WholeSystem.h"
 #include "tenon/Support/Activity.h"
 
 #include "llvm/Support/Path.h"

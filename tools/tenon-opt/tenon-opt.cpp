@@ -49,9 +49,9 @@ static cl::opt<std::string>
                cl::value_desc("pass"), cl::cat(category));
 static cl::opt<bool> printControl("control-graph", cl::desc("Verify and print the control graphs of components"),
                                   cl::cat(category));
-static cl::opt<std::string> parametricConstant("open",
-                                         cl::desc("Print the system of --definition with this constant as a symbol"),
-                                         cl::value_desc("name"), cl::cat(category));
+static cl::opt<std::string>
+    parametricConstant("open", cl::desc("Print the system of --definition with this constant as a symbol"),
+                       cl::value_desc("name"), cl::cat(category));
 static cl::opt<bool> listPasses("list-passes", cl::desc("Print the passes there are"), cl::cat(category));
 static cl::opt<std::string> only("definition", cl::desc("Only this definition (default: all)"), cl::value_desc("name"),
                                  cl::cat(category));

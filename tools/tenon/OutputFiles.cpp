@@ -140,8 +140,9 @@ static bool beginsPattern(const Options &options, const OutputFile &file) {
 /// Says whether a text begins like a report of `follow` or `grade`, in JSON, CSV or text.
 static bool isReportOnInputs(StringRef text) {
   constexpr size_t LongestFirstLine = 1 << 16;
-  static const Regex Beginning("^([{]\n  \"tool\": \"tenon\",|(name,id,)?submission,group,status,points,|group +points |"
-                               "coverage: |[^\n]+  [a-z]+  [^\n]+ explains [0-9]+ event)");
+  static const Regex Beginning(
+      "^([{]\n  \"tool\": \"tenon\",|(name,id,)?submission,group,status,points,|group +points |"
+      "coverage: |[^\n]+  [a-z]+  [^\n]+ explains [0-9]+ event)");
   return Beginning.match(text.take_front(LongestFirstLine));
 }
 

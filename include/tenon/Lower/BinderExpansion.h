@@ -17,7 +17,8 @@ inline LoweredInPlace asLowered(const std::optional<ExpansionFailure> &failure, 
 }
 
 /// Runs expandBinders() under the budget of the lowering.
-inline LoweredInPlace expandWithinBudget(ProgramSystem &system, Lowering &lowering, const ExpansionOptions &options = {}) {
+inline LoweredInPlace expandWithinBudget(ProgramSystem &system, Lowering &lowering,
+                                         const ExpansionOptions &options = {}) {
   return asLowered(expandBinders(system, lowering.theBudget(), options), lowering);
 }
 

@@ -22,8 +22,8 @@ namespace tenon {
 /// The reason why lowering produced no value. If no limit was reached, the diagnostics hold the errors.
 struct LoweringFailure {
   Budget::Limit limit = Budget::Limit::None;
-  std::string reason = {}; ///< The user-visible description of the limit, taken when it was reached.
-  std::string progress = {}; ///< How far lowering got, if known.
+  std::string reason = {};    ///< The user-visible description of the limit, taken when it was reached.
+  std::string progress = {};  ///< How far lowering got, if known.
   bool isIndivisible = false; ///< True if a step's use of shared variables prevents a split into a network.
 
   bool isLimit() const { return limit != Budget::Limit::None; }

@@ -15,8 +15,8 @@ namespace tenon {
 
 struct TextCharacter {
   enum Kind {
-    Other, ///< Any other character, including all of ASCII and bytes that are not UTF-8.
-    Blank, ///< Looks like a space, such as the no-break space.
+    Other,     ///< Any other character, including all of ASCII and bytes that are not UTF-8.
+    Blank,     ///< Looks like a space, such as the no-break space.
     Invisible, ///< Has no width, such as the zero-width space and the soft hyphen.
   };
   Kind kind;

@@ -85,14 +85,14 @@ enum class TermOp : uint8_t {
   BitsToInt,  ///<
   IntToBits,  ///< modulo 2^width
   Power,      ///< base (Int, Real or Bits), exponent (Int); 0 for a negative exponent
-  Index, ///< a bound variable of a binder, a loop or a step's choice; only that of a loop need not be an Int
+  Index,      ///< a bound variable of a binder, a loop or a step's choice; only that of a loop need not be an Int
   Exists,     ///< index, low, high, filter, body; it is the first binder (see TermContext::bind())
   Sum,        ///< likewise
   Minimum,    ///< likewise; 0 without a value
   Maximum,    ///< likewise
   First,      ///< index, low, high, filter, body, otherwise
   Tabulate,   ///< index, element; it is the last binder
-  Loop, ///< iterations, test, then index, first, next for each loop-carried value; occurs only in a Result
+  Loop,       ///< iterations, test, then index, first, next for each loop-carried value; occurs only in a Result
   Result,     ///< loop, the number of one of its values
 };
 

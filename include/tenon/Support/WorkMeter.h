@@ -16,8 +16,8 @@ namespace tenon {
 struct MeterOptions {
   Work unit = 1;                             ///< The work that one unit stands for.
   uint64_t portion = WorkPerMillisecond / 4; ///< The batch size: the budget is polled after this many units.
-  uint64_t firstBatch = portion; ///< The size of the first batch.
-  uint64_t most = UINT64_MAX; ///< The meter stops with Limit::States after this many units.
+  uint64_t firstBatch = portion;             ///< The size of the first batch.
+  uint64_t most = UINT64_MAX;                ///< The meter stops with Limit::States after this many units.
   /// The destructor spends what is left, unless the budget has ended. The budget must then outlive the meter.
   bool chargesRemainder = true;
 };

@@ -12,13 +12,13 @@ namespace tenon {
 struct EndedJob {
   enum class Status {
     Answered,
-    Crashed, ///< The worker ended without an answer.
+    Crashed,   ///< The worker ended without an answer.
     Abandoned, ///< The job was still running when the caller cancelled.
   };
   size_t job = 0;
   Status status = Status::Crashed;
   std::string answer = {}; ///< The serialized result (Parcel.h). Empty unless the status is Answered.
-  double seconds = 0; ///< The wall-clock time since the worker started.
+  double seconds = 0;      ///< The wall-clock time since the worker started.
 };
 
 /// Runs a limited number of worker processes, each with a job that the caller has numbered. The workers end with the

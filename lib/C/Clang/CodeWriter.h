@@ -67,7 +67,7 @@ public:
   /// Emits a call of a library function, which must exist.
   Operand callLibrary(llvm::StringRef name, llvm::ArrayRef<Operand> arguments, bool isUsed = true);
 
-  llvm::SMRange range; ///< The source range of the instructions emitted next.
+  llvm::SMRange range;     ///< The source range of the instructions emitted next.
   StmtId statement = None; ///< The statement that those instructions belong to.
 
 private:

@@ -39,7 +39,7 @@ static std::vector<std::string> splitAsShell(StringRef line) {
 }
 
 Expected<std::vector<std::string>> splitCommand(const std::optional<std::vector<std::string>> &arguments,
-                                                  StringRef line, StringRef folder) {
+                                                StringRef line, StringRef folder) {
   BumpPtrAllocator memory;
   // CMake doubles each escaped dollar sign, as its build tools need it.
   std::vector<std::string> given = arguments ? *arguments : splitAsShell(join(split(line, "\\$$"), "\\$"));

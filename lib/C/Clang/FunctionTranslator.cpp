@@ -169,8 +169,9 @@ void FunctionTranslator::branch(BranchInst &branch) {
     condition = writer.compute(Op::Not, ScalarType::boolean(), condition);
     std::swap(first, second);
   }
-  bool isDirect = second->phis().empty() && !writer.isPlaced(labels.lookup(second)) &&
-                  none_of(make_second_range(locals), [&](const Local &local) { return isNestedIn(scope, local.block); });
+  bool isDirect =
+      second->phis().empty() && !writer.isPlaced(labels.lookup(second)) &&
+      none_of(make_second_range(locals), [&](const Local &local) { return isNestedIn(scope, local.block); });
   Label otherwise = isDirect ? labels.lookup(second) : writer.newLabel();
   writer.emit(
       {.code = Code::Branch, .target = otherwise, .from = {condition}, .statement = decides ? writer.statement : None});

@@ -156,7 +156,7 @@ private:
   llvm::DenseMap<llvm::BasicBlock *, Label> labels;
   llvm::DenseMap<const char *, StmtId> statements; ///< Keyed by their start in the source.
   const llvm::DIScope *scope = nullptr; ///< The scope of the last instruction in this basic block that has one.
-  Register variadic = None; ///< Points to the variadic arguments.
+  Register variadic = None;             ///< Points to the variadic arguments.
 };
 
 } // namespace tenon::seq::bitcode

@@ -50,7 +50,8 @@ ProgramTranslator::ProgramTranslator(const Linkage &linkage, SourceMap &sources,
       reached(linkage.reached()) {
   program.allows = [&diagnostics](Warning kind, SMRange place) { return diagnostics.allows(kind, place); };
   for (const std::unique_ptr<Module> &module : linkage.modules())
-    program.isSvCompTask |= any_of(*module, [](const llvm::Function &function) { return marksSvCompTask(function.getName()); });
+    program.isSvCompTask |=
+        any_of(*module, [](const llvm::Function &function) { return marksSvCompTask(function.getName()); });
   checksStatus = !program.isSvCompTask && none_of(reached, isSourceOfInput);
 }
 

@@ -36,7 +36,7 @@ public:
 
   struct SourceSpot {
     llvm::SMRange phrase; ///< The enclosing simple statement or condition.
-    llvm::SMRange rest; ///< The part of `phrase` from the exact location on.
+    llvm::SMRange rest;   ///< The part of `phrase` from the exact location on.
   };
   SourceSpot spotOf(const llvm::DILocation *location);
   /// Returns true if a phrase from spotOf() is in the parentheses of an `if` or a loop.

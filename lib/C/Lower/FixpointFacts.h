@@ -40,7 +40,7 @@ struct Slot {
   Targets targets = {};
   bool isRead = false;
   bool isArbitrary = false; ///< True if it starts with arbitrary values.
-  bool isShared = false; ///< True if several threads use it.
+  bool isShared = false;    ///< True if several threads use it.
   bool isContested = false; ///< True if one thread may write it while another uses it.
 };
 
@@ -59,16 +59,16 @@ struct Object {
 
   int64_t address = 0;
   const Variable *variable = nullptr; ///< The variable, or null on the heap.
-  TypeId layout = None; ///< The type, or None for a scalar variable.
+  TypeId layout = None;               ///< The type, or None for a scalar variable.
   bool isStatic = false;
   std::vector<Loop *> loops; ///< The loops that create it anew in each iteration, innermost last.
-  int64_t capacity = 1; ///< An upper bound on its number of cells.
-  Slot extent; ///< Its number of cells while it is live, and otherwise -1.
+  int64_t capacity = 1;      ///< An upper bound on its number of cells.
+  Slot extent;               ///< Its number of cells while it is live, and otherwise -1.
 
-  bool isIndexed = false; ///< True if some access has a non-constant cell index.
+  bool isIndexed = false;            ///< True if some access has a non-constant cell index.
   std::map<int64_t, Contents> cells; ///< The cells that are used, unless `isIndexed`.
-  std::optional<Contents> row; ///< All cells as arrays, if `isIndexed`.
-  Slot filled; ///< The length of a prefix of `row` that is initialized, whatever its flags say.
+  std::optional<Contents> row;       ///< All cells as arrays, if `isIndexed`.
+  Slot filled;                       ///< The length of a prefix of `row` that is initialized, whatever its flags say.
 };
 
 struct FixpointFacts {

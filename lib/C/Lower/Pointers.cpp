@@ -156,8 +156,9 @@ ExprRef Pointers::isPastArrayEnd(TypeId layout, const ExprRef &cell) const {
 void Pointers::checkOrdered(const Value &low, const Value &high) {
   for (int64_t target : low.targets)
     if (const Object &object = objects.numbered(target); objects.structOf(object) && high.targets.contains(target))
-      writer.check(notOf(andOf(andOf(belongsTo(target, low), belongsTo(target, high)),
-                               andOf(isLess(low.expr, high.expr), isPastArrayEnd(object.layout, cellIn(target, low))))));
+      writer.check(
+          notOf(andOf(andOf(belongsTo(target, low), belongsTo(target, high)),
+                      andOf(isLess(low.expr, high.expr), isPastArrayEnd(object.layout, cellIn(target, low))))));
 }
 
 void Pointers::checkComparable(const Value &a, const Value &b) {

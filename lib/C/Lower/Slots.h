@@ -20,7 +20,7 @@ public:
   void write(Slot &slot, const ExprRef &value, const ExprRef &index = nullptr);
   ir::VariableRef variableOf(const Slot &slot);
 
-  std::vector<Loop *> loops; ///< The enclosing loops, except unrolled ones.
+  std::vector<Loop *> loops;       ///< The enclosing loops, except unrolled ones.
   std::vector<uint32_t> ancestors; ///< The units that started the current one, directly or not.
 
 private:

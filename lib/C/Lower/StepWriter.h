@@ -28,7 +28,7 @@ struct Flow {
   std::vector<StepPath> paths;
   llvm::DenseMap<const Slot *, ExprRef> constants{}; ///< A slot that is not listed still has its initial value.
   bool hasInput = false, hasAccess = false;
-  unsigned atomicDepth = 0; ///< The number of open atomic sections.
+  unsigned atomicDepth = 0;    ///< The number of open atomic sections.
   bool hasMixedDepths = false; ///< True if the paths disagree on `atomicDepth`.
 };
 

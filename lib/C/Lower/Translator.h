@@ -35,7 +35,7 @@ private:
     Result result = Result::Dropped;
     std::map<VarId, Object *> locals = {};
     std::map<VarId, Value> arguments = {}; ///< The values of the parameters that are never assigned.
-    std::map<StmtId, Exit> labels = {}; ///< The labels that lie ahead in the enclosing blocks.
+    std::map<StmtId, Exit> labels = {};    ///< The labels that lie ahead in the enclosing blocks.
     Exit returned = {};
     Exit *broken = nullptr, *continued = nullptr;
   };
@@ -132,7 +132,7 @@ private:
   std::vector<bool> isAssigned; ///< Indexed by variable.
   llvm::DenseMap<ExprId, bool> effects;
   std::map<ExprId, Value> evaluated; ///< The operands of the compound assignment being translated.
-  Value lastRead; ///< The result of the latest read of a variable or a cell.
+  Value lastRead;                    ///< The result of the latest read of a variable or a cell.
   uint64_t nodes = 0;
   int64_t threadIdTarget = 0;
 };

@@ -279,8 +279,7 @@ void Machine::fillWithString(const Instruction &now) {
 Value Machine::allocateBlock(const Instruction &now) {
   int64_t bytes = number(0);
   if (bytes >= 0 && bytes <= now.size)
-    return allocate(now.type.pointee, bytes, number(1),
-                    std::max(now.from.size() > 2 ? number(2) : 0, MallocAlignment),
+    return allocate(now.type.pointee, bytes, number(1), std::max(now.from.size() > 2 ? number(2) : 0, MallocAlignment),
                     now.from.size() > 3 ? number(3) : int64_t(Malloc));
   if (bytes >= 0 && bytes < ImpossibleBlockSize)
     noteGap(Gap::Kind::Size);

@@ -111,7 +111,8 @@ private:
   Register locate(VarId id) {
     if (isLocal(id))
       return variables.at(id);
-    return produce({.code = program.variables[id].isThreadLocal ? Code::ThreadLocalAddress : Code::GlobalAddress, .constant = id});
+    return produce(
+        {.code = program.variables[id].isThreadLocal ? Code::ThreadLocalAddress : Code::GlobalAddress, .constant = id});
   }
 
   void expectAligned(Register pointer, int64_t alignment) {

@@ -18,8 +18,8 @@ static uint64_t maskOfBytes(unsigned size) {
 
 FlatMemory::FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces, const Budget &budget,
                        std::function<void()> onOutOfMemory)
-    : code(code), pieces(pieces), budget(budget), onOutOfMemory(std::move(onOutOfMemory)), objects(program.variables.size() + 1),
-      globals(objects.size()) {
+    : code(code), pieces(pieces), budget(budget), onOutOfMemory(std::move(onOutOfMemory)),
+      objects(program.variables.size() + 1), globals(objects.size()) {
   for (auto [id, variable] : enumerate(program.variables))
     if (variable.function == None)
       objects[id + 1] = {{code.storage[id].bytes, static_cast<VarId>(id), variable.layout}, 0, true};

@@ -20,8 +20,8 @@ class FlatMemory {
 public:
   static constexpr int NoByte = -1;
 
-  /// `onOutOfMemory` is called if the budget allows no further growth. The current access still completes, unless it is a fill
-  /// or a copy.
+  /// `onOutOfMemory` is called if the budget allows no further growth. The current access still completes, unless it is
+  /// a fill or a copy.
   FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces, const Budget &budget,
              std::function<void()> onOutOfMemory);
 

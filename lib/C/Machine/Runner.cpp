@@ -162,8 +162,9 @@ Number Runner::SingleRun::valueOfCell(VarId id, int64_t cell) {
   int64_t byte = variable.isAggregate ? program.byteOfCell(variable.layout, cell) : cell * type.bytes();
   if (type.isTruth())
     return Number(0);
-  Value held = load(Value::pointer(id + 1, byte),
-                    {.code = Code::Load, .isCopied = true, .size = std::min(type.bytes(), MaxValueBytes), .type = type});
+  Value held =
+      load(Value::pointer(id + 1, byte),
+           {.code = Code::Load, .isCopied = true, .size = std::min(type.bytes(), MaxValueBytes), .type = type});
   return held.isAddress() ? Number(held.offset()) : integerOf(held, type);
 }
 
@@ -372,7 +373,8 @@ bool Runner::SingleRun::enter(FunctionId callee, const Frame &frame) {
   auto isOfCallee = [&](const Frame &open) { return code.instructions[open.at].function == callee; };
   if (frames.size() > options.bound && static_cast<size_t>(count_if(frames, isOfCallee)) > options.bound)
     end(Outcome::Kind::BoundReached);
-  if (frames.size() > FewCalls && frames.size() * LeastFrame + static_cast<size_t>(localBytes) > size_t(DefaultStackSize))
+  if (frames.size() > FewCalls &&
+      frames.size() * LeastFrame + static_cast<size_t>(localBytes) > size_t(DefaultStackSize))
     end(Outcome::Kind::StackOverflow);
   if (isOver || !observer)
     return !isOver;

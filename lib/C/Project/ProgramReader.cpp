@@ -217,7 +217,8 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
     };
     return other;
   }
-  std::optional<Doubt> doubt = findReaderMismatch(files, budget).or_else([&] { return findUncheckedConstruct(frontend); });
+  std::optional<Doubt> doubt =
+      findReaderMismatch(files, budget).or_else([&] { return findUncheckedConstruct(frontend); });
   if (budget.exceeded() != Budget::Limit::None)
     return nullptr;
   if (other && doubt) {

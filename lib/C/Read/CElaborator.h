@@ -65,7 +65,7 @@ private:
   struct Callable {
     ast::CFunction declaration;
     std::vector<Prototype> prototypes; ///< All declarations, including the definition.
-    seq::FunctionId id = seq::None; ///< The function's ID, once it is defined.
+    seq::FunctionId id = seq::None;    ///< The function's ID, once it is defined.
     size_t file = 0;
     bool isDefined = false, isLibrary = false;
     llvm::SmallVector<llvm::SMRange, 1> declared;
@@ -334,18 +334,18 @@ private:
   DiagnosticEngine &diagnostics;
   Scope globals;
   std::vector<Scope> statics; ///< The internal-linkage names of each file.
-  std::vector<Scope> scopes; ///< The scopes of the current function, innermost last.
+  std::vector<Scope> scopes;  ///< The scopes of the current function, innermost last.
   std::deque<Callable> callables;
   llvm::StringSet<> undeclared; ///< The undeclared names already reported in this function.
   size_t file = 0;
   size_t prototypeCount = 0;
   std::vector<llvm::StringSet<>> standardHeaders; ///< The standard headers that each file includes.
-  uint32_t caller = seq::None; ///< The callable being elaborated.
+  uint32_t caller = seq::None;                    ///< The callable being elaborated.
   seq::FunctionId function = seq::None;
   seq::UnitId unit = seq::None;
   unsigned loopDepth = 0;
   bool isLibrary = false, inClaim = false;
-  const ast::CExpr nowhere; ///< A placeholder source for nodes that have none.
+  const ast::CExpr nowhere;                     ///< A placeholder source for nodes that have none.
   llvm::DenseSet<const ast::CExpr *> discarded; ///< The expressions whose values are unused.
   llvm::DenseSet<const ast::CExpr *> accessed; ///< The addresses that are dereferenced, and so may not be past the end.
   llvm::DenseMap<const ast::CStruct *, TypeId> structs;
@@ -357,7 +357,7 @@ private:
   llvm::DenseMap<const ast::CStmt *, StmtId> labels;
   llvm::StringMap<StmtId> labelsAhead; ///< The labels that a `goto` can reach from here.
   StmtId switchEnd = None;             ///< Where a `break` goes, unless it leaves a loop.
-  std::vector<StmtId> temporaries; ///< Declarations for the start of the current function.
+  std::vector<StmtId> temporaries;     ///< Declarations for the start of the current function.
   std::vector<StmtId> literals;        ///< Declarations for the start of the innermost block.
   std::map<VarId, bool> isDefinedGlobal;
   Scope libraryGlobals;
@@ -367,12 +367,12 @@ private:
   bool isOutputSeen = false;
   llvm::ArrayRef<std::string> programArguments;
   const ast::CStmt *valued = nullptr; ///< The last statement of `({ … })`, whose value is needed.
-  VarId keptValue = None; ///< The variable that holds the value of `valued`.
+  VarId keptValue = None;             ///< The variable that holds the value of `valued`.
   llvm::DenseSet<StmtId> passedLabels;
   /// Calls of undefined functions, each with its caller.
   std::vector<std::pair<FunctionId, ast::CName>> callsWithoutBody;
   llvm::SMRange readsStrings; ///< The first access through a parameter like `argv`.
-  unsigned hidden = 0; ///< The number of generated variables so far.
+  unsigned hidden = 0;        ///< The number of generated variables so far.
 };
 
 } // namespace tenon::seq

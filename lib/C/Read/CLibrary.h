@@ -29,7 +29,7 @@ struct FormatArgument {
 struct FormatFunction {
   std::string text;
   std::vector<FormatArgument> wanted; ///< The arguments that the conversions expect.
-  std::string refused; ///< A conversion that the library does not support, if any.
+  std::string refused;                ///< A conversion that the library does not support, if any.
   bool hasFloat = false;
 };
 /// Generates a function of the `printf` family. `eprintf` is `fprintf` to the standard error, which is discarded. With

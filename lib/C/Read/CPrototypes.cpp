@@ -130,7 +130,8 @@ ExprId CElaborator::asDeclared(const ast::CExpr *call, ExprId made, uint32_t num
   ScalarType real = node(made).type, expected = valueType(declared);
   if (real.isStruct || expected.isStruct ? isSameInAllFiles(declared, callee.result) : discarded.contains(call))
     return made;
-  if (!real.isStruct && !expected.isStruct && real.isPointer() == expected.isPointer() && real.passesUnchangedAs(expected))
+  if (!real.isStruct && !expected.isStruct && real.isPointer() == expected.isPointer() &&
+      real.passesUnchangedAs(expected))
     return coerce(made, expected, call, /*isCast=*/true);
   diagnostics
       .error(ErrorCause::WrongCall, call->mark.range,

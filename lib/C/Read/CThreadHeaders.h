@@ -13,7 +13,7 @@ namespace tenon {
 struct ThreadHeader {
   llvm::StringRef name;
   llvm::StringRef includes = ""; ///< The headers that it includes, separated by blanks.
-  llvm::StringRef macros = ""; ///< One macro per line, as the text after `#define`.
+  llvm::StringRef macros = "";   ///< One macro per line, as the text after `#define`.
   llvm::StringRef declarations = "";
 };
 const ThreadHeader *findThreadHeader(llvm::StringRef name);

@@ -3,8 +3,8 @@
 #include "tenon/C/Repair/TestRepair.h"
 
 #include "ExpectedOutput.h"
-#include "SuspiciousCode.h"
 #include "SlipEdits.h"
+#include "SuspiciousCode.h"
 #include "VariedTests.h"
 
 #include "tenon/C/Run/BoundedChecker.h"
@@ -38,8 +38,8 @@ public:
   TestSearch(CFrontend &frontend, ArrayRef<ProgramTest> allTests, bool isExactOutput,
              const ReadingOptions &readingOptions, const MutationRepairOptions &repairOptions, const Budget &runBudget)
       : original(frontend), files(sourceFilesOf(frontend)), tests(allTests), given(tests.take_until(isVaried).size()),
-        isExact(isExactOutput), oddities(countSuspiciousCode(frontend)), reading(readingOptions), options(repairOptions),
-        budget(runBudget) {}
+        isExact(isExactOutput), oddities(countSuspiciousCode(frontend)), reading(readingOptions),
+        options(repairOptions), budget(runBudget) {}
 
   TestRepairResult run();
 

@@ -58,8 +58,8 @@ enum Effect : unsigned {
   Asserts = 1 << 3,
   CallsOwn = 1 << 4,
   Repeats = 1 << 5,
-  Sleeps = 1 << 6, ///< Only lets time pass, or yields to other threads.
-  SeesShared = 1 << 7, ///< Uses a global variable, or dereferences a pointer.
+  Sleeps = 1 << 6,       ///< Only lets time pass, or yields to other threads.
+  SeesShared = 1 << 7,   ///< Uses a global variable, or dereferences a pointer.
   CallsLibrary = 1 << 8, ///< Calls a library function that neither synchronizes nor sleeps.
 };
 
@@ -77,7 +77,7 @@ struct Node {
   bool isElseIf = false; ///< True for an `else if`. Its text begins at the condition, so it cannot be wrapped.
   unsigned roles = 0, effects = 0;
   Operation operation;
-  bool fails = false; ///< True if it always ends the program with an error.
+  bool fails = false;        ///< True if it always ends the program with an error.
   Names mentioned, assigned; ///< Variables and members, including those of its substatements.
   // These lists exclude what belongs to the node's children.
   std::vector<const ast::CExpr *> expressions;

@@ -144,7 +144,8 @@ static void addSignals(Proposer &proposer, const Node &wait) {
                        *node);
       } else if (node->children.empty() && !node->isJump() && haveCommonName(node->assigned, awaited)) {
         rewriter.after(*node, call);
-        proposer.offer(rewriter, price::ExistingPurpose + 1, "add " + quote(call) + " behind " + quote(node->text), *node);
+        proposer.offer(rewriter, price::ExistingPurpose + 1, "add " + quote(call) + " behind " + quote(node->text),
+                       *node);
       }
     }
 }
@@ -168,12 +169,13 @@ static void addPosts(Proposer &proposer, const Node &wait) {
     return;
   for (const Node *node : proposer.nodes) {
     bool isLast = node->parent->form == Form::Block && (!node->next || node->next->isJump());
-    if (node->function == wait.function || node->isJump() || node->alwaysLeadsToFailure() || !(isLast || node->is(Gives)))
+    if (node->function == wait.function || node->isJump() || node->alwaysLeadsToFailure() ||
+        !(isLast || node->is(Gives)))
       continue;
     Rewriter rewriter(proposer.outline);
     rewriter.after(*node, semaphore->give);
-    proposer.offer(rewriter, price::ExistingPurpose + 1, "add " + quote(semaphore->give) + " behind " + quote(node->text),
-                   *node);
+    proposer.offer(rewriter, price::ExistingPurpose + 1,
+                   "add " + quote(semaphore->give) + " behind " + quote(node->text), *node);
   }
 }
 
@@ -230,8 +232,8 @@ static void addMeetings(Proposer &proposer, const Node &meeting) {
       continue;
     Rewriter rewriter(proposer.outline);
     rewriter.after(*node, meeting.operation.statement());
-    proposer.offer(rewriter, price::ExistingPurpose, "add " + quote(meeting.operation.call) + " behind " + quote(node->text),
-                   *node);
+    proposer.offer(rewriter, price::ExistingPurpose,
+                   "add " + quote(meeting.operation.call) + " behind " + quote(node->text), *node);
   }
 }
 

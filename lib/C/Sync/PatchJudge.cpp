@@ -108,8 +108,8 @@ void PatchJudge::weigh(const SurveyedProgram &version, const Budget &budget, Jud
   judgement.isVerified = isRepaired && facts.isVerified();
   judgement.isTrivial = facts.has({GhostRead, LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace});
   judgement.extraPrice = facts.has({LostAction, LostWork, NewRun}) ? price::OtherWork
-                        : facts.isVerified()                      ? 0
-                                                                  : price::Unverified;
+                         : facts.isVerified()                      ? 0
+                                                                   : price::Unverified;
   judgement.costs = facts.sentences();
   if (judgement.isVerified)
     judgement.grounds.emplace_back(ClaimOfVerifiedFix);

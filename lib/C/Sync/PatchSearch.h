@@ -31,7 +31,7 @@ public:
   std::vector<Found> run();
 
   MutationStatistics statistics;
-  std::string refusal; ///< Why the first trivial patch was rejected, if one was.
+  std::string refusal;     ///< Why the first trivial patch was rejected, if one was.
   bool hasGivenUp = false; ///< True if drafts remain that the search would have tried under a time limit.
 
 private:
@@ -54,7 +54,7 @@ private:
   std::deque<Base> bases;
   std::multimap<unsigned, std::pair<const Base *, Proposal>> open;
   llvm::DenseSet<uint64_t> tried; ///< The hashes of the texts tried so far.
-  std::vector<Found> found; ///< Sorted by rank.
+  std::vector<Found> found;       ///< Sorted by rank.
   Work spent = 0, lastWork;
 };
 

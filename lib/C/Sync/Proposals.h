@@ -12,17 +12,17 @@ namespace tenon::seq::sync {
 
 /// The heuristic costs of edits. Patches are ranked by the sum.
 namespace price {
-constexpr unsigned Slip = 2;         ///< The program shows what was meant, as with a missing unlock.
+constexpr unsigned Slip = 2;            ///< The program shows what was meant, as with a missing unlock.
 constexpr unsigned ExistingPurpose = 3; ///< A lock or a signal is used for its existing purpose.
-constexpr unsigned Atomic = 5;       ///< A variable is used one access at a time, and needs no lock.
-constexpr unsigned NewPurpose = 6; ///< A lock or a signal gets another purpose.
+constexpr unsigned Atomic = 5;          ///< A variable is used one access at a time, and needs no lock.
+constexpr unsigned NewPurpose = 6;      ///< A lock or a signal gets another purpose.
 constexpr unsigned NewLock = 7;
 constexpr unsigned LastResort = 12; ///< Threads no longer run in parallel, or a critical section is split.
 // These are added to the costs above.
-constexpr unsigned Wider = 2; ///< A critical section spans a whole loop or call, or is nested in another.
+constexpr unsigned Wider = 2;       ///< A critical section spans a whole loop or call, or is nested in another.
 constexpr unsigned SplitGuards = 4; ///< Accesses that may belong together are guarded separately.
-constexpr unsigned Unverified = 1; ///< The runs differ from the passing ones in some way.
-constexpr unsigned OtherWork = 5;  ///< Work is lost, or a run does work that no passing one did.
+constexpr unsigned Unverified = 1;  ///< The runs differ from the passing ones in some way.
+constexpr unsigned OtherWork = 5;   ///< Work is lost, or a run does work that no passing one did.
 } // namespace price
 
 struct Proposal {

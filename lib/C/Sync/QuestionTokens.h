@@ -37,7 +37,7 @@ llvm::StringRef findLostAssertion(llvm::ArrayRef<SourceFile> old, llvm::ArrayRef
 struct QuestionChange {
   std::string sentence;
   std::vector<Replacement> undoing = {}; ///< The edits of the new files that undo the change.
-  bool isRaise = false; ///< True if a constant was increased, which a real fix may need for a buffer.
+  bool isRaise = false;                  ///< True if a constant was increased, which a real fix may need for a buffer.
   bool isOfAssertion = false;
 };
 /// Finds the changed constants, the new assumptions and conditional directives, and the lines that a `// tenon: allow`

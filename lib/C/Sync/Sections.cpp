@@ -238,7 +238,8 @@ SectionResult encloseIterations(const Node &loop, const Node *last, const Lock &
   const ast::CExpr &test = *loop.syntax->expr;
   bool isNegation = test.kind == ExprForm::Unary && loop.condition().starts_with("!");
   std::string opposite = isNegation ? loop.condition().drop_front().str() : "!(" + loop.condition().str() + ")";
-  SectionResult made = last ? keepWaitsOutside({&first, last}, lock, lock.take, rewriter) : SectionResult{.isWritten = true};
+  SectionResult made =
+      last ? keepWaitsOutside({&first, last}, lock, lock.take, rewriter) : SectionResult{.isWritten = true};
   rewriter.replaceText(loop.condition(), "1");
   rewriter.before(first, lock.take);
   rewriter.before(first, "if (" + opposite + ") {\n" + rewriter.indented(lock.give + "\nbreak;", loop) + "\n}");

@@ -10,9 +10,9 @@
 #ifndef TENON_LIB_C_THREADS_INTERLEAVINGSEARCH_H
 #define TENON_LIB_C_THREADS_INTERLEAVINGSEARCH_H
 
-#include "StubbornSets.h"
 #include "RaceList.h"
 #include "SleeperSubsumption.h"
+#include "StubbornSets.h"
 #include "ThreadSorter.h"
 #include "Traps.h"
 
@@ -62,12 +62,12 @@ public:
   /// A stuck thread. The search looks for one periodically and at completion, unless there is a deadlock.
   std::optional<Finding> stuck;
   std::optional<Address> busyLoop; ///< As Trap::busyLoop. Only a complete search sets it.
-  bool hasNoRun = false; ///< True if a complete search found that all runs end at a false assumption.
+  bool hasNoRun = false;           ///< True if a complete search found that all runs end at a false assumption.
   RaceList races;
-  bool isCutOff = false; ///< True if some run stops at a fault.
-  bool mayEnd = false; ///< True if some run ends the program.
+  bool isCutOff = false;       ///< True if some run stops at a fault.
+  bool mayEnd = false;         ///< True if some run ends the program.
   bool hasEndlessRuns = false; ///< True if all runs from some state are infinite. Computed together with `stuck`.
-  bool isComplete = false; ///< True if all runs have been explored, except for the machine's Gap.
+  bool isComplete = false;     ///< True if all runs have been explored, except for the machine's Gap.
   Budget::Limit limit = Budget::Limit::None; ///< The budget limit that ended the search.
   SearchStatistics statistics;
   SearchWatcher *watcher = nullptr;
@@ -128,7 +128,7 @@ private:
   TransitionGraph graph;
   std::deque<Node> nodes;
   llvm::DenseMap<Word, uint32_t, RowKey> nodeOfState;
-  std::deque<std::vector<uint32_t>> open; ///< The unexpanded nodes, by number of delays, from the lowest.
+  std::deque<std::vector<uint32_t>> open;      ///< The unexpanded nodes, by number of delays, from the lowest.
   bool hasLearned = false, isOutdated = false; ///< Both are reset at each restart.
   bool isFirstRun = true;
   static constexpr size_t FirstRestart = 1024; ///< The number of states at the first restart, if anything was learned.

@@ -111,7 +111,7 @@ static IntervalResult computeOnReals(const bytecode::Instruction &now, const Int
 
 /// The exact results of the operators that are no part of a ring. Those that it leaves open fit their type.
 static IntervalResult divideOrMask(const bytecode::Instruction &now, const Interval &a, const Interval &b,
-                            const Interval &all) {
+                                   const Interval &all) {
   switch (now.op) {
   case Op::Divide:
   case Op::Remainder: {

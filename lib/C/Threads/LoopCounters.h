@@ -12,7 +12,7 @@ struct LoopCounter {
   bytecode::Register variable;
   bytecode::Address test; ///< The comparison of the variable that decides whether the loop continues.
   bytecode::Address step; ///< The instruction in that loop that computes the next value.
-  int64_t stride; ///< Either 1 or -1.
+  int64_t stride;         ///< Either 1 or -1.
 };
 
 /// Returns the counters of the user's loops in which a thread may synchronize. The time is linear in the instructions,

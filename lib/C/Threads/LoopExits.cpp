@@ -33,12 +33,14 @@ LoopExits::LoopExits(const Bytecode &code, const Program &program)
 bool LoopExits::endsWithFailure(const Instruction &now) const {
   if (now.code != Code::Call || !program.functions[now.constant].isLibrary)
     return false;
-  if (StringRef callee = program.functions[now.constant].name; !takesExitStatus(callee) && callee != CheckStatusFunction)
+  if (StringRef callee = program.functions[now.constant].name;
+      !takesExitStatus(callee) && callee != CheckStatusFunction)
     return false;
   const Instruction *status = &sourceOf(code, now, 0);
   // The library may check the status first, and `-1` is the negation of a constant.
   auto passesOn = [&](const Instruction &step) {
-    return step.code == Code::Call ? program.functions[step.constant].name == CheckStatusFunction : step.op == Op::Negate;
+    return step.code == Code::Call ? program.functions[step.constant].name == CheckStatusFunction
+                                   : step.op == Op::Negate;
   };
   while (status->from.size() == 1 && passesOn(*status))
     status = &sourceOf(code, *status, 0);

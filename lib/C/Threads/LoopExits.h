@@ -19,7 +19,7 @@ public:
   enum class Exit : uint8_t {
     None,
     InCallee, ///< The loop may throw, or call a function of the program that ends the thread or the program.
-    Own, ///< The loop itself jumps out, returns, or calls the library to end the thread or the program.
+    Own,      ///< The loop itself jumps out, returns, or calls the library to end the thread or the program.
   };
   /// Returns the kind of exit of the loop that has a back jump at this address.
   Exit exitOf(bytecode::Address round) const;

@@ -19,7 +19,7 @@ namespace tenon::seq::threads {
 struct PlaceName {
   std::string topic; ///< The variable or the heap block's type, with members but without indices, as in `queue.items`.
   std::string shown; ///< The topic with its indices.
-  std::string key; ///< A name that also distinguishes blocks of one type, and locals of different threads.
+  std::string key;   ///< A name that also distinguishes blocks of one type, and locals of different threads.
   ScalarType type = ScalarType::wide();
   Object::Kind storage = Object::Kind::Global;
   bool isDeclared = false; ///< True if it is the user's, and the faulty version has its variable and members.

@@ -28,8 +28,8 @@ struct Object {
   uint32_t family = 0; ///< The objects of one variable, or blocks of one type, which are all divided into places alike.
   uint32_t number = 0; ///< The call depth of a local, or the index of a block within its family and thread.
   TypeId layout = None;
-  int64_t alignment = 1; ///< The alignment of a heap block.
-  bool isOrdered = false; ///< True if its address has been compared with that of another object.
+  int64_t alignment = 1;   ///< The alignment of a heap block.
+  bool isOrdered = false;  ///< True if its address has been compared with that of another object.
   bool hasEscaped = false; ///< With symmetry reduction, true if a pointer to it has left the registers of one thread.
   std::vector<PlaceId> places = {};
   /// The place that tracks a non-global object's lifetime: each access reads it, and its destruction writes it. It
@@ -48,11 +48,11 @@ struct Shape {
 
 /// The places that the machine keeps for each thread.
 enum class ThreadPlace : uint8_t {
-  Frames, ///< The thread's calls and registers. Unset from its end until it is joined.
-  Rest, ///< A pointer to the object that the thread sleeps on, or else a seq::Rest.
+  Frames,    ///< The thread's calls and registers. Unset from its end until it is joined.
+  Rest,      ///< A pointer to the object that the thread sleeps on, or else a seq::Rest.
   RestMutex, ///< The mutex that the thread sleeps with.
-  Inside, ///< The object it slept on, until it leaves that wait. Only if the machine tracks waiters.
-  Locks, ///< The number of locks it holds, if an observer needs that.
+  Inside,    ///< The object it slept on, until it leaves that wait. Only if the machine tracks waiters.
+  Locks,     ///< The number of locks it holds, if an observer needs that.
   // The remaining places exist only with symmetry reduction.
   Routine, ///< Its start routine, plus 1.
   HasEnded,
@@ -78,18 +78,19 @@ struct Place {
   /// number.
   int64_t offset = 0;
   unsigned size = 0;
-  bool isRacy = false; ///< True if two threads have raced for it, so that each access ends a step.
-  bool isHidden = false; ///< True for a part of a lock or similar object, or a library variable.
-  bool isVisited = false; ///< True if a thread other than its owner has used it.
-  bool countsSleepers = false; ///< True if a proof that prefers sleepers has seen one at this condition variable.
-  ThreadId owner = 0; ///< The thread that it belongs to, and moves with when threads are permuted.
-  uint32_t role = 0; ///< Corresponding places of different owners have the same role.
-  Value initial = {}; ///< Its initial value, in a global or thread-local variable.
+  bool isRacy = false;          ///< True if two threads have raced for it, so that each access ends a step.
+  bool isHidden = false;        ///< True for a part of a lock or similar object, or a library variable.
+  bool isVisited = false;       ///< True if a thread other than its owner has used it.
+  bool countsSleepers = false;  ///< True if a proof that prefers sleepers has seen one at this condition variable.
+  ThreadId owner = 0;           ///< The thread that it belongs to, and moves with when threads are permuted.
+  uint32_t role = 0;            ///< Corresponding places of different owners have the same role.
+  Value initial = {};           ///< Its initial value, in a global or thread-local variable.
   HiddenArgument argument = {}; ///< The first thread argument through which it was read.
 
   /// Returns true if the place records where a thread sleeps, or with which mutex.
   bool isSleepState() const {
-    return !object && (offset == static_cast<int64_t>(ThreadPlace::Rest) || offset == static_cast<int64_t>(ThreadPlace::RestMutex));
+    return !object && (offset == static_cast<int64_t>(ThreadPlace::Rest) ||
+                       offset == static_cast<int64_t>(ThreadPlace::RestMutex));
   }
 };
 

@@ -16,7 +16,7 @@ namespace tenon::seq::threads {
 
 struct Poll {
   Word state = 0;
-  Step step; ///< A step from `state` that repeats the outermost loop of the cycles.
+  Step step;          ///< A step from `state` that repeats the outermost loop of the cycles.
   unsigned locks = 0; ///< The locks that the thread holds throughout. Only a machine with `onLockRisk` counts them.
 };
 

@@ -76,7 +76,8 @@ bool Promoter::scans(const Instruction &now) const {
 Uses &Promoter::variableOf(const Instruction &now) {
   auto id = static_cast<VarId>(now.constant);
   // No function has so many registers that it has one of the numbers for globals.
-  Uses first = now.code == Code::GlobalAddress ? Uses{None - 1 - id, code.storage[id].bytes, true} : Uses{now.to, now.size};
+  Uses first =
+      now.code == Code::GlobalAddress ? Uses{None - 1 - id, code.storage[id].bytes, true} : Uses{now.to, now.size};
   return variables.try_emplace(id, first).first->second;
 }
 

@@ -22,7 +22,7 @@ namespace tenon::seq::threads {
 using namespace bytecode;
 
 using ThreadId = uint32_t; ///< A thread's number, which is 1 for `main`.
-using PlaceId = uint32_t; ///< A location that a state maps to a value.
+using PlaceId = uint32_t;  ///< A location that a state maps to a value.
 
 /// A value encoded in 32 bits. 0 is both Value::Kind::Initial and the empty row.
 using Word = uint32_t;

@@ -27,7 +27,7 @@ enum Mode : uint8_t {
   QuietRead = 16,
   QuietWrite = 32,
   Commutes = 64, ///< Changes the place, but depends on other steps only as a read does.
-  Peeks = 128, ///< Reads the place, but another access of the step already implies the dependence.
+  Peeks = 128,   ///< Reads the place, but another access of the step already implies the dependence.
   Writes = PlainWrite | AtomicWrite | QuietWrite,
 };
 
@@ -73,14 +73,14 @@ struct Step {
   ThreadId thread = 0;
   uint32_t variant = 0; ///< The step's index among the steps of its thread.
   bool isSpurious = false;
-  bool readsWholeState = false; ///< True if it scanned the whole state, and so depends on more than `readValues`.
-  bool isRepeated = false; ///< True if the step was already computed for an earlier state.
-  ThreadId holder = 0; ///< The only thread that can unblock it, if there is one.
+  bool readsWholeState = false;       ///< True if it scanned the whole state, and so depends on more than `readValues`.
+  bool isRepeated = false;            ///< True if the step was already computed for an earlier state.
+  ThreadId holder = 0;                ///< The only thread that can unblock it, if there is one.
   Obstacle obstacle = Obstacle::Lock; ///< What it waits for, if it blocks.
   Stop stop = Stop::Exit;             ///< Why it stops, if it does.
-  bool joinsAny = false; ///< True if it joins any one of several symmetric threads, or waits to do so.
-  bool hasEffect = false; ///< True if it changes data that other threads can see, or unblocks one of them.
-  bool mayBeUnreal = false; ///< True if it may be an artifact of the abstraction.
+  bool joinsAny = false;              ///< True if it joins any one of several symmetric threads, or waits to do so.
+  bool hasEffect = false;             ///< True if it changes data that other threads can see, or unblocks one of them.
+  bool mayBeUnreal = false;           ///< True if it may be an artifact of the abstraction.
   /// Flags that only an inexact machine computes. A thread takes finitely many steps with Finitely. An infinite run has
   /// infinitely many with WithoutBound, which repeat an unbounded loop (BoundedLoops.h) or start a thread.
   using Repeats = uint8_t;
@@ -98,7 +98,8 @@ struct Step {
   uint32_t depthOfLoop = 0;
   Word base = 0; ///< The source state, without the pointers and input values that the step rules out.
   std::vector<Use> uses;
-  std::vector<StateStore::Change> readValues; ///< Everything that the step read from that state, unless `readsWholeState`.
+  std::vector<StateStore::Change>
+      readValues; ///< Everything that the step read from that state, unless `readsWholeState`.
   llvm::SmallVector<RacyAccess, 1> racyAccesses;
   std::optional<Failure> fault;
   /// The step's source point. `nextPoints` has the next point of its thread, and the first of each thread that it

@@ -30,7 +30,7 @@ private:
   struct Entry {
     std::vector<Step> pool;
     uint32_t count = 0;
-    Word frames = 0; ///< The thread's frames, or 0 if the steps cannot be reused in another state.
+    Word frames = 0;        ///< The thread's frames, or 0 if the steps cannot be reused in another state.
     size_t discoveries = 0; ///< StepMachine::discoveries() before the steps ran.
     uint64_t lastMove = 0;
     llvm::MutableArrayRef<Step> steps() { return {pool.data(), count}; }

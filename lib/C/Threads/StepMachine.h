@@ -99,7 +99,8 @@ public:
   bool mayHideFault() const { return hasUncheckedInput || ignored.hasDoubts(); }
   /// Keeps numbers concrete from now on if they could hide a fault.
   void keepDoubts();
-  /// Makes each thread count its own loop iterations from now on (StepSharedLoops.cpp). Returns true if that is a change.
+  /// Makes each thread count its own loop iterations from now on (StepSharedLoops.cpp). Returns true if that is a
+  /// change.
   bool stopSharingIterations();
   /// Discards what was recorded about the last search, which is no longer valid.
   void restart();
@@ -121,8 +122,8 @@ public:
   StateStore store;
   Places places;
   bool allowsSpurious = false, couldBeSpurious = false;
-  std::optional<Gap> gap; ///< The first reason why runs were missed, if any.
-  llvm::SMRange firstWeakOrder; ///< The first executed atomic access with a weak memory order.
+  std::optional<Gap> gap;        ///< The first reason why runs were missed, if any.
+  llvm::SMRange firstWeakOrder;  ///< The first executed atomic access with a weak memory order.
   bool hasFailedAttempt = false; ///< See ThreadPrimitive::AttemptFails.
   uint64_t instructionsRun = 0;
   /// For each thread, the number of identical threads directly before it. A signal wakes only the first of these.
@@ -166,7 +167,8 @@ private:
   void stop(Stop why) override;
 
   // Memory (StepMemory.cpp).
-  /// Reads a place of the source state, and records that. A step that reads the state otherwise must set `readsWholeState`.
+  /// Reads a place of the source state, and records that. A step that reads the state otherwise must set
+  /// `readsWholeState`.
   Word fetch(PlaceId place) { return step->readValues.emplace_back(place, store.at(step->base, place)).second; }
   Use *findUse(PlaceId place) {
     size_t position = place < useOfPlace.size() ? useOfPlace[place] : None;
@@ -302,9 +304,9 @@ private:
   void enterSharedLoop(SharedLoop &loop, const Instruction &test);
   std::optional<Value> countSharedIteration(SharedLoop &loop);
 
-  std::vector<LiveRegisters> live; ///< Indexed by address.
-  UnboundedLoops unbounded; ///< Not needed by an exact machine.
-  std::vector<int64_t> frameBytes; ///< A lower bound on the stack frame size of each function.
+  std::vector<LiveRegisters> live;           ///< Indexed by address.
+  UnboundedLoops unbounded;                  ///< Not needed by an exact machine.
+  std::vector<int64_t> frameBytes;           ///< A lower bound on the stack frame size of each function.
   int64_t stackOfThreads = DefaultStackSize; ///< The smallest stack size that a thread has been started with.
   IgnoredNumbers ignored;
   StepObserver *observer = nullptr;
@@ -327,7 +329,7 @@ private:
   llvm::DenseMap<uint64_t, uint64_t> kindOfSleepers; ///< 0 if the sleepers have differed.
   bool mayPreferSleepers = false;
   bool changesOthers = false; ///< True if a thread has changed what another one owns, without having that thread's ID.
-  ObjectId newest = 0; ///< The object that this step has just created, and has not yet written.
+  ObjectId newest = 0;        ///< The object that this step has just created, and has not yet written.
   std::vector<InputRange> ranges;
   std::map<InputRange, int64_t> rangeIds;
   std::map<Address, std::set<std::pair<int64_t, int64_t>>> widenedInputs;
@@ -347,7 +349,7 @@ private:
     bool hasDistinctEnds = false;
     bool freesArguments = false;
     bool sharesArguments = false; ///< True if some argument may not be the only pointer to a heap block.
-    bool isFound[2] = {}; ///< Whether a thread was looked up by its own ID, and by a handle.
+    bool isFound[2] = {};         ///< Whether a thread was looked up by its own ID, and by a handle.
   };
   std::map<FunctionId, Routine> routines;
   std::set<std::pair<ObjectId, int64_t>> sleptOnObjects; ///< The objects and offsets that some thread has slept on.

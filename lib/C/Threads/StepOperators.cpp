@@ -73,8 +73,9 @@ Value StepMachine::ignoreResult(const Instruction &now) {
 /// Gives a new input that has all results of an operator on inputs with many values, and has nothing to do with these.
 Value StepMachine::widenInputs(const Instruction &now) {
   constexpr size_t MostIntervals = 8;
-  IntervalResult results = computeOnIntervals(now, intervalOf(operand(0), now.operandType),
-                                       intervalOf(operand(now.from.size() - 1), now.operandType), program.isMath);
+  IntervalResult results =
+      computeOnIntervals(now, intervalOf(operand(0), now.operandType),
+                         intervalOf(operand(now.from.size() - 1), now.operandType), program.isMath);
   hasGuessed = hasIgnored = true;
   hasUncheckedInput |= results.mayFail && checksUndefined;
   auto bounds = [](const Interval &values) {

@@ -274,7 +274,8 @@ void StepRecorder::noteOutput(const Instruction &call) {
   for (auto [i, parameter] : enumerate(callee.parameters)) {
     Value value = machine.operand(i);
     isInexact |= value.kind == Value::Kind::Pointer && !isConstantOutput(value);
-    (value.isAddress() ? addresses : numbers) += " " + exactText(value, program.variables[parameter].type, MaxValueBytes);
+    (value.isAddress() ? addresses : numbers) +=
+        " " + exactText(value, program.variables[parameter].type, MaxValueBytes);
   }
   // The model of a stream of C++ is not given the numbers, so the code has to stand for them. That is enough for
   // shared variables, whose stores are compared.

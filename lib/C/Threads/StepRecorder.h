@@ -48,8 +48,8 @@ private:
     EventGraph::Step step;
     bool hasOrderedEvent = false, synchronizes = false;
     std::optional<std::pair<EventId, uint32_t>> signal; ///< A signal event, with its statement.
-    uint32_t assertion = None; ///< The assertion that the thread is executing, if any.
-    size_t depthOfAssertion = 0; ///< The call depth of that assertion.
+    uint32_t assertion = None;                          ///< The assertion that the thread is executing, if any.
+    size_t depthOfAssertion = 0;                        ///< The call depth of that assertion.
   };
 
   EventId numberOf(RunEvent event);
@@ -74,8 +74,8 @@ private:
   ProgramEvents &common;
   PlaceNames names;
   llvm::DenseSet<VarId> assertedRegisters; ///< The register variables that assertions read.
-  llvm::StringSet<> assertedNames; ///< The tokens of the assertions.
-  llvm::StringSet<> localNames; ///< The names of the local variables in the user's functions.
+  llvm::StringSet<> assertedNames;         ///< The tokens of the assertions.
+  llvm::StringSet<> localNames;            ///< The names of the local variables in the user's functions.
 
   Draft draft;
   std::vector<RunEvent> events; ///< The steps refer to these until finish() is called.
@@ -85,9 +85,9 @@ private:
       stepNumbers;
   llvm::DenseMap<std::pair<ThreadId, uint32_t>, Numbers> latest; ///< Keyed by thread and variant.
   llvm::DenseMap<PlaceId, ThreadId> firstUsers;
-  llvm::DenseMap<Address, std::bitset<2>> outcomes; ///< The outcomes that each of the user's branches has had.
+  llvm::DenseMap<Address, std::bitset<2>> outcomes;   ///< The outcomes that each of the user's branches has had.
   llvm::DenseMap<ThreadId, llvm::StringRef> routines; ///< The first user function that each thread runs.
-  std::set<std::string> asserted;                               ///< As in ProgramGraph.
+  std::set<std::string> asserted;                     ///< As in ProgramGraph.
   std::set<std::pair<llvm::StringRef, uint32_t>> reads, stores; ///< Topics, with the statements that access them.
 };
 

@@ -89,7 +89,8 @@ void StepMachine::forget(ThreadId thread, bool isJoined) {
   if (!isSymmetric || thread == 1)
     return;
   // Another thread is about to take its number.
-  for (ThreadPlace which : {ThreadPlace::Routine, ThreadPlace::HasEnded, ThreadPlace::IsDetached, ThreadPlace::Unjoined})
+  for (ThreadPlace which :
+       {ThreadPlace::Routine, ThreadPlace::HasEnded, ThreadPlace::IsDetached, ThreadPlace::Unjoined})
     use(places.own(thread, which), Commutes) = keptNumber(0);
   replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
     return value.kind == Kind::Thread && value.bits == thread ? GoneThread : value;
@@ -100,7 +101,8 @@ void StepMachine::forget(ThreadId thread, bool isJoined) {
 SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
   SmallVector<ThreadId> sleepers;
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
-    if (Value rest = use(places.own(thread, ThreadPlace::Rest), Peeks); rest.kind == Kind::Pointer && rest.bits == object.bits)
+    if (Value rest = use(places.own(thread, ThreadPlace::Rest), Peeks);
+        rest.kind == Kind::Pointer && rest.bits == object.bits)
       sleepers.push_back(thread);
   return sleepers;
 }
@@ -126,7 +128,8 @@ bool StepMachine::sleep() {
   if (followsWaiters)
     use(places.own(self, ThreadPlace::Inside), QuietWrite) = Value::pointer(object.object(), object.offset());
   SmallVector<ThreadId> others = sleepersAt(object);
-  bool hasOtherMutex = !others.empty() && use(places.own(others.front(), ThreadPlace::RestMutex), Peeks).bits != mutex.bits;
+  bool hasOtherMutex =
+      !others.empty() && use(places.own(others.front(), ThreadPlace::RestMutex), Peeks).bits != mutex.bits;
   write(object, sizeof(int32_t), {std::ssize(others) + 1});
   use(places.own(self, ThreadPlace::Rest), QuietWrite) = object;
   if (mutex.isAddress()) {
@@ -154,8 +157,8 @@ void StepMachine::checkWaiters(Value start, int64_t bytes) {
       return refine();
     use(places.shared(Shared::Threads), QuietWrite);
     for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
-      if (thread != self &&
-          (isSymmetric ? detaches || exists(thread) : use(places.own(thread, ThreadPlace::Inside), QuietRead) == object))
+      if (thread != self && (isSymmetric ? detaches || exists(thread)
+                                         : use(places.own(thread, ThreadPlace::Inside), QuietRead) == object))
         undefined("end of an object that is in use",
                   "a thread has not left its wait for a condition variable or barrier, which has not been destroyed");
   }
@@ -271,7 +274,8 @@ void StepMachine::noteWeakOrder() {
   for (Frame frame : reverse(frames)) {
     const Instruction &call = code.instructions[frame.at];
     const Function &function = program.functions[call.function];
-    if (callee && callee->forwardsMemoryOrder && (call.code == Code::CallThrough || call.order != MemoryOrder::Sequential))
+    if (callee && callee->forwardsMemoryOrder &&
+        (call.code == Code::CallThrough || call.order != MemoryOrder::Sequential))
       break;
     if (callee && !function.isSynchronized)
       return;

@@ -126,7 +126,7 @@ bool StubbornSets::preparesArgument(const Step &step, PlaceId place) const {
 
 /// Whether the thread at a position may ever change what these steps do, or see that they have happened.
 bool StubbornSets::mayConflict(const FutureTable &view, size_t position, ThreadId thread, ArrayRef<Step> steps,
-                         bool waitsCommute) const {
+                               bool waitsCommute) const {
   const Future &point = view.points[present[position]];
   if (view.lock != None && point.has(bitOf(view.lock, thread) + Write))
     return true;
@@ -151,7 +151,7 @@ bool StubbornSets::mayConflict(const FutureTable &view, size_t position, ThreadI
 bool StubbornSets::conflictsOnlyOnSemaphore(const NextSteps &outlook, size_t position) const {
   for (size_t other = 0; other < outlook.threadCount(); ++other)
     if (other != position && mayConflict(futureTables.front(), other, outlook.stepsOf(other).front().thread,
-                                        outlook.stepsOf(position), /*waitsCommute=*/true))
+                                         outlook.stepsOf(position), /*waitsCommute=*/true))
       return false;
   return true;
 }
@@ -167,7 +167,7 @@ bool StubbornSets::mayRaceForLock(const Step &step) const {
 }
 
 bool StubbornSets::isStubbornAlone(const NextSteps &outlook, ArrayRef<uint32_t> twins, size_t position,
-                           ArrayRef<Step> steps) const {
+                                   ArrayRef<Step> steps) const {
   const FutureTable &view = futureTableFor(steps.front());
   for (size_t other = 0; other < outlook.threadCount(); ++other) {
     ThreadId thread = outlook.stepsOf(other).front().thread;

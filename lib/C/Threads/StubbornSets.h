@@ -48,10 +48,10 @@ public:
   /// has run alone from the state of `outlook`, which must be the last one passed to learn(). `twins` identifies the
   /// symmetric threads that `outlook` omits.
   bool isStubbornAlone(const NextSteps &outlook, llvm::ArrayRef<uint32_t> twins, size_t position,
-                    llvm::ArrayRef<Step> steps) const;
+                       llvm::ArrayRef<Step> steps) const;
 
   struct Stubborn {
-    llvm::BitVector threads; ///< The members, by their positions in the Outlook.
+    llvm::BitVector threads;   ///< The members, by their positions in the Outlook.
     std::optional<size_t> key; ///< A member that is sure to be enabled, or none if the set has all enabled threads.
   };
   /// Returns a stubborn set with the fewest enabled threads. `outlook` must be the last one passed to learn(). Ties go
@@ -89,7 +89,7 @@ private:
   const FutureTable &futureTableFor(const Step &step) const;
   bool preparesArgument(const Step &step, PlaceId place) const;
   bool mayConflict(const FutureTable &view, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
-                  bool waitsCommute = false) const;
+                   bool waitsCommute = false) const;
 
   StepMachine &machine;
   std::vector<FutureTable> futureTables = {FutureTable()};

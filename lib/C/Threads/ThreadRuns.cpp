@@ -82,7 +82,8 @@ static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, 
   return finding;
 }
 
-Finding describeDeadlock(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const NextSteps &outlook) {
+Finding describeDeadlock(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path,
+                         const NextSteps &outlook) {
   TraceRecorder recorder(machine, sources, path);
   Finding finding = describeWaits(recorder, sources, outlook, {});
   finding.run.ending = Run::Ending::Deadlock;

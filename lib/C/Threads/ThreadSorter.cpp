@@ -98,8 +98,8 @@ Word ThreadSorter::sorted(Word state) {
   // A number that is free has no routine, and comes last.
   SmallVector<std::tuple<Word, uint64_t, uint64_t>, 32> keys(count);
   for (ThreadId thread = 2; thread < count; ++thread)
-    keys[thread] = {machine.store.at(state, machine.places.own(thread, ThreadPlace::Routine)) - 1, signatures[thread].hash,
-                    signatures[thread].sleep};
+    keys[thread] = {machine.store.at(state, machine.places.own(thread, ThreadPlace::Routine)) - 1,
+                    signatures[thread].hash, signatures[thread].sleep};
   auto wanted = keys;
   if (count <= 2 || (sort(drop_begin(wanted, 2)), wanted == keys))
     return state;

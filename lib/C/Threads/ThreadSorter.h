@@ -41,7 +41,7 @@ private:
 
   StepMachine &machine;
   Word lastState = 0;
-  uint64_t awakeHash = 0; ///< The hashIfAwake() of `lastState`.
+  uint64_t awakeHash = 0;            ///< The hashIfAwake() of `lastState`.
   std::vector<Signature> signatures; ///< The signature of each thread in `lastState`.
   llvm::DenseMap<Word, uint64_t> hashesWithoutThreadIds;
 };

@@ -54,7 +54,7 @@ private:
     std::string text;
     std::vector<Item> items = {};
     std::vector<std::string> asides = {};
-    std::vector<Run::Use> uses = {}; ///< The accesses of all machine steps that contribute to this line.
+    std::vector<Run::Use> uses = {};      ///< The accesses of all machine steps that contribute to this line.
     std::vector<Run::Use> variables = {}; ///< What the user's code reads and writes here, also in registers.
     bool isShared = false; ///< True if it uses a lock or similar object, or memory that is not the thread's own.
     bool startsThread = false, isFalseTest = false, onlyWaits = false;
@@ -88,8 +88,8 @@ private:
   std::vector<Line> lines;
   bool isLineOpen = false; ///< True if further events at the same source range belong to the last line.
   size_t linesLeftOut = 0;
-  size_t firstLineOfStep = SIZE_MAX; ///< SIZE_MAX while the current machine step has no line.
-  std::vector<Run::Use> pendingUses; ///< The accesses of steps without a line, since the last line.
+  size_t firstLineOfStep = SIZE_MAX;   ///< SIZE_MAX while the current machine step has no line.
+  std::vector<Run::Use> pendingUses;   ///< The accesses of steps without a line, since the last line.
   std::vector<Run::Use> unplacedReads; ///< The reads of variables since the last line.
   /// The object numbers in Line::variables, keyed by thread and register, or by 0 and a place in memory.
   llvm::DenseMap<std::pair<ThreadId, uint32_t>, uint32_t> variableNumbers;

@@ -27,9 +27,9 @@ void TransitionGraph::beginNode(uint32_t node, const NextSteps &outlook, bool ha
     auto steps = make_filter_range(outlook.stepsOf(position), std::not_fn(&Step::isSpurious));
     ThreadId thread = outlook.stepsOf(position).front().thread;
     certainties.resize(std::max<size_t>(certainties.size(), thread + 1));
-    certainties[thread] = steps.empty() || any_of(steps, mayBlock)                           ? Certainty::MayBlock
+    certainties[thread] = steps.empty() || any_of(steps, mayBlock)                             ? Certainty::MayBlock
                           : hasExactChoices && none_of(steps, std::mem_fn(&Step::mayBeUnreal)) ? Certainty::TakesAny
-                                                                                             : Certainty::TakesSome;
+                                                                                               : Certainty::TakesSome;
     nodes[node].mayEnd |= any_of(outlook.stepsOf(position), ends);
     nodes[node].mustEnd |=
         certainties[thread] == Certainty::TakesAny ? any_of(steps, ends) : !steps.empty() && all_of(steps, ends);

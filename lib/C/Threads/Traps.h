@@ -22,7 +22,7 @@ namespace tenon::seq::threads {
 
 /// A set of states that no run leaves, and in which no run ends.
 struct Trap {
-  uint32_t node = 0; ///< The first of these states.
+  uint32_t node = 0;         ///< The first of these states.
   std::set<ThreadId> movers; ///< The threads that take steps in the trap. All others wait forever.
   /// The threads that never leave a loop that has an exit, each with the address of its back jump.
   std::map<ThreadId, Address> spinners;
@@ -71,7 +71,7 @@ private:
     uint32_t firstEdge = 0;
     uint32_t count : 29 = 0;
     bool mayEnd : 1 = true, mustEnd : 1 = true; ///< True if some step ends the run, and if all steps of some thread do.
-    bool assumes : 1 = false; ///< True if some step hits a false assumption.
+    bool assumes : 1 = false;                   ///< True if some step hits a false assumption.
   };
 
   llvm::ArrayRef<Edge> edgesOf(uint32_t node) const {

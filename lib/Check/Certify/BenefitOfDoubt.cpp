@@ -62,7 +62,7 @@ struct DoubtfulAtoms {
 } // namespace
 
 TemporalFormulaRef optimisticBeyondBound(const TemporalFormula &formula, const FluentTable &fluents, LabelId beyond,
-                                      const std::set<LabelId> &occurring) {
+                                         const std::set<LabelId> &occurring) {
   TemporalFormula isBeyond{TemporalFormula::Op::Action, {beyond}, 0, nullptr, nullptr};
   return DoubtfulAtoms{fluents, occurring, std::make_shared<const TemporalFormula>(isBeyond)}.of(formula).best;
 }

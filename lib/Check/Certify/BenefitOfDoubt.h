@@ -17,7 +17,7 @@ namespace tenon {
 /// formula. One that no `occurring` label can change keeps its value. The time is linear in the formula's distinct
 /// nodes.
 TemporalFormulaRef optimisticBeyondBound(const TemporalFormula &formula, const FluentTable &fluents, LabelId beyond,
-                                      const std::set<LabelId> &occurring);
+                                         const std::set<LabelId> &occurring);
 
 } // namespace tenon
 

@@ -396,7 +396,8 @@ std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {
 FormulaCertificate certificateOfFormula(const Network &network, const FormulaQuestion &question, const Budget &budget) {
   TemporalFormulaRef lenient;
   if (question.threads && question.threads->beyond)
-    lenient = optimisticBeyondBound(question.formula, question.model, *question.threads->beyond, occurringLabels(network));
+    lenient =
+        optimisticBeyondBound(question.formula, question.model, *question.threads->beyond, occurringLabels(network));
   FormulaQuestion asked{question.model, lenient ? *lenient : question.formula, question.choice, question.byPrefix,
                         question.threads};
   FormulaCertifier certifier(network, asked, budget);

@@ -6,8 +6,8 @@
 #include "SourceInput.h"
 
 #include "tenon/Check/Goals/SourceRuns.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Plural.h"
 
 #include "llvm/ADT/SetVector.h"

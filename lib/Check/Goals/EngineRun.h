@@ -17,7 +17,7 @@ struct TurnSync {
   std::mutex mutex;
   std::condition_variable change;
   std::function<void()> onProgress; ///< Called with the mutex held, in any thread.
-  unsigned working = 0; ///< The number of engines that are running and not paused.
+  unsigned working = 0;             ///< The number of engines that are running and not paused.
 };
 
 /// One run of an engine, divided into turns. Between turns it waits inside Budget::spend(), so it keeps its state. If
@@ -49,10 +49,10 @@ public:
   std::shared_ptr<const ProgramSystem> programs;
   std::function<void()> prepare; ///< If set, resume() calls this before the first turn.
   SearchProgress progress;
-  double seconds = 0; ///< The total time of the engine's turns, for the log.
+  double seconds = 0;             ///< The total time of the engine's turns, for the log.
   std::optional<Finding> finding; ///< Set when the engine ends, unless it met an obstacle.
-  std::string obstacle; ///< The obstacle that the engine met, if any.
-  std::string internalError; ///< The message of the engine's InternalError, if any.
+  std::string obstacle;           ///< The obstacle that the engine met, if any.
+  std::string internalError;      ///< The message of the engine's InternalError, if any.
 
 private:
   enum class State { Waiting, Running, Ended };

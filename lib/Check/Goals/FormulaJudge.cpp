@@ -41,7 +41,8 @@ std::optional<RunAutomaton::StepKind> FormulaJudge::kindOf(Action action) {
   return hasTooManyDuties() ? std::nullopt : std::optional(kind);
 }
 
-std::optional<std::vector<RunAutomaton::Move>> FormulaJudge::movesOf(uint32_t from, uint32_t letter, uint32_t valuation) {
+std::optional<std::vector<RunAutomaton::Move>> FormulaJudge::movesOf(uint32_t from, uint32_t letter,
+                                                                     uint32_t valuation) {
   BitVector values = tableau.valuesAfter(from, letter);
   values |= trackedConditions(steps.valuations[valuation]);
   std::optional<std::vector<Tableau::Edge>> edges = tableau.edges(from, letter, values);

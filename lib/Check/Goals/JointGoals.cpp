@@ -7,8 +7,8 @@
 #include "tenon/Core/Program/JointMonitor.h"
 #include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/Front/Sema/Conditions.h"
-#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringSet.h"

@@ -8,8 +8,8 @@
 #include "tenon/Check/Goals/Checker.h"
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
 

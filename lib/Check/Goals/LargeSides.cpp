@@ -6,8 +6,8 @@
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Check/Runs/StateSpace.h"
 #include "tenon/Core/Search/LazyProduct.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -173,7 +173,7 @@ static std::optional<Lts> partOfPrograms(const ComparedSystem &side, const Alpha
 }
 
 std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, const Lts &system,
-                                      const ChannelNames &channels, uint64_t few) {
+                                          const ChannelNames &channels, uint64_t few) {
   Lowering &lowering = specification.lowering;
   std::optional<Alphabet> watched = watchedLabels(specification.name, system.alphabet(), lowering);
   // A label that stands for all values of a channel is replaced by these only in the whole specification.

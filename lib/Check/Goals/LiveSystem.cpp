@@ -125,8 +125,8 @@ Lowered<LiveSystem> graphWithView(const Question &question, const GraphOptions &
   return LiveSystem(std::move(graph));
 }
 
-Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering, const CheckOptions &options,
-                             function_ref<bool(const LiveSystem &)> isViolated,
+Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering,
+                             const CheckOptions &options, function_ref<bool(const LiveSystem &)> isViolated,
                              function_ref<bool(const LiveSystem &)> isEnough, function_ref<bool()> isSettled) {
   auto build = [&](StepPasses passes, uint64_t maxStates) {
     GraphOptions own = view;

@@ -17,9 +17,9 @@
 #include "tenon/Check/Runs/OmittedSteps.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
-#include "tenon/Lower/Properties/FormulaInvariant.h"
 #include "tenon/Lower/Processes/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Properties/FormulaInvariant.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
 
 #include "tenon/Core/Program/SystemTraits.h"

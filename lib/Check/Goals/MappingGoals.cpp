@@ -7,8 +7,8 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/IR/Types/ValueText.h"
-#include "tenon/Lower/Properties/MappedTerms.h"
 #include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/Properties/MappedTerms.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
 
 #include "llvm/ADT/StringExtras.h"

@@ -52,7 +52,7 @@ StringSet<> namesReadByBounds(const SystemModel &system, const Model &model) {
 }
 
 std::string whyConditionsDependOnOthers(const SystemModel &system, StringRef observer,
-                                 ArrayRef<const VariableModel *> ofOthers, const Model &model) {
+                                        ArrayRef<const VariableModel *> ofOthers, const Model &model) {
   StringSet<> own;
   for (const SystemLeaf &leaf : system.leaves)
     if (leaf.component)

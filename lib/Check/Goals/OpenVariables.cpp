@@ -24,10 +24,10 @@
 #include "tenon/Front/Sema/BufferMirrors.h"
 #include "tenon/Front/Syntax/Ast.h"
 #include "tenon/IR/Code/Build.h"
-#include "tenon/Lower/Properties/ClauseTerms.h"
-#include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/Steps/StepArguments.h"
 #include "tenon/Lower/Components/VariableTypes.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Properties/ClauseTerms.h"
+#include "tenon/Lower/Steps/StepArguments.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -736,7 +736,7 @@ static void leaveUndecided(Answer &result, std::string reason) {
 }
 
 void compareInEnvironment(Answer &result, const ComparedSystem &left, const ComparedSystem &right,
-                        function_ref<Expected<Answer>(LtsRef, LtsRef)> compare, ComparisonKind kind) {
+                          function_ref<Expected<Answer>(LtsRef, LtsRef)> compare, ComparisonKind kind) {
   if (result.verdict == Verdict::Unknown)
     return;
   Lowered<ComparedSteps> named = comparedSteps(left, right, kind);

@@ -3,8 +3,8 @@
 #include "tenon/Check/Goals/ProgramGoals.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
-#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
 
 using namespace llvm;
 

@@ -13,8 +13,8 @@
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Check/Runs/WordRuns.h"
 #include "tenon/Core/Lts/Subsets.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/WorkMeter.h"
 
 using namespace llvm;
@@ -234,7 +234,7 @@ void Checker::checkRefines(const Question &question) {
   if (std::optional<Run> &run = result->counterexample; options.review && run && !run->network && !run->programs)
     replaceWord(*run, findRunWithTrace(wordOf(*run), run->ending == Run::Ending::Error, question.system, lowering));
   compareInEnvironment(*result, {lowering, question.system}, {lowering, question.property}, compare,
-                     ComparisonKind::Specification);
+                       ComparisonKind::Specification);
   add(question, std::move(*result));
 }
 

@@ -23,10 +23,10 @@ namespace tenon {
 
 namespace {
 
-using detail::EngineRun;
 using detail::describeAim;
 using detail::describeOutcome;
 using detail::describeWork;
+using detail::EngineRun;
 using detail::ScheduleLog;
 using Limit = Budget::Limit;
 
@@ -93,7 +93,8 @@ void inheritAsHost(Budget &own, const Budget &budget, const Task &task) {
 
 /// Returns Finding::statesInMemory for that engine. The user's limit on states does not count as a lack of memory.
 uint64_t statesInMemoryOf(const Finding &finding, const SearchProgress &last, const Task &task, const Budget &budget) {
-  bool isAtLimit = task.maxStatesOfPrimary == 0 && budget.stateLimit() != UINT64_MAX && lastShortage() == Shortage::States;
+  bool isAtLimit =
+      task.maxStatesOfPrimary == 0 && budget.stateLimit() != UINT64_MAX && lastShortage() == Shortage::States;
   return finding.limit == Limit::Memory && last.text.empty() && !isAtLimit ? last.states : 0;
 }
 
@@ -503,7 +504,8 @@ bool Tournament::hostMayGoOn(Work work) {
 /// The others get all the memory that the host has given back. A limit on states is meant to keep a run short, so then
 /// they get only the work that they would have got beside it, or enough for an easy proof about data.
 void Tournament::goOnWithoutHost(Limit limit) {
-  bool lacksMemory = limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfPrimary != 0 || task.programs);
+  bool lacksMemory =
+      limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfPrimary != 0 || task.programs);
   if (!lacksMemory && !(limit == Limit::States && host->isOpenEnded() && internalError.empty()))
     return;
   isHopeless = true;
@@ -540,7 +542,7 @@ void Tournament::explainUnknown(Finding &finding) const {
   }
   if (unconfirmed)
     markUnconfirmed(*evidence, unconfirmed->verdict,
-                     unconfirmed->lack + (unconfirmed->verdict == Verdict::Violated ? ": " + evidence->reason : ""));
+                    unconfirmed->lack + (unconfirmed->verdict == Verdict::Violated ? ": " + evidence->reason : ""));
 }
 
 /// Runs the engines until one has settled something.

@@ -8,8 +8,8 @@
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Search/Compositional.h"
-#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;

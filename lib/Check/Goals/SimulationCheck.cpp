@@ -9,8 +9,8 @@
 #include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/Specification.h"
-#include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/Finite/WholeSystem.h"
+#include "tenon/Lower/Memory/SharedLists.h"
 
 using namespace llvm;
 
@@ -146,7 +146,7 @@ std::optional<Answer> checkSimulation(const ComparedSystem &left, const Compared
     return compare(networkOfOne(one), *other, [&] { return one; });
   };
   compareInEnvironment(result, left, right, compareWhole,
-                     options.ignoreForeign ? ComparisonKind::Specification : ComparisonKind::Preorder);
+                       options.ignoreForeign ? ComparisonKind::Specification : ComparisonKind::Preorder);
   return result;
 }
 

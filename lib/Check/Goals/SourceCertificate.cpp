@@ -108,7 +108,8 @@ std::optional<bool> SourceCertifier::isReached(const Sought &sought, bool isSure
               any_of(state.steps, [&](const reference::Step &step) { return sought.isIn(step, isSure); });
     return !isFound && !state.isPartial;
   };
-  bool isComplete = reference::explore(*source, maxStates, lowering.theBudget(), visit) == reference::ExploreResult::All;
+  bool isComplete =
+      reference::explore(*source, maxStates, lowering.theBudget(), visit) == reference::ExploreResult::All;
   return isFound || isComplete ? std::optional(isFound) : std::nullopt;
 }
 

@@ -6,8 +6,8 @@
 
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Check/Reference/Progress.h"
-#include "tenon/Lower/Processes/FormulaLabels.h"
 #include "tenon/Lower/Finite/SystemGraph.h"
+#include "tenon/Lower/Processes/FormulaLabels.h"
 
 using namespace llvm;
 
@@ -115,7 +115,8 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
   }
   if (ThreadRoles::Role &role = graph.threads.byRule[rule]; isWeak && !step.explicitlyFair.empty()) {
     auto isOnDuty = [&](uint32_t leaf) {
-      return step.changesState && is_contained(map_range(step.duties, std::mem_fn(&reference::FairnessConstraint::leaf)), leaf);
+      return step.changesState &&
+             is_contained(map_range(step.duties, std::mem_fn(&reference::FairnessConstraint::leaf)), leaf);
     };
     role.moves.reset(setOf(step.explicitlyFair)) |= setOf(served);
     if (step.unfair.empty())

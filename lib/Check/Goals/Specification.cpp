@@ -4,9 +4,9 @@
 
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Check/Goals/LargeSides.h"
-#include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/Finite/WholeSystem.h"
+#include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
 
@@ -76,7 +76,8 @@ LoweredLts asSpecification(const Lts &behavior, StringRef specification, const C
   std::vector<LabelId> missing = watched->labels();
   erase_if(missing, [&](LabelId label) { return behavior.alphabet().contains(label); });
   Lts watcher = missing.empty() ? behavior : blocking(behavior, missing);
-  return std::make_shared<const Lts>(channels.empty() ? std::move(watcher) : channels.expandChannels(watcher, occurring));
+  return std::make_shared<const Lts>(channels.empty() ? std::move(watcher)
+                                                      : channels.expandChannels(watcher, occurring));
 }
 
 /// A plain action with the name of a channel of the other side stands for its values, which only the parts can tell.

@@ -1,7 +1,7 @@
 //===- StateGoals.cpp - Invariants, targets and freedom from ERROR --------===//
 //
-// These goals are reduced to safety questions for the engines (Sema/Conditions.h, Lower/Properties/Targets.h). This file asks
-// those questions, and translates the answers back into the terms of the goal.
+// These goals are reduced to safety questions for the engines (Sema/Conditions.h, Lower/Properties/Targets.h). This
+// file asks those questions, and translates the answers back into the terms of the goal.
 //
 //===----------------------------------------------------------------------===//
 
@@ -110,7 +110,8 @@ void Checker::checkInvariant(const Question &question, std::optional<DefinitionR
     recheckIgnoringErrors(question, definition, /*maxStates=*/0);
 }
 
-void Checker::recheckIgnoringErrors(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates) {
+void Checker::recheckIgnoringErrors(const Question &question, std::optional<DefinitionRef> definition,
+                                    uint64_t maxStates) {
   if (const Answer &last = results.back();
       last.kind != CheckKind::Invariant || !last.counterexample || last.counterexample->condition)
     return;

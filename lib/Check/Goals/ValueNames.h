@@ -17,7 +17,7 @@ using LabelSignature = std::vector<DataType>;
 /// code and the goals of the model make no difference.
 struct ValueNames {
   llvm::MapVector<LabelId, std::vector<LabelSignature>> signatures; ///< The distinct signatures of each name.
-  llvm::DenseSet<LabelId> steps; ///< The names in `signatures` that belong to steps.
+  llvm::DenseSet<LabelId> steps;                                    ///< The names in `signatures` that belong to steps.
   llvm::DenseSet<LabelId> unspelled;                                ///< The steps whose labels lack their arguments.
 };
 

@@ -41,7 +41,7 @@ struct Assembly {
   /// The half-open range of leaves of each use of a named composition, keyed by the number of that use.
   std::map<uint32_t, std::pair<uint32_t, uint32_t>> scopes;
   uint32_t ownScope = 0; ///< The scope number of the definition itself, if that is a composition.
-  bool isAlone = false; ///< True if the environment calls the definition's operations, and answers its calls.
+  bool isAlone = false;  ///< True if the environment calls the definition's operations, and answers its calls.
 
   HidingSet low; ///< Selects the labels of low priority, if the definition is composed first.
 

@@ -17,8 +17,8 @@ struct Party {
   uint32_t leaf = 0;
   const Offer *offer = nullptr;
   const Composition::Member *port = nullptr;
-  Datum given = {}; ///< The message or result that the leaf receives.
-  bool lacksValue = false; ///< True if the partner that should supply `given` has failed.
+  Datum given = {};                 ///< The message or result that the leaf receives.
+  bool lacksValue = false;          ///< True if the partner that should supply `given` has failed.
   const Outcome *outcome = nullptr; ///< Set for an operation, which has already run to its end.
 };
 

@@ -196,7 +196,8 @@ void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
 
 /// Goes from a place to a part of it. "An index outside of the list, and a member of another tag, fail."
 void Machine::descend(Place &place, const ast::PathStep &step, const Datum &index) {
-  const Datum *value = place.exists && (!ignoresValues || place.variable->isConstant()) ? &place.variable->value : nullptr;
+  const Datum *value =
+      place.exists && (!ignoresValues || place.variable->isConstant()) ? &place.variable->value : nullptr;
   for (uint32_t position : place.cell.path)
     value = value && position < value->parts.size() ? &value->parts[position] : nullptr;
   if (place.type->shape == Type::Shape::Plain || (value && value->has(Datum::Kind::Undefined)))

@@ -26,7 +26,7 @@ using Name = const Words *;
 /// The actions, channels and shared variables that a component or observer mentions, even in dead code.
 struct Uses {
   llvm::SetVector<Name> actions;
-  llvm::SetVector<Name> steps; ///< The actions that are names of steps.
+  llvm::SetVector<Name> steps;                          ///< The actions that are names of steps.
   llvm::MapVector<Name, const Channel *> reads, writes; ///< A provider reads its operations, and callers write them.
   llvm::StringSet<> shared;
   bool hasAccept = false, hasIdle = false, hasFairness = false;
@@ -34,17 +34,17 @@ struct Uses {
 
 /// The effects of a function, including those of its callees (docs/semantics.md, Functions).
 struct Effects {
-  bool acts = false; ///< Communicates, has marks, or assigns a variable that is not its own.
-  bool hasSteps = false; ///< Has statements other than initialized declarations, assignments, `if` and `return`.
+  bool acts = false;        ///< Communicates, has marks, or assigns a variable that is not its own.
+  bool hasSteps = false;    ///< Has statements other than initialized declarations, assignments, `if` and `return`.
   bool readsShared = false; ///< Reads a shared variable.
-  bool hasRanges = false; ///< Has ranges, arrays or records of its own.
+  bool hasRanges = false;   ///< Has ranges, arrays or records of its own.
   bool readsOwn = false, writesOwn = false; ///< Reads or writes a top-level variable of the component.
   bool mayVary = false; ///< A second run may differ although the same shared variables and calls give the same values.
   bool callsSteps = false; ///< Calls a function that takes steps of its own.
-  unsigned accesses = 0; ///< The number of shared reads and calls in an expression. Any value above 1 means several.
+  unsigned accesses = 0;   ///< The number of shared reads and calls in an expression. Any value above 1 means several.
   /// The function's own variables that it assigns, unless they shadow another one.
   llvm::SmallVector<llvm::StringRef, 2> assigned = {};
-  std::set<llvm::StringRef> changed = {};              ///< The other variables that it assigns.
+  std::set<llvm::StringRef> changed = {}; ///< The other variables that it assigns.
 
   bool onlyComputes() const { return !acts && !hasSteps; }
 };
@@ -57,7 +57,7 @@ struct Instance {
   uint32_t leaf = 0;
   Variables parameters = {};
   const ast::ComponentDefinition *component = nullptr; ///< Null for a property or a condition.
-  llvm::ArrayRef<ast::LocalProcess> locals = {}; ///< The local processes of the automaton form, or of a property.
+  llvm::ArrayRef<ast::LocalProcess> locals = {};       ///< The local processes of the automaton form, or of a property.
   llvm::StringMap<const ast::FunctionStatement *> functions = {}, operations = {};
   /// A spawned thread. Its hidden shared record holds its ThreadStatus and its arguments.
   struct Child {
@@ -189,15 +189,15 @@ public:
 
   const Source &source;
   llvm::StringMap<Datum> typedConstants; ///< Components see these values instead of those in Source::constants.
-  Channels sharedChannels; ///< The shared channels without buffers.
-  std::shared_ptr<Variables> shared; ///< The initial values of the shared variables.
+  Channels sharedChannels;               ///< The shared channels without buffers.
+  std::shared_ptr<Variables> shared;     ///< The initial values of the shared variables.
   std::map<std::pair<const ast::Definition *, std::vector<Words>>, Process> processes; ///< The cache of processOf().
   std::optional<bool> hasIdle; ///< The cache of hasIdleStates().
-  size_t depth = 0; ///< The nesting depth of the definitions being expanded.
-  bool isPartial = false; ///< True if a step from the current state has too many paths, and some were skipped.
+  size_t depth = 0;            ///< The nesting depth of the definitions being expanded.
+  bool isPartial = false;      ///< True if a step from the current state has too many paths, and some were skipped.
   bool hasBound = false; ///< True if the system has a bound, so that a step continues after a value leaves its range.
   llvm::StringSet<> namedByBounds; ///< The names in the bounds of the system, and in the functions that they call.
-  bool isBeyondBound = false; ///< If true, the bound cuts no step, and numbers may leave their ranges.
+  bool isBeyondBound = false;      ///< If true, the bound cuts no step, and numbers may leave their ranges.
   std::map<llvm::StringRef, SharedChannel> queues;
   const Instance outside; ///< The scope of code outside all components.
   /// The statements that have run to compute constants, keyed by their start.

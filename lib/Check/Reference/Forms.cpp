@@ -169,7 +169,7 @@ private:
       return false;
     auto valueOf = [&](const ast::Expr &bound) {
       return sight == Frame::Visibility::All ? constantIn(machine, bound)
-                                        : constantIn(machine.atHeadOf(*callers.back()), bound);
+                                             : constantIn(machine.atHeadOf(*callers.back()), bound);
     };
     std::optional<Datum> low = valueOf(*quantifier->indices.front().low),
                          high = valueOf(*quantifier->indices.front().high);
@@ -334,7 +334,8 @@ Effects Machine::effectsOf(const ast::FunctionStatement &function,
     return known->second;
   SmallVector<const ast::FunctionStatement *, 4> within(around);
   within.push_back(&function);
-  EffectFinder finder(*this, within, instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File);
+  EffectFinder finder(*this, within,
+                      instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File);
   finder.visit(function);
   return instance->effects[key] = finder.found;
 }

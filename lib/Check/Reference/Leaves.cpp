@@ -93,9 +93,9 @@ private:
   LeafOffers atStartOrFinish(const Thread &thread, const LeafContext &scene) {
     ast::LocalProcess::Mark mark = thread.isUnstarted ? ast::LocalProcess::Mark::None : thread.mark;
     LeafOffers prospect{.isIdle = thread.isUnstarted,
-                      .accepts = mark == ast::LocalProcess::Mark::Accept ||
-                                 (mark == ast::LocalProcess::Mark::None && !hasAccept),
-                      .mayShare = true};
+                        .accepts = mark == ast::LocalProcess::Mark::Accept ||
+                                   (mark == ast::LocalProcess::Mark::None && !hasAccept),
+                        .mayShare = true};
     StepPaths ways = machineAt(thread, scene).startOrFinish();
     for (Machine &machine : ways.done)
       prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});

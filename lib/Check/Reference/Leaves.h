@@ -30,7 +30,7 @@ struct Outcome {
   uint32_t state = ErrorState;
   bool hasFailed = false; ///< True if the leaf reached ERROR without finishing the step.
   bool isDoubtful = false;
-  Datum result = {}; ///< The return value of an operation.
+  Datum result = {};  ///< The return value of an operation.
   Memory shared = {}; ///< The new shared variables. Null unless the leaf has written one and has not failed.
   bool hasReadShared = false;
   std::vector<llvm::SMRange> ran = {};
@@ -47,7 +47,7 @@ struct Outcomes {
   std::vector<Outcome> all = {};
   std::optional<Cell> missing = {}; ///< See StepPaths::missing.
   bool isBlocked = false;
-  bool mayWait = false; ///< True if an undefined value decided whether the step continues.
+  bool mayWait = false;    ///< True if an undefined value decided whether the step continues.
   bool usesShared = false; ///< See StepPaths::usesShared.
   /// See StepPaths::reads. Set only if accesses are recorded, and the leaf did not fail before the communication.
   std::optional<std::vector<Access>> reads = {};
@@ -56,8 +56,8 @@ struct Outcomes {
 struct Offer {
   enum class Kind { Alone, Action, Write, Read, Call, Answer };
   Kind kind = Kind::Alone;
-  Name label = nullptr; ///< Null for a step that is taken alone, and if an index is undefined.
-  Datum message = {}; ///< The written value, or the arguments. Undefined if the step has already failed.
+  Name label = nullptr;        ///< Null for a step that is taken alone, and if an index is undefined.
+  Datum message = {};          ///< The written value, or the arguments. Undefined if the step has already failed.
   const Type *takes = nullptr; ///< The type that a Read can store, or the parameter types of an operation.
   const Type *gives = nullptr; ///< The result type of an operation, if it has one.
   bool assigns = false;        ///< The operation has an assignment to a variable of its provider.

@@ -29,7 +29,7 @@ class Machine;
 struct Communication {
   enum class Kind { Action, Write, Read, Call };
   Kind kind = Kind::Action;
-  Datum label; ///< Undefined if one of its indices is.
+  Datum label;                 ///< Undefined if one of its indices is.
   Datum message = {};          ///< The value that is written, or the arguments.
   const Type *takes = nullptr; ///< The type of the variable that a Read fills.
 };
@@ -45,15 +45,15 @@ constexpr size_t MaxStepPaths = size_t(1) << 18;
 
 /// The results of running a machine along all its paths.
 struct StepPaths {
-  std::vector<Machine> done; ///< The machines that have finished the step, or have failed in it.
+  std::vector<Machine> done;    ///< The machines that have finished the step, or have failed in it.
   std::vector<Machine> waiting; ///< The machines that have reached their communication.
   /// An initial value that the step needs first. If set, the other members are meaningless.
   std::optional<Cell> missing;
-  bool isBlocked = false; ///< True if some path has to wait.
-  bool isIdle = false; ///< True if the step begins at an idle location.
-  bool hasStopped = false;      ///< The thread is at STOP.
-  bool accepts = false; ///< True if the step begins at an `accept`.
-  bool usesShared = false; ///< True if some path reads or writes a shared variable.
+  bool isBlocked = false;    ///< True if some path has to wait.
+  bool isIdle = false;       ///< True if the step begins at an idle location.
+  bool hasStopped = false;   ///< The thread is at STOP.
+  bool accepts = false;      ///< True if the step begins at an `accept`.
+  bool usesShared = false;   ///< True if some path reads or writes a shared variable.
   std::vector<Access> reads; ///< With `notesAccesses`, what any path reads before it waits or fails.
 };
 
@@ -117,7 +117,7 @@ public:
   bool notesStatements = false, notesAccesses = false;
 
   Communication communication; ///< What the machine waits for.
-  Datum result; ///< The result of answer() or test().
+  Datum result;                ///< The result of answer() or test().
   bool hasFailed = false;      ///< The step goes to ERROR.
   bool entersError = false;    ///< The step is complete, and the local process after it is ERROR.
   /// `hasGuessed` is true if an undefined value has decided a branch. A failed step `isDoubtful` if that has also
@@ -126,7 +126,7 @@ public:
   bool hasReadShared = false, hasWrittenShared = false;
   bool isUnfair = false;          ///< The step enters an `unfair` statement, or begins within one.
   std::vector<llvm::SMRange> ran; ///< With `notesStatements`, the statements and actions that the step has run.
-  bool isExplicitlyFair = false; ///< True if the step's only fairness is that of its `duties`.
+  bool isExplicitlyFair = false;  ///< True if the step's only fairness is that of its `duties`.
   std::vector<FairnessConstraint> duties;
   std::vector<Access> accesses; ///< With `notesAccesses`, the step's accesses so far.
   /// Under a bound, a step continues after a value has left its range. If `failsLate` is set, the step goes to ERROR
@@ -135,7 +135,7 @@ public:
   /// Whether a variable is still outside of its range.
   bool isOutOfRange() const;
   bool hasBadArgument = false; ///< True if a value left its range before a function whose statements are steps.
-  bool isSpurious = false; ///< True if the step is a spurious wakeup.
+  bool isSpurious = false;     ///< True if the step is a spurious wakeup.
 
 private:
   enum class Status { Running, Done, Waiting, Blocked };
@@ -430,23 +430,23 @@ private:
   Status status = Status::Running;
   StepPaths *found = nullptr;
   std::vector<Machine> *others = nullptr; ///< The worklist of copies that have yet to run.
-  llvm::StringSet<> *guesses = nullptr; ///< The program points at which some copy has branched on an undefined value.
-  std::optional<size_t> decision; ///< The alternative that this copy takes at the choice where it was forked.
+  llvm::StringSet<> *guesses = nullptr;   ///< The program points at which some copy has branched on an undefined value.
+  std::optional<size_t> decision;         ///< The alternative that this copy takes at the choice where it was forked.
   std::optional<Datum> received;
-  size_t floor = 0; ///< The machine leaves the thread's frames below this depth alone.
+  size_t floor = 0;              ///< The machine leaves the thread's frames below this depth alone.
   size_t firstAssume = SIZE_MAX; ///< The depth of the outermost `assume` that has begun in this step.
 
-  bool isOver = false;          ///< The step has done its work, and control moves on to where the next one begins.
-  bool hasAccessed = false;     ///< The step has had its one access outside of `atomic`.
-  bool hasChosen = false; ///< The step has taken a branch of a `select`, or the only one after a guard.
-  bool hasBranched = false; ///< Within an expression, a value has decided whether an operand with steps is evaluated.
-  bool isDeclaring = false;     ///< So far, the component has only declared variables with constant values.
-  bool isRuledOut = false; ///< This path is infeasible, and continues only to find the step's marks.
-  bool isAnswering = false; ///< The machine is running an operation.
-  bool isUpdating = false; ///< The machine is running `cas`, `exchange` or `fetchAdd`.
-  bool isReferring = false; ///< The machine is creating a reference, whose target need not exist until it is used.
+  bool isOver = false;        ///< The step has done its work, and control moves on to where the next one begins.
+  bool hasAccessed = false;   ///< The step has had its one access outside of `atomic`.
+  bool hasChosen = false;     ///< The step has taken a branch of a `select`, or the only one after a guard.
+  bool hasBranched = false;   ///< Within an expression, a value has decided whether an operand with steps is evaluated.
+  bool isDeclaring = false;   ///< So far, the component has only declared variables with constant values.
+  bool isRuledOut = false;    ///< This path is infeasible, and continues only to find the step's marks.
+  bool isAnswering = false;   ///< The machine is running an operation.
+  bool isUpdating = false;    ///< The machine is running `cas`, `exchange` or `fetchAdd`.
+  bool isReferring = false;   ///< The machine is creating a reference, whose target need not exist until it is used.
   bool wantsConstant = false; ///< The machine gives up at the first variable.
-  bool hasCommunicated = false; ///< The step is past its communication, or cannot have one.
+  bool hasCommunicated = false;                            ///< The step is past its communication, or cannot have one.
   llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads were passed without a step.
 };
 

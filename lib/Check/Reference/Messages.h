@@ -26,11 +26,11 @@ struct Message {
 /// A channel with all its indices, or the signature of an operation.
 struct Channel {
   Words name = {};
-  const Type *type = nullptr; ///< The type of the channel's values, or of the operation's arguments as a record.
+  const Type *type = nullptr;   ///< The type of the channel's values, or of the operation's arguments as a record.
   const Type *result = nullptr; ///< The result type of an operation, or null.
   const ast::ChannelDefinition *definition = nullptr; ///< Null for an operation.
-  llvm::SMRange range = {}; ///< The range of the name in the declaration.
-  size_t position = 0; ///< The channel's index in source order.
+  llvm::SMRange range = {};                           ///< The range of the name in the declaration.
+  size_t position = 0;                                ///< The channel's index in source order.
   const Channel *input = nullptr, *output = nullptr;  ///< With a buffer, these are `c` and `c.out`.
 
   bool isOperation() const { return !definition; }
@@ -57,7 +57,7 @@ using Channels = std::map<Words, const Channel *>;
 /// A label, split into a channel and a message.
 struct Label {
   Words path = {};
-  const Channel *channel = nullptr; ///< Null for a plain action.
+  const Channel *channel = nullptr;    ///< Null for a plain action.
   std::optional<Message> message = {}; ///< If unset, the channel's name stands for all its messages.
 };
 Label labelOf(WordsRef words, const Channels &channels);

@@ -19,7 +19,7 @@ struct Port {
   uint32_t leaf = 0;
   Owner owner = Owner::Component;
   Role role = Role::Joins;
-  Name own = nullptr; ///< The leaf's own name for the action.
+  Name own = nullptr;               ///< The leaf's own name for the action.
   const Channel *channel = nullptr; ///< Null if the role is Joins.
 
   Words name = *own;
@@ -35,17 +35,17 @@ struct Port {
   struct Candidate {
     Role use = Role::Joins;
     uint32_t user = 0;
-    size_t position = 0; ///< The channel's index in source order.
+    size_t position = 0;           ///< The channel's index in source order.
     std::vector<size_t> copy = {}; ///< The prefix that the candidate took at each sharing operator.
 
     friend auto operator<=>(const Candidate &, const Candidate &) = default;
   };
   Candidate candidate = {};
   const Channel *cleared = nullptr; ///< The channel whose `clear` action this is, in a buffer or a component.
-  bool isClearing = false; ///< True for such a `clear` that was renamed only together with its channel.
+  bool isClearing = false;          ///< True for such a `clear` that was renamed only together with its channel.
   bool isCleared = false; ///< True for a pseudo-port that tracks the name of a channel which its component clears.
-  bool isStep = false; ///< True if the port is the name of a `step`.
-  bool isLook = false; ///< True for a pseudo-port that locates a buffer whose contents the leaf reads.
+  bool isStep = false;    ///< True if the port is the name of a `step`.
+  bool isLook = false;    ///< True for a pseudo-port that locates a buffer whose contents the leaf reads.
 
   /// Whether the port passes this message of its leaf.
   bool passes(const Message &message) const { return only ? message == *only : !exceptions.contains(message); }

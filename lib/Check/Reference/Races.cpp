@@ -83,7 +83,9 @@ static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
   auto isAnswer = [](const CombinedStep::Part &part) { return part.offer->kind == Offer::Kind::Answer; };
   bool isStep = none_of(meeting.parts, onlyReads);
   // "An operation runs whole at the place of its call", and "the writer comes before the reader".
-  auto comesFirst = [&](const CombinedStep::Part &part) { return isAnswer(part) || part.offer->kind == Offer::Kind::Write; };
+  auto comesFirst = [&](const CombinedStep::Part &part) {
+    return isAnswer(part) || part.offer->kind == Offer::Kind::Write;
+  };
   bool isFirstDone =
       none_of(meeting.parts, [&](const CombinedStep::Part &part) { return comesFirst(part) && onlyReads(part); });
   NextAccesses next;

@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon::reference {
 
 ExploreResult explore(System &system, size_t maxStates, const Budget &budget,
-                 function_ref<bool(State, const Expansion &)> visit) {
+                      function_ref<bool(State, const Expansion &)> visit) {
   bool isPartial = false;
   for (State state = 0; state < system.size(); ++state) {
     if (system.size() > maxStates || (state % 64 == 0 && budget.exceeded() != Budget::Limit::None))

@@ -235,7 +235,8 @@ private:
         step.complete({.event = &event, .shared = memory}, parties, way.joiners);
   }
 
-  static bool connects(const Composition::PortCombination &way, const Party &party, const std::optional<Party> &partner) {
+  static bool connects(const Composition::PortCombination &way, const Party &party,
+                       const std::optional<Party> &partner) {
     return is_contained(way.ends, party.port) &&
            (partner ? is_contained(way.ends, partner->port) : all_equal(map_range(way.ends, std::mem_fn(&Port::leaf))));
   }
@@ -252,7 +253,7 @@ private:
 } // namespace
 
 CombinedSteps meet(ArrayRef<LeafOffers> prospects, Composition &composition, bool isAlone,
-              std::optional<ArrayRef<Rational>> inputs) {
+                   std::optional<ArrayRef<Rational>> inputs) {
   return Matchmaker(prospects, composition, isAlone, inputs).run();
 }
 

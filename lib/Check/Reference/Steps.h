@@ -26,15 +26,15 @@ struct CombinedStep {
 struct CombinedSteps {
   std::vector<CombinedStep> all;
   std::vector<CombinedStep> unfinished; ///< Incomplete steps, in which the outcome of some part has `onlyReads` set.
-  std::optional<Cell> missing; ///< See StepPaths::missing.
-  bool isPartial = false;          ///< The environment has more values, or partners have more orders, than were tried.
+  std::optional<Cell> missing;          ///< See StepPaths::missing.
+  bool isPartial = false;      ///< The environment has more values, or partners have more orders, than were tried.
   std::list<LeafOffers> later; ///< Owns the offers that were recomputed after a partner's write.
 };
 
 /// Combines the offers of the leaves into steps (docs/semantics.md). With `isAlone`, the system is one component, whose
 /// operations the environment calls and answers. With `inputs`, the environment sends only these scalars.
 CombinedSteps meet(llvm::ArrayRef<LeafOffers> prospects, Composition &composition, bool isAlone,
-              std::optional<llvm::ArrayRef<Rational>> inputs);
+                   std::optional<llvm::ArrayRef<Rational>> inputs);
 
 /// Returns the values of a type that also fit `other`, which has the same shape. If there are too many, returns only
 /// one and sets `isPartial`.

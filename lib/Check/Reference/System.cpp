@@ -603,8 +603,8 @@ void Interpreter::add(const CombinedStep &meeting, const LeafOffers &watcher, Ex
     // "Invariants and targets are also tested after a cut step", unless it takes one of their variables out of its
     // range. The interpreter does not know which variables those are.
     step.breaksInvariant = !isError && isSoughtAfterCut(next, missing);
-    step.isDoubtful |=
-        step.breaksInvariant && any_of(meeting.parts, [](const CombinedStep::Part &part) { return part.outcome.failsLate; });
+    step.isDoubtful |= step.breaksInvariant &&
+                       any_of(meeting.parts, [](const CombinedStep::Part &part) { return part.outcome.failsLate; });
     return expansion.cutSteps.push_back(std::move(step));
   }
   for (const auto &[leaf, offer, outcome] : meeting.parts)

@@ -36,8 +36,8 @@ struct Variable {
   enum class Lifetime : uint8_t {
     Index,    ///< A parameter of a definition, or an index of plain FSP.
     Constant, ///< The variable of a quantifier, or a parameter of a function that stands for a constant.
-    Scoped, ///< Lives until its block ends.
-    Kept, ///< Keeps its value between executions of its block.
+    Scoped,   ///< Lives until its block ends.
+    Kept,     ///< Keeps its value between executions of its block.
   };
   /// The identifier in the declaration, whose address distinguishes equal names.
   const ast::Identifier *name = nullptr;
@@ -77,10 +77,10 @@ struct Frame {
   std::vector<Datum> values = {}; ///< The values of the operands evaluated so far.
   Variables locals = {};
   std::vector<Reading> readings = {}; ///< The values whose change a blocked `assume` waits for.
-  const Type *expected = nullptr; ///< The type that the context expects of an expression, or null.
+  const Type *expected = nullptr;     ///< The type that the context expects of an expression, or null.
   Visibility sight = Visibility::All;
-  bool isAtomic = false; ///< True if everything inside the frame is one step.
-  bool onlyComputes = false; ///< True if only the frame's shared reads are steps, and its statements are not.
+  bool isAtomic = false;       ///< True if everything inside the frame is one step.
+  bool onlyComputes = false;   ///< True if only the frame's shared reads are steps, and its statements are not.
   bool isInExpression = false; ///< True for a call whose result is used.
   /// Waiting in this frame is no deadlock: until the next statement is done (`isIdle`), or until the frame ends
   /// (`staysIdle`).
@@ -98,9 +98,9 @@ struct Frame {
 
 struct Thread {
   std::vector<Frame> frames = {}; ///< The stack, which is empty once the thread has ended.
-  Variables variables = {}; ///< The component's top-level variables.
-  uint32_t declared = 0; ///< The number of `variables` whose declarations have been executed.
-  Variables kept = {}; ///< The preserved variables of blocks that the thread has left.
+  Variables variables = {};       ///< The component's top-level variables.
+  uint32_t declared = 0;          ///< The number of `variables` whose declarations have been executed.
+  Variables kept = {};            ///< The preserved variables of blocks that the thread has left.
   ast::LocalProcess::Mark mark = ast::LocalProcess::Mark::None;
   bool hasCrashed = false, hasRestarted = false;
   /// A spawned thread has an extra step before its statements, and one after them if its parent may join it.

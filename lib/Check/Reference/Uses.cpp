@@ -60,7 +60,8 @@ void Machine::UseFinder::within(function_ref<void()> visit) {
 }
 
 /// It leaves out the further values of the last index once `visit` returns false.
-void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lifetime life, function_ref<bool()> visit) {
+void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lifetime life,
+                                 function_ref<bool()> visit) {
   if (indices.empty())
     return within([&] { visit(); });
   const ast::IndexSpec &index = indices.front();
@@ -97,7 +98,8 @@ void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
   };
   const ast::LabelPart &part = parts.front();
   if (part.index.variable)
-    forEach(part.index, Variable::Lifetime::Index, [&] { return goOn(machine.find(part.index.variable->name)->value); });
+    forEach(part.index, Variable::Lifetime::Index,
+            [&] { return goOn(machine.find(part.index.variable->name)->value); });
   else if (part.kind == ast::LabelPart::Kind::Index && !machine.standsForSeveral(part.index) &&
            !machine.isPlain(*part.index.low))
     goOn(valuesOf(*part.index.low, isChannel));

@@ -5,8 +5,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "VacuousFormulas.h"
 #include "SystemActions.h"
+#include "VacuousFormulas.h"
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Check/Goals/FormulaOverValues.h"

@@ -30,9 +30,9 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/Channels/ColumnMessages.h"
+#include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/Steps/StepArguments.h"
 
 #include "llvm/ADT/StringExtras.h"

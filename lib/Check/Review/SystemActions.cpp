@@ -109,7 +109,8 @@ std::vector<LabelId> SystemActions::likelyIntended(LabelId absent) const {
   std::vector<LabelId> found = reprefixed(pathOf(absent));
   if (!found.empty())
     return found;
-  if (auto near = similarlySpelled(pathOf(absent)); !near.empty() && near.front().first == LabelSpelling::Likeness::Typo)
+  if (auto near = similarlySpelled(pathOf(absent));
+      !near.empty() && near.front().first == LabelSpelling::Likeness::Typo)
     found.push_back(near.front().second);
   return found;
 }

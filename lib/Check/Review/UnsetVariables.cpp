@@ -2,8 +2,8 @@
 
 #include "UnsetVariables.h"
 
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/SetVector.h"

@@ -160,7 +160,8 @@ std::string describeWrongNames(StringRef requirement, StringRef system, Lowering
   else
     decisive = alphabet;
   ArrayRef<const Goal *> goals = model.goalsAbout(system, requirement);
-  bool isForAnother = goals.empty() && !model.composites.empty() && !requirementAppliesTo(requirement, system, lowering);
+  bool isForAnother =
+      goals.empty() && !model.composites.empty() && !requirementAppliesTo(requirement, system, lowering);
   if (decisive.empty() || isForAnother || expectsVacuous(model, system, requirement))
     return "";
   std::optional<WrongNames> wrong = findWrongNames(

@@ -131,7 +131,8 @@ static void noteSendings(Mailbox &box, Mailbox::Sending now, const ContainerMemb
     box.sendings.push_back(kept[member.value].empty() ? now : kept[member.value].pop_back_val());
 }
 
-std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVariables &declared, const Budget &budget) {
+std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVariables &declared,
+                                                const Budget &budget) {
   const ProgramSystem &system = *run.programs;
   std::vector<Mailbox> boxes = mailboxesOf(run, declared);
   std::vector<MessageTransfer> receipts;
@@ -175,7 +176,8 @@ std::vector<MessageTransfer> threadTransfersOf(const Run &run) {
   std::vector<MessageTransfer> receipts;
   if (none_of(system.components, std::mem_fn(&Program::isSpawned)))
     return receipts;
-  std::map<VariableId, std::vector<MessageTransfer>> signals; // What has been written to each link, and not been read yet.
+  std::map<VariableId, std::vector<MessageTransfer>>
+      signals; // What has been written to each link, and not been read yet.
   forEachStepOf(
       run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const ConcreteState &after) {
         uint32_t thread = step.movers.front().first;

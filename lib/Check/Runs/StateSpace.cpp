@@ -8,8 +8,8 @@
 #include "tenon/Check/Runs/QueueTexts.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/IR/Types/Primitives.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Components/ShownNames.h"
+#include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"

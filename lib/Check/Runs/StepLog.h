@@ -28,7 +28,7 @@ struct StepLog {
   /// For each step of the network: its two labels, the number of participants, and then each participant with its
   /// target.
   std::vector<uint32_t> inNetwork = {};
-  InternedVector<SystemStep> steps = {}; ///< Empty if there is a network.
+  InternedVector<SystemStep> steps = {};   ///< Empty if there is a network.
   InternedVector<ConcreteMove> moves = {}; ///< One entry for each step, which is empty if no program moves.
 };
 

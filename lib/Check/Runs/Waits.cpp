@@ -95,7 +95,7 @@ void ResourceLedger::recordChange(Entry entry) {
 }
 
 std::vector<Run::Wait::Holder> ResourceLedger::holders(const Parties &parties,
-                                                 function_ref<bool(uint32_t, size_t)> accepts) const {
+                                                       function_ref<bool(uint32_t, size_t)> accepts) const {
   std::vector<Run::Wait::Holder> found;
   DenseSet<uint32_t> seen;
   for (const Entry &taken : open)

@@ -32,7 +32,7 @@ struct Parties {
     bool waits = false;
     uint32_t first = 0, last = 0; ///< The party's state before and after the trace.
     std::vector<std::pair<size_t, uint32_t>> moves =
-        {}; ///< The trace steps that the party takes part in, with its state after each.
+        {};               ///< The trace steps that the party takes part in, with its state after each.
     bool movesOn = false; ///< True if the party changes its state in the cycle.
   };
 
@@ -65,7 +65,7 @@ public:
 private:
   std::vector<Entry> open;
   std::vector<std::optional<uint32_t>> donors; ///< The parties that released something that nobody had acquired.
-  bool isSignal = false; ///< True if a donor acquired the resource later, as at a barrier.
+  bool isSignal = false;                       ///< True if a donor acquired the resource later, as at a barrier.
 };
 
 /// Finds the waits for variables, such as a mutex, a provider's variable or a flag (HeldValues.cpp).

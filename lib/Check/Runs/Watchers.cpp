@@ -5,9 +5,9 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Properties/FittingRequirements.h"
 #include "tenon/Lower/Properties/FormulaInvariant.h"
-#include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SetVector.h"
 

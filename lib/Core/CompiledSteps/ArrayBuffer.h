@@ -20,7 +20,7 @@ namespace tenon {
 class ArrayBuffer {
 public:
   enum class Base : uint8_t {
-    Filled, ///< The unchanged elements all equal `number`.
+    Filled,   ///< The unchanged elements all equal `number`.
     Variable, ///< The unchanged elements are those of the variable with the id `number`.
     Previous, ///< The unchanged elements are those of the preceding buffer.
   };

@@ -30,7 +30,7 @@ struct TypedSlots {
   VariableId first = 0;
   DataType type;
   unsigned begin = 0, end = 0;
-  std::vector<unsigned> slots = {}; ///< The slot of each scalar.
+  std::vector<unsigned> slots = {};    ///< The slot of each scalar.
   std::vector<SmallDomain> sites = {}; ///< The domain of each site.
   /// The sorted sets in the variable. An inner set comes before the enclosing one.
   std::vector<StepSymmetry::SortedSet> sets = {};
@@ -57,7 +57,7 @@ struct DeclaredData {
 
   std::vector<TypedSlots> variables;
   std::vector<Slot> slots;
-  size_t slotsInUse = 0; ///< The number of slots that are not spare.
+  size_t slotsInUse = 0;                         ///< The number of slots that are not spare.
   std::vector<StepSymmetry::SortedSet> flatSets; ///< The sorted sets of the variables that have no nested sets.
 };
 

@@ -14,24 +14,24 @@ namespace tenon {
 enum class Opcode : uint8_t {
   // These set the register `to`.
   Constant,      ///< x
-  Cell, ///< the bits x of word b, shifted right by `bits`, plus y
+  Cell,          ///< the bits x of word b, shifted right by `bits`, plus y
   Element,       ///< element [a] of the x cells from cell b on
-  ListedFlag, ///< element [a] of variable b, a set of x flags that is stored as a list
+  ListedFlag,    ///< element [a] of variable b, a set of x flags that is stored as a list
   BufferElement, ///< element [a] of the x elements of buffer [b]
   Input,         ///< number b of the inputs
   InputElement,  ///< element [a] of the x numbers of the inputs from b on
   Scale,         ///< [a] * x + y
   ScaleAndAdd,   ///< [a] * x + [b] + y
   Operate,       ///< `op` of [a] and [b], which wraps around unless `bits` is 0
-  SetIndex, ///< [a], and the clock `bits` ticks (MachineCode.h)
-  Demand, ///< the result of routine b, which is cached until one of the clocks x ticks
+  SetIndex,      ///< [a], and the clock `bits` ticks (MachineCode.h)
+  Demand,        ///< the result of routine b, which is cached until one of the clocks x ticks
   Call,          ///< the result of routine b, which gets [a] in register x
-  GiveUp, ///< any value, and the run is marked as not exact
+  GiveUp,        ///< any value, and the run is marked as not exact
 
   // These branch to `yes` or `no`.
   Jump,        ///< always
   IfBitsEqual, ///< the bits x of word b are y
-  IfBitsLess, ///< the bits x of word b are less than y
+  IfBitsLess,  ///< the bits x of word b are less than y
   IfEqualTo,   ///< [a] == x
   IfLessThan,  ///< [a] < x
   IfEqual,     ///< [a] == [b]
@@ -48,15 +48,15 @@ enum class Opcode : uint8_t {
   WriteFlag,    ///< Element [b] of variable y, which has x flags, becomes [a].
   ClearFlags,   ///< All flags of variable y become false.
 
-  MoveCells, ///< Copies to the [b] elements of variable y from [a] on the elements that are [to] positions further.
+  MoveCells,   ///< Copies to the [b] elements of variable y from [a] on the elements that are [to] positions further.
   WriteBuffer, ///< Variable y, which must still have its old value, becomes buffer [a].
 
   // These change buffer y (ArrayBuffer.h).
   BufferFills,   ///< All elements become [a].
-  BufferLoads, ///< The buffer becomes variable b.
-  BufferCopies, ///< The buffer becomes buffer [a].
+  BufferLoads,   ///< The buffer becomes variable b.
+  BufferCopies,  ///< The buffer becomes buffer [a].
   BufferStores,  ///< Element [b] of its x elements becomes [a].
-  BufferMoves, ///< Like MoveCells, in a buffer of x elements.
+  BufferMoves,   ///< Like MoveCells, in a buffer of x elements.
   BufferCommits, ///< The buffer takes over the following buffer, which holds its next value.
 
   Return, ///< The routine ends with the result [a].

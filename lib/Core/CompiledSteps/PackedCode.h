@@ -84,7 +84,7 @@ private:
 
   /// What the compiler knows of a term.
   struct Usage {
-    uint32_t clocks = 0; ///< A bit for the clock of each index and input that the value depends on.
+    uint32_t clocks = 0;     ///< A bit for the clock of each index and input that the value depends on.
     uint32_t routine = None; ///< The routine that computes the value, or an element if the term is an array.
     /// The register with the value of an index, or with the position argument for an array's routine. For a loop, the
     /// first register of its results. The value of a loop-carried array is the number of its buffer.
@@ -110,13 +110,13 @@ private:
   /// A necessary condition on the value of an index, for some condition to hold. Scan 0 accepts every value.
   struct Scan {
     enum class Form : uint8_t {
-      All, ///< All scans in `parts` accept the value.
-      Some, ///< Some scan in `parts` accepts the value.
-      Flag, ///< The array variable `subject` is true at the value.
+      All,    ///< All scans in `parts` accept the value.
+      Some,   ///< Some scan in `parts` accepts the value.
+      Flag,   ///< The array variable `subject` is true at the value.
       Buffer, ///< The buffer in register `subject` may be true at the value, once the routines `parts` have run.
       Either, ///< The first scan in `parts` accepts it if the routine `subject` returns true, and otherwise the second.
-      Fixed, ///< The routine `subject` returns `shift`.
-      Only,    ///< The value is `shift`.
+      Fixed,  ///< The routine `subject` returns `shift`.
+      Only,   ///< The value is `shift`.
       Shifted, ///< The scan `subject` accepts the sum of the value, `shift` and the results of the routines `parts`.
       AtLeast, ///< That sum is at least the result of the routine `subject`.
       AtMost,
@@ -155,7 +155,7 @@ private:
   std::vector<Instruction> instructions;
   std::vector<Routine> routines;
   Translation translations[2]; ///< The second one records the accessed bits.
-  std::vector<Scan> scans; ///< Empty if there are no loops.
+  std::vector<Scan> scans;     ///< Empty if there are no loops.
   uint32_t registerCount = 1,
            indexCount = 0; ///< Register 0 stands for unused operands and results.
   llvm::SmallDenseMap<Term, Usage, 16> usages;

@@ -46,12 +46,12 @@ struct PackedLayout {
 
   llvm::ArrayRef<ProgramVariable> variables;
   RowLayout rows;
-  BitField hasBegun; ///< This field is 0 only in the zero vector, the state before the initial ones.
+  BitField hasBegun;               ///< This field is 0 only in the zero vector, the state before the initial ones.
   std::vector<BitField> locations; ///< As in a Place.
-  std::vector<BitField> cells; ///< Indexed as in a row. The cells of a variable that isListed() have no bits.
+  std::vector<BitField> cells;     ///< Indexed as in a row. The cells of a variable that isListed() have no bits.
   std::vector<PackedFlags> flags;  ///< By variable.
   std::vector<Room> rooms;         ///< By variable.
-  bool isShortened = false; ///< True if some variable lacks room for some of its values.
+  bool isShortened = false;        ///< True if some variable lacks room for some of its values.
   std::vector<uint64_t> ends{0};   ///< The highest bit of each field.
 };
 

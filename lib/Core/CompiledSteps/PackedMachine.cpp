@@ -297,7 +297,8 @@ int64_t PackedMachine::nextOfLeaf(const PackedCode::Scan &scan, int64_t from, in
       return from;
   if (scan.form == Form::Shifted)
     return nextCandidate(scan.subject, from + shift, last + shift) - shift;
-  int64_t bound = std::clamp(std::clamp(demand(scan.subject), -2 * MaxIndex, 2 * MaxIndex) - shift, -MaxIndex, MaxIndex);
+  int64_t bound =
+      std::clamp(std::clamp(demand(scan.subject), -2 * MaxIndex, 2 * MaxIndex) - shift, -MaxIndex, MaxIndex);
   if (from > bound)
     return scan.form == Form::AtLeast ? from : last + 1;
   return scan.form == Form::AtMost ? from : bound;

@@ -72,7 +72,7 @@ private:
   llvm::ArrayRef<StaticStep> steps;
   std::vector<size_t> firstLocation; ///< The node of each component's ERROR, and then the number of nodes.
   std::vector<std::vector<uint32_t>> classes;
-  size_t sameSourceClassCount = 0; ///< The number of leading classes whose members share a source text.
+  size_t sameSourceClassCount = 0;   ///< The number of leading classes whose members share a source text.
   std::vector<KindAndValue> numbers; ///< Sorted.
   std::vector<Link> links;
   Colors plain;

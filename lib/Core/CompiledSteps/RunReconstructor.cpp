@@ -73,7 +73,7 @@ std::vector<RunReconstructor::State> RunReconstructor::successorsOf(const Packed
 
 /// The state behind each step. Only the first step has a choice, since the others are eager.
 std::vector<RunReconstructor::State> RunReconstructor::statesAlong(const StepRunner::Trail &taken, const State &from,
-                                                     const State &to) {
+                                                                   const State &to) {
   for (const State &first : successorsOf(*taken.front(), from)) {
     std::vector<State> states{first};
     while (states.size() < taken.size() && !states.back().empty()) {
@@ -98,7 +98,7 @@ const PackedStep *RunReconstructor::stepBetween(const State &from, const State &
 }
 
 void RunReconstructor::append(const StepRunner::Trail &taken, ArrayRef<uint32_t> symmetries, const State &from,
-                       const State *to, StepRunner::Trail &run) {
+                              const State *to, StepRunner::Trail &run) {
   if (applied.empty()) {
     for (const PackedStep *step : taken)
       run.push_back(real.empty() || step == &table.start() ? step : real[numbers.at(step)]);

@@ -33,7 +33,7 @@ private:
   std::vector<std::vector<uint32_t>> permutations; ///< For each symmetry, its permutation of the steps.
   llvm::DenseMap<const PackedStep *, uint32_t> numbers;
   std::vector<const PackedStep *> real; ///< The real step for each step number of the current representative.
-  std::vector<uint32_t> applied; ///< All symmetries applied so far, if `real` is not used.
+  std::vector<uint32_t> applied;        ///< All symmetries applied so far, if `real` is not used.
 };
 
 } // namespace tenon

@@ -25,7 +25,7 @@ struct StateMap {
     SiteChange change;
   };
   std::vector<StepSymmetry::Image> places; ///< As in a PlaceMatch.
-  std::vector<size_t> targets = {}; ///< The target of each declared variable. `sites` is indexed alike.
+  std::vector<size_t> targets = {};        ///< The target of each declared variable. `sites` is indexed alike.
   std::vector<std::vector<Site>> sites = {};
 };
 

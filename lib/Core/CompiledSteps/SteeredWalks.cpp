@@ -3,8 +3,8 @@
 #include "tenon/Core/CompiledSteps/SteeredWalks.h"
 
 #include "PackedLayout.h"
-#include "StepSampler.h"
 #include "ProjectionArchive.h"
+#include "StepSampler.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -59,7 +59,7 @@ private:
   /// The walks with one view.
   struct Survey {
     ProjectionArchive archive;
-    size_t tried = 0;                 ///< A walk has begun at each of so many entries.
+    size_t tried = 0;                         ///< A walk has begun at each of so many entries.
     uint64_t walks = 0, lastNewStateStep = 0; ///< The second is the number of the last walk that has added an entry.
 
     bool isOver() const {

@@ -70,7 +70,7 @@ public:
   static constexpr Work WorkOfLookUp = 10;
   bool isGivenUp = false;
   uint64_t runs = 0; ///< How often the rules had to run after a cache miss.
-  Work work = 0; ///< The work of those runs.
+  Work work = 0;     ///< The work of those runs.
 
 private:
   static constexpr unsigned CountBits = 20, SmallTable = 1000;

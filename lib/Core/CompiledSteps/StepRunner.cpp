@@ -54,7 +54,8 @@ bool StepRunner::addRows(ArrayRef<PackedStep::Choice> choices, size_t settled, C
        value = machine.nextCandidate(scan, value + 1, values.high)) {
     row[settled] = value;
     machine.replaceInputs(sent.data());
-    if (++tries > MaxInputs || std::abs(value) == PackedMachine::MaxIndex || !addRows(choices, settled + 1, rows, tries))
+    if (++tries > MaxInputs || std::abs(value) == PackedMachine::MaxIndex ||
+        !addRows(choices, settled + 1, rows, tries))
       return false;
   }
   return true;

@@ -52,8 +52,8 @@ StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtVi
     stations.resize(stations.size() + field.domain.size());
   }
   needsAllLocations = failsAtViolation && system.monitor && any_of(system.components, [](const Program &program) {
-                     return !all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
-                   });
+                        return !all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
+                      });
   for (const SystemRule &rule : systemRules.all()) {
     stationAt(rule.component, rule.transition->from).rules.push_back(static_cast<uint32_t>(rules.size()));
     erase_if(rules.emplace_back(Rule{rule}).partners,

@@ -41,13 +41,13 @@ struct PackedStep {
   /// The bits to clear and to set, for dead variables and new locations.
   llvm::SmallVector<uint64_t, 4> cleared, raised;
   llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< The new locations of the components that move.
-  llvm::SmallVector<uint32_t, 2> goOn; ///< The components that may have eager local steps next.
+  llvm::SmallVector<uint32_t, 2> goOn;                         ///< The components that may have eager local steps next.
   uint32_t wakes = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
-  llvm::SmallVector<PackedCode::Root, 1> message; ///< Compiled only if steps are named.
+  llvm::SmallVector<PackedCode::Root, 1> message;    ///< Compiled only if steps are named.
   std::vector<std::vector<PackedCode::Root>> duties; ///< The values of each duty, compiled only if steps are named.
-  PackedCode::Root overwrites; ///< SystemStep::overwrites, if any, compiled only if steps are named.
+  PackedCode::Root overwrites;                 ///< SystemStep::overwrites, if any, compiled only if steps are named.
   llvm::SmallVector<uint64_t, 4> bitsOfReader; ///< The bits whose change sets NamedStep::changesReader.
-  std::vector<DataType> partsInColumns; ///< The types of the message's parts, if it passes in columns.
+  std::vector<DataType> partsInColumns;        ///< The types of the message's parts, if it passes in columns.
   /// For the step to the initial states, the column in ProgramSystem::initialRows of each scalar of its inputs.
   std::vector<std::optional<uint32_t>> columns;
   /// An input that a mover chooses.
@@ -109,7 +109,7 @@ public:
   const std::vector<PackedStep> &uncompiledStepsOf(uint32_t rule, const uint64_t *state);
   /// The condition that at least one of several steps fails.
   struct JointFailure {
-    Term condition; ///< Factored, so that it tests the common parts of their guards once.
+    Term condition;                 ///< Factored, so that it tests the common parts of their guards once.
     llvm::DenseSet<Term> otherwise; ///< Conjuncts of guards that hold wherever `condition` does not.
   };
   /// Returns the joint failure of the steps, for the states in which the `given` conjuncts hold. Takes a lock.

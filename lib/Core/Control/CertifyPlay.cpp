@@ -157,7 +157,8 @@ private:
 
 } // namespace
 
-std::optional<bool> certifyCounterStrategy(const ControlProblem &problem, const CounterStrategy &play, const Budget &budget) {
+std::optional<bool> certifyCounterStrategy(const ControlProblem &problem, const CounterStrategy &play,
+                                           const Budget &budget) {
   return play.positions.empty() ? false : PlayChecker(problem, play).run(budget);
 }
 

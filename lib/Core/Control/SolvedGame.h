@@ -60,7 +60,7 @@ private:
 
   const Budget &budget;
   std::array<std::vector<std::vector<Rank>>, 2> ranks; ///< By player, aim and node.
-  std::array<std::optional<size_t>, 2> currentAim; ///< If this is not set, a rank applies to all aims.
+  std::array<std::optional<size_t>, 2> currentAim;     ///< If this is not set, a rank applies to all aims.
   uint64_t clock = 0;
 };
 

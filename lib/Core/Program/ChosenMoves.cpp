@@ -36,7 +36,8 @@ static std::vector<ChosenPart> chosenPartsOf(const ProgramSystem &system, const 
   return parts;
 }
 
-std::optional<ConcreteMove> translateMove(const ProgramSystem &to, const ProgramSystem &from, const ConcreteMove &move) {
+std::optional<ConcreteMove> translateMove(const ProgramSystem &to, const ProgramSystem &from,
+                                          const ConcreteMove &move) {
   ConcreteMove same{{}, ArrayRef(move.inputs).drop_back(choiceCountOf(from, move.movers))};
   for (const ChosenPart &part : chosenPartsOf(from, move)) {
     ArrayRef<ProgramTransition> all;

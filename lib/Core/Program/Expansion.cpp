@@ -138,7 +138,7 @@ void ProgramExpander::expand(MutableArrayRef<ProgramVariable> variables) {
 /// Each round goes on from the one before as if its test had held, so that counters stay constants. The first test that
 /// fails then picks the results.
 std::vector<Term> unrollLoop(Term loop, TermContext &terms, function_ref<Term(Term)> simplified,
-                                 function_ref<bool()> allowsRound) {
+                             function_ref<bool()> allowsRound) {
   LoopParts parts(loop);
   std::vector<Term> indices, round;
   std::vector<std::vector<Term>> rows(1); // The values before each round.

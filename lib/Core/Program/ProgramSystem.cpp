@@ -2,8 +2,8 @@
 
 #include "tenon/Core/Program/ProgramSystem.h"
 
-#include "PendingChoices.h"
 #include "OrderedSteps.h"
+#include "PendingChoices.h"
 
 #include "tenon/Core/Program/StepParts.h"
 
@@ -394,7 +394,8 @@ private:
     for (auto mover : step.movers)
       if (const ProgramAction &action = actionOf(mover); action.fits) {
         size_t sent = action.kind == ActionKind::Write ? action.sent.size() : 0;
-        Term fits = withoutKnownConjuncts(given(action.fits, llvm::ArrayRef(step.message).drop_front(sent)), step.guard, terms);
+        Term fits =
+            withoutKnownConjuncts(given(action.fits, llvm::ArrayRef(step.message).drop_front(sent)), step.guard, terms);
         if (!system.monitor || system.monitor->role != Monitor::Role::Target) // A failure reaches no target.
           keepFailure(instead(negated(fits), mover.first));
         step.guard = both(step.guard, fits);
@@ -697,7 +698,8 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
     if (!transition.remark.empty())
       remarks += " (" + transition.remark.str() + ")";
   }
-  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined || isRendezvous(action.message.get()))
+  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined ||
+      isRendezvous(action.message.get()))
     return {};
   auto [values, result] = messageTextOf(action, message, write);
   std::string text = system.labels->plainText(action.label).str();

@@ -55,7 +55,7 @@ LLVM_ATTRIBUTE_NOINLINE bool AutomatonProduct::learnKind(Action action) {
 }
 
 LLVM_ATTRIBUTE_NOINLINE const AutomatonProduct::Moves *AutomatonProduct::learnMoves(uint32_t from, uint32_t letter,
-                                                                              uint32_t valuation) {
+                                                                                    uint32_t valuation) {
   std::optional<Moves> found = judge.movesOf(from, letter, valuation);
   if (!found) {
     fail(Budget::Limit::States);

@@ -73,8 +73,8 @@ private:
   size_t width = 1, capacity = 0;
   llvm::DenseMap<uint64_t, uint32_t> otherMarks;
   uint64_t expanded = 0;
-  std::vector<std::optional<RunAutomaton::StepKind>> kinds;  ///< By action.
-  std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1}; ///< By state of the automaton, and by letter and valuation.
+  std::vector<std::optional<RunAutomaton::StepKind>> kinds; ///< By action.
+  std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1};    ///< By state of the automaton, and by letter and valuation.
   std::vector<Edge> edges;
 };
 

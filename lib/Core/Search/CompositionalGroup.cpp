@@ -230,8 +230,8 @@ bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap)
   return true;
 }
 
-GroupRef GroupBuilder::combine(GroupRef left, GroupRef right, std::vector<LabelMapping> fates, const Neighbors &neighbors,
-                               size_t cap) {
+GroupRef GroupBuilder::combine(GroupRef left, GroupRef right, std::vector<LabelMapping> fates,
+                               const Neighbors &neighbors, size_t cap) {
   auto group = std::make_shared<Group>();
   group->left = std::move(left);
   group->right = std::move(right);

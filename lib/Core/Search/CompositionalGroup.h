@@ -60,7 +60,7 @@ private:
   bool sharesEndMark(uint32_t index) const { return cover.empty() && rule.isPossible() && rule.constrains(index); }
 
   const Network &net;
-  Alphabet names; ///< The network's alphabet.
+  Alphabet names;   ///< The network's alphabet.
   Alphabet actions; ///< The same actions with numbers as names, and the marks.
   Action labelCount;
   RestRule rule;
@@ -90,7 +90,7 @@ constexpr Action Blocked = ~Action(0);
 struct LabelMapping {
   Action label;
   Action becomes; ///< The label itself, tau, Blocked, or a label that no other group can distinguish from it.
-  bool isShared; ///< True if both parts have the label.
+  bool isShared;  ///< True if both parts have the label.
   friend bool operator==(const LabelMapping &, const LabelMapping &) = default;
 };
 
@@ -173,14 +173,16 @@ public:
   GroupRef leaf(uint32_t component);
   /// Returns null if the budget runs out, or if the product has more than `cap` states and transitions. `right` may be
   /// null. The `neighbors` restrain the product.
-  GroupRef combine(GroupRef left, GroupRef right, std::vector<LabelMapping> fates, const Neighbors &neighbors, size_t cap);
+  GroupRef combine(GroupRef left, GroupRef right, std::vector<LabelMapping> fates, const Neighbors &neighbors,
+                   size_t cap);
 
   const CommonAlphabet &common;
   ReductionGoals wants; ///< A goal may be dropped at any time.
   WorkMeter meter;
   CompositionalStatistics statistics;
   SearchStatistics totals;
-  bool exceededStateLimit = false; ///< True if a product had more states than the budget allows. Another order may still work.
+  bool exceededStateLimit =
+      false; ///< True if a product had more states than the budget allows. Another order may still work.
 
 private:
   /// These three set the group's LTS, and return false at a limit.

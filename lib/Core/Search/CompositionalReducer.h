@@ -52,8 +52,8 @@ private:
   static constexpr uint32_t NoSlot = ~uint32_t(0);
   /// A group takes the slot of its first part, so that groups which were declared side by side stay adjacent.
   struct Slot {
-    GroupRef group; ///< Null after a merge into another slot.
-    size_t since = 0; ///< The length of the history when the group was entered.
+    GroupRef group;        ///< Null after a merge into another slot.
+    size_t since = 0;      ///< The length of the history when the group was entered.
     size_t openLabels = 0; ///< How many of its labels are not blocked.
     size_t lostLabels = 0; ///< How many blocked labels it still has transitions for.
   };

@@ -10,7 +10,8 @@
 
 namespace tenon::detail {
 
-NeighborConstraint::NeighborConstraint(const Group &group, const Neighbors &neighbors, const CommonAlphabet &common, WorkMeter &meter) {
+NeighborConstraint::NeighborConstraint(const Group &group, const Neighbors &neighbors, const CommonAlphabet &common,
+                                       WorkMeter &meter) {
   if (neighbors.groups.empty())
     return;
   firstAction = group.fates.front().label;

@@ -41,7 +41,7 @@ public:
 
 private:
   struct Effect {
-    Places concerned = 0;                                  ///< All places of the neighbors that have the action.
+    Places concerned = 0;                  ///< All places of the neighbors that have the action.
     llvm::SmallVector<Places, 2> allowing; ///< For each such neighbor, the places where it can do the action.
     llvm::SmallVector<std::pair<Places, Places>, 4> steps; ///< Pairs of one place and its successors.
     Places lastBefore = ~Places(0), lastAfter = 0;

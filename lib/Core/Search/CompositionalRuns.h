@@ -15,9 +15,9 @@ namespace tenon::detail {
 class RunRefiner {
 public:
   enum class Ending {
-    Error, ///< A group that is in ERROR has a part in ERROR.
+    Error,    ///< A group that is in ERROR has a part in ERROR.
     Deadlock, ///< Nothing can move.
-    Rest, ///< Only the end mark is possible.
+    Rest,     ///< Only the end mark is possible.
     SameState ///< Each group is in the state that the run says. This needs Group::stateOf.
   };
 

@@ -218,7 +218,8 @@ RunSearch DutySearch::run() {
   return result;
 }
 
-RunSearch searchRun(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options, const Budget &budget) {
+RunSearch searchRun(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options,
+                    const Budget &budget) {
   return DutySearch(source, judge, options, budget).run();
 }
 

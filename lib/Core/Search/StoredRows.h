@@ -20,7 +20,7 @@ public:
   /// The rows of states with consecutive numbers.
   struct Segment {
     StateId first, count;
-    uint32_t sibling; ///< The index of the previous segment of the same span plus 1, or 0.
+    uint32_t sibling;         ///< The index of the previous segment of the same span plus 1, or 0.
     uint32_t *data = nullptr; ///< The count + 1 offsets of the rows, followed by the targets.
     llvm::ArrayRef<StateId> row(StateId s) const { return {data + data[s - first], data + data[s - first + 1]}; }
     /// If actions are kept, they follow in the order of the targets.
@@ -103,7 +103,7 @@ private:
   bool keepsActions;
   std::vector<Share> shares;
   std::vector<Segment> segments;
-  std::vector<uint32_t> spans; ///< For each span, the index of its last segment plus 1, or 0.
+  std::vector<uint32_t> spans;   ///< For each span, the index of its last segment plus 1, or 0.
   std::vector<size_t> rounds{0}; ///< The boundaries of the rounds in `segments`.
 };
 

@@ -14,8 +14,9 @@ using namespace llvm;
 
 namespace tenon {
 
-std::optional<TransitionSequence> findUnacceptedTrace(const Program &program, const Program &other,
-                                            function_ref<bool(const ProgramAction &, const ProgramAction *)> follows) {
+std::optional<TransitionSequence>
+findUnacceptedTrace(const Program &program, const Program &other,
+                    function_ref<bool(const ProgramAction &, const ProgramAction *)> follows) {
   using Position = std::pair<Location, std::set<Location>>;
   auto accepts = [](const Program &one, Location at) { return at == ErrorLocation || one.locations[at].accepting; };
   std::vector<std::pair<Position, TransitionSequence>> pending{{{program.initial, {other.initial}}, {}}};
@@ -127,7 +128,7 @@ bool doPartnersShareVariables(const ProgramSystem &system) {
 }
 
 std::optional<TransitionSequence> findUnimpliedTrace(const Program &part, const Program &assumption,
-                                               const ProgramSystem &system, const Budget &budget) {
+                                                     const ProgramSystem &system, const Budget &budget) {
   SmtContext context(*system.terms);
   DenseMap<Term, bool> answers;
   bool partnersUseMemory = doPartnersShareVariables(system);

@@ -22,12 +22,12 @@ bool doPartnersShareVariables(const ProgramSystem &system);
 /// nondeterminism of `other`.
 std::optional<TransitionSequence>
 findUnacceptedTrace(const Program &program, const Program &other,
-               llvm::function_ref<bool(const ProgramAction &, const ProgramAction *)> follows);
+                    llvm::function_ref<bool(const ProgramAction &, const ProgramAction *)> follows);
 
-/// Like findUnacceptedTrace(), where a step is matched by one with the same effect that is enabled at least as often. Both
-/// programs use the variables of `part`, which belongs to `system`.
+/// Like findUnacceptedTrace(), where a step is matched by one with the same effect that is enabled at least as often.
+/// Both programs use the variables of `part`, which belongs to `system`.
 std::optional<TransitionSequence> findUnimpliedTrace(const Program &part, const Program &assumption,
-                                               const ProgramSystem &system, const Budget &budget);
+                                                     const ProgramSystem &system, const Budget &budget);
 
 } // namespace tenon
 

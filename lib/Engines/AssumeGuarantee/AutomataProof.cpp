@@ -5,8 +5,8 @@
 #include "DivisionSearch.h"
 
 #include "tenon/Engines/Provers/ProgramChecker.h"
-#include "tenon/Lower/Ranges/GuessedRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Ranges/GuessedRanges.h"
 
 using namespace llvm;
 

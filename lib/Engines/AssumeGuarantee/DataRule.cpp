@@ -9,10 +9,10 @@
 #include "tenon/Engines/AssumeGuarantee/TraceLanguage.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
-#include "tenon/Lower/ModelFeatures.h"
-#include "tenon/Lower/SystemParts.h"
-#include "tenon/Lower/Properties/Targets.h"
 #include "tenon/Lower/BinderExpansion.h"
+#include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/Properties/Targets.h"
+#include "tenon/Lower/SystemParts.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -365,7 +365,7 @@ private:
         result.certified = certifyInvariant(trial, how.goal, *answer.invariant, budget);
       if (!result.certified)
         markUnconfirmed(result, Verdict::Holds,
-                         "was not certified: the queries about the invariant are too hard, or there is no time");
+                        "was not certified: the queries about the invariant are too hard, or there is no time");
     }
     return answer;
   }

@@ -83,8 +83,8 @@ static std::vector<Rule> rulesFor(const VerifyOptions &options) {
   return rules;
 }
 
-static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const MonitoredSystem &system, StringRef property,
-                                            const Budget &budget) {
+static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const MonitoredSystem &system,
+                                            StringRef property, const Budget &budget) {
   constexpr Work FirstTurn = 400 * WorkPerMillisecond, Growth = 4;
   std::optional<RuleEvidence> undecided;
   std::string obstacle;
@@ -118,7 +118,7 @@ static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const Mo
 }
 
 Expected<RuleEvidence> verifyAnyDecomposition(const MonitoredSystem &system, const Question &question,
-                                         const VerifyOptions &options, Lowering &lowering, const Budget &budget) {
+                                              const VerifyOptions &options, Lowering &lowering, const Budget &budget) {
   ActionNames names(system.network, lowering);
   VerifyOptions own = names.withRules(options);
   bool mayBeOld = (options.assumption || !options.assumptionsOfSides.empty()) && !names.areUsedBy(options);

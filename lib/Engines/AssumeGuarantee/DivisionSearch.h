@@ -13,7 +13,8 @@ namespace tenon {
 /// between two decompositions. So unless the user names one, several alternate under a growing work limit. A file of
 /// assumptions names neither its decomposition nor its rule, so every matching one is tried.
 llvm::Expected<RuleEvidence> verifyAnyDecomposition(const MonitoredSystem &system, const Question &question,
-                                               const VerifyOptions &options, Lowering &lowering, const Budget &budget);
+                                                    const VerifyOptions &options, Lowering &lowering,
+                                                    const Budget &budget);
 
 } // namespace tenon
 

@@ -42,7 +42,7 @@ private:
   };
   struct Mode {
     std::vector<llvm::BitVector> reached, offered; ///< Indexed by component, then by state or action.
-    std::vector<LabelId> exits; ///< The possible labels that lead to other modes.
+    std::vector<LabelId> exits;                    ///< The possible labels that lead to other modes.
   };
 
   StateId after(StateId mode, LabelId label) const;

@@ -3,11 +3,11 @@
 #include "MonitoredSystem.h"
 
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/Properties/Probes.h"
+#include "tenon/Lower/Properties/Targets.h"
 #include "tenon/Lower/Ranges/GuessedRanges.h"
 #include "tenon/Lower/Ranges/InferredRanges.h"
-#include "tenon/Lower/Properties/Probes.h"
 #include "tenon/Lower/SystemParts.h"
-#include "tenon/Lower/Properties/Targets.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -104,7 +104,7 @@ static Lowered<MonitoredSystem> plainSystemOf(StringRef name, Lowering &lowering
 
 /// The system with ranges for all integers. If the question has conditions, it also has their probes and their monitor.
 static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &question, const SystemModel &system,
-                                                         bool guesses, Lowering &lowering) {
+                                                           bool guesses, Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::shared_ptr<const BoundObserver> conditions;
   if (hasConditions(question, model)) {
@@ -165,7 +165,7 @@ static Expected<Lowered<MonitoredSystem>> partsFor(const Question &question, Low
 }
 
 Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, Lowering &lowering,
-                                                 const VerifyOptions &options) {
+                                                     const VerifyOptions &options) {
   Lowered<MonitoredSystem> system;
   if (Error obstacle = partsFor(question, lowering).moveInto(system))
     return obstacle;

@@ -31,7 +31,7 @@ LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table);
 /// Lowers a question that has a plain property or conditions. An error is an obstacle. If the system
 /// needsGuessedRanges(), its network may have spurious runs to ERROR.
 llvm::Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, Lowering &lowering,
-                                                       const VerifyOptions &options);
+                                                           const VerifyOptions &options);
 
 /// The features that the rules support. They observe an invariant through probes. `initially`, `bound` and `old` are
 /// unsupported, because they belong to no single side.

@@ -170,7 +170,8 @@ void PartsSearch::report(PartsProof proof, Finding &finding) const {
       finding.components.push_back(system.network.components[component].name);
   for (auto [index, assumption] : enumerate(proof.assumptions)) {
     std::string name = proof.assumptions.size() == 1 ? "Assumption" : "Assumption" + std::to_string(index + 1);
-    finding.assumptions.push_back(describeAssumptionIn(system.network, assumption.lts->renamed(name), assumption.about));
+    finding.assumptions.push_back(
+        describeAssumptionIn(system.network, assumption.lts->renamed(name), assumption.about));
   }
   if (task.certify)
     finding.certificate = [kept = std::move(proof)](const Budget &limits) { return kept.certify(limits); };

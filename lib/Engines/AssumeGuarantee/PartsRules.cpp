@@ -57,7 +57,8 @@ PartsOutcome proveByModularInvariant(const PartsSystem &system, uint32_t target,
   return {std::move(proof)};
 }
 
-PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, ArrayRef<uint32_t> checked, const Budget &budget) {
+PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, ArrayRef<uint32_t> checked,
+                                   const Budget &budget) {
   std::vector<uint32_t> rest;
   for (uint32_t component = 0; component < system.size(); ++component)
     if (!is_contained(checked, component))
@@ -118,7 +119,7 @@ static bool onlyWatches(const PartsSystem &system, uint32_t component) {
 /// The target is the property of the rule. If it takes part in the system's behavior, a copy of it that stops in place
 /// of ERROR stays on its side, so that the others can rely on it.
 PartsOutcome proveByCircularRule(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
-                            const Budget &budget) {
+                                 const Budget &budget) {
   if (onlyWatches(system, target))
     for (std::vector<uint32_t> &side : sides)
       llvm::erase(side, target);

@@ -19,11 +19,11 @@ PartsOutcome proveByModularInvariant(const PartsSystem &system, uint32_t target,
 /// Composes the `checked` components, which include the target, and learns an assumption about all others. A
 /// GrowingSubset of the others decides whether they satisfy a conjecture.
 PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, llvm::ArrayRef<uint32_t> checked,
-                            const Budget &budget);
+                                   const Budget &budget);
 
 /// Applies the circular rule with alphabet refinement to `sides`, which must partition the components.
 PartsOutcome proveByCircularRule(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
-                            const Budget &budget);
+                                 const Budget &budget);
 
 } // namespace tenon
 

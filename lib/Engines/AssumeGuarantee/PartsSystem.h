@@ -66,8 +66,8 @@ public:
   void trust(uint32_t component);
   bool isTrusted(uint32_t component) const { return trusted[component]; }
 
-  /// If the run contains a label that can never occur, removes all such labels from later results of abstractionOf(). Returns
-  /// true if they were not already excluded.
+  /// If the run contains a label that can never occur, removes all such labels from later results of abstractionOf().
+  /// Returns true if they were not already excluded.
   bool excludeDeadLabels(const Trace &run, const Budget &budget);
   bool isExcluded(LabelId label) const;
   /// Adds to `proof` the assumption that the excluded labels never occur, if its premises may have depended on that.
@@ -82,7 +82,7 @@ public:
   const Network &network;
   const Task &task;
   SearchStatistics statistics; ///< The totals over all questions that ask() has decided.
-  std::string internalError; ///< The message of the first internal error in such a question.
+  std::string internalError;   ///< The message of the first internal error in such a question.
 
 private:
   llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> holdersOf;

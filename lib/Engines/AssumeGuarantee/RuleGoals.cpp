@@ -3,13 +3,13 @@
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 
 #include "AutomataProof.h"
+#include "MonitoredSystem.h"
 #include "RuleReport.h"
 #include "SimulationEngine.h"
-#include "MonitoredSystem.h"
 
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
-#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;

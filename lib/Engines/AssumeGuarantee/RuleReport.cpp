@@ -192,7 +192,9 @@ AssumptionReport describe(Lts assumption, std::string about) {
   raw_string_ostream source(report.automaton.source);
   const Alphabet &alphabet = assumption.alphabet();
   bool hasHidden = any_of(alphabet.labels(), [&](LabelId label) { return alphabet.table()->isTagged(label); });
-  auto spelled = [&](Action action, LabelTable &table) { return table.intern(hiddenLabelText(alphabet.parts(action))); };
+  auto spelled = [&](Action action, LabelTable &table) {
+    return table.intern(hiddenLabelText(alphabet.parts(action)));
+  };
   // A label that FSP cannot spell leaves the source empty.
   consumeError(
       writeFsp(hasHidden ? withLabels(assumption, spelled) : assumption, assumption.name(), source, {true, true}));

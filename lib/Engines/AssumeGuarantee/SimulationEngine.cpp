@@ -2,22 +2,22 @@
 
 #include "SimulationEngine.h"
 
-#include "StateLimitedBudget.h"
 #include "AutomataProof.h"
-#include "RuleReport.h"
 #include "MonitoredSystem.h"
+#include "RuleReport.h"
+#include "StateLimitedBudget.h"
 
 #include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/Finite/WholeSystem.h"
+#include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Properties/Targets.h"
 #include "tenon/Lower/Ranges/GuessedRanges.h"
 #include "tenon/Lower/Ranges/InferredRanges.h"
-#include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/Processes/StateNames.h"
-#include "tenon/Lower/Properties/Targets.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
-#include "tenon/Lower/Finite/WholeSystem.h"
 
 using namespace llvm;
 

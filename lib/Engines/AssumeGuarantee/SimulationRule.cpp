@@ -6,9 +6,9 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "StateLimitedBudget.h"
 #include "QuotientAssumption.h"
 #include "RuleReport.h"
+#include "StateLimitedBudget.h"
 
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Engines/AssumeGuarantee/ActionNames.h"
@@ -160,7 +160,8 @@ bool SimulationRule::composeSides() {
   for (uint64_t allowance = FirstAllowance; allowance <= LastAllowance; allowance *= AllowanceGrowth) {
     auto fits = [&](Side &side) {
       return side.composed ||
-             !errorToBool(composeSide(decomposition, side, StateLimitedBudget(budget, allowance)).moveInto(side.composed));
+             !errorToBool(
+                 composeSide(decomposition, side, StateLimitedBudget(budget, allowance)).moveInto(side.composed));
     };
     if (fits(checked) && fits(covered))
       return true;

@@ -1,9 +1,9 @@
 //===- SymmetricRule.cpp - Rule SYM applied to a system -------------------===//
 
+#include "MonitoredSystem.h"
 #include "RuleReport.h"
 #include "SharedLetters.h"
 #include "SymmetricLearning.h"
-#include "MonitoredSystem.h"
 #include "WordAutomaton.h"
 
 #include "llvm/ADT/STLExtras.h"

@@ -71,8 +71,8 @@ struct OrderWriter {
       putTerm(*bound ? context.number(Sort::real(), **bound) : nullptr);
   }
   void putAction(const ProgramAction &action, TermContext &context) {
-    put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined, action.blocksOutOfRange,
-        action.message != nullptr, action.isOperation());
+    put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined,
+        action.blocksOutOfRange, action.message != nullptr, action.isOperation());
     for (Term term :
          {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits, action.overwrites})
       putTerm(term);
@@ -344,7 +344,8 @@ std::vector<uint64_t> encodeRequest(const Network &network, const SafetyOptions 
   return std::move(out.words);
 }
 
-std::vector<uint64_t> encodeRequest(const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options) {
+std::vector<uint64_t> encodeRequest(const ProgramSystem &system, const StepPasses &passes,
+                                    const SafetyOptions &options) {
   OrderWriter head, body;
   body.putSystem(system);
   std::string text;

@@ -19,7 +19,8 @@ struct SearchRequest {
 /// pack a state in the same way.
 std::vector<uint64_t> encodeRequest(const Network &network, const SafetyOptions &options);
 /// Serializes a request to search programs, without the data that only serves to explain a run.
-std::vector<uint64_t> encodeRequest(const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options);
+std::vector<uint64_t> encodeRequest(const ProgramSystem &system, const StepPasses &passes,
+                                    const SafetyOptions &options);
 SearchRequest decodeRequest(llvm::ArrayRef<uint64_t> words);
 
 } // namespace tenon::detail

@@ -42,7 +42,8 @@ std::vector<Value> isolatedArgumentsOf(const ContractModel &contract) {
 std::vector<DefinitionUse> instancesToCheck(const ContractModel &contract, ArrayRef<DefinitionUse> uses,
                                             const Model &model) {
   std::vector<DefinitionUse> instances{{"", isolatedArgumentsOf(contract)}};
-  std::vector<std::vector<Value>> seen{withDefaultArguments(contract.definition.text, isolatedArgumentsOf(contract), model)};
+  std::vector<std::vector<Value>> seen{
+      withDefaultArguments(contract.definition.text, isolatedArgumentsOf(contract), model)};
   for (const DefinitionUse &use : uses)
     if (!is_contained(seen, use.arguments)) {
       seen.push_back(use.arguments);

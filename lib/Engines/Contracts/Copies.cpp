@@ -233,7 +233,7 @@ static std::optional<LabelId> openToEnvironment(ProgramSystem &system, const Cha
 }
 
 Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(StringRef definition, ArrayRef<Value> arguments, Lowering &lowering,
-                                                ArrayRef<ChangedVariable> changed) {
+                                                   ArrayRef<ChangedVariable> changed) {
   const Model &model = lowering.theModel();
   std::optional<SystemModel> system =
       flattenIsolated(definition, arguments, model, lowering.theEvaluator(), asLoweringDoes(lowering));

@@ -13,7 +13,7 @@ namespace tenon {
 
 /// The name of a network's synchronization rule at some level of the composition.
 struct RuleName {
-  LabelId label = LabelTable::Tau; ///< The name, which has a scope if it is hidden at that level.
+  LabelId label = LabelTable::Tau;   ///< The name, which has a scope if it is hidden at that level.
   LabelId channel = LabelTable::Tau; ///< The channel or operation, if the label is one of its values.
   Delivery delivery = Delivery::Whole;
 };
@@ -44,14 +44,14 @@ struct Copy {
   /// The copy as a whole: its definition, all parameter values, and the operators that the system applies to its
   /// labels.
   SystemLeaf border;
-  std::vector<uint32_t> leaves; ///< The leaves of the copy, including its private buffers and shared variables.
-  RuleNames names; ///< The rules in which the copy takes part, as its definition names them.
-  llvm::DenseSet<LabelId> actions;          ///< The visible actions of the definition.
+  std::vector<uint32_t> leaves;    ///< The leaves of the copy, including its private buffers and shared variables.
+  RuleNames names;                 ///< The rules in which the copy takes part, as its definition names them.
+  llvm::DenseSet<LabelId> actions; ///< The visible actions of the definition.
   /// The actions that carry no values in components, even if they look as if they did.
   llvm::DenseSet<LabelId> plainActions;
-  ChannelNames channels; ///< The channels, operations and steps with values among the actions.
+  ChannelNames channels;                    ///< The channels, operations and steps with values among the actions.
   llvm::DenseMap<LabelId, ChannelUse> uses; ///< The use of each of these channels.
-  bool isAll = false; ///< True if the copy is the whole network.
+  bool isAll = false;                       ///< True if the copy is the whole network.
 
   /// Returns true if the label is one of the copy's actions, or a value of one.
   bool has(LabelId label) const;
@@ -62,7 +62,8 @@ struct Copy {
 llvm::Expected<Lowered<LeafNetwork>> leafNetworkOf(llvm::StringRef system, Lowering &lowering);
 /// Lowers a definition in isolation. The environment may store any value in the `changed` shared variables.
 llvm::Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(llvm::StringRef definition, llvm::ArrayRef<Value> arguments,
-                                                      Lowering &lowering, llvm::ArrayRef<ChangedVariable> changed = {});
+                                                         Lowering &lowering,
+                                                         llvm::ArrayRef<ChangedVariable> changed = {});
 
 /// Returns the outermost copies of these definitions in the system, or inside the copy `within` if that is given. Fails
 /// with UnsuitableSystem if a copy shares a variable with other parts.
@@ -70,7 +71,7 @@ llvm::Expected<std::vector<Copy>> copiesOf(const llvm::StringSet<> &definitions,
                                            Lowering &lowering, const Copy *within = nullptr);
 /// Returns the copy that spans the whole network of a definition in isolation.
 Copy isolatedCopyOf(llvm::StringRef definition, llvm::ArrayRef<Value> arguments, const LeafNetwork &alone,
-                Lowering &lowering);
+                    Lowering &lowering);
 
 /// Returns true if a leaf is a buffer or provides shared variables, and so has no definition.
 inline bool isImplicit(const SystemLeaf &leaf) {

@@ -18,7 +18,8 @@ namespace {
 
 class Drafter {
 public:
-  Drafter(SystemWithContracts given, const EngineTable &engines, Lowering &lowering, function_ref<bool(StringRef)> proves)
+  Drafter(SystemWithContracts given, const EngineTable &engines, Lowering &lowering,
+          function_ref<bool(StringRef)> proves)
       : argument(std::move(given)), engines(engines), lowering(lowering), budget(lowering.theBudget()), proves(proves) {
   }
 
@@ -249,9 +250,9 @@ private:
         ++users[rule];
     PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
     for (size_t copy : opened)
-      claims.ofCopies[copy] =
-          allowingOnly(networkWithRulesOf(argument.whole.network, argument.copies[copy].componentsIn(argument.whole)).rules(),
-                       [&](LabelId rule) { return outer.contains(rule) || users[rule] > 1; });
+      claims.ofCopies[copy] = allowingOnly(
+          networkWithRulesOf(argument.whole.network, argument.copies[copy].componentsIn(argument.whole)).rules(),
+          [&](LabelId rule) { return outer.contains(rule) || users[rule] > 1; });
     return claims;
   }
 
@@ -267,7 +268,8 @@ private:
 
 std::string draftProtocols(const Question &question, const EngineTable &engines, Lowering &lowering) {
   Lowered<SystemWithContracts> argument;
-  if (errorToBool(systemWithContractsFor(question, lowering).moveInto(argument)) || !argument || !argument->obligations.empty())
+  if (errorToBool(systemWithContractsFor(question, lowering).moveInto(argument)) || !argument ||
+      !argument->obligations.empty())
     return "";
   return Drafter(std::move(*argument), engines, lowering, nullptr).byLinks();
 }

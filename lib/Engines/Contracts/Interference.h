@@ -11,7 +11,7 @@ namespace tenon {
 
 struct ChangedVariable {
   const VariableModel *declared = nullptr;
-  bool isWhole = false; ///< True if any element may change.
+  bool isWhole = false;            ///< True if any element may change.
   std::set<int64_t> elements = {}; ///< Otherwise, the array elements that may change.
 };
 

@@ -34,7 +34,7 @@ using LinkEvent = std::pair<size_t, MessageShape>;
 struct LinkChannel {
   const ChannelModel *declared = nullptr;
   MessageSpans sent = {}, results = {}; ///< A result has no positions if nothing is returned.
-  size_t rank = SIZE_MAX; ///< The channel's position in the order of first use.
+  size_t rank = SIZE_MAX;               ///< The channel's position in the order of first use.
 
   /// Returns the position in a message at which its result starts, or SIZE_MAX if there is no result.
   size_t resultPosition() const {
@@ -51,8 +51,8 @@ struct LinkFact {
     /// by the number there.
     Balance,
     Sequence, ///< The numbers at `first` count up from `start` through `span`.
-    Turns, ///< On the channel of `first`, the last event determines which may come next.
-    Phases, ///< On the whole link, the last event determines which may come next.
+    Turns,    ///< On the channel of `first`, the last event determines which may come next.
+    Phases,   ///< On the whole link, the last event determines which may come next.
   };
   struct Field {
     size_t channel = 0;

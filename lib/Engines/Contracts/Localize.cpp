@@ -57,8 +57,8 @@ namespace {
 /// Drafts the contract of one definition with one list of arguments.
 class InstanceDrafter {
 public:
-  InstanceDrafter(ArrayRef<size_t> copies, const LeafNetwork &alone, const PartClaims &claims, const SystemWithContracts &argument,
-                  const EngineTable &engines, Lowering &lowering)
+  InstanceDrafter(ArrayRef<size_t> copies, const LeafNetwork &alone, const PartClaims &claims,
+                  const SystemWithContracts &argument, const EngineTable &engines, Lowering &lowering)
       : copies(copies), alone(alone), claims(claims), argument(argument),
         budget(lowering.theBudget()), task{.aim = SafetyAim(), .lowering = &lowering, .engines = &engines},
         itself(isolatedCopyOf(border().definition, border().arguments, alone, lowering)) {}
@@ -177,8 +177,8 @@ private:
 
 } // namespace
 
-DraftedContracts localize(const PartClaims &claims, bool exact, const SystemWithContracts &argument, const EngineTable &engines,
-                          Lowering &lowering) {
+DraftedContracts localize(const PartClaims &claims, bool exact, const SystemWithContracts &argument,
+                          const EngineTable &engines, Lowering &lowering) {
   MapVector<std::string, std::vector<size_t>, StringMap<unsigned>> instances;
   StringSet<> claimed, failed;
   for (auto [number, copy] : enumerate(argument.copies)) {

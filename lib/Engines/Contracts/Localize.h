@@ -18,8 +18,8 @@ struct PartClaims {
 /// copies, and assumes those other claims that it needs. If its copies disagree, if that contract does not hold, or if
 /// `exact` is set, it instead guarantees its exact behavior on the actions of the proof, and assumes what keeps it from
 /// ERROR. A definition for which that is too expensive gets no contract.
-DraftedContracts localize(const PartClaims &claims, bool exact, const SystemWithContracts &argument, const EngineTable &engines,
-                          Lowering &lowering);
+DraftedContracts localize(const PartClaims &claims, bool exact, const SystemWithContracts &argument,
+                          const EngineTable &engines, Lowering &lowering);
 
 /// Returns the product of the components over their rules, or null if it is large.
 LtsRef composedIfSmall(std::vector<Component> components, const Budget &budget);

@@ -43,7 +43,8 @@ Lowered<std::vector<Obligation>> obligationsOf(ArrayRef<Copy> copies, const Leaf
   return obligations;
 }
 
-Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &question, Lowering &lowering, bool isStrict) {
+Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &question, Lowering &lowering,
+                                                              bool isStrict) {
   Lowered<LeafNetwork> whole;
   if (Error obstacle = leafNetworkOf(question.system, lowering).moveInto(whole))
     return obstacle;
@@ -120,7 +121,8 @@ Network withoutUnrelated(Network network) {
   return network;
 }
 
-std::vector<Component> contractAbstractions(ArrayRef<Copy> copies, ArrayRef<Obligation> obligations, const LeafNetwork &whole) {
+std::vector<Component> contractAbstractions(ArrayRef<Copy> copies, ArrayRef<Obligation> obligations,
+                                            const LeafNetwork &whole) {
   std::vector<Component> parts;
   std::set<std::vector<uint32_t>> guaranteed;
   for (const Obligation &obligation : obligations)

@@ -33,7 +33,7 @@ Lowered<std::vector<Obligation>> obligationsOf(llvm::ArrayRef<Copy> copies, cons
 /// Returns the automata that replace copies which satisfy their contracts: first the assumptions, as monitors, and then
 /// the guarantees, which block what they forbid.
 std::vector<Component> contractAbstractions(llvm::ArrayRef<Copy> copies, llvm::ArrayRef<Obligation> obligations,
-                                   const LeafNetwork &whole);
+                                            const LeafNetwork &whole);
 
 /// A system and its goal, with the contracts that apply to it.
 struct SystemWithContracts {
@@ -49,9 +49,10 @@ struct SystemWithContracts {
   Network conclusion(llvm::ArrayRef<size_t> opened = {}) const;
 };
 
-/// Lowers the system of a question and applies the contracts of the model. An error is an obstacle or an UnsuitableSystem.
-/// `isStrict` is passed to clausesOf().
-llvm::Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &question, Lowering &lowering, bool isStrict = true);
+/// Lowers the system of a question and applies the contracts of the model. An error is an obstacle or an
+/// UnsuitableSystem. `isStrict` is passed to clausesOf().
+llvm::Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &question, Lowering &lowering,
+                                                                    bool isStrict = true);
 
 /// Returns a network that reaches ERROR if the copy violates a guarantee although all earlier steps satisfied the
 /// assumptions, or reaches ERROR although all steps did. Its first components are the guarantees, then the assumptions.

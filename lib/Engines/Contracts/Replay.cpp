@@ -34,7 +34,8 @@ static PremiseResult searchGuided(Network network, const Trace &run, const Alpha
   Budget share;
   share.inherit(budget);
   share.limitWork(WorkOfTrial);
-  return decidePremise(networkWithRulesOf(network, network.components), {.aim = SafetyAim(), .engines = &engines}, share);
+  return decidePremise(networkWithRulesOf(network, network.components), {.aim = SafetyAim(), .engines = &engines},
+                       share);
 }
 
 /// Takes the guide out of a run, and also the steps that its last one does not depend on.
@@ -67,8 +68,9 @@ std::vector<size_t> copiesRefuting(const Trace &run, const Network &premise, con
   return refusing;
 }
 
-std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &premise, const SystemWithContracts &argument,
-                                           const EngineTable &engines, const Budget &budget) {
+std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &premise,
+                                           const SystemWithContracts &argument, const EngineTable &engines,
+                                           const Budget &budget) {
   Budget share;
   share.inherit(budget);
   share.limitWork(WorkOfTrial);
@@ -84,8 +86,8 @@ std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &prem
   return needed;
 }
 
-ReplayResult replayInSystem(const Trace &run, const Network &premise, const SystemWithContracts &argument, const EngineTable &engines,
-                  const Budget &budget) {
+ReplayResult replayInSystem(const Trace &run, const Network &premise, const SystemWithContracts &argument,
+                            const EngineTable &engines, const Budget &budget) {
   if (argument.copies.empty() && canReplayTo(argument.watched(), run, ReplayOutcome::Error))
     return {true, {}, run};
   ReplayResult trial{false, copiesRefuting(run, premise, argument, engines, budget), {}};

@@ -9,7 +9,7 @@ namespace tenon {
 
 /// The result of replaying a premise's counterexample in the whole system.
 struct ReplayResult {
-  std::optional<bool> isReal; ///< Whether the system has the run; nullopt if a short search cannot tell.
+  std::optional<bool> isReal;   ///< Whether the system has the run; nullopt if a short search cannot tell.
   std::vector<size_t> refusing; ///< The copies that cannot perform their part of the run.
   /// A run of the whole system into ERROR that starts with the replayed run. The goal's monitor is its first component.
   std::optional<Trace> violation;
@@ -21,13 +21,14 @@ std::vector<size_t> copiesRefuting(const Trace &run, const Network &premise, con
 
 /// Given a spurious run of the final premise, returns copies that cannot perform it together while the others are
 /// replaced by their guarantees. The set is minimal as far as a fixed amount of work can show.
-std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &premise, const SystemWithContracts &argument,
-                                           const EngineTable &engines, const Budget &budget);
+std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &premise,
+                                           const SystemWithContracts &argument, const EngineTable &engines,
+                                           const Budget &budget);
 
 /// Searches for a run of the system that agrees with `run` on the rules of the premise, and for a path from there to a
 /// violation of the goal. Each search has a fixed work limit.
-ReplayResult replayInSystem(const Trace &run, const Network &premise, const SystemWithContracts &argument, const EngineTable &engines,
-                  const Budget &budget);
+ReplayResult replayInSystem(const Trace &run, const Network &premise, const SystemWithContracts &argument,
+                            const EngineTable &engines, const Budget &budget);
 
 } // namespace tenon
 

@@ -48,7 +48,7 @@ private:
   Sort numbers;
   SmtSolver solver;
   std::vector<Term> unknowns;
-  std::vector<Term> firings; ///< How often each rule has fired.
+  std::vector<Term> firings;    ///< How often each rule has fired.
   std::vector<Term> isOccupied; ///< A Boolean for each zone, true for exactly one zone of each leaf.
 };
 

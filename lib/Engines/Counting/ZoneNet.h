@@ -37,7 +37,7 @@ struct ZoneNet {
   /// The transitions of one leaf in one rule.
   struct Role {
     uint32_t leaf = 0, rule = 0;
-    std::set<std::pair<ZoneId, ZoneId>> moves = {}; ///< The (source, target) pairs, except for moves to ERROR.
+    std::set<std::pair<ZoneId, ZoneId>> moves = {};  ///< The (source, target) pairs, except for moves to ERROR.
     std::vector<ZoneId> offering = {}, failing = {}; ///< The sorted zones with a transition, and with one to ERROR.
   };
 

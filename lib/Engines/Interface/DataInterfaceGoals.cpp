@@ -16,8 +16,8 @@
 #include "tenon/Core/Solver/ReadableTerm.h"
 #include "tenon/Engines/Provers/EnvironmentView.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/BinderExpansion.h"
+#include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

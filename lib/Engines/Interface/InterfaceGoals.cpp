@@ -4,13 +4,13 @@
 
 #include "InterfaceAlphabet.h"
 #include "InterfaceNames.h"
-#include "UncoveredNames.h"
 #include "ListedInterfaces.h"
 #include "MessageSource.h"
 #include "Occurrences.h"
 #include "OpenPart.h"
 #include "OutsideAccesses.h"
 #include "SurroundingSystems.h"
+#include "UncoveredNames.h"
 #include "WatchedNames.h"
 #include "WholeSteps.h"
 
@@ -568,8 +568,8 @@ static std::string whyNoInterface(const InterfaceQuestion &question, const Model
 }
 
 std::optional<InterfaceResult> analyzeOpenThread(const OpenThread &thread, Lowering &lowering,
-                                               const InterfaceQuestion &question, const InterfaceOptions &options,
-                                               const Lts *given) {
+                                                 const InterfaceQuestion &question, const InterfaceOptions &options,
+                                                 const Lts *given) {
   return InterfaceTask(lowering, question, options, &thread).judge(given);
 }
 
@@ -604,7 +604,7 @@ static std::optional<InterfaceResult> judgeByFittingMethod(Lowering &lowering, c
 }
 
 std::optional<InterfaceResult> analyzeDefinition(Lowering &lowering, const InterfaceQuestion &question,
-                                               const InterfaceOptions &options, const Lts *given) {
+                                                 const InterfaceOptions &options, const Lts *given) {
   if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
     return InterfaceResult{declinedInterface(std::move(why))};
   std::optional<InterfaceResult> judged = judgeByFittingMethod(lowering, question, options, given);

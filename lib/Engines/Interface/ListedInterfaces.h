@@ -23,12 +23,12 @@ struct InterfaceResult {
 
 /// Implements checkInterface(), or findInterface() if `given` is null.
 std::optional<InterfaceResult> analyzeDefinition(Lowering &lowering, const InterfaceQuestion &question,
-                                               const InterfaceOptions &options, const Lts *given);
+                                                 const InterfaceOptions &options, const Lts *given);
 
 /// Like analyzeDefinition(), but for a thread.
 std::optional<InterfaceResult> analyzeOpenThread(const OpenThread &thread, Lowering &lowering,
-                                               const InterfaceQuestion &question, const InterfaceOptions &options,
-                                               const Lts *given);
+                                                 const InterfaceQuestion &question, const InterfaceOptions &options,
+                                                 const Lts *given);
 
 /// Implements findDataInterface().
 std::optional<InterfaceResult> findByPredicates(Lowering &lowering, const InterfaceQuestion &question,

@@ -59,7 +59,7 @@ std::vector<ProgramVariable> fieldsOf(StringRef label, const MessageType &messag
 }
 
 std::optional<Lts> expandValueLabels(const LetterAutomaton &automaton, ArrayRef<LabelUse> uses,
-                                   const OpenProgram &program, const std::shared_ptr<LabelTable> &labels) {
+                                     const OpenProgram &program, const std::shared_ptr<LabelTable> &labels) {
   LtsBuilder builder(labels);
   builder.reserveStates(static_cast<StateId>(automaton.stateCount()));
   for (size_t position = 0; position < automaton.letters.size(); ++position) {
@@ -203,7 +203,7 @@ static const char *whyNoPartner(const LabelUse &use, const Model &model) {
 }
 
 Expected<std::string> environmentSource(const LetterAutomaton &automaton, ArrayRef<LabelUse> uses,
-                                         const std::string &name, const Model &model, TermContext &terms) {
+                                        const std::string &name, const Model &model, TermContext &terms) {
   MessageEnvironment source{automaton, name, terms};
   for (auto [number, use] : enumerate(uses)) {
     StringRef label = model.labels->text(use.label);

@@ -18,11 +18,11 @@ std::vector<ProgramVariable> fieldsOf(llvm::StringRef label, const MessageType &
 /// Expands the interface to labels with values, such as `put.3.true`. Returns nullopt if a label with a condition has
 /// too many values.
 std::optional<Lts> expandValueLabels(const LetterAutomaton &automaton, llvm::ArrayRef<LabelUse> uses,
-                                   const OpenProgram &program, const std::shared_ptr<LabelTable> &labels);
+                                     const OpenProgram &program, const std::shared_ptr<LabelTable> &labels);
 
 /// Returns the source of a component that does whatever the interface allows, or the reason why none can be written.
 llvm::Expected<std::string> environmentSource(const LetterAutomaton &automaton, llvm::ArrayRef<LabelUse> uses,
-                                               const std::string &name, const Model &model, TermContext &terms);
+                                              const std::string &name, const Model &model, TermContext &terms);
 
 } // namespace tenon
 

@@ -11,11 +11,11 @@ namespace tenon {
 
 /// One instance of the analyzed component in a system.
 struct ComponentCopy {
-  SystemLeaf outside; ///< Holds only the operators that are applied to the instance as a whole.
+  SystemLeaf outside;                        ///< Holds only the operators that are applied to the instance as a whole.
   llvm::DenseSet<const SystemLeaf *> leaves; ///< The leaves of the instance, including the threads that they start.
   /// The system's names for each action of a thread that the definition itself starts.
   llvm::DenseMap<LabelId, std::vector<LabelId>> actionsOfThreads;
-  bool isPlain = true; ///< True if the instance has neither a prefix nor arguments.
+  bool isPlain = true;   ///< True if the instance has neither a prefix nor arguments.
   bool isNested = false; ///< True if the instance is inside another composite of the system.
 };
 

@@ -23,9 +23,9 @@ struct OpenThread {
   /// `lts` without its *escapes*, or null if it has none. An escape is a step in which an integer leaves its assumed
   /// range, or the thread meets a partner in a way that the SystemSurvey has not seen. `lts` treats it as an ERROR.
   LtsRef withoutEscapes = {};
-  std::string escape = {}; ///< A user-visible phrase that describes the escape.
+  std::string escape = {};            ///< A user-visible phrase that describes the escape.
   std::optional<Run> ownFailure = {}; ///< A shortest run to a real ERROR without a visible letter.
-  std::vector<LabelId> starts = {}; ///< The visible letters that start the thread.
+  std::vector<LabelId> starts = {};   ///< The visible letters that start the thread.
   /// The system's runs (SystemRuns.h) for each thread that this one represents and that fails in its system.
   std::vector<LtsRef> failingRuns = {};
 };

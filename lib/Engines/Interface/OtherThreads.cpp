@@ -451,7 +451,8 @@ Lowered<ThreadWithEnvironment> LetterCollector::run() {
   return std::move(result);
 }
 
-Lowered<ThreadWithEnvironment> threadWithEnvironment(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread) {
+Lowered<ThreadWithEnvironment> threadWithEnvironment(const SystemSurvey &survey, const SystemModel &whole,
+                                                     uint32_t thread) {
   return LetterCollector(survey, whole, thread).run();
 }
 

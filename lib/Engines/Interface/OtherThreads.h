@@ -25,14 +25,14 @@ struct ThreadLetter {
     Access,
     Action, ///< An action in which the thread or the property takes part.
     Start,
-    End, ///< Changes nothing, and is enabled once the thread has ended.
+    End,  ///< Changes nothing, and is enabled once the thread has ended.
     Skip, ///< Stands for all other steps, if an invariant with `old` can observe them.
   };
   Kind kind = Kind::Access;
-  LabelId label = LabelTable::Tau; ///< Tau for a start that needs no preparation.
-  std::vector<LabelId> parts = {}; ///< The letter's action and each of its reads and writes, as separate labels.
+  LabelId label = LabelTable::Tau;    ///< Tau for a start that needs no preparation.
+  std::vector<LabelId> parts = {};    ///< The letter's action and each of its reads and writes, as separate labels.
   std::vector<LabelId> accesses = {}; ///< The parts without the action.
-  std::vector<uint32_t> steps = {}; ///< The steps of the survey that the letter stands for.
+  std::vector<uint32_t> steps = {};   ///< The steps of the survey that the letter stands for.
 
   /// Returns true if the alphabet given by these prefixes contains the letter: one of its parts matches a prefix, or it
   /// is a Start or a Skip.
@@ -60,7 +60,8 @@ bool isEverStarted(const SystemSurvey &survey, uint32_t thread);
 
 /// Builds the environment of a thread, in time linear in the steps of the survey. Fails with Limit::States if some step
 /// cannot be split between the thread and the others.
-Lowered<ThreadWithEnvironment> threadWithEnvironment(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread);
+Lowered<ThreadWithEnvironment> threadWithEnvironment(const SystemSurvey &survey, const SystemModel &whole,
+                                                     uint32_t thread);
 
 } // namespace tenon
 

@@ -150,8 +150,8 @@ private:
 
 CellAccesses::CellAccesses(const ProgramSystem &system, const DeclaredVariable &variable, const VariableCell &cell,
                            Program &others)
-    : system(system), terms(*system.terms), others(others), type(cell.type), name(nameToLabelText(variable.root + cell.path)),
-      now(type.scalarCount()), homes(now.size()) {
+    : system(system), terms(*system.terms), others(others), type(cell.type),
+      name(nameToLabelText(variable.root + cell.path)), now(type.scalarCount()), homes(now.size()) {
   for (auto [id, positions] : zip(variable.columns, variable.positions))
     for (auto [element, position] : enumerate(positions)) {
       if (position < cell.offset || position >= cell.offset + now.size())

@@ -24,15 +24,15 @@ static std::vector<std::optional<std::vector<LabelId>>> wordsOfSteps(const Syste
       letters[step] = &letter;
   std::vector<std::optional<std::vector<LabelId>>> words;
   for (auto [step, letter] : zip(survey.steps, letters)) {
-    bool isLeftOut =
-        letter && letter->kind == ThreadLetter::Kind::Access && !letter->matchesPrefixes(prefixes, *survey.system.labels);
+    bool isLeftOut = letter && letter->kind == ThreadLetter::Kind::Access &&
+                     !letter->matchesPrefixes(prefixes, *survey.system.labels);
     words.push_back(isLeftOut ? std::nullopt : std::optional(wordOf(step, letter)));
   }
   return words;
 }
 
-static LtsRef runsOverWords(const SystemSurvey &survey, const ThreadWithEnvironment &thread, ArrayRef<std::string> prefixes,
-                            ArrayRef<LabelId> letters, WordOfStep wordOf) {
+static LtsRef runsOverWords(const SystemSurvey &survey, const ThreadWithEnvironment &thread,
+                            ArrayRef<std::string> prefixes, ArrayRef<LabelId> letters, WordOfStep wordOf) {
   std::vector<std::optional<std::vector<LabelId>>> words = wordsOfSteps(survey, thread, prefixes, wordOf);
   LtsBuilder builder(survey.system.labels);
   // A letter outside of the alphabet could happen at any time.

@@ -26,7 +26,7 @@ struct SystemSurvey {
   StateCells cells{system};
   std::vector<ObservedStep> steps = {};
   std::map<VariableId, SmallDomain> ranges = {}; ///< The observed range of each number with a large domain.
-  llvm::BitVector failing = {}; ///< The components that reach ERROR. The last bit is for the monitor.
+  llvm::BitVector failing = {};                  ///< The components that reach ERROR. The last bit is for the monitor.
 
   struct Edge {
     uint32_t from, to;

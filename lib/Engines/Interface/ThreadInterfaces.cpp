@@ -11,8 +11,8 @@
 
 #include "tenon/Engines/Interface/ThreadInterfaces.h"
 
-#include "IsolatedDefinition.h"
 #include "InterfaceNames.h"
+#include "IsolatedDefinition.h"
 #include "ListedInterfaces.h"
 #include "OutsideAccesses.h"
 #include "QuietLowering.h"

@@ -2,8 +2,8 @@
 
 #include "ThreadsInSystem.h"
 
-#include "IsolatedDefinition.h"
 #include "InterfaceNames.h"
+#include "IsolatedDefinition.h"
 #include "ListedInterfaces.h"
 #include "NeededLetters.h"
 #include "WatchedNames.h"
@@ -99,7 +99,7 @@ static std::optional<LabelId> findUnknownAction(const ProgramSystem &system, con
 }
 
 Lowered<ProgramSystem> lowerWithPropertyMonitor(const SystemModel &whole, StringRef definition, Lowering &lowering,
-                                           const InterfaceQuestion &question, ConstraintReading reading) {
+                                                const InterfaceQuestion &question, ConstraintReading reading) {
   const Model &model = lowering.theModel();
   const Budget &budget = lowering.theBudget();
   const SystemModel *alone = model.findSystem(definition);
@@ -131,7 +131,8 @@ Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &
                                        const InterfaceQuestion &question, ConstraintReading reading) {
   const Model &model = lowering.theModel();
   const SystemModel &whole = *threads.system;
-  Lowered<ProgramSystem> system = lowerWithPropertyMonitor(whole, threads.first().definition, lowering, question, reading);
+  Lowered<ProgramSystem> system =
+      lowerWithPropertyMonitor(whole, threads.first().definition, lowering, question, reading);
   if (!system)
     return system.failure();
   if (std::optional<LabelId> action = system->monitor ? findUnknownAction(*system, whole, model) : std::nullopt)

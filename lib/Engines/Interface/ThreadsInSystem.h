@@ -15,11 +15,12 @@ constexpr Work WorkOfBriefSurvey = 100 * WorkPerMillisecond;
 /// Lowers a system that contains the definition, with the property as its monitor. Properties of the system outside the
 /// definition neither fail nor take part in other components' steps. Fails with Limit::States and a user-visible
 /// message if the question does not apply to that system.
-Lowered<ProgramSystem> lowerWithPropertyMonitor(const SystemModel &whole, llvm::StringRef definition, Lowering &lowering,
-                                           const InterfaceQuestion &question, ConstraintReading reading);
+Lowered<ProgramSystem> lowerWithPropertyMonitor(const SystemModel &whole, llvm::StringRef definition,
+                                                Lowering &lowering, const InterfaceQuestion &question,
+                                                ConstraintReading reading);
 
-/// Lowers the threads' system by lowerWithPropertyMonitor() and surveys it. Also fails if the system lacks an action of the
-/// property.
+/// Lowers the threads' system by lowerWithPropertyMonitor() and surveys it. Also fails if the system lacks an action of
+/// the property.
 Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
                                        const InterfaceQuestion &question, ConstraintReading reading);
 

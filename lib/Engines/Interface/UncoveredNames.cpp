@@ -214,7 +214,7 @@ static std::vector<Neighborhood> placesOf(const SystemModel &subject, const Syst
 }
 
 static Lowered<UncoveredNames> joinedInModel(const InterfaceQuestion &question, const SystemModel &subject,
-                                          Lowering &lowering) {
+                                             Lowering &lowering) {
   const Model &model = lowering.theModel();
   const ChannelNames &names = lowering.channelsOf(subject.name);
   Leaves leaves;

@@ -15,7 +15,7 @@ namespace tenon {
 
 /// Channels, operations or actions that the model uses in a way that no environment can.
 struct UncoveredNames {
-  std::optional<LabelId> inSubject; ///< A name that gives the subject steps which it lacks in isolation.
+  std::optional<LabelId> inSubject;  ///< A name that gives the subject steps which it lacks in isolation.
   std::optional<LabelId> inProperty; ///< A name that the property observes without the subject taking part.
 };
 

@@ -24,7 +24,8 @@ bool observesStuttering(const ProgramSystem &system);
 /// Describes a step of a component outside the part that a sequence of single accesses may be unable to simulate, or
 /// returns an empty string. The analysis is static, so it also reports harmless steps. The property may be empty. If
 /// the interface `restricts` its environment, the sequence must also keep the order of the accesses in the step's code.
-std::string describeIndivisibleStep(const SystemModel &part, llvm::StringRef property, const Model &model, bool restricts);
+std::string describeIndivisibleStep(const SystemModel &part, llvm::StringRef property, const Model &model,
+                                    bool restricts);
 
 } // namespace tenon
 

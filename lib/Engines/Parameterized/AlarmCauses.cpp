@@ -28,7 +28,8 @@ SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &cl
             "the proof cannot show that a variable stays within its range"};
   const FamilyRule &alarm = *outcome.alarm;
   if (!outcome.approximatedRules.empty()) {
-    const FamilyRule *guessed = is_contained(outcome.approximatedRules, &alarm) ? &alarm : outcome.approximatedRules.front();
+    const FamilyRule *guessed =
+        is_contained(outcome.approximatedRules, &alarm) ? &alarm : outcome.approximatedRules.front();
     return {guessed->range, "the proof cannot follow the arithmetic on a number that has no fixed bound"};
   }
   auto isInexact = [&](FieldId field) {

@@ -10,8 +10,7 @@ namespace tenon {
 LinearValue linearValueOf(const Rational &number, Cases &cases) {
   if (std::optional<int64_t> small = trackedNumber(number))
     return {*small};
-  return cases.fresh(number.numerator > 0 ? ValueBounds{.low = LargestTracked}
-                                          : ValueBounds{.high = -LargestTracked});
+  return cases.fresh(number.numerator > 0 ? ValueBounds{.low = LargestTracked} : ValueBounds{.high = -LargestTracked});
 }
 
 /// Makes a constant of an amount that has few values, with a case for each.
@@ -35,7 +34,8 @@ static LinearValue guessedWithin(const LinearValue &low, const LinearValue &high
 /// neighbors in a ring, and if the divisor divides all multiples.
 static LinearValue naturalDivision(TermOp op, const LinearValue &a, const LinearValue &b, Cases &cases) {
   bool wantsRest = op == TermOp::Remainder;
-  if (b.isConstant() && all_of(a.multiples(), [&](LinearValue::Multiple one) { return one.factor % b.constant == 0; })) {
+  if (b.isConstant() &&
+      all_of(a.multiples(), [&](LinearValue::Multiple one) { return one.factor % b.constant == 0; })) {
     LinearValue quotient = a;
     quotient.constant = divideFloorSigned(a.constant, b.constant);
     for (LinearValue::Multiple &multiple : quotient.row)
@@ -53,7 +53,8 @@ static LinearValue naturalDivision(TermOp op, const LinearValue &a, const Linear
   return cases.isAtMost(b, {1}) ? a : guessedWithin({2}, a.plus(-2), cases);
 }
 
-static std::optional<LinearValue> applyToConstants(TermOp op, const Sort &result, ArrayRef<LinearValue> operands, Cases &cases) {
+static std::optional<LinearValue> applyToConstants(TermOp op, const Sort &result, ArrayRef<LinearValue> operands,
+                                                   Cases &cases) {
   SmallVector<Rational, 2> numbers;
   for (const LinearValue &operand : operands) {
     if (!operand.isConstant())
@@ -89,7 +90,8 @@ LinearValue applyToLinearValues(TermOp op, const Sort &result, ArrayRef<LinearVa
   // Wider numbers are not tracked either, and are slow to compute.
   constexpr unsigned WidestQuick = 62;
   if (!isInteger)
-    return guessedWithin({}, linearValueOf(powerOfTwo(std::min<unsigned>(result.width, WidestQuick)) - 1, cases), cases);
+    return guessedWithin({}, linearValueOf(powerOfTwo(std::min<unsigned>(result.width, WidestQuick)) - 1, cases),
+                         cases);
   if (op == TermOp::BitAnd && b.isConstant() && b.constant >= 0)
     return guessedWithin({}, b, cases);
   cases.hasApproximated = true;

@@ -136,7 +136,8 @@ LinearValue Cases::withoutAliases(const LinearValue &amount) const {
     Zone::Symbol root = Zone::Zero;
     while (zone.most(multiple.symbol, root) != -zone.most(root, multiple.symbol))
       ++root;
-    LinearValue value = (root == Zone::Zero ? LinearValue() : LinearValue::of(root)).plus(zone.most(multiple.symbol, root));
+    LinearValue value =
+        (root == Zone::Zero ? LinearValue() : LinearValue::of(root)).plus(zone.most(multiple.symbol, root));
     sum = sum ? combined(*sum, value, multiple.factor) : std::nullopt;
   }
   return sum.value_or(amount);

@@ -121,7 +121,8 @@ private:
     std::vector<std::vector<VariableId>> owned(programs.components.size());
     for (auto [id, variable] : enumerate(programs.variables)) {
       bool isSize = parametric.size == terms.variable(id, variable.sort);
-      bool isSelector = is_contained(map_range(parametric.selectors, std::mem_fn(&ParametricSystem::Selector::array)), id);
+      bool isSelector =
+          is_contained(map_range(parametric.selectors, std::mem_fn(&ParametricSystem::Selector::array)), id);
       if (isSize || isSelector || homes[id].first != NoField)
         continue;
       owned[variable.component].push_back(id);
@@ -436,8 +437,8 @@ private:
 
 } // namespace
 
-std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric, ListRoom &room,
-                                                        const Budget &budget) {
+std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric,
+                                                        ListRoom &room, const Budget &budget) {
   for (;; room.growTowards(greatestCapacityOf(parametric->programs)))
     if (auto made = FamilyBuilder(parametric, room.ofStates().items, budget).run())
       return std::move(*made);

@@ -160,7 +160,8 @@ Term DistinctSum::add(Term index, Term exists, Term summand) {
   return counts;
 }
 
-Term DistinctSum::isPossibleRemainder(Term rest, Term others, std::optional<int64_t> low, std::optional<int64_t> high) const {
+Term DistinctSum::isPossibleRemainder(Term rest, Term others, std::optional<int64_t> low,
+                                      std::optional<int64_t> high) const {
   TermContext &terms = state.terms;
   return terms.andOf(
       {low ? terms.lessEqual(terms.multiply(terms.integer(*low), others), rest) : terms.boolean(true),

@@ -29,7 +29,7 @@ constexpr FamilyId NoFamily = ~FamilyId(0);
 
 struct Field {
   enum class Role : uint8_t {
-    Size, ///< N itself, which is the first field.
+    Size,     ///< N itself, which is the first field.
     Position, ///< A column whose element p is p. No term mentions it.
     Location,
     Data,
@@ -37,7 +37,7 @@ struct Field {
     Base,
   };
   Role role = Role::Data;
-  Sort sort = Sort::integer(); ///< The sort of one element.
+  Sort sort = Sort::integer();                ///< The sort of one element.
   std::optional<int64_t> low = {}, high = {}; ///< Bounds that all elements always respect. Both are set or neither.
   /// The initial value, or null if it is arbitrary. It may mention N and, in a column, FamilySystem::each.
   Term initial = nullptr;
@@ -49,7 +49,8 @@ struct Field {
   /// unconstrained.
   FamilyId family = NoFamily;
   int64_t offset = 0;
-  std::optional<int64_t> arraySurplus = {}; ///< If the column comes from an ParametricSystem::Array, that array's `surplus`.
+  std::optional<int64_t> arraySurplus =
+      {}; ///< If the column comes from an ParametricSystem::Array, that array's `surplus`.
 
   /// The location field of the thread that owns this field, if any. Views drop the field wherever it is not live.
   FieldId location = NoField;
@@ -91,7 +92,7 @@ struct FamilyRule {
   std::vector<Start> starts = {};
   Term guard = nullptr;
   std::vector<Update> updates = {}; ///< Simultaneous assignments.
-  bool fails = false; ///< True for a failure rule, whose guard must never hold.
+  bool fails = false;               ///< True for a failure rule, whose guard must never hold.
   /// True if the rule fails only because a list would outgrow its fields. The other rules omit such steps.
   bool outgrowsRoom = false;
   llvm::SMRange range = {};
@@ -115,7 +116,7 @@ struct FamilySystem {
   std::vector<Ledger> ledgers = {};
   /// The steps that threads postpone, as (location field, location before, location after).
   std::set<std::tuple<FieldId, Location, Location>> postponedSteps = {};
-  Term each = nullptr; ///< The Index term that ranges over the elements of a column.
+  Term each = nullptr;      ///< The Index term that ranges over the elements of a column.
   Term initially = nullptr; ///< The initial condition. It mentions only N and fields without an initial value.
 
   TermContext &terms() const { return *parametric->programs.terms; }
@@ -147,8 +148,8 @@ struct FamilySystem {
 /// Generalizes the steps of the representative members to rules for arbitrary members. The columns of arrays have no
 /// family yet; see FieldClasses.h. Takes time linear in the steps, times the elements of the fixed-size arrays that
 /// they use. Lists get fields only for as many elements as `room` allows, which grows until their initial values fit.
-std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric, ListRoom &room,
-                                                        const Budget &budget);
+std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric,
+                                                        ListRoom &room, const Budget &budget);
 
 /// The largest number that the prover computes with, so that sums and small multiples cannot overflow.
 constexpr int64_t LargestTracked = int64_t(1) << 36;

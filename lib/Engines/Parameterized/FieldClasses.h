@@ -30,8 +30,8 @@ struct FieldUse {
   uint32_t numberClass = 0;
   int64_t origin = 0; ///< Two identities name the same position if they are as far apart as their origins.
   NumberWindow nearZero = {}, nearSize = {}; ///< The windows that cover the constants assigned to the field.
-  bool isLimit = true; ///< True if the field is only assigned constants, and only used in order comparisons.
-  bool isCounter = false; ///< True if members add to the field.
+  bool isLimit = true;         ///< True if the field is only assigned constants, and only used in order comparisons.
+  bool isCounter = false;      ///< True if members add to the field.
   FamilyId indexes = NoFamily; ///< The family of a column that the field indexes, if any.
 };
 

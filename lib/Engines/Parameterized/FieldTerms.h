@@ -29,7 +29,8 @@ struct VariableFields {
 class FieldTerms {
 public:
   /// `variables` are the program variables, with the ranges of their fields.
-  FieldTerms(const FamilySystem &system, llvm::ArrayRef<VariableFields> homes, llvm::ArrayRef<ProgramVariable> variables)
+  FieldTerms(const FamilySystem &system, llvm::ArrayRef<VariableFields> homes,
+             llvm::ArrayRef<ProgramVariable> variables)
       : system(system), terms(system.terms()), homes(homes), variables(variables) {}
 
   Term scalarOf(Term term);
@@ -38,7 +39,7 @@ public:
 
   std::map<Representative, Term> positions;
   std::vector<std::vector<Term>> inputs; ///< The elements of each input of the step.
-  std::string problem; ///< After an untranslatable term, a user-visible phrase that says why.
+  std::string problem;                   ///< After an untranslatable term, a user-visible phrase that says why.
 
 private:
   Term translate(Term term);
@@ -59,7 +60,7 @@ private:
   llvm::ArrayRef<VariableFields> homes;
   llvm::ArrayRef<ProgramVariable> variables;
   llvm::DenseMap<std::pair<Term, Term>, Term> known; ///< A cache, keyed by the term and, for an array, the index.
-  llvm::DenseMap<Term, std::vector<Term>> loops; ///< The results of the loops that have been unrolled.
+  llvm::DenseMap<Term, std::vector<Term>> loops;     ///< The results of the loops that have been unrolled.
 };
 
 } // namespace tenon

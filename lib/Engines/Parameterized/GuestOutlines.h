@@ -23,7 +23,7 @@ public:
 
 private:
   struct Role {
-    llvm::BitVector seen; ///< A bit for each field that the rule reads; empty until first use.
+    llvm::BitVector seen;          ///< A bit for each field that the rule reads; empty until first use.
     std::vector<int32_t> outlines; ///< The cached outline of each row, or -1.
   };
 

@@ -103,8 +103,8 @@ Term InvariantFacts::totalOf(FieldId share) {
   SmallVector<Term> cases{
       terms.andOf({state.isWithin(state.countOf(family), std::nullopt, 0), state.isWithin(rest, 0, 0)})};
   for (const ShareRange &range : invariant.shareRanges.at(share))
-    cases.push_back(
-        terms.andOf({isRowOf(range.sharedRows, {}, {}), named.isPossibleRemainder(rest, others, range.low, range.high)}));
+    cases.push_back(terms.andOf(
+        {isRowOf(range.sharedRows, {}, {}), named.isPossibleRemainder(rest, others, range.low, range.high)}));
   state.assume(terms.orOf(cases));
   return terms.add(named.total, rest);
 }

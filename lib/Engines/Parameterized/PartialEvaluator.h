@@ -65,7 +65,7 @@ private:
   llvm::SmallVector<std::pair<Term, LinearValue>, 4> indices;
   bool mayRequest = true;
   std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< Keyed by binder.
-  std::set<uint32_t> sumsComparedWithN;                           ///< The sums that are compared with N.
+  std::set<uint32_t> sumsComparedWithN;                     ///< The sums that are compared with N.
 };
 
 } // namespace tenon

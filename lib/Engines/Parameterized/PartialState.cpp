@@ -51,7 +51,8 @@ void PartialState::loadRow(ArrayRef<FieldDifference> differences, ArrayRef<ViewC
     const auto &[left, right, low, high] = differences[i];
     if (row[i] == DeadCode)
       continue;
-    LinearValue subtracted = right.field == NoField ? LinearValue() : valueOf(right.field, right.isOfLaterMember ? later : earlier);
+    LinearValue subtracted =
+        right.field == NoField ? LinearValue() : valueOf(right.field, right.isOfLaterMember ? later : earlier);
     unsigned member = left.isOfLaterMember ? later : earlier;
     if (size_t slot = slotOf(left.field, member); !hasValue[slot] && low < row[i] && row[i] < high)
       set(slot, subtracted.plus(row[i]));

@@ -60,7 +60,7 @@ public:
   ViewCodes codes;
   Guests guests;
   unsigned maxGuests = 0;
-  bool isForecast = false; ///< If true, an element whose guest is missing has an arbitrary value.
+  bool isForecast = false;                 ///< If true, an element whose guest is missing has an arbitrary value.
   llvm::SmallVector<FamilyId, 2> requests; ///< The requests of all cases, until the caller clears them.
 
 private:

@@ -102,8 +102,8 @@ public:
   ThreadGrounds(const ViewProof &proof, FieldId location, const SourceMgr &sources)
       : proof(proof), thread(location), family(proof.system.fields[location].family),
         name(proof.system.families[family].name),
-        program(proof.system.parametric->programs.components[proof.system.fields[location].component]), sources(sources),
-        anywhere(blankStop()) {
+        program(proof.system.parametric->programs.components[proof.system.fields[location].component]),
+        sources(sources), anywhere(blankStop()) {
     ArrayRef<FieldDifference> row = proof.shape.ofMember[family];
     codeOfLocation = find_if(row, [&](const FieldDifference &one) { return one.left.field == location; }) - row.begin();
     for (const ViewCodes &view : proof.views)

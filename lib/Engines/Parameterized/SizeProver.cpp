@@ -2,12 +2,12 @@
 
 #include "tenon/Engines/Parameterized/SizeProver.h"
 
+#include "AlarmCauses.h"
 #include "ClosureCertificate.h"
 #include "CoverCertificate.h"
 #include "Differences.h"
-#include "AlarmCauses.h"
-#include "ProofExplanation.h"
 #include "LocalSteps.h"
+#include "ProofExplanation.h"
 #include "Shares.h"
 
 #include "tenon/Core/CompiledSteps/ListRoom.h"
@@ -35,12 +35,14 @@ static Classification classifiedRulesOf(const std::shared_ptr<const ParametricSy
 std::variant<SizeProver, SizeObstacle> SizeProver::make(const Model &model, const SourceMgr &sources,
                                                         StringRef constant, StringRef system, StringRef property,
                                                         const Budget &budget) {
-  std::variant<ParametricSystem, SizeObstacle> parametric = lowerParametricSystem(model, sources, constant, system, property, budget);
+  std::variant<ParametricSystem, SizeObstacle> parametric =
+      lowerParametricSystem(model, sources, constant, system, property, budget);
   if (const auto *obstacle = std::get_if<SizeObstacle>(&parametric))
     return *obstacle;
   ListRoom room;
-  Classification made = classifiedRulesOf(std::make_shared<const ParametricSystem>(std::get<ParametricSystem>(std::move(parametric))),
-                                          constant, system, room, budget);
+  Classification made =
+      classifiedRulesOf(std::make_shared<const ParametricSystem>(std::get<ParametricSystem>(std::move(parametric))),
+                        constant, system, room, budget);
   if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
     return *obstacle;
   return SizeProver(model, sources, std::get<0>(std::move(made)), room.ofStates().items);

@@ -55,8 +55,8 @@ void SourceFields::addSlotsOf(FieldId number, const SystemModel &sized) {
   const ProgramVariable &variable = programs.variables[field.variable];
   if (!hasValuesOfSource(variable))
     return;
-  auto array =
-      find_if(system.parametric->arrays, [&](const ParametricSystem::Array &one) { return one.variable == field.variable; });
+  auto array = find_if(system.parametric->arrays,
+                       [&](const ParametricSystem::Array &one) { return one.variable == field.variable; });
   bool isArray = array != system.parametric->arrays.end(), isShared = programs.components[variable.component].isShared;
   std::vector<uint32_t> leaves = leavesOfComponent(variable.component, programs, sized);
   if (!isShared && std::ssize(leaves) != (isArray ? 1 : countOf(field.family)))

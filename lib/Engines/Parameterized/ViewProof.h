@@ -34,7 +34,7 @@ struct FieldDifference {
 /// The differences that views record. Members are sorted by family, and then by position.
 struct ViewShape {
   std::vector<FieldDifference> shared;
-  std::vector<std::vector<FieldDifference>> ofMember; ///< Indexed by family.
+  std::vector<std::vector<FieldDifference>> ofMember;            ///< Indexed by family.
   std::vector<std::vector<std::vector<FieldDifference>>> ofPair; ///< Indexed by the earlier family, then the later one.
 };
 
@@ -58,7 +58,7 @@ struct ViewProof {
   ViewShape shape;
   unsigned members = 1;
   int64_t leastSize = 1;
-  std::vector<ViewCodes> views = {}; ///< All views, including those with fewer members or none.
+  std::vector<ViewCodes> views = {};      ///< All views, including those with fewer members or none.
   std::shared_ptr<const void> store = {}; ///< Owns the codes. Equal rows of codes have the same address.
 };
 

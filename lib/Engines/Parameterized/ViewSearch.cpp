@@ -112,7 +112,8 @@ private:
   };
 
   bool goesOn() const {
-    return !meter.isStopped() && !outcome.alarm && outcome.unboundedCounter == NoField && steps.unboundedField == NoField;
+    return !meter.isStopped() && !outcome.alarm && outcome.unboundedCounter == NoField &&
+           steps.unboundedField == NoField;
   }
 
   void addInitialViews(SmallVectorImpl<FamilyId> &families) {

@@ -176,8 +176,8 @@ void ViewSteps::applyUpdates(const FamilyRule &rule) {
 void ViewSteps::applyUpdate(const FamilyRule::Update &update, unsigned member) {
   const Field &field = system.fields[update.field];
   LinearValue value = field.isColumn
-                     ? evaluator.valueAt(update.value, system.each, state.positionOf(member).plus(field.offset))
-                     : evaluator.valueOf(update.value);
+                          ? evaluator.valueAt(update.value, system.each, state.positionOf(member).plus(field.offset))
+                          : evaluator.valueOf(update.value);
   size_t slot = state.slotOf(update.field, member);
   if (state.isKnownToHave(slot, value))
     return;

@@ -85,11 +85,11 @@ private:
   PartialEvaluator evaluator;
   llvm::BitVector isKept; ///< For each field, true if some difference reads it.
 
-  Configuration view{0}; ///< The current configuration without its guests.
+  Configuration view{0};              ///< The current configuration without its guests.
   llvm::SmallVector<unsigned, 4> own; ///< The indices of the members of `view` in the configuration.
   llvm::SmallVector<std::pair<size_t, LinearValue>, 8> changes; ///< Pairs of a slot and its new value.
   FieldId outOfBounds = NoField; ///< A field whose new value in the current case is out of bounds.
-  std::vector<ViewCode> row;                               ///< The result of recode().
+  std::vector<ViewCode> row;     ///< The result of recode().
 };
 
 } // namespace tenon

@@ -101,7 +101,7 @@ private:
   const unsigned members;
   CodeRows codes, memberCodes, views;
   std::vector<std::vector<Completion>> completions; ///< Indexed by view.
-  std::vector<ViewId> newest; ///< For each one-member view, the latest view that contains it.
+  std::vector<ViewId> newest;                       ///< For each one-member view, the latest view that contains it.
   /// The two-member views, keyed by the one-member views of their members.
   llvm::DenseMap<std::pair<ViewId, ViewId>, llvm::SmallVector<ViewId, 2>> pairs;
 };

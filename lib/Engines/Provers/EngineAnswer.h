@@ -11,9 +11,9 @@ namespace tenon {
 /// The answer of an engine that runs in a separate process.
 struct EngineAnswer {
   Verdict verdict = Verdict::Unknown;
-  std::vector<std::vector<Lemma>> lemmas; ///< If the verdict is Holds, the lemmas of each node.
-  std::string reason; ///< If the verdict is Unknown, why, and how far the engine got.
-  bool isCut = false; ///< True if the solver was interrupted, so a longer turn may decide.
+  std::vector<std::vector<Lemma>> lemmas;    ///< If the verdict is Holds, the lemmas of each node.
+  std::string reason;                        ///< If the verdict is Unknown, why, and how far the engine got.
+  bool isCut = false;                        ///< True if the solver was interrupted, so a longer turn may decide.
   Budget::Limit limit = Budget::Limit::None; ///< If the verdict is Unknown, the limit that the process reached.
   /// The control state of each node with lemmas. The symbolic search may find nodes that the parent process does not
   /// know.

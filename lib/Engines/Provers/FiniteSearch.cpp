@@ -220,8 +220,8 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
   constexpr double BitsOfEvenShare = 6, LeastShare = 0.2, GreatestShare = 8;
   double bits = options.passes.symmetry ? bitsOfSymmetry(searched) : 0;
   bool mayUnrollLoops = needsCopies(searched, options.passes);
-  double share =
-      std::clamp(std::pow(bits / BitsOfEvenShare, 2), mayUnrollLoops && !searched.bound ? 1 : LeastShare, GreatestShare);
+  double share = std::clamp(std::pow(bits / BitsOfEvenShare, 2), mayUnrollLoops && !searched.bound ? 1 : LeastShare,
+                            GreatestShare);
 
   // The search would have to compile the steps for its turns, and again for the plan.
   Work headStart = 100 * WorkPerMillisecond + workOfCompiling(searched);
@@ -267,9 +267,9 @@ void FiniteSearch::endOpening() {
   // The walks need compiled steps, and large ones are not compiled just for that.
   if (plansAlone || (options.mayUnrollLoops && (plain || !hasLargeLoops(searched))))
     guessLongestList();
-  std::optional<StepPlan> plan = plansAlone            ? planWithExpansion(searched, options.passes, budget)
+  std::optional<StepPlan> plan = plansAlone               ? planWithExpansion(searched, options.passes, budget)
                                  : options.mayUnrollLoops ? planInTurns(searched)
-                                                       : planSteps(searched, options.passes, budget);
+                                                          : planSteps(searched, options.passes, budget);
   if (plan) {
     failedProofs = asymmetriesOf(*plan);
     if (!large || leavesFewerStates(*plan, large->plan) || (options.jobs > 1 && large->status() == Status::Running))

@@ -26,12 +26,13 @@ public:
     bool wantError = true, wantDeadlock = false;
     unsigned jobs = 1;
     StepPasses passes = StepPasses::all();
-    bool opens = true; ///< If false, the opening phase is skipped.
+    bool opens = true;             ///< If false, the opening phase is skipped.
     DistributedSearch shared = {}; ///< If set, runs the search after the opening.
-    bool mayUnrollLoops = true; ///< True if the passes may unroll loops, as a shared search always does.
-    bool isKnownNotTiny = false; ///< True if an earlier search has shown that the system is not tiny.
-    bool notesBound = false; ///< True if the caller needs meetsBound().
-    bool isUserQuestion = false; ///< True for the user's own question. An auxiliary one usually ends within a few states.
+    bool mayUnrollLoops = true;    ///< True if the passes may unroll loops, as a shared search always does.
+    bool isKnownNotTiny = false;   ///< True if an earlier search has shown that the system is not tiny.
+    bool notesBound = false;       ///< True if the caller needs meetsBound().
+    bool isUserQuestion =
+        false; ///< True for the user's own question. An auxiliary one usually ends within a few states.
     std::function<void(double)> onSymmetry = {}; ///< As in Task.
   };
 

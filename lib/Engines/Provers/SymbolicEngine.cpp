@@ -28,9 +28,9 @@ static void certify(ProgramEvidence &result, const ProgramSystem &system, Reacha
     return;
   Budget::Limit limit = budget.exceeded();
   markUnconfirmed(result, Verdict::Holds,
-                   "was not certified: " + (limit != Budget::Limit::None
-                                                ? budget.describe(limit)
-                                                : "the queries about the invariant are too hard"));
+                  "was not certified: " + (limit != Budget::Limit::None
+                                               ? budget.describe(limit)
+                                               : "the queries about the invariant are too hard"));
 }
 
 static ReachabilityGoal goalOf(const Task &task) {

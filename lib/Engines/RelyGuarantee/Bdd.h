@@ -141,8 +141,8 @@ private:
   Work reported = 0, unreported = 0;
   std::vector<Node> nodes;
   std::vector<uint32_t> handles; ///< The number of Bdd objects that refer to each node.
-  std::vector<Id> freed; ///< The free nodes. Both their branches are 0.
-  size_t nextCollection; ///< The number of nodes in use that triggers the next collection.
+  std::vector<Id> freed;         ///< The free nodes. Both their branches are 0.
+  size_t nextCollection;         ///< The number of nodes in use that triggers the next collection.
   /// The unique table. Each slot has an Id and, above it, some bits of the node's hash, so that a lookup need not load
   /// other nodes.
   std::vector<uint32_t> slots;

@@ -53,8 +53,8 @@ bool lacksRange(const ProgramVariable &variable);
 
 /// How the bits of the variables in one block of the order are interleaved.
 enum class Layout : uint8_t {
-  Short, ///< The bits of each scalar are adjacent.
-  ByDigits, ///< Bits of equal significance are adjacent, or a comparison would need a node for each value.
+  Short,      ///< The bits of each scalar are adjacent.
+  ByDigits,   ///< Bits of equal significance are adjacent, or a comparison would need a node for each value.
   ByElements, ///< Array elements with the same index are adjacent.
 };
 /// The most bits for which a diagram can afford a node for each value of a number.
@@ -96,7 +96,7 @@ public:
 
   std::map<Layout, uint32_t> blocksOfInputs;
   const unsigned intBits; ///< An `int` without a range gets the values from -2^this to 2^this - 1.
-  const unsigned room; ///< If nonzero, the cells of a list or sorted set hold only this many elements.
+  const unsigned room;    ///< If nonzero, the cells of a list or sorted set hold only this many elements.
   bool hasInts = false;
   unsigned greatestCapacity = 0; ///< The greatest capacity of any list that has cells.
 

@@ -14,7 +14,8 @@ Bdd statesOfAll(ArrayRef<Condition> conditions) {
 }
 
 /// Declines a condition that reads the variables of a replaced part, unless it `mayReadAbsent`.
-static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const SymbolicSystem &scene, Context &context) {
+static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const SymbolicSystem &scene,
+                      Context &context) {
   for (VariableId inRow : variablesOf(term)) {
     VariableId id = inRow % scene.programs.variables.size();
     if (!is_contained(condition.reads, id))

@@ -11,13 +11,13 @@ namespace tenon::rely {
 struct Condition {
   std::string name;
   const Goal *contract = nullptr; ///< The clause's contract, or null for the goal.
-  llvm::SMRange range = {}; ///< Invalid for a clause about actions.
-  Term term = nullptr; ///< The term with its binders. Set only for a condition written in a contract.
+  llvm::SMRange range = {};       ///< Invalid for a clause about actions.
+  Term term = nullptr;            ///< The term with its binders. Set only for a condition written in a contract.
   std::vector<VariableId> reads = {};
   Bdd states = Bdd::of(true); ///< Must hold initially for a clause without `old`, and always for a goal.
-  Bdd steps = Bdd::of(true); ///< The allowed steps. A step must preserve a clause without `old`.
-  bool isInvariant = false; ///< True if it always holds before a step, so `steps` only says that it holds afterwards.
-  bool isTrusted = false; ///< True if the proof assumes it without checking. Only contract inference sets this.
+  Bdd steps = Bdd::of(true);  ///< The allowed steps. A step must preserve a clause without `old`.
+  bool isInvariant = false;   ///< True if it always holds before a step, so `steps` only says that it holds afterwards.
+  bool isTrusted = false;     ///< True if the proof assumes it without checking. Only contract inference sets this.
 };
 
 /// Conditions that replace the written ones.

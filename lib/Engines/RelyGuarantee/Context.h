@@ -26,9 +26,7 @@ struct Context {
   }
 
   /// Returns true if the proof must restart with more bits.
-  bool needsMoreBits() const {
-    return cells.hasInts && wantedBits > cells.intBits && cells.intBits < MaxIntBits;
-  }
+  bool needsMoreBits() const { return cells.hasInts && wantedBits > cells.intBits && cells.intBits < MaxIntBits; }
 
   bool mustRestart() const { return needsMoreBits() || (needsMoreRoom && cells.room != 0); }
 
@@ -60,7 +58,8 @@ struct Context {
   /// True if a host (Hosts.h) may start a copy while an assumption is false, so the contract says nothing about that
   /// copy.
   bool mayViolateAtStart = false;
-  bool distinguishesValues = false; ///< True if the goal or a process in some premise distinguishes the values of an action.
+  bool distinguishesValues =
+      false; ///< True if the goal or a process in some premise distinguishes the values of an action.
   std::string obstacle;
   std::optional<LoweringFailure> failure;
 };

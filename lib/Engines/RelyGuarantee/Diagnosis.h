@@ -12,7 +12,7 @@ struct Diagnosis {
   enum class Kind {
     Error,      ///< A program reaches ERROR.
     Unlock,     ///< A program frees a mutex that it does not hold.
-    Guarantee, ///< The subject violates its clause `name`.
+    Guarantee,  ///< The subject violates its clause `name`.
     Assumption, ///< The assumption `name` of the copy `relier` is violated.
     Goal,
     Unseen, ///< The goal reads a copy's variable `name`, about which too little is known.

@@ -11,12 +11,12 @@ namespace tenon::rely {
 enum class ProtocolDetail {
   None,
   Values, ///< Which messages a channel has.
-  Order, ///< In which order the messages of a channel come.
-  Joint, ///< The order across all channels of a thread.
+  Order,  ///< In which order the messages of a channel come.
+  Joint,  ///< The order across all channels of a thread.
 };
 
 struct DraftedProtocols {
-  std::string properties; ///< The source of the protocols. Equal ones appear once.
+  std::string properties;                ///< The source of the protocols. Equal ones appear once.
   llvm::StringMap<std::string> followed; ///< The list of protocol names for each definition that has any.
 };
 

@@ -22,8 +22,8 @@ struct Situation {
 /// A set of steps from one Situation to another.
 struct Edge {
   enum class Kind {
-    Start, ///< Changes nothing, and leads to the initial situation.
-    Test, ///< Has no steps but faults, which are states that must not be reached.
+    Start,       ///< Changes nothing, and leads to the initial situation.
+    Test,        ///< Has no steps but faults, which are states that must not be reached.
     Program,     ///< A step of the programs.
     Copy,        ///< A copy does what its guarantees allow.
     Environment, ///< The environment does what the subject's assumptions allow.

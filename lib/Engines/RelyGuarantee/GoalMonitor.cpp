@@ -36,7 +36,7 @@ bool canProve(const Question &question, const Model &model) {
 }
 
 LoweredInPlace addGoalMonitor(ProgramSystem &programs, const SystemModel &system, const Question &question,
-                         Lowering &lowering) {
+                              Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (question.property.empty())
     return IsLowered;

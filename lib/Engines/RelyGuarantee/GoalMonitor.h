@@ -15,7 +15,7 @@ bool canProve(const Question &question, const Model &model);
 
 /// Adds the monitor of a goal that canProve() accepts to the programs of a system.
 LoweredInPlace addGoalMonitor(ProgramSystem &programs, const SystemModel &system, const Question &question,
-                         Lowering &lowering);
+                              Lowering &lowering);
 
 } // namespace tenon::rely
 

@@ -100,7 +100,8 @@ static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
     if (mayNeverStart && part.premise->verdict && !holdsFrom(part.premise, part.starts | part.premise->declaredStart()))
       return false;
   }
-  host.context.mayTruncateInts |= host.context.cells.hasInts && (mayHaveCutInts(distrustful) || nearsIntLimit(distrustful));
+  host.context.mayTruncateInts |=
+      host.context.cells.hasInts && (mayHaveCutInts(distrustful) || nearsIntLimit(distrustful));
   return true;
 }
 
@@ -338,7 +339,8 @@ static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const Co
   context.mayTruncateInts |= !real && hasOpenInt;
   context.mayViolateAtStart |= violatingStarts.meets(real.value_or(starts));
   // The group by itself gets any value for an argument that is only known in the run.
-  if (premise && premise->verdict != Verdict::Holds && (!isStarted || hasRuntimeArgument(group.arguments, context.model)))
+  if (premise && premise->verdict != Verdict::Holds &&
+      (!isStarted || hasRuntimeArgument(group.arguments, context.model)))
     declineForStarts(contract, host, context);
   return premise;
 }
@@ -374,7 +376,7 @@ static std::unique_ptr<Premise> worstOf(CheckedCopies checked, Context &context)
 }
 
 std::unique_ptr<Premise> checkContractGoal(const Goal &contract, const SystemModel *system,
-                                       const std::vector<Value> &arguments, Context &context) {
+                                           const std::vector<Value> &arguments, Context &context) {
   CheckedCopies checked;
   if (system) {
     Premise host({.system = *system, .focus = &contract}, context);

@@ -16,7 +16,7 @@ std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowerin
 /// start values. If the host is null or starts no instance, the definition gets `arguments` and the declared values.
 /// May return null if the context has stopped.
 std::unique_ptr<Premise> checkContractGoal(const Goal &contract, const SystemModel *system,
-                                       const std::vector<Value> &arguments, Context &context);
+                                           const std::vector<Value> &arguments, Context &context);
 
 } // namespace tenon::rely
 

@@ -45,7 +45,8 @@ static std::vector<DataValue> inputsOf(const PathStep &step) {
 }
 
 /// Gives a program with one location a transition that stores what the step changes.
-static SystemStep addChange(ProgramSystem &programs, uint32_t mover, const PathStep &step, const SymbolicSystem &scene) {
+static SystemStep addChange(ProgramSystem &programs, uint32_t mover, const PathStep &step,
+                            const SymbolicSystem &scene) {
   TermContext &terms = *programs.terms;
   Program &program = programs.components[mover];
   SystemStep taken;

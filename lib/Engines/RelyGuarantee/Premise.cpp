@@ -207,7 +207,8 @@ bool Premise::covers(const Bdd &start) const {
 }
 
 Bdd Premise::startsOf(const Premise &part, const Bdd &states) const {
-  return states.andExists(bitsOf(cellsWithout(cellsWithout(scene.all, part.scene.shared), part.scene.arguments), Before));
+  return states.andExists(
+      bitsOf(cellsWithout(cellsWithout(scene.all, part.scene.shared), part.scene.arguments), Before));
 }
 
 void Premise::addStarts(uint32_t copy, const Bdd &states) {
@@ -343,7 +344,8 @@ void checkOrCompose(std::unique_ptr<Premise> &premise, const Bdd &start) {
   whole->check(start, FewSituations);
   if (whole->verdict != Verdict::Unknown) {
     premise = std::move(whole);
-  } else if (std::optional<Subject> finer = mayFailSpuriously(*premise) ? premise->plan->refinedSubject() : std::nullopt) {
+  } else if (std::optional<Subject> finer =
+                 mayFailSpuriously(*premise) ? premise->plan->refinedSubject() : std::nullopt) {
     premise = std::make_unique<Premise>(std::move(*finer), premise->context);
     premise->check(start);
   }

@@ -36,7 +36,7 @@ constexpr size_t FewSituations = 4096;
 struct Part {
   std::unique_ptr<Premise> premise;
   std::vector<uint32_t> copies = {};
-  Bdd starts = {}; ///< The values of shared variables and arguments with which a copy can start.
+  Bdd starts = {};          ///< The values of shared variables and arguments with which a copy can start.
   Bdd violatingStarts = {}; ///< The start values with which an assumption is false.
 };
 
@@ -74,7 +74,7 @@ public:
   Bdd ownStart; ///< The initial values of all cells but the shared ones.
   std::vector<Part> parts;
   std::vector<CopySteps> singles; ///< The steps of each single copy.
-  std::vector<Bdd> ends;      ///< The states in which each copy may have ended.
+  std::vector<Bdd> ends;          ///< The states in which each copy may have ended.
 
   /// Unset before check(), and if a part has failed.
   std::optional<Verdict> verdict;

@@ -16,7 +16,7 @@ struct PremisePlan {
   Subject subject; ///< The original, plus the variables that the clauses need.
   PremisePrograms cast;
   std::vector<std::shared_ptr<PremisePlan>> parts; ///< Equal copies share one plan.
-  std::vector<uint32_t> partNumbers; ///< For each copy, its index in `parts`.
+  std::vector<uint32_t> partNumbers;               ///< For each copy, its index in `parts`.
   std::optional<CandidateConditions> tried;
 
   /// Returns true if a variable of a copy changes only in steps that the copy's premise has.

@@ -10,9 +10,9 @@
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/ContractScope.h"
 #include "tenon/IR/Types/Primitives.h"
+#include "tenon/Lower/Components/VariableTypes.h"
 #include "tenon/Lower/Properties/ClauseTerms.h"
 #include "tenon/Lower/SystemParts.h"
-#include "tenon/Lower/Components/VariableTypes.h"
 
 #include <set>
 
@@ -271,8 +271,8 @@ PremisePrograms lowerSubject(Subject &subject, ArrayRef<ProgramVariable> around,
   for (auto [leaf, variable] : subject.tracked)
     cast.roles[cast.firstVariables[leaf] + variable] = VariableRole::Own;
   cast.isClosed = subject.question != nullptr;
-  context.distinguishesValues |=
-      any_of(programs.components, distinguishesValues) || (programs.monitor && distinguishesValues(programs.monitor->program));
+  context.distinguishesValues |= any_of(programs.components, distinguishesValues) ||
+                                 (programs.monitor && distinguishesValues(programs.monitor->program));
   cast.passesInts = passesInts(context);
   linkSpawnedCopies(cast, context);
   if (!subject.system.leaves.empty() && programs.components.front().isSpawned)

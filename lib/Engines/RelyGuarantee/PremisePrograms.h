@@ -20,11 +20,11 @@ constexpr FeatureSet FeaturesOfPremises =
 constexpr llvm::StringLiteral EnvironmentName = "environment";
 
 enum class VariableRole {
-  Shared, ///< Declared as shared, or owned by a peer and read by a clause.
-  Own, ///< Used only by the programs of this premise.
+  Shared,   ///< Declared as shared, or owned by a peer and read by a clause.
+  Own,      ///< Used only by the programs of this premise.
   Argument, ///< Like Own, but initialized by the thread's parent.
-  Fixed, ///< Keeps its initial value; the steps that would change it are left out.
-  Absent, ///< Belongs to a part that was replaced by its contract, or to a peer.
+  Fixed,    ///< Keeps its initial value; the steps that would change it are left out.
+  Absent,   ///< Belongs to a part that was replaced by its contract, or to a peer.
 };
 
 /// The copies (Subject.h) that a step starts and joins. A thread counts as running from its start to its join.
@@ -36,7 +36,7 @@ struct ThreadChanges {
 struct LoweredClause {
   const Goal *contract;
   const ContractModel::Condition *written;
-  Term term; ///< The condition with its binders expanded, valid only for lists that fit their cells.
+  Term term;        ///< The condition with its binders expanded, valid only for lists that fit their cells.
   Term withBinders; ///< The unexpanded condition, valid for lists of any length.
 };
 
@@ -53,11 +53,11 @@ struct PremisePrograms {
   std::vector<VariableId> firstVariables; ///< The first variable of each leaf.
   std::vector<ContractCopy> copies;
   std::vector<std::optional<uint32_t>> copyOfLeaf;
-  std::vector<std::vector<ActionClause>> actionClauses; ///< Indexed by leaf.
+  std::vector<std::vector<ActionClause>> actionClauses;                 ///< Indexed by leaf.
   std::map<std::pair<uint32_t, uint32_t>, ThreadChanges> threadChanges; ///< Keyed by program and transition.
   /// The monitor of a goal about variables. The monitor of a goal about actions is part of `programs`.
   std::optional<Monitor> invariant;
-  bool isClosed = false; ///< True for the system of a goal, where no contract constrains what the environment sends.
+  bool isClosed = false;   ///< True for the system of a goal, where no contract constrains what the environment sends.
   bool missesJoin = false; ///< True if a step joins a copy on only some of its paths; the join is then ignored.
   bool passesInts = false; ///< True if some message, call or step label has a number without a range.
 };

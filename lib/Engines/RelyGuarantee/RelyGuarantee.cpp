@@ -55,7 +55,8 @@ public:
       if (finding && finding->verdict() == Verdict::Violated && contractOf(task) &&
           !writtenInitiallyOf(task.question->system, task.lowering->theModel()).empty())
         return checkFromInitialStates(task, budget);
-      bool sharesVariables = finding.errorIsA<UnsuitableSystem>() && canProve(*task.question, task.lowering->theModel());
+      bool sharesVariables =
+          finding.errorIsA<UnsuitableSystem>() && canProve(*task.question, task.lowering->theModel());
       if (!sharesVariables && (finding || finding.errorIsA<InternalError>() || !isOfThreadWithInts(task)))
         return finding;
       consumeError(finding.takeError());

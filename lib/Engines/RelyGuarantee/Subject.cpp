@@ -212,7 +212,8 @@ static bool fitsBoth(const ir::Expr &condition, const SystemModel &one, const Sy
 
 std::optional<Subject> subjectOf(const Goal &contract, const std::vector<Value> &arguments, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  std::optional<SystemModel> alone = flattenIsolated(contract.subject.text, arguments, model, lowering.theEvaluator(), {});
+  std::optional<SystemModel> alone =
+      flattenIsolated(contract.subject.text, arguments, model, lowering.theEvaluator(), {});
   if (!alone)
     return std::nullopt;
   for (const Restriction &restriction : writtenInitiallyOf(contract.subject.text, model))

@@ -8,8 +8,8 @@
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_SYMBOLICSYSTEM_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_SYMBOLICSYSTEM_H
 
-#include "PremisePrograms.h"
 #include "Mutexes.h"
+#include "PremisePrograms.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/SetVector.h"
@@ -21,7 +21,7 @@ struct Move {
   SystemStep step;
   std::vector<CellList> inputs;
   Bdd withInputs; ///< Relates the cells before the step, the inputs, and the cells after it.
-  Bdd relation; ///< `withInputs` with the inputs quantified away.
+  Bdd relation;   ///< `withInputs` with the inputs quantified away.
   /// The states in which the step would produce a value that its cells cannot hold, by the name of that value.
   std::map<std::string, Bdd> overflows;
   Bdd outgrowsRoom; ///< The states in which the step would make a list too long for its cells.
@@ -72,7 +72,7 @@ private:
   /// A copy of the variables in which only the lengths of shortened lists have ranges.
   std::vector<ProgramVariable> shortLengths;
   llvm::DenseMap<VariableId, CellList> held;
-  mutable std::vector<CellList> knownCells; ///< Indexed by variable.
+  mutable std::vector<CellList> knownCells;                      ///< Indexed by variable.
   mutable std::map<uint32_t, std::vector<llvm::BitVector>> live; ///< The live variables, by program and location.
   mutable std::map<std::pair<VariableId, Row>, Bdd> cleared;
   std::map<Place, std::vector<Move>> moves;

@@ -114,7 +114,8 @@ Words TermEncoder::computeCopy(Term term) {
     Word from = Word(i) + shift;
     Bdd isCopied = Word(i).isWithin(first, last) & from.isWithin(Word(), lastOfSource);
     if (!isCopied.isFalse())
-      elements.listed.insert_or_assign(i, elementAt(parts.source, from.selectIf(isCopied)).selectIf(isCopied, elements[i]));
+      elements.listed.insert_or_assign(
+          i, elementAt(parts.source, from.selectIf(isCopied)).selectIf(isCopied, elements[i]));
   }
   return elements;
 }
@@ -228,8 +229,8 @@ Word TermEncoder::computeBinder(Term term) {
     else if (term->op() == TermOp::Sum)
       value = value + result;
     else if (term->op() != TermOp::First)
-      value =
-          result.selectIf(hasAny & (term->op() == TermOp::Minimum ? result.isLess(value) : value.isLess(result)), value);
+      value = result.selectIf(hasAny & (term->op() == TermOp::Minimum ? result.isLess(value) : value.isLess(result)),
+                              value);
     result = value.selectIf(counts, result);
     hasAny |= counts;
   }

@@ -15,7 +15,7 @@ class TermEncoder {
 public:
   /// Loops are unrolled only as far as the ranges of the `ranged` variables allow. These must outlive this object.
   TermEncoder(TermContext &terms, Context &context, std::function<Words(VariableId)> ofVariable,
-            llvm::ArrayRef<ProgramVariable> ranged = {})
+              llvm::ArrayRef<ProgramVariable> ranged = {})
       : terms(terms), context(context), ofVariable(std::move(ofVariable)), ranged(ranged) {}
 
   const Words &of(Term term);

@@ -2,10 +2,10 @@
 
 #include "tenon/Engines/RelyGuarantee/ThreadDrafts.h"
 
-#include "PremisePrograms.h"
 #include "ClauseSearch.h"
 #include "DraftProtocols.h"
 #include "GoalMonitor.h"
+#include "PremisePrograms.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Support/Problem.h"

@@ -45,7 +45,8 @@ public:
     unsigned bits = 0;
     for (const Cell *cell : scene.shared)
       bits += 2 * cell->bitCount;
-    survey.sharedSteps = llvm::toString(sharedSteps.without(allUnchanged(scene.shared)).count(bits), 10, /*Signed=*/false);
+    survey.sharedSteps =
+        llvm::toString(sharedSteps.without(allUnchanged(scene.shared)).count(bits), 10, /*Signed=*/false);
   }
 
 private:
@@ -89,7 +90,8 @@ private:
       link.effects.push_back({ThreadEffect::Kind::End});
     Bdd doing = link.effects.empty() ? Bdd() : steps;
     for (const SystemStep::Update &update : move.step.updates) {
-      Bdd changing = watched.contains(update.variable) ? steps.without(allUnchanged(scene.cellsOf(update.variable))) : Bdd();
+      Bdd changing =
+          watched.contains(update.variable) ? steps.without(allUnchanged(scene.cellsOf(update.variable))) : Bdd();
       if (!changing.isFalse())
         link.effects.push_back({ThreadEffect::Kind::Change, programs.variables[update.variable].name});
       doing |= changing;

@@ -53,7 +53,9 @@ public:
 
 private:
   Word plus(const Word &other, Bdd carry) const;
-  Word negatedIf(const Bdd &condition) const { return condition.isFalse() ? *this : (-*this).selectIf(condition, *this); }
+  Word negatedIf(const Bdd &condition) const {
+    return condition.isFalse() ? *this : (-*this).selectIf(condition, *this);
+  }
 
   std::vector<Bdd> digits;
 };

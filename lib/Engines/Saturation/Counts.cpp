@@ -190,7 +190,8 @@ Expected<CompositionSize> countComposition(const Network &network, const Budget 
     Node dead = space.withoutSteps(reachable.states, [](const Event &) { return true; });
     if (space.forest.size(space.without(dead, space.encoding->unfinished)) > 1 && !meter.isStopped())
       return createStringError("it can end in several ways, which only composing it makes one");
-    size.deadlocks = countStates(space, space.forest.subtract(dead, space.without(dead, space.encoding->deadlockConditions)));
+    size.deadlocks =
+        countStates(space, space.forest.subtract(dead, space.without(dead, space.encoding->deadlockConditions)));
     Counter counter(space, reachable.states);
     size.states = counter.states();
     std::tie(size.transitions, size.errorTransitions) =

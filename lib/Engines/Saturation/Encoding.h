@@ -40,7 +40,7 @@ struct Event {
   bool isLow = false;
   bool changesState = false;
   Conjunction enabled = {};
-  std::optional<Conjunction> moves = {}; ///< The event's steps that do not lead to ERROR, if any.
+  std::optional<Conjunction> moves = {};  ///< The event's steps that do not lead to ERROR, if any.
   std::vector<Conjunction> failures = {}; ///< The conditions under which the event can step to ERROR.
 };
 

@@ -8,7 +8,8 @@
 namespace tenon::diagram {
 
 Meter::Meter(const Budget &budget, Work most)
-    : WorkMeter(budget, {.portion = WorkPerMillisecond / 2, .firstBatch = 1, .most = most, .chargesRemainder = false}) {}
+    : WorkMeter(budget, {.portion = WorkPerMillisecond / 2, .firstBatch = 1, .most = most, .chargesRemainder = false}) {
+}
 
 void Meter::showProgress() const {
   char text[64];

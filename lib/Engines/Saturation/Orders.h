@@ -25,7 +25,7 @@ struct OrderRecipe {
   /// The cost that the first order minimizes, and that moving single variables then reduces.
   enum Measure : uint8_t {
     Spans, ///< The sum of the spans of the events.
-    Tops, ///< Spans plus the sum of the events' top levels, which draws shared variables down.
+    Tops,  ///< Spans plus the sum of the events' top levels, which draws shared variables down.
     /// The distances of pairs, weighted by how exclusively they depend on each other. Shared variables count little.
     Ties
   } measure;

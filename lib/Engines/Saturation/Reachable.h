@@ -11,7 +11,7 @@ namespace tenon::diagram {
 
 template <typename Space> struct ReachableIn {
   std::unique_ptr<Space> space; ///< Null if the meter has stopped.
-  Node states = Empty; ///< The reachable states, protected from garbage collection.
+  Node states = Empty;          ///< The reachable states, protected from garbage collection.
 };
 using Reachable = ReachableIn<StateSpace>;
 

@@ -21,7 +21,7 @@ namespace tenon::diagram {
 
 using RelationId = uint32_t;
 constexpr RelationId Never = 0; ///< The empty relation.
-constexpr RelationId Same = 1; ///< The identity relation.
+constexpr RelationId Same = 1;  ///< The identity relation.
 
 struct Move {
   uint32_t from, to;

@@ -12,8 +12,8 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Engines/Saturation/Saturation.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Finite/LivenessSteps.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;

@@ -81,8 +81,7 @@ protected:
     };
     std::vector<Slot> slots; ///< Indexed by value.
     std::vector<uint32_t> used, queue;
-    std::vector<Node>
-        former; ///< Earlier children, kept so that cached work survives a pause.
+    std::vector<Node> former; ///< Earlier children, kept so that cached work survives a pause.
     std::vector<Firing> *log = nullptr;
     /// The relations whose top is this level.
     llvm::SmallVector<RelationId, 2> forward, backward, failing;

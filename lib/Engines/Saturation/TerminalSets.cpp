@@ -35,7 +35,9 @@ private:
     std::optional<uint32_t> number = {}; ///< In the result.
   };
   Node keep(Node set) { return space.kept.emplace_back(set); }
-  Node avoiding(Node closed, Node targets) { return keep(forest.subtract(closed, space.reachBackward(targets, closed))); }
+  Node avoiding(Node closed, Node targets) {
+    return keep(forest.subtract(closed, space.reachBackward(targets, closed)));
+  }
   Node enabling(Node set, ArrayRef<LabelId> labels);
   Node deadAmong(Node set) {
     return space.withoutSteps(set, [](const Event &) { return true; });

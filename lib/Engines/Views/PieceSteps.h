@@ -42,7 +42,7 @@ private:
   RowLayout layout{system.variables};
   std::vector<std::vector<llvm::BitVector>> live; ///< The live variables, by component and location.
   StateRow least;
-  std::vector<unsigned> sleepers;                                   ///< The slots of the condition variables.
+  std::vector<unsigned> sleepers; ///< The slots of the condition variables.
   /// The rules, keyed by the positions of the threads that they involve.
   std::map<std::vector<uint32_t>, std::vector<uint32_t>> rulesWith;
   std::vector<std::map<StateRow, uint32_t>> pieceNumbers;

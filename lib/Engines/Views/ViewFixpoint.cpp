@@ -143,7 +143,8 @@ void ViewFixpoint::run() {
   }
 }
 
-ViewGraph computeViewFixpoint(const ProgramSystem &system, ArrayRef<uint32_t> threads, unsigned size, const Budget &budget) {
+ViewGraph computeViewFixpoint(const ProgramSystem &system, ArrayRef<uint32_t> threads, unsigned size,
+                              const Budget &budget) {
   assert(size > 0 && "a view without threads could not be extended");
   ViewGraph graph;
   graph.threads = threads;

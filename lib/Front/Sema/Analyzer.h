@@ -68,8 +68,8 @@ public:
   /// checks its own calls.
   llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
 
-  const Model *earlier = nullptr; ///< The earlier model of analyzeAfterEdit(), or null.
-  bool reusesCode = false; ///< True if the components of `earlier` can be reused.
+  const Model *earlier = nullptr;       ///< The earlier model of analyzeAfterEdit(), or null.
+  bool reusesCode = false;              ///< True if the components of `earlier` can be reused.
   llvm::StringSet<> changedDefinitions; ///< The definitions that are new or call a new function, so cannot be reused.
 
   llvm::StringSet<> changingOperations; ///< The operations for which ir::Ports::changesState() is true.
@@ -411,12 +411,12 @@ public:
   llvm::StringMap<const ast::InvariantDefinition *> invariants;
   llvm::StringMap<const ast::ComponentDefinition *> componentDefinitions;
   llvm::StringMap<const ast::ProcessDefinition *> observerDefinitions;
-  llvm::DenseMap<LabelId, uint32_t> channelNumbers; ///< Indices into Model::channels.
+  llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Indices into Model::channels.
   llvm::DenseMap<const ast::Definition *, size_t> orders; ///< The source order of channels, components and observers.
   llvm::StringMap<bool> compositeHasComponents;
   llvm::StringMap<const ComponentModel *> threadInstances; ///< An entry is null while its instance is being built.
   size_t spawnDepth = 0;
-  bool readsTypedValue = false;    ///< See resolveTyped().
+  bool readsTypedValue = false; ///< See resolveTyped().
   /// True where, as in C, bits constants count as numbers in a constant of another type.
   bool readsBitsAsNumbers = false;
   /// The composites flattened inside others, with default arguments.
@@ -430,7 +430,7 @@ public:
 
   size_t order = 0; ///< The position of the current definition in source order.
   Scope scope;
-  Environment environment; ///< The values of the variables in scope, where known (in formulas).
+  Environment environment;        ///< The values of the variables in scope, where known (in formulas).
   llvm::StringRef whyNoVariables; ///< If set, the note on why no variable can be used here, as in a `set` definition.
   llvm::StringMap<uint32_t> localGroups; ///< The groups of local processes in the current process, by name.
   /// The processes that an error message has suggested merging.

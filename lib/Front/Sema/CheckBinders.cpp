@@ -415,8 +415,8 @@ ExprRef ExprChecker::orElse(const Quantified &whole, const ExprRef &exists, cons
   // What `first` finds, and the extreme of some elements or members, have the range that is declared for them.
   bool hasRange = e.word == ast::QuantifierExpr::Word::First || isa<ast::PathExpr>(withinParentheses(*e.operand));
   ExprRef example = hasRange ? ir::use(ir::newVariable("found", storedType(*value), ir::Storage::Bound)) : value;
-  return operators().conditional(exists, value,
-                                 check(*e.otherwise, typeFromNeighbor(*e.otherwise, e, example, whole.expected)), e.range);
+  return operators().conditional(
+      exists, value, check(*e.otherwise, typeFromNeighbor(*e.otherwise, e, example, whole.expected)), e.range);
 }
 
 ExprRef ExprChecker::first(const Quantified &whole) {

@@ -63,7 +63,7 @@ ExprChecker::Expected ExprChecker::declaredTypeOf(const ast::Expr &written, cons
 }
 
 ExprChecker::Expected ExprChecker::typeFromNeighbor(const ast::Expr &operand, const ast::Expr &neighbor,
-                                              const ir::ExprRef &value, Expected outer) {
+                                                    const ir::ExprRef &value, Expected outer) {
   if (outer && converted(value, *outer)) {
     if (!unwrapOptionType(outer)->isContainer())
       return outer;

@@ -51,7 +51,8 @@ bool ExprChecker::expandFixed(const ast::LabelElement &label, std::vector<LabelI
   Scope::Region region(analyzer.scope);
   const LabelPattern *pattern = analyzer.resolve(label);
   analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
-  return diagnostics.errorCount() == errors && !analyzer.refusesDifferentLabel(label, *pattern, analyzer.scope.size()) &&
+  return diagnostics.errorCount() == errors &&
+         !analyzer.refusesDifferentLabel(label, *pattern, analyzer.scope.size()) &&
          analyzer.evaluator.expandAll(*pattern, analyzer.environment, labels);
 }
 

@@ -42,8 +42,8 @@ DataSymbol ExprChecker::referenceFor(const ast::Formal &formal, ir::ExprRef argu
   bool isData = !wantsMutex && !analyzer.isBuiltinType(formal.type, ast::CondWord);
   std::optional<DataType> type =
       isData ? analyzer.resolveType(formal.type, *this)
-             : analyzer.arrayOf(wantsMutex ? DataType::boolean() : ir::condType(analyzer.maxWaiters),
-                                formal.type.sizes, *this);
+             : analyzer.arrayOf(wantsMutex ? DataType::boolean() : ir::condType(analyzer.maxWaiters), formal.type.sizes,
+                                *this);
   DataSymbol symbol{formal.name, nullptr, DataSymbol::Kind::Reference};
   if (!type)
     return symbol;

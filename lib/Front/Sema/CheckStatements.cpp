@@ -249,7 +249,8 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
                           .operands = {condition},
                           .takesStep = values.situation.isInChoose && anyPart(*branches[i].condition, isChosen)});
     rest = {ifAllChecked(Kind::If, branches[i].head, {test, body.statement, rest.statement}),
-            (body.completes && !condition->isConstantBool(false)) || (rest.completes && !condition->isConstantBool(true))};
+            (body.completes && !condition->isConstantBool(false)) ||
+                (rest.completes && !condition->isConstantBool(true))};
   }
   return rest;
 }

@@ -90,7 +90,8 @@ static bool changesState(const ir::Expr &whole) {
   bool isFound = false;
   auto visit = [&](const ir::Stmt &s) {
     const ir::Variable *changed = s.target ? rootOf(*s.target) : nullptr;
-    isFound |= s.name || s.isSynchronization() || s.usesQueue() || s.isFairnessMark() || s.kind == ir::Stmt::Kind::Spawn ||
+    isFound |= s.name || s.isSynchronization() || s.usesQueue() || s.isFairnessMark() ||
+               s.kind == ir::Stmt::Kind::Spawn ||
                (changed && (changed->storage == ir::Storage::Shared || changed->storage == ir::Storage::Own));
   };
   walk(whole, {visit, [&](const ir::Expr &e) { isFound |= e.name != nullptr; }, /*entersCalls=*/true});
@@ -113,7 +114,7 @@ static const ir::Expr *callWithSteps(const ir::Expr &guard) {
 }
 
 ir::StmtRef guardedStatement(SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
-                        DiagnosticEngine &diagnostics) {
+                             DiagnosticEngine &diagnostics) {
   if (const ir::Expr *call = callWithSteps(*guard)) {
     diagnostics
         .error(call->range,

@@ -143,8 +143,9 @@ void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee, co
     std::string meant =
         nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys());
     // If an operation has a name like that of the call, what stands before the dot may well be its prefix.
-    std::string meantObject =
-        nearestName(diagnostics, name.name, analyzer.operations.keys()).empty() ? misspelledObjectOf(callee, checker) : "";
+    std::string meantObject = nearestName(diagnostics, name.name, analyzer.operations.keys()).empty()
+                                  ? misspelledObjectOf(callee, checker)
+                                  : "";
     Diagnostic &error =
         meantObject.empty()
             ? diagnostics.wrongName(name.range, lack + ", and nobody offers such an operation", meant)

@@ -220,7 +220,8 @@ private:
     ExprRef index = checker.check(written);
     if (index && !index->type.isEnum())
       index = checker.operators().convert(index, DataType(), "the index of a component", /*isNeeded=*/true);
-    std::optional<PathPart> member = index && analyzer.open ? analyzer.open->memberIndexAfter(key, *index) : std::nullopt;
+    std::optional<PathPart> member =
+        index && analyzer.open ? analyzer.open->memberIndexAfter(key, *index) : std::nullopt;
     if (!index || (index->constant && !member))
       return index ? goOn(textOf(index->type, *index->constant)) : nullptr;
     std::map<int64_t, std::string> names;

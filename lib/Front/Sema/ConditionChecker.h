@@ -28,7 +28,7 @@ struct UnboundConstraint {
 };
 
 struct CheckedCondition {
-  ir::ExprRef value; ///< Null after an error.
+  ir::ExprRef value;                       ///< Null after an error.
   std::vector<ast::Identifier> sharedUses; ///< The shared variables that it or its callees name.
 };
 

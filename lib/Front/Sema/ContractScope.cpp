@@ -100,7 +100,7 @@ ir::ExprRef bindClause(const ContractModel::Condition &condition, ArrayRef<Value
 }
 
 bool isValidAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
-                    const SystemModel &host, DiagnosticEngine &diagnostics) {
+                       const SystemModel &host, DiagnosticEngine &diagnostics) {
   SystemModel scope = inPlaceOf(own, isolatedLeaf(own));
   scope.name = host.name;
   addVariablesOf(contract, scope);

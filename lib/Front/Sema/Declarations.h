@@ -27,7 +27,7 @@ struct Declarations {
     Value constant;
     int32_t low = 0, high = 0;
     llvm::ArrayRef<LabelId> labels; ///< The members of a set, or of a range with gaps.
-    DataType type; ///< The type of a record, a `typedef`, a constant, or a nonempty range.
+    DataType type;                  ///< The type of a record, a `typedef`, a constant, or a nonempty range.
     /// A constant's value as components see it, unless that is the same int. If FSP cannot represent the number,
     /// `constant` is a label with its text.
     ir::ExprRef typed;
@@ -48,7 +48,7 @@ struct Declarations {
   /// The names in `bound` conditions and their callees. No other variable may leave its range (Passes/Stretching.h).
   llvm::StringSet<> namedByBounds;
   llvm::StringMap<llvm::SMRange> macroNames;
-  llvm::StringMap<Macro> macros; ///< The macros defined so far.
+  llvm::StringMap<Macro> macros;      ///< The macros defined so far.
   ParametricAnalysis *open = nullptr; ///< Set during an analysis with a symbolic N.
 };
 

@@ -67,7 +67,7 @@ public:
   /// Returns the expected type of an operand, given the `value` of its `neighbor` and the `outer` type expected of
   /// both. Reports an error if that leaves a `{}` in the operand ambiguous.
   Expected typeFromNeighbor(const ast::Expr &operand, const ast::Expr &neighbor, const ir::ExprRef &value,
-                      Expected outer = {});
+                            Expected outer = {});
   /// Reports a `{}` in an expression whose value depends on which of two types is expected.
   bool refusesAmbiguousBraces(const ast::Expr &e, Expected one, Expected other);
 
@@ -218,7 +218,7 @@ private:
   std::map<const ast::Expr *, std::string> *emptyValues = nullptr;
   size_t regionStart = 0;
   size_t paddedArrays = 0; ///< The number of array initializers so far that omit their last elements.
-  size_t instances = 0; ///< The instances of the current outermost quantifier that were checked one by one.
+  size_t instances = 0;    ///< The instances of the current outermost quantifier that were checked one by one.
 };
 
 inline ExprChecker::Expected unwrapOptionType(ExprChecker::Expected type) {

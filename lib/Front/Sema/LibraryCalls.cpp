@@ -56,7 +56,7 @@ bool isOfPrimitive(const ast::FunctionStatement &function, const Analyzer &analy
 }
 
 bool checkReferenceArguments(const ast::FunctionStatement &function, ArrayRef<ir::ExprRef> places,
-                     DiagnosticEngine &diagnostics) {
+                             DiagnosticEngine &diagnostics) {
   unsigned errors = diagnostics.errorCount();
   for (auto [position, place] : enumerate(places))
     if (position == 0 && isPrimitive(place->type) && !isSharedPlace(*place))

@@ -22,7 +22,7 @@ bool isOfPrimitive(const ast::FunctionStatement &function, const Analyzer &analy
 
 /// Checks the places that a thread passes by reference to such a function.
 bool checkReferenceArguments(const ast::FunctionStatement &function, llvm::ArrayRef<ir::ExprRef> places,
-                     DiagnosticEngine &diagnostics);
+                             DiagnosticEngine &diagnostics);
 
 /// Checks that an assigned value does not copy a primitive. In Go or Java, both names would refer to the same object.
 bool checkCopiesNoPrimitive(const ir::Expr &value, DiagnosticEngine &diagnostics);
@@ -32,7 +32,8 @@ void moveDiagnosticsToCall(size_t mark, llvm::SMRange call, const Analyzer &anal
 
 /// Returns the code of a library function with all source ranges replaced by `call`, so that traces and messages show
 /// the call. Its ast::PollFlag gets the value `isPoll`.
-ir::FunctionRef relocatedToCall(const ir::Function &function, llvm::SMRange call, bool isPoll, const Analyzer &analyzer);
+ir::FunctionRef relocatedToCall(const ir::Function &function, llvm::SMRange call, bool isPoll,
+                                const Analyzer &analyzer);
 
 } // namespace tenon
 

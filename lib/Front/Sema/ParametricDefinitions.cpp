@@ -27,7 +27,8 @@ void ParametricAnalysis::define(const ast::Definition &definition) {
     defineSet(*set);
   else if (!isa<ast::ComponentDefinition>(definition))
     analyzer.define(definition);
-  if (DataType type = analyzer.records.lookup(name).type; isa<ast::TypedefDefinition>(definition) && type.parametricOffset())
+  if (DataType type = analyzer.records.lookup(name).type;
+      isa<ast::TypedefDefinition>(definition) && type.parametricOffset())
     spans[name] = ir::spanOf(type);
   if (spans.count(name) + sets.count(name) != 0 && spans.count(name) + sets.count(name) +
                                                            analyzer.constants.count(name) +
@@ -156,11 +157,12 @@ bool ParametricAnalysis::expandChannels(const ast::LabelElement &name, std::vect
 }
 
 Value ParametricAnalysis::defaultOf(const ast::Identifier &parameter, const Expression &written,
-                              std::optional<Value> overridden) {
+                                    std::optional<Value> overridden) {
   if (parameter.name == result.code.constant && !analyzer.isInLibrary(parameter.range))
     return result.packed({.symbolic = use(ir::sizeSymbol())}, labels);
-  return overridden ? *overridden
-                    : result.packed(evaluator.evaluate(written, ParametricEnvironment(analyzer.scope.slotCount())), labels);
+  return overridden
+             ? *overridden
+             : result.packed(evaluator.evaluate(written, ParametricEnvironment(analyzer.scope.slotCount())), labels);
 }
 
 /// It is null if the expression is no int. The checker then reports that by itself.

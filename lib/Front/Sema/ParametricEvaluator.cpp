@@ -131,7 +131,8 @@ std::optional<MemberIndex> ParametricEvaluator::partnerOf(const ParametricValue 
   return std::nullopt;
 }
 
-std::vector<ParametricValue> ParametricEvaluator::valuesOf(const IndexPattern &index, const ParametricEnvironment &env) {
+std::vector<ParametricValue> ParametricEvaluator::valuesOf(const IndexPattern &index,
+                                                           const ParametricEnvironment &env) {
   if (index.kind == IndexPattern::Kind::Expression)
     return {evaluate(*index.low, env)};
   std::vector<ParametricValue> all;
@@ -158,7 +159,8 @@ std::vector<ParametricValue> ParametricEvaluator::valuesOf(const IndexPattern &i
   return all;
 }
 
-std::vector<ParametricEnvironment> ParametricEvaluator::combinationsOf(ArrayRef<IndexPattern> indices, const ParametricEnvironment &env) {
+std::vector<ParametricEnvironment> ParametricEvaluator::combinationsOf(ArrayRef<IndexPattern> indices,
+                                                                       const ParametricEnvironment &env) {
   std::vector<ParametricEnvironment> all{env};
   for (const IndexPattern &index : indices) {
     std::vector<ParametricValue> values = valuesOf(index, env);
@@ -174,7 +176,8 @@ std::vector<ParametricEnvironment> ParametricEvaluator::combinationsOf(ArrayRef<
   return all;
 }
 
-std::vector<GuardedLabel> ParametricEvaluator::asIndex(const ParametricValue &value, SMRange range, const ParametricEnvironment &env) {
+std::vector<GuardedLabel> ParametricEvaluator::asIndex(const ParametricValue &value, SMRange range,
+                                                       const ParametricEnvironment &env) {
   auto named = [&](MemberIndex index, const ExprRef &test = ir::truth(true)) {
     return GuardedLabel{labels.intern(LabelPath(open.partFor(index))), test, env};
   };
@@ -195,7 +198,8 @@ std::vector<GuardedLabel> ParametricEvaluator::asIndex(const ParametricValue &va
   return both;
 }
 
-std::vector<GuardedLabel> ParametricEvaluator::expand(const LabelPattern::Part &part, const ParametricEnvironment &env) {
+std::vector<GuardedLabel> ParametricEvaluator::expand(const LabelPattern::Part &part,
+                                                      const ParametricEnvironment &env) {
   if (part.kind == LabelPattern::Part::Kind::Text)
     return {{labels.intern(LabelPath(PathPart(part.text))), ir::truth(true), env}};
   if (part.kind == LabelPattern::Part::Kind::Set || (part.index.set && part.index.slot == NoSlot))
@@ -265,7 +269,7 @@ std::vector<LabelId> ParametricEvaluator::labelsOf(const SetPattern &set, const 
 }
 
 std::vector<std::pair<LabelId, LabelId>> ParametricEvaluator::pairsOf(ArrayRef<const RelabelPattern *> clauses,
-                                                                const ParametricEnvironment &env) {
+                                                                      const ParametricEnvironment &env) {
   std::vector<std::pair<LabelId, LabelId>> pairs;
   for (const RelabelPattern *clause : clauses) {
     if (!clause->newLabel) {

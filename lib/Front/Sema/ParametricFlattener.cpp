@@ -47,7 +47,8 @@ private:
   size_t depth = 0, spawners = 0;
 };
 
-ParametricEnvironment ParametricFlattener::environmentOf(ArrayRef<ParameterModel> parameters, ArrayRef<ParametricValue> arguments) const {
+ParametricEnvironment ParametricFlattener::environmentOf(ArrayRef<ParameterModel> parameters,
+                                                         ArrayRef<ParametricValue> arguments) const {
   ParametricEnvironment env = arguments;
   for (const ParameterModel &parameter : parameters.drop_front(arguments.size()))
     env.push_back(result.unpacked(parameter.defaultValue));
@@ -106,7 +107,8 @@ void ParametricFlattener::addComposite(const CompositeModel &composite, ArrayRef
 }
 
 /// The variables that number a representative become functions of its own position.
-ParametricEnvironment ParametricFlattener::enterMember(std::optional<MemberIndex> member, ParametricEnvironment env, SMRange range) {
+ParametricEnvironment ParametricFlattener::enterMember(std::optional<MemberIndex> member, ParametricEnvironment env,
+                                                       SMRange range) {
   for (ParametricValue &value : env)
     if (std::optional<MemberIndex> partner = ParametricEvaluator::partnerOf(value)) {
       if (member && member != partner)
@@ -183,7 +185,8 @@ void ParametricFlattener::addOperands(const CompositeBodyModel &body, const Para
   addDefinition(body.name.text, body.name.range, arguments);
 }
 
-void ParametricFlattener::addComponent(StringRef name, SMRange range, ArrayRef<Value> arguments, ParametricInstance instance) {
+void ParametricFlattener::addComponent(StringRef name, SMRange range, ArrayRef<Value> arguments,
+                                       ParametricInstance instance) {
   if (leaves.size() > MaxParametricLeaves)
     result.code.decline(range, "the system has too many single threads");
   const ComponentModel *component = evaluator.hasFailed() ? nullptr : analysis.instantiate(name, arguments, instance);

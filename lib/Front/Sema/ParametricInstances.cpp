@@ -72,7 +72,7 @@ static bool surelyVaries(const ir::Expr &e, ArrayRef<const ir::Variable *> doubt
 }
 
 bool ParametricAnalysis::initializeOwn(const std::shared_ptr<ir::Variable> &variable, const ExprRef &value,
-                                 bool &isAtBeginning) {
+                                       bool &isAtBeginning) {
   std::vector<const ir::Variable *> &doubtful = instance->unit.doubtful;
   if (value->constant ? !variable->type.isOpen() || variable->type.holds(*value->constant)
                       : surelyVaries(*value, doubtful))
@@ -114,7 +114,8 @@ bool ParametricAnalysis::runPasses(ir::Unit &unit, const ir::PassContext &contex
   return runParametricPasses(unit, context, result.code, instance->unit);
 }
 
-const ComponentModel *ParametricAnalysis::instantiate(StringRef name, ArrayRef<Value> arguments, ParametricInstance &wanted) {
+const ComponentModel *ParametricAnalysis::instantiate(StringRef name, ArrayRef<Value> arguments,
+                                                      ParametricInstance &wanted) {
   SaveAndRestore atWork(instance, &wanted);
   const ast::ComponentDefinition &definition = *analyzer.componentDefinitions.at(name);
   if (wanted.member)

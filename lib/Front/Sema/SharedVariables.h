@@ -11,9 +11,9 @@
 namespace tenon {
 
 struct SharedDeclaration {
-  llvm::SMRange range; ///< The range of its name.
-  ir::VariableRef variable = {}; ///< Null before its definition, and after an error.
-  bool isMutex = false; ///< True for a mutex, whose variable is true while it is held.
+  llvm::SMRange range;                             ///< The range of its name.
+  ir::VariableRef variable = {};                   ///< Null before its definition, and after an error.
+  bool isMutex = false;                            ///< True for a mutex, whose variable is true while it is held.
   const ast::ChannelDefinition *channel = nullptr; ///< Set if the variable holds the queues of this shared channel.
 };
 using SharedDeclarations = llvm::StringMap<SharedDeclaration>;

@@ -94,7 +94,7 @@ private:
   const ast::FunctionStatement *owner = nullptr; ///< The function whose body this is.
   std::optional<DataType> result;
   std::vector<bool> loops; ///< For each enclosing loop and `switch`, whether it has a `break`.
-  size_t switches = 0; ///< The number of entries in `loops` that are switches.
+  size_t switches = 0;     ///< The number of entries in `loops` that are switches.
 };
 
 /// Returns the declaration of a variable with this initializer, which may be null.
@@ -106,7 +106,7 @@ bool callsSteps(const ir::Stmt &simple);
 /// Returns a guarded statement. The guard forms one step with the whole body if `isOneStep`. Otherwise it joins the
 /// body's first step, and must have no side effects. Returns null after an error.
 ir::StmtRef guardedStatement(llvm::SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
-                        DiagnosticEngine &diagnostics);
+                             DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

@@ -113,7 +113,7 @@ std::optional<SystemModel> flattenToProcesses(StringRef name, const Model &model
 }
 
 std::optional<SystemModel> flattenIsolated(StringRef name, ArrayRef<Value> arguments, const Model &model,
-                                        Evaluator &evaluator, const FlatteningOptions &options) {
+                                           Evaluator &evaluator, const FlatteningOptions &options) {
   SystemModel system;
   system.isAlone = system.isPart = true;
   SystemFlattener flattener(model, evaluator, system, options);

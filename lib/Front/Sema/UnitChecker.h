@@ -48,11 +48,11 @@ struct CheckContext {
   bool defersFailures = false;
   bool isInChoose = false;
   bool isInInitializer = false; ///< True in an initializer, where an array's list may omit its last elements.
-  bool isUnused = false; ///< True if the result of the check is discarded.
-  bool lacksCaller = false; ///< True if a function is checked in isolation, so the prefix of its call is unknown.
-  ir::NameRef prefix = {}; ///< Within `m.f()`, the prefix `m` of all names.
+  bool isUnused = false;        ///< True if the result of the check is discarded.
+  bool lacksCaller = false;     ///< True if a function is checked in isolation, so the prefix of its call is unknown.
+  ir::NameRef prefix = {};      ///< Within `m.f()`, the prefix `m` of all names.
 
-  bool allowsOld = false, isOld = false; ///< True in an invariant, and inside `old(…)`, respectively.
+  bool allowsOld = false, isOld = false;    ///< True in an invariant, and inside `old(…)`, respectively.
   bool allowsHolds = false, isHeld = false; ///< True in a clause of a contract, and inside `holds(…)`, respectively.
   friend bool operator==(const CheckContext &, const CheckContext &) = default;
 };

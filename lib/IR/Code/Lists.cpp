@@ -63,7 +63,7 @@ ExprRef overSlots(Op binder, const ExprRef &sequence, function_ref<ExprRef(const
 
 ExprRef hasItem(const ExprRef &sequence, const ExprRef &value) {
   return overSlots(Op::Exists, sequence,
-                    [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
+                   [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
 }
 
 ExprRef itemsWith(const ExprRef &sequence, const ExprRef &place, const ExprRef &value) {
@@ -76,7 +76,7 @@ ExprRef itemsWith(const ExprRef &sequence, const ExprRef &place, const ExprRef &
 
 ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast) {
   ExprRef first = overSlots(Op::First, sequence,
-                             [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
+                            [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
   return withValue(first, [&](const ExprRef &found) {
     ExprRef isKept = make({Op::HasValue, DataType::boolean(), {found}}), place = valueIfPresent(found);
     ExprRef length = lengthOf(sequence), items = itemsOf(sequence), last = plus(storedLengthOf(sequence), -1);

@@ -102,7 +102,8 @@ static ConstantRef applyExpansion(Expr e, ArrayRef<ConstantRef> operands) {
   for (auto [operand, value] : zip(e.operands, operands))
     operand = make(Expr{.type = operand->type, .constant = value});
   Expansion expansion = expansionOf(e);
-  return !expansion.requirement || expansion.requirement->isConstantBool(true) ? computeConstant(*expansion.value) : nullptr;
+  return !expansion.requirement || expansion.requirement->isConstantBool(true) ? computeConstant(*expansion.value)
+                                                                               : nullptr;
 }
 
 /// The copy within a sequence that a failing operator makes has no value.

@@ -10,7 +10,9 @@ namespace tenon::ir {
 
 ExprRef flatPosition(const DynamicAPInt &length, const ExprRef &row, const ExprRef &offset) {
   ExprRef start = length == 1 ? row : folded(binary(Op::Multiply, number(length), row));
-  return start->isConstantBool(false) ? offset : offset->isConstantBool(false) ? start : folded(binary(Op::Add, start, offset));
+  return start->isConstantBool(false)    ? offset
+         : offset->isConstantBool(false) ? start
+                                         : folded(binary(Op::Add, start, offset));
 }
 
 ExprRef digitOf(const ExprRef &position, const DynamicAPInt &stride, const DynamicAPInt &count) {

@@ -145,7 +145,8 @@ private:
     case Op::Fail:
       return word + "(" + quoted(e.text) + ")";
     case Op::Span:
-      return tight[0] + ".." + tight[1] + (plain.size() > 2 && !e.operand(2).isConstantBool(true) ? " if " + plain[2] : "");
+      return tight[0] + ".." + tight[1] +
+             (plain.size() > 2 && !e.operand(2).isConstantBool(true) ? " if " + plain[2] : "");
     case Op::Every:
       return e.type.name();
     case Op::Do:

@@ -45,10 +45,12 @@ ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts)
   // A count of the lesser members would be the same place, but diagrams pay more for a sum than for cases.
   ExprRef next =
       overSlots(Op::First, set, [&](const ExprRef &place) { return negation(isBefore(itemAt(set, place), value)); });
-  ExprRef lesser = choiceOf(make({Op::HasValue, DataType::boolean(), {next}}), valueIfPresent(next), storedLengthOf(set));
+  ExprRef lesser =
+      choiceOf(make({Op::HasValue, DataType::boolean(), {next}}), valueIfPresent(next), storedLengthOf(set));
   return withValue(choiceOf(sorts, lesser, storedLengthOf(set)), [&](const ExprRef &place) {
     ExprRef longer = sequenceOf(set->type, binary(Op::Add, lengthOf(set), number(1)), itemsWith(set, place, value));
-    ExprRef isThere = bothOf(binary(Op::Less, place, storedLengthOf(set)), binary(Op::Equal, itemAt(set, place), value));
+    ExprRef isThere =
+        bothOf(binary(Op::Less, place, storedLengthOf(set)), binary(Op::Equal, itemAt(set, place), value));
     return choiceOf(choiceOf(sorts, isThere, hasItem(set, value)), set, longer);
   });
 }

@@ -20,9 +20,9 @@ namespace tenon::ir {
 struct StatementContext {
   bool isProvider = false; ///< True if operations can change the component's variables between its steps.
   bool isWithinStep = false;
-  bool isPlainAccess = false; ///< True inside an Atomic that is Stmt::isPlain, which gets no Read.
-  bool followsAccess = false; ///< True if the current step may already have had an access.
-  bool notesReads = false; ///< True inside Rounds with Stmt::notesReads.
+  bool isPlainAccess = false;     ///< True inside an Atomic that is Stmt::isPlain, which gets no Read.
+  bool followsAccess = false;     ///< True if the current step may already have had an access.
+  bool notesReads = false;        ///< True inside Rounds with Stmt::notesReads.
   llvm::SMRange libraryCall = {}; ///< Inside a library function, the call that the user wrote.
 };
 
@@ -36,11 +36,11 @@ StmtRef readOf(llvm::ArrayRef<ExprRef> values);
 
 /// What a statement does apart from computing its values.
 enum class Use {
-  Local, ///< Only computes, and so shares its step with the last access.
-  Access, ///< Is one access.
-  Accesses, ///< Reads or receives a value, and writes it to a shared variable.
+  Local,     ///< Only computes, and so shares its step with the last access.
+  Access,    ///< Is one access.
+  Accesses,  ///< Reads or receives a value, and writes it to a shared variable.
   Arguments, ///< Passes its values to a function.
-  Call, ///< Calls a function, and needs a value again during or after that call.
+  Call,      ///< Calls a function, and needs a value again during or after that call.
 };
 
 /// Builds the statements that must run before one statement can use its values.

@@ -109,8 +109,8 @@ void Prelude::failNow(const ExprRef &value) {
 
 ExprRef Prelude::keep(const ExprRef &value) {
   auto isPassedByReference = [](const Variable &variable) { return variable.isPassedByReference; };
-  bool mayChange =
-      isSplit && (value->effects.has(unstable) || ((unstable & Effects::ReadsOwn) != 0 && mentions(*value, isPassedByReference)));
+  bool mayChange = isSplit && (value->effects.has(unstable) ||
+                               ((unstable & Effects::ReadsOwn) != 0 && mentions(*value, isPassedByReference)));
   if (!mayChange) {
     failNow(value);
     return value;

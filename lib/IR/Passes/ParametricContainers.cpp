@@ -67,7 +67,8 @@ void checkParametricContainers(const Unit &unit, ParametricContext &open) {
   };
   auto checkStatement = [&](const Stmt &s) {
     latest = s.range.isValid() ? s.range : latest;
-    if (any_of(expressionsOf(s), [](const ExprRef &e) { return isParametricContainer(e->type); }) && !isKnownParametricUse(s))
+    if (any_of(expressionsOf(s), [](const ExprRef &e) { return isParametricContainer(e->type); }) &&
+        !isKnownParametricUse(s))
       refuse(s.range);
   };
   auto checkExpression = [&](const Expr &e) {

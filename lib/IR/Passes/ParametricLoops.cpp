@@ -41,7 +41,8 @@ std::optional<CountedLoop> asCountedLoop(const Stmt &loop, function_ref<ExprRef(
   // With `!=`, the counter must not start beyond its end at any size.
   if (const Expr &test = *loop.test().value(); first && test.op == Op::NotEqual && increment > 0) {
     last = lastCounted(*binary(Op::Less, test.operands[0], test.operands[1]), *counter, increment);
-    if (std::optional<DataType> all = last ? parametricRangeOf(first, last) : std::nullopt; !all || sizeOffsetOf(*all) < -1)
+    if (std::optional<DataType> all = last ? parametricRangeOf(first, last) : std::nullopt;
+        !all || sizeOffsetOf(*all) < -1)
       return std::nullopt;
   }
   if (!first || !last || counter->storage == Storage::Shared || is_contained(changedBy(*body), counter) ||

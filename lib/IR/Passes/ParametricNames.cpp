@@ -62,7 +62,8 @@ namespace {
 
 class ParametricNameLowering final : public Rewriter {
 public:
-  ParametricNameLowering(LabelTable &labels, ParametricContext &open, const ParametricUnit &own) : labels(labels), open(open), own(own) {}
+  ParametricNameLowering(LabelTable &labels, ParametricContext &open, const ParametricUnit &own)
+      : labels(labels), open(open), own(own) {}
 
   StmtRef statement(const StmtRef &s) override {
     if (!s->name)

@@ -23,7 +23,8 @@ void lowerParametricReads(Unit &unit, ParametricContext &open);
 void lowerParametricNames(Unit &unit, LabelTable &labels, ParametricContext &open, const ParametricUnit &own);
 void checkParametricContainers(const Unit &unit, ParametricContext &open);
 
-/// Returns true if the thread analysis (ThreadPlan.cpp) continues past a statement for every N (ParametricAlwaysPassed.cpp).
+/// Returns true if the thread analysis (ThreadPlan.cpp) continues past a statement for every N
+/// (ParametricAlwaysPassed.cpp).
 bool isAlwaysPassed(const Stmt &s);
 /// Returns the Spawn or Join that a built-in call consists of, or null (ParametricThreads.cpp).
 const Stmt *builtinOf(const Expr &e, Kind kind);
@@ -50,7 +51,8 @@ std::optional<CountedLoop> asCountedLoop(const Stmt &loop, llvm::function_ref<Ex
 std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s);
 /// Builds a loop that declares an int `counter` and counts it up over a Span, whose bounds are evaluated once.
 StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, llvm::SMRange range);
-/// Returns a loop-free equivalent of a loop within a step, or null if its iterations are dependent (ParametricVectorizer.cpp).
+/// Returns a loop-free equivalent of a loop within a step, or null if its iterations are dependent
+/// (ParametricVectorizer.cpp).
 StmtRef vectorizeLoop(const CountedLoop &loop, llvm::SMRange range);
 
 /// Returns the variables that a statement or its callees may change.

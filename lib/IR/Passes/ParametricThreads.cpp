@@ -154,7 +154,8 @@ private:
       open.decline(s.range, "there are too many single threads");
     if (!isFamily || s.kind == Kind::Evaluate)
       return;
-    bool isKept = s.kind == Kind::Assign && s.target->op == Op::Element && isParametricContainer(s.target->operand(0).type);
+    bool isKept =
+        s.kind == Kind::Assign && s.target->op == Op::Element && isParametricContainer(s.target->operand(0).type);
     std::optional<int64_t> offset = isKept ? offsetFrom(s.target->operands[1], *loop->counter) : std::nullopt;
     if (!offset)
       return open.decline(s.range, "the handle of this thread is not kept in an array at the number of its round");

@@ -49,7 +49,8 @@ public:
     if (StmtRef found = search())
       return isGood ? found : nullptr;
     execute(*loop.body);
-    std::vector<StmtRef> parts{failures(), passes->isConstantBool(true) ? nullptr : assume(over(Op::Forall, passes))}, stores;
+    std::vector<StmtRef> parts{failures(), passes->isConstantBool(true) ? nullptr : assume(over(Op::Forall, passes))},
+        stores;
     for (const auto &[variable, change] : changes) {
       ExprRef kept = temporary("after", variable->type, range), value = finalValueOf(change);
       // The range of a sum or a flag is tested behind all waits, but a round may leave it before another one waits.
@@ -153,7 +154,8 @@ private:
       passes = bothOf(passes, eitherOf(negation(isActive), valueOf(s.value())));
       return;
     case Kind::Declare:
-      isGood &= !isParametricContainer(s.target->type); // Its elements would count as those of one that outlasts the loop.
+      isGood &=
+          !isParametricContainer(s.target->type); // Its elements would count as those of one that outlasts the loop.
       locals[s.target->variable.get()] = leastOf(s.target->variable->type);
       return s.operands.empty() ? void() : store(s.target, s.value());
     case Kind::Assign:
@@ -252,7 +254,8 @@ private:
     VariableRef at = newVariable("at", DataType(), Storage::Bound);
     ExprRef element = substitute(surely(choiceOf(isVisited, change.value, change.before)),
                                  {{index.get(), shifted(use(at), -change.offset)}});
-    return make({Op::Tabulate, change.place->type, {spanOf(parametricPositionsOf(change.place->type)), element}, range, at});
+    return make(
+        {Op::Tabulate, change.place->type, {spanOf(parametricPositionsOf(change.place->type)), element}, range, at});
   }
 
   const CountedLoop &loop;

@@ -97,8 +97,8 @@ public:
   }
 
   bool isInLabel = false;
-  bool decidesAlphabet = false; ///< Each value has a label of its own, or its bounds would allow other labels.
-  bool affectsEnabledness = false;    ///< A test would take no step, or a loop have a bound, if it were a constant.
+  bool decidesAlphabet = false;    ///< Each value has a label of its own, or its bounds would allow other labels.
+  bool affectsEnabledness = false; ///< A test would take no step, or a loop have a bound, if it were a constant.
 
 private:
   bool depends(const ExprRef &e) const {

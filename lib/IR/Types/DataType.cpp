@@ -41,7 +41,8 @@ struct DataType::Node {
 static constexpr uint32_t ParametricPlaces = 67;
 
 static DataType::Node parametricArrayNode(DataType element, DataType index, uint32_t size) {
-  std::string name = element.name(), rows = size == ParametricPlaces ? "" : " by " + std::to_string(size / ParametricPlaces);
+  std::string name = element.name(),
+              rows = size == ParametricPlaces ? "" : " by " + std::to_string(size / ParametricPlaces);
   name.insert(element.innermost().name().size(), "[" + index.name() + rows + "]");
   return {.kind = DataType::Kind::Array, .name = name, .size = size, .element = element, .index = index};
 }
@@ -131,8 +132,10 @@ DataType DataType::numbered(std::vector<DynamicAPInt> numbers) {
 DataType DataType::parametricRange(int64_t low, int64_t offset) {
   std::string name =
       std::to_string(low) + "..N" + (offset > 0 ? "+" : "") + (offset == 0 ? "" : std::to_string(offset));
-  return DataType(
-      {.name = name, .low = DynamicAPInt(low), .high = DynamicAPInt(std::max<int64_t>(low, 0)), .parametricOffset = offset});
+  return DataType({.name = name,
+                   .low = DynamicAPInt(low),
+                   .high = DynamicAPInt(std::max<int64_t>(low, 0)),
+                   .parametricOffset = offset});
 }
 
 bool DataType::isOpen() const {
@@ -224,7 +227,8 @@ DataType DataType::unionOf(StringRef name, std::vector<DataType> alternatives) {
 }
 
 DataType DataType::set(DataType member) {
-  auto size = member.parametricOffset() ? ParametricPlaces : static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
+  auto size =
+      member.parametricOffset() ? ParametricPlaces : static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
   return DataType({.kind = Kind::Set, .name = "set<" + member.name() + ">", .size = size, .element = member});
 }
 

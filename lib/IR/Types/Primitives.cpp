@@ -28,7 +28,8 @@ bool isRendezvous(DataType message) {
 }
 
 bool isRendezvous(const MessageType *message) {
-  return message && !message->isOperation && message->parameters.size() == 1 && isRendezvous(message->parameters.front());
+  return message && !message->isOperation && message->parameters.size() == 1 &&
+         isRendezvous(message->parameters.front());
 }
 
 /// The primitive in which a column lies, with the number of steps that lead to it.

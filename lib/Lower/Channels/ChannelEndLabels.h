@@ -24,7 +24,8 @@ using ChannelEndLabels = llvm::DenseMap<LabelId, ChannelEndLabel>;
 
 /// This is lowerToLts(), which also says what the labels of the communications stand for.
 llvm::Expected<Lts> lowerToUnpairedLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
-                                   const Budget &budget, uint64_t maxStates, StateMeanings *meanings, ChannelEndLabels &open);
+                                       const Budget &budget, uint64_t maxStates, StateMeanings *meanings,
+                                       ChannelEndLabels &open);
 
 } // namespace tenon
 

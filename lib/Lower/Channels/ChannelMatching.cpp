@@ -116,7 +116,8 @@ static std::vector<LabelId> namesBefore(const LabelOperation *operation, const S
   return names;
 }
 
-bool hasExtendedLabel(const SystemLeaf &leaf, ArrayRef<LabelId> actions, const ExtendedLabel &longer, LabelTable &labels) {
+bool hasExtendedLabel(const SystemLeaf &leaf, ArrayRef<LabelId> actions, const ExtendedLabel &longer,
+                      LabelTable &labels) {
   return is_contained(namesBefore(longer.operation, leaf, actions, labels), longer.label);
 }
 

@@ -27,7 +27,7 @@ void addValueOfEvent(Program &program, LabelId event, LabelId value);
 
 /// Returns true if one of a leaf's actions has the `longer` label at the point where that label's operation applies.
 bool hasExtendedLabel(const SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, const ExtendedLabel &longer,
-                    LabelTable &labels);
+                      LabelTable &labels);
 
 /// Removes the relabeling and hiding clauses that have no effect on a leaf with these actions, such as a clause for
 /// `c[1]` when the leaf has only a plain `c`. Otherwise they would capture the messages that the leaf is given later.

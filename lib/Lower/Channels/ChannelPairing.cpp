@@ -263,7 +263,8 @@ llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, const
     std::optional<Lts> lts = asProcess(program, system.labels);
     StateMeanings meanings = [](StateId state) { return StateMeaning{{state}}; };
     if (!lts)
-      if (llvm::Error error = lowerToUnpairedLts(program, system.labels, budget, maxStates, &meanings, open).moveInto(lts))
+      if (llvm::Error error =
+              lowerToUnpairedLts(program, system.labels, budget, maxStates, &meanings, open).moveInto(lts))
         return error;
     last = machines.size();
     machines.push_back(

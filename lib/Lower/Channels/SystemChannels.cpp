@@ -2,10 +2,10 @@
 
 #include "SystemChannels.h"
 
-#include "ChannelMatching.h"
 #include "../Components/DataTerms.h"
-#include "InputGaps.h"
 #include "../Memory/SharedUses.h"
+#include "ChannelMatching.h"
+#include "InputGaps.h"
 
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/FiniteValues.h"
@@ -180,7 +180,9 @@ SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
   SystemLeaf result = system.leaves[leaf];
   const std::vector<LabelId> events = program.events;
   DenseSet<LabelId> settled(events.begin(), events.end());
-  auto isOfChannel = [&](const ExtendedLabel &longer) { return namedValues.contains({longer.operation, longer.label}); };
+  auto isOfChannel = [&](const ExtendedLabel &longer) {
+    return namedValues.contains({longer.operation, longer.label});
+  };
   for (LabelId event : events)
     for (const ExtendedLabel &longer : extendedLabelsOf(event, result, labels)) {
       LabelId own = labels.extended(event, longer.parts);

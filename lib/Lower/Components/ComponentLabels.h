@@ -11,7 +11,7 @@ namespace tenon {
 
 struct ComponentLabels {
   std::vector<LabelId> events, channels; ///< The same as in the component's Program.
-  llvm::DenseSet<LabelId> done; ///< The labels on some transition, even an unreachable one.
+  llvm::DenseSet<LabelId> done;          ///< The labels on some transition, even an unreachable one.
 };
 
 /// A cache of labels by component. The review of a system needs them, and its goals lower the same components.

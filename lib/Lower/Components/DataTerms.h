@@ -6,8 +6,8 @@
 #include "tenon/Core/Program/Program.h"
 #include "tenon/Front/Sema/SystemModel.h"
 #include "tenon/IR/Code/Stmt.h"
-#include "tenon/Lower/SourceText.h"
 #include "tenon/Lower/Components/VariableTypes.h"
+#include "tenon/Lower/SourceText.h"
 
 #include "llvm/ADT/DenseMap.h"
 
@@ -81,7 +81,8 @@ private:
 };
 
 /// Adds accesses that happen only under a condition. Those that differ in nothing but their conditions become one.
-void addAccesses(std::vector<SharedAccess> &list, llvm::ArrayRef<SharedAccess> more, Term condition, TermContext &terms);
+void addAccesses(std::vector<SharedAccess> &list, llvm::ArrayRef<SharedAccess> more, Term condition,
+                 TermContext &terms);
 
 /// The ids that the variables of the leaves have in what lowerSystem() makes of a system.
 VariableIds variablesOfLeaves(const SystemModel &system);

@@ -2,8 +2,8 @@
 
 #include "LeafPrograms.h"
 
-#include "Restrictions.h"
 #include "../Channels/SystemChannels.h"
+#include "Restrictions.h"
 
 #include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Front/Sema/BufferMirrors.h"
@@ -54,7 +54,7 @@ static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
 
 /// `earlier` may be null. It has to be made with the same options.
 static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
-                                          bool inColumns, const PartCache *earlier = nullptr) {
+                                        bool inColumns, const PartCache *earlier = nullptr) {
   if (std::string why = whyPeeksUndefined(system, lowering.theModel()); !why.empty())
     return LoweringFailure{Budget::Limit::States, std::move(why)};
   if (options.ranges == RangeTests::AtOnce && system.hasBound())
@@ -116,8 +116,8 @@ static const PartCache *earlierPartsOf(const SystemModel &system, Lowering &lowe
   return isSame ? &latest : nullptr;
 }
 
-Lowered<SystemParts> tenon::lowerPartsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
-                                        bool inColumns) {
+Lowered<SystemParts> tenon::lowerPartsInForm(const SystemModel &system, Lowering &lowering,
+                                             const ProgramOptions &options, bool inColumns) {
   if (!arePartsCached(system, lowering, options)) {
     Lowered<PartCache> traced = lowerEachPart(system, lowering, options, inColumns);
     if (!traced)

@@ -47,7 +47,7 @@ bool arePartsCached(const SystemModel &system, const Lowering &lowering, const P
 
 /// Like lowerParts(), but the caller decides whether long messages pass in columns (ColumnMessages.h).
 Lowered<SystemParts> lowerPartsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
-                                 bool inColumns);
+                                      bool inColumns);
 /// Returns true if columns may be usable. Only the rules of the connected parts say for certain who sends a list.
 bool triesColumns(const SystemModel &system, Lowering &lowering);
 

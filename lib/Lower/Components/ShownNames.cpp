@@ -3,8 +3,8 @@
 #include "tenon/Lower/Components/ShownNames.h"
 
 #include "tenon/IR/Types/Primitives.h"
-#include "tenon/Lower/SourceText.h"
 #include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Lower/SourceText.h"
 
 #include "llvm/ADT/StringExtras.h"
 

@@ -441,8 +441,8 @@ llvm::Expected<Lts> tenon::lowerToLts(const Program &program, const std::shared_
 }
 
 llvm::Expected<Lts> tenon::lowerToUnpairedLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
-                                          const Budget &budget, uint64_t maxStates, StateMeanings *meanings,
-                                          ChannelEndLabels &open) {
+                                              const Budget &budget, uint64_t maxStates, StateMeanings *meanings,
+                                              ChannelEndLabels &open) {
   assert(!findInfiniteVariable(program.variables));
   return Enumeration(program, labels, budget, maxStates, open).run(meanings);
 }

@@ -6,9 +6,9 @@
 
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/CompiledSteps/ListRoom.h"
-#include "tenon/Lower/Lower.h"
 #include "tenon/Lower/Finite/LivenessSteps.h"
 #include "tenon/Lower/Finite/WholeSystem.h"
+#include "tenon/Lower/Lower.h"
 
 #include "llvm/ADT/STLExtras.h"
 

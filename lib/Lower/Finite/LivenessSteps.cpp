@@ -2,8 +2,8 @@
 
 #include "tenon/Lower/Finite/LivenessSteps.h"
 
-#include "../Components/DataTerms.h"
 #include "../Channels/FairQueues.h"
+#include "../Components/DataTerms.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
@@ -42,7 +42,7 @@ BitVector passiveComponents(const ProgramSystem &system, ArrayRef<SystemLeaf> le
 }
 
 LivenessSteps::LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
-                         const GraphOptions &view, StateRoom room, const Budget *proofs)
+                             const GraphOptions &view, StateRoom room, const Budget *proofs)
     : system(programs), valuations{BitVector(view.conditions.size())}, strong(source.leaves.size()),
       leaves(source.leaves), isFair(view.threads == GraphOptions::Threads::Fair) {
   DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));

@@ -7,8 +7,8 @@
 
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/IR/Passes/AccessSites.h"
-#include "tenon/Lower/Properties/Targets.h"
 #include "tenon/Lower/Components/VariableTypes.h"
+#include "tenon/Lower/Properties/Targets.h"
 
 #include "llvm/ADT/MapVector.h"
 
@@ -126,11 +126,11 @@ private:
   struct Use {
     uint32_t component;
     Location from;
-    const ProgramTransition *step;     ///< It has to be possible, unless it is null.
+    const ProgramTransition *step;      ///< It has to be possible, unless it is null.
     std::vector<SharedAccess> accesses; ///< As in Origin.
-    int64_t begin = 0, end = 0;        ///< It stays between these scalars.
-    int64_t claim = 0;                 ///< The number of the claim that it makes, from 1.
-    std::set<int64_t> rivals = {};     ///< Those that it may conflict with.
+    int64_t begin = 0, end = 0;         ///< It stays between these scalars.
+    int64_t claim = 0;                  ///< The number of the claim that it makes, from 1.
+    std::set<int64_t> rivals = {};      ///< Those that it may conflict with.
 
     const SharedAccess &access() const { return accesses.front(); }
     bool isAlone() const { return !step || step->action.label == LabelTable::Tau; }

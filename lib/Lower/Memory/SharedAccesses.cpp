@@ -184,7 +184,7 @@ AccessSides AccessCutter::cut(const ProgramAction &action, AccessSignatures &sig
   provider.definedAfter = unlessTrue(translated(defined.shared, providers));
   // A step fails even where its guard does not hold, so the caller must not hold back one that can fail later.
   SplitCondition guard = provider.definedAfter && action.guard ? SplitCondition{terms.boolean(true), action.guard}
-                                                                 : splitBySharing(action.guard, variables, terms);
+                                                               : splitBySharing(action.guard, variables, terms);
   provider.guardAfter = unlessTrue(translated(guard.shared, providers));
   caller.defined = unlessTrue(defined.own);
   caller.guard = unlessTrue(guard.own);
@@ -414,7 +414,7 @@ Error SharedConnector::run() {
 }
 
 Error splitSharedAccesses(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
-                       const Budget &budget, RuleMeanings &meanings) {
+                          const Budget &budget, RuleMeanings &meanings) {
   if (none_of(programs.components, std::mem_fn(&Program::isShared)))
     return Error::success();
   return SharedConnector(programs, system, isChannel, budget, meanings).run();

@@ -31,7 +31,8 @@ namespace tenon {
 /// runs out. The result is only for building transition systems, and has no causes of failures. The time is linear in
 /// the programs and the combinations.
 llvm::Error splitSharedAccesses(ProgramSystem &programs, const SystemModel &system,
-                             llvm::function_ref<bool(LabelId)> isChannel, const Budget &budget, RuleMeanings &meanings);
+                                llvm::function_ref<bool(LabelId)> isChannel, const Budget &budget,
+                                RuleMeanings &meanings);
 
 } // namespace tenon
 

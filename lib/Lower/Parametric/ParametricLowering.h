@@ -23,7 +23,7 @@ SystemParts lowerParametricParts(ParametricConstant &open, Lowering &lowering, c
 
 /// Lowers a process, turning its indices over parametric ranges into variables (ParametricProcesses.cpp).
 Program lowerParametricProcess(const ProcessModel &process, const ParametricLeaf &leaf, Lowering &lowering,
-                         const LanguageOptions &language, TermContext &terms);
+                               const LanguageOptions &language, TermContext &terms);
 
 /// The variables of a process that are in scope at each location.
 using ScopedVariables = llvm::DenseMap<Location, std::vector<VariableId>>;
@@ -31,7 +31,8 @@ using ScopedVariables = llvm::DenseMap<Location, std::vector<VariableId>>;
 /// Rewrites the assignments of constants to a process's counters as increments and decrements (ParametricCounters.cpp).
 void rewriteAsIncrements(Program &process, const ScopedVariables &scopes, TermContext &terms);
 
-/// Declines distinct labels that may be equal for some N, and labels that name message values (ParametricAlphabets.cpp).
+/// Declines distinct labels that may be equal for some N, and labels that name message values
+/// (ParametricAlphabets.cpp).
 void checkParametricAlphabets(const ParametricConstant &open, llvm::ArrayRef<Program> parts, const Model &model);
 
 /// Finds the families of the joined programs, and gives single processes the positions of their partners

@@ -24,7 +24,7 @@ namespace {
 class ParametricProcessLowering {
 public:
   ParametricProcessLowering(const ProcessModel &process, const ParametricLeaf &leaf, Lowering &lowering,
-                      const LanguageOptions &language, TermContext &terms)
+                            const LanguageOptions &language, TermContext &terms)
       : process(process), lowering(lowering), terms(terms), plain(labels, lowering.theDiagnostics(), language),
         parameters(leaf.arguments) {
     evaluator.member = leaf.member;
@@ -198,7 +198,7 @@ void ParametricProcessLowering::addBody(const BodyModel &body, const Context &co
 }
 
 void ParametricProcessLowering::addAction(const AlternativeModel &alternative, size_t position, const Move &start,
-                                    const Context &context) {
+                                          const Context &context) {
   const LabelPattern &pattern = *alternative.actions[position];
   for (const GuardedLabel &action : evaluator.expand(pattern, context.env)) {
     if (evaluator.hasFailed())
@@ -293,8 +293,8 @@ void ParametricProcessLowering::enter(const BodyModel &body, const ParametricEnv
 }
 
 /// `values` are for the last indices of the definition. Returns the condition that it has them.
-ir::ExprRef ParametricProcessLowering::enterLocal(const LocalModel &local, ArrayRef<ParametricValue> values, ParametricEnvironment env,
-                                            Move move) {
+ir::ExprRef ParametricProcessLowering::enterLocal(const LocalModel &local, ArrayRef<ParametricValue> values,
+                                                  ParametricEnvironment env, Move move) {
   if (values.empty()) {
     enter(*local.body, env, move);
     return ir::truth(true);
@@ -305,7 +305,8 @@ ir::ExprRef ParametricProcessLowering::enterLocal(const LocalModel &local, Array
   auto goOn = [&](const ParametricValue &bound, const ExprRef &fits) {
     if (index.slot != NoSlot)
       env[index.slot] = bound;
-    return fits->isConstantBool(false) ? fits : bothOf(fits, enterLocal(local, values.drop_front(), env, move.onlyIf(fits)));
+    return fits->isConstantBool(false) ? fits
+                                       : bothOf(fits, enterLocal(local, values.drop_front(), env, move.onlyIf(fits)));
   };
   if (ExprRef span = evaluator.symbolicSpanOf(index, parameters)) {
     if (index.slot != NoSlot)
@@ -404,7 +405,7 @@ Program ParametricProcessLowering::run() {
 }
 
 Program lowerParametricProcess(const ProcessModel &process, const ParametricLeaf &leaf, Lowering &lowering,
-                         const LanguageOptions &language, TermContext &terms) {
+                               const LanguageOptions &language, TermContext &terms) {
   return ParametricProcessLowering(process, leaf, lowering, language, terms).run();
 }
 

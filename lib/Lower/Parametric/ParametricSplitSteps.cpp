@@ -32,7 +32,8 @@ static DenseSet<Location> locationsWithinSteps(const Program &program, const Com
   return inside;
 }
 
-static void followLock(ParametricSystem &system, uint32_t number, Term lock, Term holds, const ParametricConstant &open) {
+static void followLock(ParametricSystem &system, uint32_t number, Term lock, Term holds,
+                       const ParametricConstant &open) {
   Program &program = system.programs.components[number];
   const ComponentModel &source = *open.system.leaves[number].component;
   DenseSet<Location> inside = locationsWithinSteps(program, source, lock, system.programs.terms->boolean(true));

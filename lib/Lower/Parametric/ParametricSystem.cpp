@@ -11,9 +11,10 @@
 //
 // Any other use is an obstacle. The ordinary analysis sees no value for a name that depends on N, so an unforeseen use
 // is an error. But constants also influence some things silently. For each of these, one file accepts what is the same
-// for all N, and declines the rest: which threads exist (ParametricAlwaysPassed.cpp), the alphabet (ParametricNames.cpp), the calls and
-// choices that contribute to it (ParametricUses.cpp), whether an initializer holds from the start (ParametricInstances.cpp),
-// whether a buffer is shared (ParametricBuffers.cpp), and whether two labels are equal (ParametricAlphabets.cpp).
+// for all N, and declines the rest: which threads exist (ParametricAlwaysPassed.cpp), the alphabet
+// (ParametricNames.cpp), the calls and choices that contribute to it (ParametricUses.cpp), whether an initializer holds
+// from the start (ParametricInstances.cpp), whether a buffer is shared (ParametricBuffers.cpp), and whether two labels
+// are equal (ParametricAlphabets.cpp).
 //
 //===----------------------------------------------------------------------===//
 
@@ -68,7 +69,8 @@ private:
     if (ir::isParametricContainer(column.type)) {
       uint32_t width = column.type.size() / DataType::array(DataType(), column.type.index()).size();
       system.arrays.push_back({id, ir::sizeOffsetOf(column.type), width});
-      length = terms.multiply(terms.integer(width), terms.add(sizeSymbol, terms.integer(ir::sizeOffsetOf(column.type))));
+      length =
+          terms.multiply(terms.integer(width), terms.add(sizeSymbol, terms.integer(ir::sizeOffsetOf(column.type))));
     }
     if (Term position = variable.initial ? addedVariableOf(programs, variable.component, PositionName) : nullptr)
       variable.initial = terms.instantiate(variable.initial, termOfSymbol(ir::positionSymbol(), terms), position);
@@ -157,8 +159,8 @@ static void nameRepresentatives(ParametricConstant &open) {
   }
 }
 
-static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, DiagnosticEngine &diagnostics, const Budget &budget,
-                                               const LanguageOptions &language) {
+static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, DiagnosticEngine &diagnostics,
+                                                     const Budget &budget, const LanguageOptions &language) {
   ParametricConstant &open = *model.open;
   if (std::string why = whyPeeksUndefined(open.system, model); !why.empty())
     open.code.decline({}, why);
@@ -197,8 +199,9 @@ static SizeObstacle firstObstacleIn(const DiagnosticEngine &diagnostics, const S
   return {{}, "the translation has reached a limit"};
 }
 
-std::variant<ParametricSystem, SizeObstacle> lowerParametricSystem(const Model &model, const SourceMgr &sources, StringRef constant,
-                                                       StringRef system, StringRef property, const Budget &budget) {
+std::variant<ParametricSystem, SizeObstacle> lowerParametricSystem(const Model &model, const SourceMgr &sources,
+                                                                   StringRef constant, StringRef system,
+                                                                   StringRef property, const Budget &budget) {
   if (std::string why = whyNotParametric(model, system, property); !why.empty())
     return SizeObstacle{{}, why};
   DiagnosticEngine diagnostics(sources);

@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace tenon {
 
-ParametricSimplifier::ParametricSimplifier(TermContext &terms, const ir::ParametricContext &open, std::optional<MemberIndex> member)
+ParametricSimplifier::ParametricSimplifier(TermContext &terms, const ir::ParametricContext &open,
+                                           std::optional<MemberIndex> member)
     : terms(terms) {
   Term size = termOfSymbol(ir::sizeSymbol(), terms);
   limits.push_back({size, terms.integer(open.leastSize), nullptr});

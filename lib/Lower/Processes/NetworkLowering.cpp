@@ -1,21 +1,21 @@
 //===- NetworkLowering.cpp - Building networks from leaves and rules ------===//
 
 #include "../Channels/ChannelMatching.h"
-#include "../Ranges/CounterRanges.h"
-#include "../Memory/SharedAccesses.h"
 #include "../Channels/SystemChannels.h"
+#include "../Memory/SharedAccesses.h"
 #include "../Memory/SystemMemory.h"
+#include "../Ranges/CounterRanges.h"
 
 #include "../Components/Restrictions.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Program/FiniteValues.h"
-#include "tenon/Lower/Ranges/InferredRanges.h"
-#include "tenon/Lower/ModelFeatures.h"
-#include "tenon/Lower/Finite/SystemGraph.h"
-#include "tenon/Lower/SystemParts.h"
-#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Lower/BinderExpansion.h"
+#include "tenon/Lower/Finite/SystemGraph.h"
+#include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
+#include "tenon/Lower/SystemParts.h"
 #include "tenon/Support/Advice.h"
 #include "llvm/ADT/IntEqClasses.h"
 
@@ -432,9 +432,9 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     return extend || !outer.empty() ? made : dataCache[system.name] = made;
   };
   auto isChannel = [&](LabelId label) { return channels.names().find(channels.names().channelOf(label)) != nullptr; };
-  if (Error obstacle = infinite.empty()
-                           ? splitSharedAccesses(*programs, system, isChannel, limits, ruleMeaningsOf(system.name, *this))
-                           : createStringError(infinite)) {
+  if (Error obstacle = infinite.empty() ? splitSharedAccesses(*programs, system, isChannel, limits,
+                                                              ruleMeaningsOf(system.name, *this))
+                                        : createStringError(infinite)) {
     std::string reason = toString(std::move(obstacle));
     if (Budget::Limit limit = limits.exceeded(); limit != Budget::Limit::None && infinite.empty())
       return LoweringFailure::at(limit, limits);

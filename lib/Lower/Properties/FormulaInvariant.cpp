@@ -69,7 +69,7 @@ static Term conditionIn(const TemporalFormula &formula, function_ref<Term(uint32
 }
 
 void addInvariantMonitor(ProgramSystem &lowered, const SystemModel &system, const AssertionModel &assertion,
-                           Monitor::Role role, Lowering &lowering) {
+                         Monitor::Role role, Lowering &lowering) {
   TermContext &terms = *lowered.terms;
   // A fluent is false where its condition is undefined.
   auto ofFluent = [&](uint32_t number) {

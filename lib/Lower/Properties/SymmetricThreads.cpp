@@ -5,8 +5,8 @@
 #include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Lower/Finite/FiniteProgram.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Finite/LivenessSteps.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/Sequence.h"
@@ -156,9 +156,10 @@ std::optional<NoStuckThreadProof> proveNoneStuck(const SystemModel &system, Lowe
     proofs.inherit(lowering.theBudget());
     proofs.limitWork(static_cast<Work>(WorkOfBit * bits));
     passes.longestList = room.lengthInProofs();
-    LivenessSteps steps(*programs, system, lowering.theModel(), {.threads = GraphOptions::Threads::Stuck, .passes = passes},
-                      room.ofStates(), &proofs);
-    if (std::optional<NoStuckThreadProof> proof = searchQuotient(steps, lowering); proof || !room.growIfOutgrown(*steps.compiled))
+    LivenessSteps steps(*programs, system, lowering.theModel(),
+                        {.threads = GraphOptions::Threads::Stuck, .passes = passes}, room.ofStates(), &proofs);
+    if (std::optional<NoStuckThreadProof> proof = searchQuotient(steps, lowering);
+        proof || !room.growIfOutgrown(*steps.compiled))
       return proof;
   }
 }

@@ -39,7 +39,7 @@ private:
   /// For each component, maps locations in `bounded` to those in `system`.
   std::vector<std::vector<Location>> locations;
   std::optional<BeyondIntervals> roughIntervals, intervals; ///< `roughIntervals` exists only for systems with lists.
-  std::optional<BeyondRuns> runs; ///< Empty if the variables do not fit into machine words.
+  std::optional<BeyondRuns> runs;                           ///< Empty if the variables do not fit into machine words.
 };
 
 } // namespace tenon

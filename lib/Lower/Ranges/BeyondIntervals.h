@@ -44,7 +44,7 @@ private:
   struct Move {
     SystemStep step;
     std::vector<std::pair<size_t, Term>> stores = {}; ///< The cells that the move may change, with their new values.
-    std::vector<VariableId> mentioned = {}; ///< The variables that its conditions and stored values read.
+    std::vector<VariableId> mentioned = {};           ///< The variables that its conditions and stored values read.
   };
 
   bool isOneCell(VariableId id) const { return cells[firstCell[id]].term->sort().kind == SortKind::Array; }

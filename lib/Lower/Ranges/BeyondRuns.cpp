@@ -24,7 +24,8 @@ public:
       : owner(owner), system(owner.system), states(owner.states), comparesAll(comparesAll), waiting(waiting),
         doubtful(waiting.size()) {}
 
-  std::optional<ThreadRoles::Freed> run(const FiniteStates::UnstoredState &start, uint64_t maxSteps, const Budget &budget);
+  std::optional<ThreadRoles::Freed> run(const FiniteStates::UnstoredState &start, uint64_t maxSteps,
+                                        const Budget &budget);
   bool hasEnded() const { return isExhaustive && pending.empty() && !states.hasOverflowed(); }
 
 private:
@@ -32,7 +33,8 @@ private:
 
   bool compares(const Place &place, VariableId id) const { return comparesAll || owner.affectsEnabledness(place, id); }
   void reach(FiniteStates::UnstoredState state);
-  void noteActors(const Offer &offer, ArrayRef<DataValue> inputs, ValueRow before, const FiniteStates::UnstoredState &after);
+  void noteActors(const Offer &offer, ArrayRef<DataValue> inputs, ValueRow before,
+                  const FiniteStates::UnstoredState &after);
   void take(const Offer &offer, ArrayRef<DataValue> inputs, const FiniteStates::UnstoredState &before);
 
   BeyondRuns &owner;
@@ -86,7 +88,8 @@ void BeyondRuns::Search::noteActors(const Offer &offer, ArrayRef<DataValue> inpu
     doubtful |= plainRoleOf(named, system, owner.leaves, owner.passive).acts;
 }
 
-void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs, const FiniteStates::UnstoredState &before) {
+void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs,
+                              const FiniteStates::UnstoredState &before) {
   if (offer.isFiltered && !states.admits(offer, inputs))
     return;
   FiniteStates::UnstoredState after;

@@ -33,7 +33,8 @@ static bool isLeftBy(const ir::Stmt &code, ir::Stmt::Kind jump) {
 /// Whether the statement matters apart from its children. A Branch is the one condition that a failed way has to meet.
 bool BoundSlice::hasEffect(const ir::Stmt &statement) const {
   using Kind = ir::Stmt::Kind;
-  if (statement.isSynchronization() || statement.isFairnessMark() || is_contained({Kind::Reply, Kind::Branch}, statement.kind))
+  if (statement.isSynchronization() || statement.isFairnessMark() ||
+      is_contained({Kind::Reply, Kind::Branch}, statement.kind))
     return true;
   const ir::ExprRef &target = statement.target;
   return target && any_of(target->op == ir::Op::Tuple ? ArrayRef(target->operands) : ArrayRef(target),

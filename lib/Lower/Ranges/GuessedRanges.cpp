@@ -6,8 +6,8 @@
 
 #include "tenon/Core/CompiledSteps/GrowingValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
-#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/Ranges/InferredRanges.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/Problem.h"
 

@@ -199,7 +199,8 @@ void CopyFlow::run() {
     }
 }
 
-/// inferCounterRanges() finds a range for each copy of a component by itself, and different ranges would tell them apart.
+/// inferCounterRanges() finds a range for each copy of a component by itself, and different ranges would tell them
+/// apart.
 static void joinRangesOfCopies(ProgramSystem &system, const SystemModel &source) {
   std::map<const char *, SmallVector<ProgramVariable *, 4>> copies;
   ProgramVariable *variable = system.variables.data();

@@ -2,8 +2,8 @@
 
 #include "tenon/Lower/Ranges/InferredRanges.h"
 
-#include "CounterRanges.h"
 #include "../Components/DataTerms.h"
+#include "CounterRanges.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Lower/Finite/FiniteProgram.h"

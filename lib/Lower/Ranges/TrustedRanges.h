@@ -16,7 +16,7 @@ namespace tenon {
 /// Returns the `variables` of a system that must stay within their ranges for the lowered code to be correct:
 /// containers, and variables whose values can flow into an index, a limit, a container or a message.
 std::vector<VariableId> rangeCriticalVariables(llvm::ArrayRef<ProgramVariable> variables,
-                                                   llvm::ArrayRef<SystemLeaf> leaves);
+                                               llvm::ArrayRef<SystemLeaf> leaves);
 
 } // namespace tenon
 

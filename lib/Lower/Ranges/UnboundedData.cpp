@@ -6,8 +6,8 @@
 #include "tenon/Core/CompiledSteps/GrowingValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Front/Syntax/Tokens.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Components/ShownNames.h"
+#include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
 

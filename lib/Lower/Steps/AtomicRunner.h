@@ -10,8 +10,8 @@
 #ifndef TENON_LIB_LOWER_STEPS_ATOMICRUNNER_H
 #define TENON_LIB_LOWER_STEPS_ATOMICRUNNER_H
 
-#include "AtomicSteps.h"
 #include "../Ranges/BoundSlice.h"
+#include "AtomicSteps.h"
 
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
@@ -31,8 +31,8 @@ public:
   /// How to translate loops over the members of a container that make choices, but have no label or fairness.
   enum class MemberLoops {
     BestForEach, ///< Each loop gets the form that would be best if it were the only one.
-    WhileFew, ///< Like the previous mode, but the step is refused once these loops together cost too much.
-    Compact, ///< A loop is never unrolled if it has a compact form.
+    WhileFew,    ///< Like the previous mode, but the step is refused once these loops together cost too much.
+    Compact,     ///< A loop is never unrolled if it has a compact form.
   };
 
   /// The context of a step. `variables` lists the component's own variables, then shared ones, then temporaries.
@@ -42,8 +42,8 @@ public:
     VariableIds idOf;
     llvm::ArrayRef<ChannelModel> channels = {};
     StepRules rules = {};
-    bool rangesEndLoops = false; ///< True if ranges end loops even on a path where a value may have left its range.
-    bool keepsLoops = true; ///< If false, every loop is unrolled, which may make more of its results constant.
+    bool rangesEndLoops = false;     ///< True if ranges end loops even on a path where a value may have left its range.
+    bool keepsLoops = true;          ///< If false, every loop is unrolled, which may make more of its results constant.
     bool writesOutDecisions = false; ///< See SemaOptions::writesOutDecisions.
     DutyRecords dutyRecords = DutyRecords();
     MemberLoops memberLoops = MemberLoops::BestForEach;
@@ -56,9 +56,9 @@ public:
   std::vector<AtomicStep> steps(llvm::ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants);
 
   std::vector<SharedAccess> earlyReads; ///< The reads for ProgramLocation::reads.
-  bool leavesRange = false; ///< True if a value may leave its range, which rules out ProgramAction::halves.
-  bool hasManyLoops = false; ///< True if the step was refused because of MemberLoops::WhileFew.
-  std::set<VariableId> returning; ///< The variables that may leave their ranges and return (see JointStep).
+  bool leavesRange = false;             ///< True if a value may leave its range, which rules out ProgramAction::halves.
+  bool hasManyLoops = false;            ///< True if the step was refused because of MemberLoops::WhileFew.
+  std::set<VariableId> returning;       ///< The variables that may leave their ranges and return (see JointStep).
 
 private:
   using Kind = ir::Stmt::Kind;
@@ -94,7 +94,7 @@ private:
     /// any.
     Term hasRead = nullptr, overwrites = nullptr;
     bool hasDecided = false; ///< True if the path may have taken one of several branches of a `select`.
-    Term numbers = nullptr; ///< While an iteration's decisions are counted, an upper bound on their outcomes so far.
+    Term numbers = nullptr;  ///< While an iteration's decisions are counted, an upper bound on their outcomes so far.
   };
 
   /// Not a std::vector, which would copy the paths when it grows, because their move constructor may throw.
@@ -138,7 +138,8 @@ private:
   void require(PathState &way, const ir::Expr &condition, bool isNegated, bool isBranch);
   static bool hasComputedPositions(Term array, llvm::SmallPtrSetImpl<Term> &seen);
   Term mayLeaveRange(const PathState &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
-  Term lastUncheckedPosition(const PathState &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
+  Term lastUncheckedPosition(const PathState &way, const ProgramVariable &type, Term array,
+                             llvm::DenseMap<Term, Term> &done);
   void checkByLoop(PathState &way, const ProgramVariable &type, Term array, Term tested = nullptr);
   Term storedArray(PathState &way, const ProgramVariable &type, Term array, bool checks, Term tested = nullptr);
   void store(PathState &way, const ir::ExprRef &target, llvm::ArrayRef<Term> values, bool checks = true,
@@ -179,8 +180,8 @@ private:
   struct CompactLoop {
     Paths ways = {};
     bool followsMembers = false; ///< True if the cost depends on the number of members in the current state.
-    int64_t capacity = 0; ///< The maximum number of iterations in any state, if each one multiplies the paths.
-    int64_t wastedNumbers = 0; ///< A rough upper bound on the choice numbers that are tried but encode no path.
+    int64_t capacity = 0;        ///< The maximum number of iterations in any state, if each one multiplies the paths.
+    int64_t wastedNumbers = 0;   ///< A rough upper bound on the choice numbers that are tried but encode no path.
   };
 
   Checkpoint mark() const { return {statements, effortOverMembers, earlyReads, attempts.size()}; }
@@ -193,7 +194,8 @@ private:
   bool mattersToBound(const ir::Stmt &loop);
   Paths runFailedIterations(const ir::Stmt &loop, PathState way, Paths &left);
   void finishFailed(const ir::Stmt &loop, Paths &ways, Paths &left);
-  std::optional<Paths> unrollStepLoop(const ir::Stmt &loop, Paths ways, llvm::function_ref<bool(size_t ways)> givesUp = {});
+  std::optional<Paths> unrollStepLoop(const ir::Stmt &loop, Paths ways,
+                                      llvm::function_ref<bool(size_t ways)> givesUp = {});
   std::optional<Paths> unrollIfItFits(const ir::Stmt &loop, const PathState &way, unsigned most, int64_t capacity = 0);
   bool countsMembers(Term rounds) const;
   bool iteratesOverMembers(const ir::Stmt &loop, const PathState &way);
@@ -210,10 +212,10 @@ private:
 
   /// What is known about the decisions (`select` and `choose`) in one iteration.
   struct DecisionCount {
-    Term numbers = nullptr; ///< The maximum of PathState::numbers after any decision.
+    Term numbers = nullptr;                            ///< The maximum of PathState::numbers after any decision.
     std::optional<std::vector<Term>> commonGuard = {}; ///< The conditions that hold at every decision.
-    bool hasGaps = false; ///< True if a path decides twice, so another may leave digits unused.
-    bool isComplete = true; ///< True if every inner loop has been counted.
+    bool hasGaps = false;       ///< True if a path decides twice, so another may leave digits unused.
+    bool isComplete = true;     ///< True if every inner loop has been counted.
     bool followsMembers = true; ///< True if no `choose` would get digits that it cannot use.
   };
 
@@ -232,9 +234,9 @@ private:
     /// iteration.
     Paths ways = {};
     bool hasOtherPaths = false; ///< True if further paths continue the loop, which `ways` omits.
-    bool hasRivals = false; ///< True if another path may be enabled together with the continuing one.
-    bool hasAttempts = false; ///< True if some path ends an attempt after its communication.
-    bool hasAccesses = false; ///< True if any path has accesses. They are not recorded in `ways`.
+    bool hasRivals = false;     ///< True if another path may be enabled together with the continuing one.
+    bool hasAttempts = false;   ///< True if some path ends an attempt after its communication.
+    bool hasAccesses = false;   ///< True if any path has accesses. They are not recorded in `ways`.
     std::vector<SharedAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the continuing path.
     DecisionCount decisions = {};
   };
@@ -327,7 +329,8 @@ private:
   static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
   /// Loops nested deeper than MaxLoopDepth are unrolled, for at most MaxIterations iterations.
   static constexpr unsigned MaxLoopDepth = 4, MaxIterations = 256;
-  static constexpr uint32_t FirstIterationIndex = FirstOwnIndex - MaxLoopDepth, WantedPassIndex = FirstIterationIndex - 1;
+  static constexpr uint32_t FirstIterationIndex = FirstOwnIndex - MaxLoopDepth,
+                            WantedPassIndex = FirstIterationIndex - 1;
 
   llvm::ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
@@ -348,28 +351,28 @@ private:
   llvm::SMRange running; ///< The innermost statement that is being run.
   size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
-  uint64_t effortOverMembers = 0; ///< The part of `effort` spent in runLoopOverMembers() and not rolled back.
-  uint64_t effort = 0; ///< The number of statements executed, including those rolled back.
+  uint64_t effortOverMembers = 0;   ///< The part of `effort` spent in runLoopOverMembers() and not rolled back.
+  uint64_t effort = 0;              ///< The number of statements executed, including those rolled back.
   uint64_t mostEffort = UINT64_MAX; ///< The value of `effort` at which unrolling a loop is abandoned.
-  bool needsPartner = false; ///< True if some path through the step has a communication, a call or an action.
+  bool needsPartner = false;        ///< True if some path through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< Always Now, except during a store.
   Stretched storing{};
   Paths attempts;
   llvm::ArrayRef<StepPath::Piece> path;
   std::optional<BoundSlice> boundSlice; ///< Built on demand, since few steps need it.
   bool makesHalves = false;
-  bool isInLoopOverMembers = false; ///< True while running an iteration whose test satisfies countsMembers().
-  bool seeksCompactForm = false; ///< True while running iterations for compactLoop().
-  const ir::Stmt *decidingLoop = nullptr; ///< The loop whose chosen number decides each `select` being run.
+  bool isInLoopOverMembers = false;          ///< True while running an iteration whose test satisfies countsMembers().
+  bool seeksCompactForm = false;             ///< True while running iterations for compactLoop().
+  const ir::Stmt *decidingLoop = nullptr;    ///< The loop whose chosen number decides each `select` being run.
   const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that the path had on entering `decidingLoop`.
-  Term iterationBase = nullptr; ///< If set, each iteration of `decidingLoop` consumes one digit in this base.
+  Term iterationBase = nullptr;     ///< If set, each iteration of `decidingLoop` consumes one digit in this base.
   DecisionCount *counted = nullptr; ///< The decisions of the current iteration, if they are being counted.
   DutyRecords dutyRecords;
   std::vector<DeferredDuty> deferredDuties;
   UsualBranch usualBranch = UsualBranch::None;
   bool mayLeaveEarly = false; ///< True inside a loop, a `switch` or a function.
   bool hasReachedLimit = false;
-  bool cutsLoops = false; ///< True inside a Retest, which drops paths with too many iterations.
+  bool cutsLoops = false;      ///< True inside a Retest, which drops paths with too many iterations.
   bool picksConstants = false; ///< True if each value of a choice gets a separate path.
 };
 

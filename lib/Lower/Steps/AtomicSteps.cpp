@@ -2,9 +2,9 @@
 
 #include "AtomicSteps.h"
 
+#include "../Channels/MessageRows.h"
 #include "AtomicRunner.h"
 #include "LoopBounds.h"
-#include "../Channels/MessageRows.h"
 
 #include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/SharedMemory.h"
@@ -358,7 +358,8 @@ Term AtomicRunner::withDefinedElements(Term term, DenseMap<Term, Term> &done) {
 
 /// A way that has failed goes to ERROR only when its own partner is ready. So if a condition may decide which partner
 /// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
-Term AtomicRunner::evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure, bool mayPartPartners) {
+Term AtomicRunner::evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure,
+                                  bool mayPartPartners) {
   earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
   SaveAndRestore withheld(deferredFailure, earlierFailure);
   return simplified(valueOf(condition, way));
@@ -403,7 +404,8 @@ bool AtomicRunner::hasComputedPositions(Term array, SmallPtrSetImpl<Term> &seen)
 }
 
 /// A condition without loops that holds wherever an array has an element outside of a range.
-Term AtomicRunner::mayLeaveRange(const PathState &way, const ProgramVariable &type, Term array, DenseMap<Term, Term> &done) {
+Term AtomicRunner::mayLeaveRange(const PathState &way, const ProgramVariable &type, Term array,
+                                 DenseMap<Term, Term> &done) {
   if (Term known = done.lookup(array))
     return known;
   if (isKnownWithin(way, type, array))
@@ -432,7 +434,7 @@ Term AtomicRunner::mayLeaveRange(const PathState &way, const ProgramVariable &ty
 
 /// A position behind which all elements of an array are within a range, so that a test can skip a list's free places.
 Term AtomicRunner::lastUncheckedPosition(const PathState &way, const ProgramVariable &type, Term array,
-                                        DenseMap<Term, Term> &done) {
+                                         DenseMap<Term, Term> &done) {
   if (Term known = done.lookup(array))
     return known;
   Term none = terms.integer(-1), last = terms.integer(static_cast<int64_t>(array->sort().length) - 1);
@@ -788,7 +790,8 @@ void AtomicRunner::join(PathState &way, const PathState &other) {
     way.values.emplace(id, current(way, id));
   for (auto &[id, value] : way.values)
     value = terms.ifThenElse(isOther, current(other, id), value);
-  for (Term PathState::*member : {&PathState::overflow, &PathState::lateFailure, &PathState::hasRead, &PathState::overwrites})
+  for (Term PathState::*member :
+       {&PathState::overflow, &PathState::lateFailure, &PathState::hasRead, &PathState::overwrites})
     if (way.*member != other.*member)
       way.*member = terms.ifThenElse(isOther, orNever(other.*member), orNever(way.*member));
   for (const Stretched &place : other.stretched)
@@ -1028,8 +1031,9 @@ AtomicRunner::Paths AtomicRunner::follow(const StepPath::Piece &piece, PathState
   running = edge.range();
   Paths ways = edge.test ? only(std::move(way)) : run(*edge.action, std::move(way));
   if (piece.ways != Wanted::All)
-    erase_if(ways,
-             [&](const PathState &one) { return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning); });
+    erase_if(ways, [&](const PathState &one) {
+      return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning);
+    });
   for (PathState &one : ways) {
     if (piece.ways == Wanted::Returning)
       one.step.exit = Kind::Block;

@@ -27,8 +27,8 @@ struct StepRules {
   RangeTests tests = RangeTests::AtOnce;
   /// Under a bound, these variables may leave their ranges within a step, as long as they come back.
   llvm::BitVector elastic = {};
-  bool makesAttempts = false;          ///< As in ProgramOptions.
-  bool inColumns = false; ///< True if long lists pass in columns (ColumnMessages.h), and only components send them.
+  bool makesAttempts = false; ///< As in ProgramOptions.
+  bool inColumns = false;     ///< True if long lists pass in columns (ColumnMessages.h), and only components send them.
   llvm::BitVector ignoredByBound = {}; ///< The variables that no bound reads, as far as is known.
   /// If set, a long step polls this and stops on false. The step then sets a `problem` that is not meant for the user.
   llvm::function_ref<bool(llvm::SMRange statement)> mayGoOn = {};
@@ -44,7 +44,7 @@ struct AtomicStep {
 
 /// Further results of atomicSteps().
 struct StepNotes {
-  std::vector<SharedAccess> reads; ///< The reads for ProgramLocation::reads.
+  std::vector<SharedAccess> reads;                          ///< The reads for ProgramLocation::reads.
   JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< None if the steps have ProgramAction::halves.
   std::vector<VariableId> returning = {};                   ///< As in JointStep.
 };

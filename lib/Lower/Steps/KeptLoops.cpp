@@ -162,7 +162,8 @@ bool AtomicRunner::findLoopFixpoint(const ir::Stmt &loop, PathState &before, Ite
 }
 
 /// It is empty if the loop has no known bound.
-std::optional<int64_t> AtomicRunner::maxIterationsOf(const ir::Stmt &loop, const Iteration &round, const PathState &before) {
+std::optional<int64_t> AtomicRunner::maxIterationsOf(const ir::Stmt &loop, const Iteration &round,
+                                                     const PathState &before) {
   constexpr int64_t MostRounds = 1 << 20;
   LoopBounds bounds(round.test, trustedVariables(), terms);
   std::optional<DynamicAPInt> least = bounds.rounds(round.values);
@@ -410,8 +411,8 @@ Term AtomicRunner::choosePosition(const Iteration &round, int64_t rounds, PathSt
 
 /// Runs the usual rounds as a Loop, and then the first round that is not one of them. It adds the ways that leave the
 /// loop there to `left`, and returns those that go on.
-AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Iteration round, int64_t rounds, PathState way,
-                                                Paths &left) {
+AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Iteration round, int64_t rounds,
+                                                     PathState way, Paths &left) {
   // Only the round that is run for itself makes attempts, so a copy of the way stops at each position for them.
   if (round.hasAttempts && !round.hasRivals) {
     Iteration stopping = round;
@@ -461,7 +462,7 @@ AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Itera
 
 /// There is no result if the ways differ from the usual one too often.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const ir::Stmt &loop, const PathState &start,
-                                                                       UsualBranch usual) {
+                                                                           UsualBranch usual) {
   constexpr unsigned MostDeviations = 3, MostLoops = 64;
   auto decidesInRounds = [&](const ir::Stmt &s) { return &s != &loop && s.isLoop() && makesDecisions(s); };
   if (!keepsLoops || (!decidingLoop && contains(loop, decidesInRounds)))
@@ -477,10 +478,11 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const
       return std::nullopt;
     Iteration round;
     std::optional<int64_t> rounds = findUsualIteration(loop, way, round);
-    if (Term inState = rounds ? LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values) : nullptr)
+    if (Term inState =
+            rounds ? LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values) : nullptr)
       result.followsMembers |= countsMembers(inState);
     for (PathState &next : rounds ? runUsualIterations(loop, std::move(round), *rounds, std::move(way), left)
-                            : runIteration(loop, std::move(way), left)) {
+                                  : runIteration(loop, std::move(way), left)) {
       if (next.step.communication == start.step.communication) {
         pending.emplace_back(std::move(next), deviations + 1);
         continue;

@@ -144,7 +144,8 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
   if (!numbers.ofIteration || !numbers.rounds)
     return std::nullopt;
   // The length of a message has no range, so the most rounds bound it. One more round may begin and fail the test.
-  if (std::optional<int64_t> most = ranges.bounds(numbers.rounds).high ? std::nullopt : maxIterationsOf(loop, round, way))
+  if (std::optional<int64_t> most =
+          ranges.bounds(numbers.rounds).high ? std::nullopt : maxIterationsOf(loop, round, way))
     numbers.rounds = lesserOf(numbers.rounds, terms.integer(*most + 1), terms);
   numbers.rounds = simplified(numbers.rounds);
   numbers.all = terms.make(TermOp::Power, {numbers.ofIteration, numbers.rounds}, Sort::integer());
@@ -176,7 +177,8 @@ Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &
 
 /// Runs the deciding loop for a number, and adds the ways behind it to `left`. The result has those that have got a
 /// label and go on to another round, for which the number does not decide. It is empty if the loop cannot be run so.
-std::optional<AtomicRunner::Paths> AtomicRunner::runByNumber(const ir::Stmt &loop, Term number, PathState way, Paths &left) {
+std::optional<AtomicRunner::Paths> AtomicRunner::runByNumber(const ir::Stmt &loop, Term number, PathState way,
+                                                             Paths &left) {
   auto [ofLaterIterations, ofIteration, unused] = digits();
   Term zero = terms.integer(0);
   way.values[ofLaterIterations] = iterationBase ? number : zero;

@@ -158,7 +158,7 @@ void AtomicRunner::finishFailed(const ir::Stmt &loop, Paths &ways, Paths &left) 
 
 /// There is no result if `givesUp` says so. It is told after each round how many ways go on.
 std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &loop, Paths ways,
-                                                             function_ref<bool(size_t ways)> givesUp) {
+                                                                function_ref<bool(size_t ways)> givesUp) {
   Paths left;
   if (loop.kind == Kind::While)
     ways = branch(loop, std::move(ways), left);
@@ -177,7 +177,8 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
     if (isEndless && cutsLoops)
       break;
     if (isEndless)
-      refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxIterations) + " rounds")
+      refuse(loop.range,
+             "within one step a loop needs a constant bound, of at most " + Twine(MaxIterations) + " rounds")
           .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
     ways = branch(loop, runBody(loop, std::move(ways), left), left);
     failedRounds += any_of(ways, std::mem_fn(&PathState::surelyFails));
@@ -218,8 +219,8 @@ void AtomicRunner::rollBack(const Checkpoint &mark) {
 
 /// There is no result as soon as the step is expected to get more than `most` statements. That is foreseen only if the
 /// most rounds of the loop are given.
-std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfItFits(const ir::Stmt &loop, const PathState &way, unsigned most,
-                                                                 int64_t capacity) {
+std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfItFits(const ir::Stmt &loop, const PathState &way,
+                                                                unsigned most, int64_t capacity) {
   Checkpoint start = mark();
   LoopGrowth growth(capacity);
   // Below the limit of a step, `most` says what the attempt is worth, so the attempts at inner loops count too.
@@ -299,7 +300,8 @@ bool AtomicRunner::hasFewFixedIterations(const ir::Stmt &loop, PathState way) {
   Iteration round;
   bool hasRounds = findUsualIteration(loop, way, round).has_value();
   rollBack(start);
-  Term inState = hasRounds ? LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values) : nullptr;
+  Term inState =
+      hasRounds ? LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values) : nullptr;
   return hasRounds && !(inState && countsMembers(inState));
 }
 
@@ -375,7 +377,8 @@ AtomicRunner::Paths AtomicRunner::runLoop(const ir::Stmt &loop, PathState way) {
     if (hasSinglePathBody(loop))
       ways = buildLoopTerm(loop, way);
     else if (!cutsLoops && !picksConstants)
-      ways = mayJoinWays && iteratesOverMembers(loop, way) ? runLoopOverMembers(loop, way) : runBranchingLoop(loop, way);
+      ways =
+          mayJoinWays && iteratesOverMembers(loop, way) ? runLoopOverMembers(loop, way) : runBranchingLoop(loop, way);
   }
   if (!ways)
     ways = unrollStepLoop(loop, only(std::move(way)));

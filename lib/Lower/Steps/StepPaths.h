@@ -28,8 +28,8 @@ struct StepPath {
     Paths ways = Paths::All;
   };
   llvm::SmallVector<Piece, 2> pieces;
-  std::optional<Point> to; ///< The target. If empty, the last piece ends the step and determines the target.
-  bool onlyFails = false; ///< True if the path is a step only when it fails, as when an argument is out of range.
+  std::optional<Point> to;    ///< The target. If empty, the last piece ends the step and determines the target.
+  bool onlyFails = false;     ///< True if the path is a step only when it fails, as when an argument is out of range.
   bool awaitsPartner = false; ///< True if `onlyFails`, and a continuation of the path may have to wait for a partner.
   bool isUnfair = false;
 };
@@ -82,7 +82,7 @@ private:
   StepLocation place;
   llvm::SmallVector<StepPath::Piece, 2> pieces;
   uint32_t paths = 0;
-  bool isUnfair = false; ///< True if the current path is unfair so far.
+  bool isUnfair = false;                             ///< True if the current path is unfair so far.
   llvm::DenseSet<std::pair<Point, uint32_t>> onPath; ///< The points on the current path, each with its Progress::laps.
   llvm::DenseSet<std::tuple<Point, uint32_t, uint8_t>> seen;
 };

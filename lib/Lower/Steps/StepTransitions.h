@@ -21,7 +21,7 @@ public:
   std::pair<bool, bool> exitKinds(const ir::Stmt &action);
 
   StepRules rules;
-  std::vector<SharedAccess> reads; ///< The reads for ProgramLocation::reads, which of() collects.
+  std::vector<SharedAccess> reads;   ///< The reads for ProgramLocation::reads, which of() collects.
   std::vector<JointStep> jointSteps; ///< The joint steps of the paths, which of() collects.
 
 private:

@@ -38,7 +38,7 @@ struct CodeContents {
   std::vector<Name> names;
   std::vector<llvm::StringRef> fields; ///< The names that follow a dot in an expression.
   std::vector<llvm::StringRef> bound;  ///< The variables that indices declare.
-  std::vector<Call> calls; ///< The calls of functions and operations.
+  std::vector<Call> calls;             ///< The calls of functions and operations.
   std::vector<const ast::LabelPart *> actionWords;
   std::vector<const ast::Statement *> statements;
   bool stores = false;

@@ -239,7 +239,8 @@ private:
     scope.seesShared = !function.isOperation || namesShared(&function);
     if (function.body && function.isOperation) {
       StringRef body = spellingOf(function.body->range), guard = function.guard ? conditionOf(*function.guard) : body;
-      open(function.guard ? Form::Written : Form::NewGuard, guard, scope, /*hasElseBranch=*/false).name = scope.function;
+      open(function.guard ? Form::Written : Form::NewGuard, guard, scope, /*hasElseBranch=*/false).name =
+          scope.function;
       addProbe({edit(guard.take_front(function.guard ? guard.size() : 0), function.guard ? "true" : ""),
                 after(body.take_front(), cat(probeStatements(), "assume(probe_free); "))});
     }
@@ -359,9 +360,9 @@ ModelEdit ConditionSite::editWith(const std::string &condition, Use use, StringR
       whole = cat(parenthesizedIfHas(text, "||"), " && ", parenthesizedIfHas(condition, "||"));
     else if (use == Use::Widening)
       whole = cat(parenthesizedIfHas(text, "&&"), " || ", parenthesizedIfHas(condition, "&&"));
-    edit.kind = use == Use::Alone                     ? EditKind::Operand
+    edit.kind = use == Use::Alone                       ? EditKind::Operand
                 : use == Use::Widening || hasElseBranch ? EditKind::Widen
-                                                      : EditKind::Narrow;
+                                                        : EditKind::Narrow;
     edit.changes = {source.edit(text, whole)};
     edit.description = describeReplacement(text, whole);
     edit.condition = use == Use::Narrowing ? condition : whole;

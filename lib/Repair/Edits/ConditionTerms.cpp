@@ -57,8 +57,8 @@ std::vector<StringRef> SiteTermFinder::variablesFor(const SourceType &member) {
   std::vector<StringRef> names;
   for (const Symbol *variable : variables)
     if (SourceType type = meanings.typeOf(*variable); variable->kind != SymbolKind::SharedVariable &&
-                                                       areInterchangeable(member, type) && areSame(member.low, type.low) &&
-                                                       areSame(member.high, type.high))
+                                                      areInterchangeable(member, type) &&
+                                                      areSame(member.low, type.low) && areSame(member.high, type.high))
       names.push_back(variable->name);
   return names;
 }

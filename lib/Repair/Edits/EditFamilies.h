@@ -35,7 +35,8 @@ public:
   const SystemCode &system;
   const Outline &own;
   Vocabulary &vocabulary;
-  std::vector<ModelEdit> &edits; ///< The output. Starts with EditContext::computed and the edits of earlier definitions.
+  std::vector<ModelEdit>
+      &edits;               ///< The output. Starts with EditContext::computed and the edits of earlier definitions.
   llvm::StringRef function; ///< The function that the next edits are in.
 };
 

@@ -61,7 +61,7 @@ public:
   /// The size of some code, independent of its layout and the lengths of its names.
   struct Size {
     ptrdiff_t tokens = 0;
-    ptrdiff_t signs = 0; ///< The number of characters in operators and numbers.
+    ptrdiff_t signs = 0;    ///< The number of characters in operators and numbers.
     bool hasNumber = false; ///< True if the code has a number other than 0.
   };
 

@@ -69,8 +69,9 @@ void Fillings::addTerms(DataType sort, unsigned size) {
     if (term.sort() != sort || (term.size != size && !isNegated))
       continue;
     bool hasSign = isNegated || term.text.starts_with("-");
-    Expression expression{(isNegated ? "!" : "") + term.text, hasSign ? FillingPrecedence::Negation : FillingPrecedence::Word,
-                          term.role, sample(term, number)};
+    Expression expression{(isNegated ? "!" : "") + term.text,
+                          hasSign ? FillingPrecedence::Negation : FillingPrecedence::Word, term.role,
+                          sample(term, number)};
     if (isNegated)
       for (double &value : expression.values)
         value = 1 - value;
@@ -80,7 +81,8 @@ void Fillings::addTerms(DataType sort, unsigned size) {
     return;
   for (bool value : {true, false}) {
     std::string text = isa<ast::ProcessDefinition>(hole.definition) ? utostr(value) : toStringRef(value).str();
-    keep(sort, size, {text, FillingPrecedence::Word, HoleTerm::Role::Literal, std::vector<double>(FillingValuations, value)});
+    keep(sort, size,
+         {text, FillingPrecedence::Word, HoleTerm::Role::Literal, std::vector<double>(FillingValuations, value)});
   }
 }
 

@@ -21,7 +21,8 @@ static FillingPrecedence tightnessWithin(ast::Node user) {
            : binary->op == And                                    ? FillingPrecedence::And
            : binary->op == In || isComparisonOperator(binary->op) ? FillingPrecedence::Sum
                                                                   : FillingPrecedence::Word;
-  return user.is<ast::UnaryExpr, ast::QuantifierExpr, ast::Alternative>() ? FillingPrecedence::Word : FillingPrecedence::Or;
+  return user.is<ast::UnaryExpr, ast::QuantifierExpr, ast::Alternative>() ? FillingPrecedence::Word
+                                                                          : FillingPrecedence::Or;
 }
 
 /// Whether another statement stands right behind that of a hole, so that a jump would cut it off.

@@ -14,9 +14,9 @@ namespace tenon {
 enum class CallRole {
   Take, ///< Acquires: changes the provider in a way that another operation undoes, and waits only for that, or fails.
   Release, ///< Undoes a Take.
-  Wait, ///< Waits for anything else.
-  Wake, ///< Changes only variables that waits depend on, and may end a wait.
-  Enlist, ///< Changes only variables that waits depend on, and ends no wait.
+  Wait,    ///< Waits for anything else.
+  Wake,    ///< Changes only variables that waits depend on, and may end a wait.
+  Enlist,  ///< Changes only variables that waits depend on, and ends no wait.
   Read,
   Write,
 };

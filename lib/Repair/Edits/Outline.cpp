@@ -91,8 +91,9 @@ Outline::Outline(const ast::Definition &definition, const EditContext &words)
     extension = component->extension;
     ArrayRef<const ast::Statement *> items = component->items;
     auto isHead = [&](const ast::Statement *item) {
-      return isa<ast::FunctionStatement>(item) || (isa<ast::DeclareStatement>(item) && CodeContents(item).calls.empty() &&
-                                                   !EffectFinder(meanings, words.system).of(item).readsShared);
+      return isa<ast::FunctionStatement>(item) ||
+             (isa<ast::DeclareStatement>(item) && CodeContents(item).calls.empty() &&
+              !EffectFinder(meanings, words.system).of(item).readsShared);
     };
     for (Step unused; !items.empty() && (component->isAutomaton || isHead(items.front())); items = items.drop_front())
       add(*items.front(), scope, unused);
@@ -157,7 +158,8 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
                   any_of(conditional->branches, [](const auto &branch) { return isErrorBody(branch.body); });
     for (const ast::IfBody::Branch &branch : conditional->branches) {
       if (!isTest)
-        expressions.push_back({branch.condition, at(branch.condition->range.Start, scope), true, /*hasElseBranch=*/true});
+        expressions.push_back(
+            {branch.condition, at(branch.condition->range.Start, scope), true, /*hasElseBranch=*/true});
       add(branch.body, scope);
       for (const ast::ProcessBody *way : {branch.body, conditional->otherwise})
         if (way && !isTest)

@@ -29,11 +29,11 @@ struct Outline {
   };
   struct Step {
     llvm::StringRef text;
-    Scope scope; ///< The scope just before the step.
-    bool isSimple = true; ///< True unless the step is a declaration, test, loop or choice.
+    Scope scope;           ///< The scope just before the step.
+    bool isSimple = true;  ///< True unless the step is a declaration, test, loop or choice.
     llvm::StringRef plain; ///< The text of a simple step without `idle`, its guard and its semicolon.
     const ast::Statement *statement = nullptr; ///< Null in an alternative, and at the end of a row.
-    const ast::Action *action = nullptr; ///< Set only for the actions of an alternative.
+    const ast::Action *action = nullptr;       ///< Set only for the actions of an alternative.
     const ast::Statement *core = nullptr; ///< The statement in `statement` or `action`, without `idle` and its guard.
     bool isIdle = false, isGuarded = false;
   };
@@ -42,8 +42,8 @@ struct Outline {
     std::vector<Step> steps;
     const ast::Alternative *alternative = nullptr;
     bool lacksBraces = false;
-    bool isBranch = false; ///< True if the row is a branch of a `select`.
-    bool isChosen = false; ///< True if the row is the body of a `choose`.
+    bool isBranch = false;                   ///< True if the row is a branch of a `select`.
+    bool isChosen = false;                   ///< True if the row is the body of a `choose`.
     const ast::ChoiceBody *choice = nullptr; ///< The choice that the alternative belongs to.
 
     llvm::StringRef text() const;
@@ -60,8 +60,8 @@ struct Outline {
     const ast::Expr *root;
     Scope scope;
     bool isCondition;
-    bool hasElseBranch = false; ///< True if another branch runs when the condition is false.
-    bool isSize = false; ///< True if the expression gives the number of participants in a composition.
+    bool hasElseBranch = false;   ///< True if another branch runs when the condition is false.
+    bool isSize = false;          ///< True if the expression gives the number of participants in a composition.
     llvm::StringRef subject = {}; ///< The statement, declarator, action or next state that a value belongs to.
   };
   struct Operand {
@@ -84,7 +84,7 @@ struct Outline {
   std::vector<std::pair<llvm::StringRef, llvm::StringRef>> branches;
   std::vector<Operand> operands;
   std::vector<const ast::FunctionStatement *> functions;
-  std::vector<const ast::LabelElement *> calledLabels; ///< The label of each call, with prefixes: `cond[i].signal`.
+  std::vector<const ast::LabelElement *> calledLabels;    ///< The label of each call, with prefixes: `cond[i].signal`.
   std::vector<const ast::RelabelClause *> relabelClauses; ///< Each has a new and an old label.
 
 private:

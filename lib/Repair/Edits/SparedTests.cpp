@@ -137,7 +137,8 @@ private:
   }
 
   /// Whether all calls of a function are `asserted`, and none tests the function itself, as `assert(has(3))` does.
-  bool isOnlyAsserted(const ast::FunctionStatement &function, const Outline &owner, const CodeContents &asserted) const {
+  bool isOnlyAsserted(const ast::FunctionStatement &function, const Outline &owner,
+                      const CodeContents &asserted) const {
     // The text also has the components of other systems.
     bool isGlobal = isa<ast::FunctionDefinition>(owner.definition);
     std::vector<StringRef> scopes{isGlobal ? system.words.text : spellingOf(owner.definition.range)};
@@ -170,7 +171,8 @@ private:
   }
 
   /// Returns the condition of the innermost `if` around some code, and the way in which the code lies.
-  static std::pair<const ast::Expr *, const ast::Statement *> innermostCondition(StringRef code, const CodeContents &all) {
+  static std::pair<const ast::Expr *, const ast::Statement *> innermostCondition(StringRef code,
+                                                                                 const CodeContents &all) {
     for (const ast::Statement *statement : reverse(all.statements))
       if (const auto *conditional = dyn_cast<ast::IfStatement>(statement))
         for (const ast::IfStatement::Branch &branch : reverse(conditional->branches))

@@ -17,8 +17,8 @@ bool onlyAsserts(const ast::Statement *statement);
 bool hasAssertOrAccept(const ast::Statement &statement);
 
 class SystemCode;
-/// Removes the edits that change an `assert`, or a condition that is part of one. This is the part of dropEditsOfTests() that
-/// does not depend on the goals.
+/// Removes the edits that change an `assert`, or a condition that is part of one. This is the part of
+/// dropEditsOfTests() that does not depend on the goals.
 void dropEditsOfAssertions(std::vector<ModelEdit> &edits, const SystemCode &system);
 
 } // namespace tenon

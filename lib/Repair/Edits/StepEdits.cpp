@@ -165,7 +165,7 @@ private:
     // An action that is new to an instance binds it wherever it stands. Parameters may keep one from a step of its
     // text.
     if (!other.affectsAlphabet || (vocabulary.timesWritten(other.key) > 0 &&
-                                  none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
+                                   none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
       made.probes = {probe};
     if (isPassedThrough(row, at))
       made.onlyAction = wordOfAction(other);

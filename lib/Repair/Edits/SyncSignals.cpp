@@ -115,7 +115,8 @@ private:
     if (!simple || effects.callsFunction || !code.onlyCalls(effects, CallRole::Wake))
       return;
     const OperationCall &old = effects.calls.front();
-    if (providerKeyOf(old) == providerKeyOf(wake) && old.name != wake.name && code.roles.storesToSameVariables(old, wake))
+    if (providerKeyOf(old) == providerKeyOf(wake) && old.name != wake.name &&
+        code.roles.storesToSameVariables(old, wake))
       code.add(EditKind::Sibling, block, at,
                {code.edit(spellingOf(simple->step.target->parts.back().range), wake.name.str())},
                cat(quote(textOfCall(old)), " becomes ", quote(textOfCall(wake))));

@@ -174,7 +174,8 @@ std::string SystemCode::evidenceFor(const Outline::Row &row, size_t at, size_t c
   if (gain <= 0 || gained.empty())
     return "";
   const Sequence &model = gained.front();
-  std::string place = isInEditedFile(*model.owner) ? words.nameOfPlace(model.start) : nameOf(model.owner->definition).str();
+  std::string place =
+      isInEditedFile(*model.owner) ? words.nameOfPlace(model.start) : nameOf(model.owner->definition).str();
   return place + " has the same sequence";
 }
 

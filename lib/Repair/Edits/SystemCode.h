@@ -20,12 +20,12 @@ struct StepForm {
   enum class Kind { Compound, Action, Message, Call, Store, Atomic, Jump };
   Kind kind = Kind::Compound;
   std::string prefix = {}, rest = {}; ///< For example, `cond[i].` and `signal()`. Without comments.
-  llvm::StringRef word = {}; ///< The name of the action, channel or callee, such as `signal`.
-  bool isPlainCall = false; ///< True for a call without arguments.
+  llvm::StringRef word = {};          ///< The name of the action, channel or callee, such as `signal`.
+  bool isPlainCall = false;           ///< True for a call without arguments.
   bool stores = false, communicates = false;
   llvm::StringRef key = {}, keyOfRest = {};
   llvm::StringRef target = {}; ///< The variable that a receive or an inserted store changes.
-  std::string value = {}; ///< The value of an inserted store or send.
+  std::string value = {};      ///< The value of an inserted store or send.
   /// True if the step may affect an alphabet even where it is unreachable. That is so if it has an action or a message,
   /// possibly in a function that it calls, or if it stores to a parameter, which would otherwise be a constant index.
   bool affectsAlphabet = true;
@@ -38,7 +38,7 @@ struct StepForm {
 /// The analysis of a step that is written in the model.
 struct WrittenStep : StepForm {
   std::optional<ast::SimpleStatement> simple; ///< Set for an action, a message, a call and a store.
-  CodeContents contents; ///< Both `contents` and `effects` include the guard.
+  CodeContents contents;                      ///< Both `contents` and `effects` include the guard.
   Effects effects;
 
   bool usesShared() const { return effects.readsShared || effects.writesShared; }

@@ -24,7 +24,7 @@ public:
   struct Condition {
     std::string text;
     std::vector<llvm::StringRef> operands = {}; ///< The names and values that the condition compares.
-    std::string opposite = {}; ///< The negation. Known only for abduced conditions.
+    std::string opposite = {};                  ///< The negation. Known only for abduced conditions.
     bool isAbduced = false;
   };
   struct State {

@@ -30,7 +30,8 @@ static RunSet allRunsOf(const EventGraph &graph) {
 }
 
 struct FixJudge::Faulty {
-  Faulty(std::vector<EventGraph> given, PassingCriteria end, RunEvents &events) : graphs(std::move(given)), events(events) {
+  Faulty(std::vector<EventGraph> given, PassingCriteria end, RunEvents &events)
+      : graphs(std::move(given)), events(events) {
     for (const EventGraph &graph : graphs) {
       Occurrences own(passing.emplace_back(graph, passingStatesOf(graph, end)), events);
       if (ofPassing)

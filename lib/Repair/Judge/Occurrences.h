@@ -21,7 +21,7 @@ struct Occurrences {
     ThreadSet threads = 0;
     RunEvent::Kind kind = RunEvent::Kind::Action;
     std::string_view topic;
-    std::string_view operation = {}; ///< Set only for a synchronization.
+    std::string_view operation = {};      ///< Set only for a synchronization.
     bool takes = false, isAtomic = false; ///< See RunEvent.
     auto operator<=>(const Use &) const = default;
   };
@@ -45,7 +45,7 @@ struct Occurrences {
   /// The statements that do more than acquire and release a lock, by thread and synchronization object.
   std::map<std::pair<ThreadSet, std::string_view>, std::set<uint32_t>> signals;
   ThreadSet working = 0; ///< The threads that do some work on their own.
-  ThreadSet active = 0; ///< The threads that take part in some work, or in a joint action.
+  ThreadSet active = 0;  ///< The threads that take part in some work, or in a joint action.
 
 private:
   void findSignals(const RunSet &runs, const RunEvents &table);

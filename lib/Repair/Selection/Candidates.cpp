@@ -144,7 +144,8 @@ bool Candidates::selectBase(LoadedModel &loaded, DefinitionGraph &known) {
   wordsOfBase->nameOfLine = [this](size_t line) { return faulty.settings.nameOfLine(line, base->text()); };
   wordsOfBase->guessesConditions = false;
   failure.reset();
-  if (BadRun run; faulty.isRefutableByRun(faulty.question) && faulty.refute(faulty.aims.front(), loaded.lowering(), &run))
+  if (BadRun run;
+      faulty.isRefutableByRun(faulty.question) && faulty.refute(faulty.aims.front(), loaded.lowering(), &run))
     failure = std::move(run);
   locks = LockBalance(*wordsOfBase);
   return true;
@@ -230,7 +231,7 @@ Candidates::ProbeResult Candidates::tryProbe(const SourceEdit &probe) {
     return {};
   auto isLoneProbe = [&](const auto &action) { return action.second == 1 && isProbe(action.first, *space); };
   bool isAvoidedByRun = any_of(space->partners, isLoneProbe) && !(failure->isDeadlock && mayProbeWait(*space)) &&
-                     reproducesFailure(*space, *failure);
+                        reproducesFailure(*space, *failure);
   return {isAvoidedByRun, version.work + space->work};
 }
 
@@ -244,7 +245,7 @@ void Candidates::prefetchEdits(ArrayRef<const ModelEdit *> edits) {
       if (probeResults.try_emplace({probe.offset, probe.text}).second)
         probes.push_back(&probe);
   std::vector<ProbeResult> found = computeInSlices<ProbeResult>(probes.size(), /*sliceSize=*/2, jobs, faulty.budget,
-                                                        [&](size_t i) { return tryProbe(*probes[i]); });
+                                                                [&](size_t i) { return tryProbe(*probes[i]); });
   for (auto [probe, probing] : zip(probes, found))
     probeResults[{probe->offset, probe->text}] = probing;
 }

@@ -32,7 +32,9 @@ private:
     /// Charged when the result is first used, so that the number of jobs does not affect the search.
     uint64_t work = 0;
 
-    friend void carryMembers(Parcel &parcel, ProbeResult &probing) { parcel.carry(probing.isAvoidedByRun, probing.work); }
+    friend void carryMembers(Parcel &parcel, ProbeResult &probing) {
+      parcel.carry(probing.isAvoidedByRun, probing.work);
+    }
   };
 
   /// Selects the text whose edits are tried. Returns false if it has no edits.

@@ -16,14 +16,14 @@ namespace tenon {
 /// A simple statement, or the head of a compound statement.
 struct CodeItem {
   enum class Kind {
-    Start, ///< The start of a component or a function.
-    Head, ///< The head of a compound statement, such as `if (c)` or `select`.
-    Assertion, ///< An assertion, with any conditions and loops that enclose only assertions.
+    Start,       ///< The start of a component or a function.
+    Head,        ///< The head of a compound statement, such as `if (c)` or `select`.
+    Assertion,   ///< An assertion, with any conditions and loops that enclose only assertions.
     Action,      ///< A plain action, or the name of a `step`.
     Jump,        ///< `return`, `break` or `continue`
     Declaration, ///< A declaration, possibly with initial values.
     Guard,       ///< `when (c)` or `assume(c)`
-    Bracket, ///< A lock is acquired or released, or an `atomic` block begins or ends.
+    Bracket,     ///< A lock is acquired or released, or an `atomic` block begins or ends.
     Work,        ///< A store, a message or a call.
   };
   Kind kind = Kind::Work;
@@ -39,7 +39,7 @@ struct CodeItem {
   llvm::SmallVector<const ast::Statement *, 1> marks;
 
   const CodeItem *parent = nullptr; ///< The innermost enclosing Head or Start.
-  size_t way = 0; ///< The index of the parent's branch that contains the item. `else` is the second of an `if`.
+  size_t way = 0;      ///< The index of the parent's branch that contains the item. `else` is the second of an `if`.
   size_t position = 0; ///< The index in CodeItems::all.
 
   /// Returns the index of the branch of `head` that contains this item at any depth, if any.

@@ -182,8 +182,9 @@ private:
     };
     for (const Goal *goal : loaded.theModel().goalsAbout(definition))
       if (goal->contract && goal->expectation != Goal::Expectation::Violated)
-        add({goal, goal->contract->parameters.empty() || !failing.arguments.empty() ? failing.arguments
-                                                                                    : isolatedArgumentsOf(*goal->contract)});
+        add({goal, goal->contract->parameters.empty() || !failing.arguments.empty()
+                       ? failing.arguments
+                       : isolatedArgumentsOf(*goal->contract)});
     for (const Goal &goal : loaded.theModel().goals)
       if (goal.method.text == ContractsMethod)
         if (auto used = argumentsIn(goal.subject.text, definition, loaded.lowering()); !used.empty()) {

@@ -11,9 +11,9 @@ namespace tenon {
 /// A classification of the composed system's actions, each identified by the last word of its label.
 struct ActionFacts {
   llvm::StringSet<> joint; ///< The actions on which several processes or components synchronize.
-  llvm::StringSet<> lone; ///< The actions that one process does alone, although others with the same word are joint.
+  llvm::StringSet<> lone;  ///< The actions that one process does alone, although others with the same word are joint.
   llvm::StringSet<> calls; ///< The operations.
-  bool isRace = false; ///< True if the failure requires a thread to be preempted.
+  bool isRace = false;     ///< True if the failure requires a thread to be preempted.
 };
 
 /// Returns the last words of the actions of lock-like processes: those with two states, which do nothing on their own

@@ -33,10 +33,10 @@ struct Look {
 void carryMembers(Parcel &parcel, Look &look) {
   auto &[outcome, loses, harms, changesQuestion, depth, stillViolated, against, notes] = look.assessment;
   parcel.carry(outcome, loses, harms, changesQuestion, depth, stillViolated, notes, look.work);
-  auto &[missingActions, failures, lostWork, exceedsTypo, changesCheckedValues, suppliesNoMissingStep, misplacedSteps, changedRuns] =
-      against;
-  parcel.carry(missingActions, failures, lostWork, exceedsTypo, changesCheckedValues, suppliesNoMissingStep, misplacedSteps,
-               changedRuns);
+  auto &[missingActions, failures, lostWork, exceedsTypo, changesCheckedValues, suppliesNoMissingStep, misplacedSteps,
+         changedRuns] = against;
+  parcel.carry(missingActions, failures, lostWork, exceedsTypo, changesCheckedValues, suppliesNoMissingStep,
+               misplacedSteps, changedRuns);
 }
 
 /// Says why a text is no edit, if its syntax or its types tell that.

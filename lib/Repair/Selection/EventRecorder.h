@@ -15,7 +15,7 @@ namespace tenon {
 struct ModelEvents {
   RunEvents table;
   llvm::StringSet<> goalWords; ///< The words that occur in the goals.
-  llvm::StringSet<> judged; ///< The variables whose values flow into goals or assertions.
+  llvm::StringSet<> judged;    ///< The variables whose values flow into goals or assertions.
   LockOperations locks;
   bool isFaultyVersion = true; ///< True while the graph being built is one of the faulty model.
 
@@ -26,9 +26,11 @@ struct ModelEvents {
     return table.bitOf(formerNames.contains(thread) ? formerNames[thread] : thread, shownName);
   }
 
-  /// Returns true if the faulty model lacks this variable, provider or condition. While `isFaultyVersion` is set, the call
-  /// records the name instead, so it must be made for each name of the faulty model.
-  bool isNew(llvm::StringRef name) { return isFaultyVersion ? (oldNames.insert(name), false) : !oldNames.contains(name); }
+  /// Returns true if the faulty model lacks this variable, provider or condition. While `isFaultyVersion` is set, the
+  /// call records the name instead, so it must be made for each name of the faulty model.
+  bool isNew(llvm::StringRef name) {
+    return isFaultyVersion ? (oldNames.insert(name), false) : !oldNames.contains(name);
+  }
 
 private:
   llvm::StringSet<> oldNames;
@@ -91,7 +93,7 @@ private:
   const ProgramSystem *system = nullptr;
   std::optional<StepStores> stores;
   std::optional<SyncVariables> waiting;
-  bool hasArguments = false; ///< True if some `step` has arguments. Their variables may be read nowhere else.
+  bool hasArguments = false;   ///< True if some `step` has arguments. Their variables may be read nowhere else.
   std::vector<ThreadSet> bits; ///< The thread bit of each component, or 0 if it never moves on its own.
   llvm::BitVector isProvider, isNewProvider, isNewVariable;
   std::map<std::tuple<LabelId, bool, llvm::SmallVector<Mover, 2>>, std::vector<Part>> knownParts;

@@ -62,7 +62,7 @@ std::optional<std::string> describeFailingStatements(FaultyModel &faulty) {
   const RepairQuestion &asked = faulty.question;
   std::unique_ptr<StateSpace> space =
       faulty.isRefutableByRun(asked) ? faulty.regret.spaceFor(asked.system, asked.property, faulty.original.lowering())
-                               : nullptr;
+                                     : nullptr;
   std::optional<StateId> count = space && space->programs() ? exploreWhole(*space, WholeSystemWork) : std::nullopt;
   if (!count)
     return std::nullopt;

@@ -13,7 +13,7 @@ namespace tenon {
 
 // The limits of the search. Work is in the units of StateSpace::work, a few million of which take a second.
 constexpr uint64_t QuickCheckWork = 30'000; ///< The limit for a quick check of one version.
-constexpr uint64_t ProofWork = 1'500'000; ///< The limit for comparing a proved version with the faulty model.
+constexpr uint64_t ProofWork = 1'500'000;   ///< The limit for comparing a proved version with the faulty model.
 constexpr double ProofSeconds = 2; ///< The time for a first proof attempt, since a solver does not count its work.
 
 /// A budget that ends with `outer`, or after some seconds. Unless `isTimed`, the seconds are converted to a work limit.
@@ -36,7 +36,7 @@ struct Aim {
 
 /// A counterexample that is known or quickly found.
 struct Refutation {
-  size_t depth = 0; ///< The run's length, or 0 if the version fails as the text before the edit did.
+  size_t depth = 0;   ///< The run's length, or 0 if the version fails as the text before the edit did.
   std::string forLog; ///< A description, made only while repair logging is on.
 };
 
@@ -79,13 +79,13 @@ public:
 
   llvm::StringRef file;
   const RepairQuestion &goal;
-  RepairQuestion question; ///< The goal, with the edited side as its system.
+  RepairQuestion question;        ///< The goal, with the edited side as its system.
   RepairSettings settings, alone; ///< `alone` has a single job, since the quick checks already run in parallel.
   const Budget &budget;
   uint64_t &work;
   LoadedModel original;
   Answer asWritten;
-  std::vector<Aim> aims; ///< The question under repair comes first.
+  std::vector<Aim> aims;                 ///< The question under repair comes first.
   std::vector<RepairQuestion> unreached; ///< The forbidden targets that the faulty model avoids.
   std::vector<Rational> numbers;
   Regret regret{original, settings, numbers, budget};

@@ -13,7 +13,7 @@ constexpr uint64_t FillingCheckWork = 30'000;
 /// The defects in the systems of a filled model, regardless of the goals.
 struct FillingFlaws {
   size_t faults = 0; ///< Counts ERROR, deadlock, and stuck threads.
-  size_t dead = 0; ///< The number of actions and statements that cannot happen.
+  size_t dead = 0;   ///< The number of actions and statements that cannot happen.
   /// The number of actions that can happen. An unreachable action may not even be in its process's alphabet.
   size_t actions = 0;
   std::vector<std::string> sentences;

@@ -2,9 +2,9 @@
 
 #include "FillingSearch.h"
 
-#include "TrivialFillings.h"
 #include "RepairLog.h"
 #include "ReportedRuns.h"
+#include "TrivialFillings.h"
 
 #include "llvm/ADT/StringExtras.h"
 

@@ -52,7 +52,8 @@ static std::optional<Monitor> monitorFor(StringRef property, ProgramSystem &syst
   LtsRef watcher = watcherNamed(property, lowering);
   if (!watcher)
     return std::nullopt;
-  Monitor monitor = monitorOf(data ? *watcher : *network->restrictToVisible(*network->overRules(watcher)), *system.terms);
+  Monitor monitor =
+      monitorOf(data ? *watcher : *network->restrictToVisible(*network->overRules(watcher)), *system.terms);
   if (data)
     followValues(monitor.program, *data, lowering.theModel(), *system.terms);
   return monitor;
@@ -253,7 +254,8 @@ bool GameArena::advance(PartialMove &from) {
   return !isStuck;
 }
 
-void GameArena::take(const PartialMove &from, const FiniteStates::Offer &offer, ArrayRef<DataValue> inputs, bool choice) {
+void GameArena::take(const PartialMove &from, const FiniteStates::Offer &offer, ArrayRef<DataValue> inputs,
+                     bool choice) {
   constexpr uint64_t StepWork = 3;
   work += StepWork;
   PartialMove next{{}, from.move, Nobody, {}, from.passedHash};

@@ -51,7 +51,7 @@ private:
   /// The role of one location of a component.
   struct LocationRole {
     bool isPrivate = false; ///< True if no other component can observe the location's steps.
-    bool decides = false; ///< True if one of the location's steps reads the probe's choice.
+    bool decides = false;   ///< True if one of the location's steps reads the probe's choice.
     llvm::SmallVector<std::pair<Decision, Location>, 0> probe = {}; ///< The branches of a probe in a process.
   };
   /// A move that is still being extended.

@@ -13,7 +13,7 @@
 namespace tenon {
 
 struct InvariantCases {
-  size_t count = 0; ///< A case is a subformula with a truth value that it takes while the whole invariant holds.
+  size_t count = 0;        ///< A case is a subformula with a truth value that it takes while the whole invariant holds.
   bool isComplete = false; ///< True if all states were visited, so there are no more cases.
 };
 

@@ -21,7 +21,8 @@ void addPlace(std::vector<std::string> &places, StringRef file, unsigned line) {
     places.push_back(place);
 }
 
-std::string describeOtherRepairs(const MutationReport &report, const MutationSearchOptions &options, const std::string &limit) {
+std::string describeOtherRepairs(const MutationReport &report, const MutationSearchOptions &options,
+                                 const std::string &limit) {
   bool isNone = report.repairs.empty();
   if (report.isComplete)
     return isNone ? "no repair: there is none of any size" : "; there are no others of any size";
@@ -97,7 +98,8 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
     report.verdict = Verdict::Holds;
   else if (limit.empty() && !found->undecided)
     report.verdict = found->asWritten.verdict;
-  report.summary = report.isComplete ? question.statement() + ": nothing to repair" : describeOtherRepairs(report, options, limit);
+  report.summary =
+      report.isComplete ? question.statement() + ": nothing to repair" : describeOtherRepairs(report, options, limit);
   return report;
 }
 

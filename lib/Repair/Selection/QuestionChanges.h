@@ -21,9 +21,9 @@ class GhostCode;
 /// One difference between the questions that two versions of a model ask.
 struct QuestionChange {
   enum class Effect {
-    Other, ///< The change makes it a different question, whether or not the fix needs it.
+    Other,  ///< The change makes it a different question, whether or not the fix needs it.
     Easier, ///< The change restricts the environment or weakens the question, so a fix must not rely on it.
-    Fair, ///< A fix may rely on the change, such as a larger buffer.
+    Fair,   ///< A fix may rely on the change, such as a larger buffer.
   };
   Effect effect;
   std::string sentence;              ///< `it changes Disk, which is given`

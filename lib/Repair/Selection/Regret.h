@@ -19,7 +19,7 @@ namespace tenon {
 struct AllowedLosses {
   /// The actions that a goal never allows, and those that it allows only a bounded number of times.
   llvm::DenseSet<LabelId> forbidden, limited;
-  llvm::DenseSet<LabelId> late; ///< The values of an action that occur only after a violation.
+  llvm::DenseSet<LabelId> late;    ///< The values of an action that occur only after a violation.
   llvm::DenseSet<LabelId> watched; ///< The actions that the goals mention.
   bool wantsNoneStuck = false;
 };
@@ -59,19 +59,19 @@ public:
                                        bool showsStores = false) const;
 
   bool countsRunsAfterLoss = true; ///< If true, the changed runs are counted even for a version that has lost behavior.
-  bool trustsSamples = true; ///< If true, an action that a sample of the states lacks counts as lost.
+  bool trustsSamples = true;       ///< If true, an action that a sample of the states lacks counts as lost.
 
 private:
   struct Baseline {
     std::unique_ptr<StateSpace> space;
     AllowedLosses allowed;
-    llvm::DenseSet<LabelId> lone; ///< The actions done alone, although others with the same word are joint.
-    llvm::DenseSet<LabelId> stray; ///< The `lone` actions that differ from joint ones only in their values.
+    llvm::DenseSet<LabelId> lone;     ///< The actions done alone, although others with the same word are joint.
+    llvm::DenseSet<LabelId> stray;    ///< The `lone` actions that differ from joint ones only in their values.
     llvm::DenseSet<LabelId> clearing; ///< The actions that empty a buffer.
-    llvm::StringSet<> jointNames; ///< The names of the actions that are joint for some of their values.
-    Behavior::Names absent; ///< The actions that a violated goal waits for, and that the system lacks.
+    llvm::StringSet<> jointNames;     ///< The names of the actions that are joint for some of their values.
+    Behavior::Names absent;           ///< The actions that a violated goal waits for, and that the system lacks.
     std::optional<GuaranteedActions> contract; ///< Set if the system is a definition under its assumptions.
-    Behavior::Names assigned; ///< The variables that such a definition stores to.
+    Behavior::Names assigned;                  ///< The variables that such a definition stores to.
     /// A cache of the system's behavior, by work limit and avoided actions.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
     /// A cache of whether the system has a deadlock after a run, by the run's steps and turns.

@@ -129,7 +129,7 @@ bool getsQuickCheck(const RepairQuestion &question, Lowering &lowering, const Re
 }
 
 std::optional<Answer> quickAnswerOf(const RepairQuestion &question, Lowering &lowering,
-                                      const RepairSettings &settings) {
+                                    const RepairSettings &settings) {
   constexpr double Seconds = 0.5;
   if (!getsQuickCheck(question, lowering, settings))
     return answerOf(question, lowering, settings);

@@ -147,9 +147,9 @@ private:
       return {};
     LoadedModel whole(joined.text(), file, settings.sema, budget);
     std::optional<EditContext> words =
-        whole.isGood()
-            ? expectedToStdOptional(editContextFor(whole, DefinitionGraph(whole), withNamedSideFirst(question, whole), {}))
-            : std::nullopt;
+        whole.isGood() ? expectedToStdOptional(
+                             editContextFor(whole, DefinitionGraph(whole), withNamedSideFirst(question, whole), {}))
+                       : std::nullopt;
     std::vector<std::string> names;
     for (const ast::Definition *definition : words ? ArrayRef(words->editable) : ArrayRef<const ast::Definition *>())
       if (none_of(original.frontend().files().back().definitions,
@@ -212,7 +212,8 @@ private:
   Expected<RepairSearchResult> searchIfNeeded(const RepairSearchOptions &options) {
     if (asWritten.verdict == Verdict::Violated)
       return searchBothSides(options);
-    Expected<EditContext> words = editContextFor(original, DefinitionGraph(original), withNamedSideFirst(question, original), {});
+    Expected<EditContext> words =
+        editContextFor(original, DefinitionGraph(original), withNamedSideFirst(question, original), {});
     if (!words)
       return words.takeError();
     RepairSearchResult result;

@@ -52,7 +52,8 @@ public:
       result.undecided += std::erase_if(result.repairs, [&](FoundRepair &repair) {
         return (!hasCertified || options.listsAll) && !(hasCertified = prover.certify(repair));
       });
-      if (const std::optional<Run> &run = faulty.asWritten.counterexample; run && faulty.isRefutableByRun(faulty.question))
+      if (const std::optional<Run> &run = faulty.asWritten.counterexample;
+          run && faulty.isRefutableByRun(faulty.question))
         result.why.push_back(faulty.question.system +
                              (faulty.question.kind == Goal::Kind::DeadlockFree ? " deadlocks"
                               : run->condition || run->culprit == faulty.question.property ||
@@ -80,7 +81,8 @@ private:
   bool canSearch() {
     Revision unchanged;
     return faulty.asWritten.verdict == Verdict::Violated &&
-           faulty.regret.weigh(unchanged, faulty.question.system, faulty.original.lowering(), QuickCheckWork, true, work);
+           faulty.regret.weigh(unchanged, faulty.question.system, faulty.original.lowering(), QuickCheckWork, true,
+                               work);
   }
 
   /// In a deadlock all threads are stuck. So the search that has just failed for it would have found any repair.
@@ -242,9 +244,10 @@ private:
       bool failsByStep = faulty.failsByStep(asked);
       if (EffectSpace watched(faulty.regret, asked.system, failsByStep ? asked.property : "", faulty.original);
           watched.space)
-        sample.emplace(watched,
-                       PassingCriteria{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree},
-                       /*isTooLarge=*/!faulty.claims().isExplored());
+        sample.emplace(
+            watched,
+            PassingCriteria{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree},
+            /*isTooLarge=*/!faulty.claims().isExplored());
     }
     return sample && !sample->empty();
   }
@@ -287,7 +290,8 @@ private:
   std::optional<std::string> difference(const Revision &better, const Revision &other) override {
     LoadedModel first = faulty.load(better.repair.text), second = faulty.load(other.repair.text);
     std::unique_ptr<StateSpace> one = spaceWithStores(first), two = spaceWithStores(second);
-    std::optional<RunDifference> found = one && two ? shortestDifference(*one, *two, 10 * QuickCheckWork) : std::nullopt;
+    std::optional<RunDifference> found =
+        one && two ? shortestDifference(*one, *two, 10 * QuickCheckWork) : std::nullopt;
     work += QuickCheckWork + (two ? two->work : 0);
     if (found && (overlooksStores(faulty.question.system, first.lowering(), *two) ||
                   overlooksStores(faulty.question.system, second.lowering(), *one))) {

@@ -169,7 +169,8 @@ std::vector<LabelId> actionsIn(const Events &run, uint64_t threads) {
 
 } // namespace
 
-RunSample::RunSample(const EffectSpace &faulty, PassingCriteria ending, bool isTooLarge) : threads(faulty.space->threads) {
+RunSample::RunSample(const EffectSpace &faulty, PassingCriteria ending, bool isTooLarge)
+    : threads(faulty.space->threads) {
   constexpr unsigned StepsPerTurn = 8;
   GoodWalker walker(faulty, ending, isTooLarge);
   fewSwitchRuns = walker.sample(StepsPerTurn);
@@ -200,7 +201,9 @@ RunDistance RunSample::runDistanceOf(const EffectSpace &version) const {
   uint64_t maxWork = space.work + SequenceWork;
   for (size_t number = 0; number < threads.size() && !departure.changesThread; ++number) {
     uint64_t thread = uint64_t(1) << number;
-    auto isOwn = [&](const Edge &edge) { return (edge.movers & thread & threadsOfAction.lookup(version.actionOf(edge))) != 0; };
+    auto isOwn = [&](const Edge &edge) {
+      return (edge.movers & thread & threadsOfAction.lookup(version.actionOf(edge))) != 0;
+    };
     departure.changesThread = any_of(
         changed, [&](const Events *run) { return lacksSequence(version, actionsIn(*run, thread), isOwn, maxWork); });
   }

@@ -26,7 +26,7 @@ public:
 
   /// An action or a store.
   struct Event {
-    LabelId label; ///< The event with its values.
+    LabelId label;  ///< The event with its values.
     LabelId action; ///< The action without values, or tau for a store.
     uint64_t movers;
 

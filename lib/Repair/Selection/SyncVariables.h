@@ -16,7 +16,7 @@ struct SyncVariables {
   /// The provider variables that decide whether a call blocks, unless an operation simply returns them or anything else
   /// uses them. Includes a caller's variable that only carries a ticket from one of the `calls` to the next.
   llvm::BitVector variables;
-  llvm::DenseSet<LabelId> calls; ///< The operations that wait or store, and store only to `variables`.
+  llvm::DenseSet<LabelId> calls;    ///< The operations that wait or store, and store only to `variables`.
   llvm::DenseSet<LabelId> readings; ///< The operations that return a value, and neither wait nor store.
 };
 

@@ -29,8 +29,9 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   revision.notes.clear();
   if (!loaded.isGood())
     return noteForLog(revision, [] { return "it does not compile"; });
-  if (std::optional<Refutation> refuted =
-          faulty.isRefutableByRun(faulty.question) ? faulty.refute(faulty.aims.front(), loaded.lowering()) : std::nullopt)
+  if (std::optional<Refutation> refuted = faulty.isRefutableByRun(faulty.question)
+                                              ? faulty.refute(faulty.aims.front(), loaded.lowering())
+                                              : std::nullopt)
     return noteForLog(revision, [&] { return refuted->forLog; });
   repair.costs.clear();
   repair.isCompared = true;

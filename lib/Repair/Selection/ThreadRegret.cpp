@@ -31,7 +31,8 @@ public:
     }
     if (after.taken.statements.empty())
       charge("takes no step", true);
-    if (after.taken.effects.contains({ThreadEffect::Kind::End}) && !before.written.effects.contains({ThreadEffect::Kind::End}))
+    if (after.taken.effects.contains({ThreadEffect::Kind::End}) &&
+        !before.written.effects.contains({ThreadEffect::Kind::End}))
       charge("can now end", true);
   }
 
@@ -124,7 +125,7 @@ private:
 } // namespace
 
 void assessThreadRegret(Revision &revision, StringRef thread, StringRef faulty, const ThreadSurvey &before,
-                 const ThreadSurvey &after) {
+                        const ThreadSurvey &after) {
   revision.repair.costs.clear();
   revision.loses = false;
   revision.against.failures = revision.against.lostWork = 0;

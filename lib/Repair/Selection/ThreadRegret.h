@@ -11,7 +11,7 @@ namespace tenon {
 /// Compares a thread under its assumptions before and after a revision of the text `faulty`. Sets the revision's costs
 /// and preferences, and whether it is acceptable.
 void assessThreadRegret(Revision &revision, llvm::StringRef thread, llvm::StringRef faulty, const ThreadSurvey &before,
-                 const ThreadSurvey &after);
+                        const ThreadSurvey &after);
 
 } // namespace tenon
 

@@ -53,7 +53,7 @@ TrivialFillings::Spaces TrivialFillings::spacesOf(Lowering &version) const {
 }
 
 const TrivialFillings::TrivialVersion &TrivialFillings::trivialVersionOf(const HoleFilling &filling, StringRef replaced,
-                                                 const std::string &text) {
+                                                                         const std::string &text) {
   constexpr size_t MaxKnown = 16;
   auto editOf = [&](StringRef old, const std::string &now) {
     return SourceEdit{static_cast<size_t>(old.begin() - sketch.text.begin()), old.size(), " " + now + " "};

@@ -17,7 +17,7 @@ struct SuccessCriteria {
   bool mayDeadlock = false;
   bool needsAllThreads = false; ///< If true, each thread must act or rest on the cycle, even if it is not enabled.
   std::optional<BuchiAutomaton> formula = {}; ///< An automaton that must accept the run.
-  llvm::DenseSet<LabelId> recurring = {}; ///< If not empty, the cycle must contain one of these labels.
+  llvm::DenseSet<LabelId> recurring = {};     ///< If not empty, the cycle must contain one of these labels.
 };
 
 struct TurningPoint {

@@ -327,8 +327,9 @@ static std::shared_ptr<const Meanings> checkedMeaningsOf(const Frontend &fronten
   return meanings;
 }
 
-Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph &mentions, const RepairQuestion &question,
-                             ArrayRef<RepairQuestion> others, const SemaOptions &options) {
+Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph &mentions,
+                                     const RepairQuestion &question, ArrayRef<RepairQuestion> others,
+                                     const SemaOptions &options) {
   const Model &model = loaded.theModel();
   StringSet<> parts = mentions.partsOf(question.system), specification = mentions.partsOf(question.property),
               fixed = calledInConditions(loaded, functionsOf(loaded));

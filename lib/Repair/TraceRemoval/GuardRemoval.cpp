@@ -12,8 +12,8 @@
 
 #include "tenon/Core/CompiledSteps/GrowingValues.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
-#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Lower/BinderExpansion.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Problem.h"
 
@@ -107,7 +107,8 @@ std::optional<GuardChange> GuardRound::changeAt(uint32_t number, const Remaining
   return change;
 }
 
-void GuardRound::report(uint32_t site, const GuardChange &change, const RemainingBehavior &rest, RepairedText &written) {
+void GuardRound::report(uint32_t site, const GuardChange &change, const RemainingBehavior &rest,
+                        RepairedText &written) {
   std::vector<std::string> trace;
   for (GuardedMove move : rest.traces.at(site))
     if (SMRange range = transitionAt(target.system, move).range; range.isValid())

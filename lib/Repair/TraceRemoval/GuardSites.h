@@ -19,8 +19,8 @@ struct GuardSite {
   };
   Form form = Form::Statement;
   const ast::Definition *definition = nullptr;
-  llvm::StringRef code; ///< The site's source text. The steps that begin in it belong to the site.
-  llvm::StringRef guarded; ///< The text that the condition precedes or encloses.
+  llvm::StringRef code;             ///< The site's source text. The steps that begin in it belong to the site.
+  llvm::StringRef guarded;          ///< The text that the condition precedes or encloses.
   const ast::Expr *guard = nullptr; ///< The site's existing guard, if any.
   const ast::FunctionStatement *operation = nullptr;
   bool isCall = false, isOneStep = true; ///< Both are judged by the syntax alone.

@@ -66,7 +66,8 @@ static bool fitsAsIndex(DataType type, DataType index) {
                            type.low() >= index.low() && type.high() <= index.high());
 }
 
-GuardWriter::GuardWriter(ArrayRef<GuardOperand> operands, ArrayRef<GuardValuation> kept, ArrayRef<GuardValuation> removed)
+GuardWriter::GuardWriter(ArrayRef<GuardOperand> operands, ArrayRef<GuardValuation> kept,
+                         ArrayRef<GuardValuation> removed)
     : isKept(kept.size(), true) {
   isKept.resize(kept.size() + removed.size());
   for (size_t offset = 0; const GuardOperand &operand : operands) {

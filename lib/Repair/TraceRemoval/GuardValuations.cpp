@@ -31,7 +31,8 @@ static bool callsOtherSites(StringRef code, const ir::Unit &unit) {
   return isFound;
 }
 
-GuardValuations::GuardValuations(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states)
+GuardValuations::GuardValuations(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source,
+                                 FiniteStates &states)
     : system(target.system), source(source), states(states), meanings(loaded.frontend().files()) {
   for (size_t position = 0; const GuardSite &site : guardSitesOf(loaded.frontend().files().back(), target.definition))
     addSite({site, position++}, target.definition);
@@ -100,7 +101,8 @@ static std::optional<int64_t> fixedNumberOf(StringRef name, const ComponentModel
 }
 
 /// Its type is the range of its values in all copies, so that it can be an index.
-std::optional<GuardValuations::Source> GuardValuations::parameterOf(StringRef name, const Site &site, GuardedMove move) const {
+std::optional<GuardValuations::Source> GuardValuations::parameterOf(StringRef name, const Site &site,
+                                                                    GuardedMove move) const {
   auto numberIn = [&](GuardedMove some) {
     return fixedNumberOf(name, *source.leaves[some.first].component, *site.definition);
   };
@@ -138,7 +140,8 @@ std::optional<GuardValuations::Source> GuardValuations::indexOf(StringRef name, 
   return found;
 }
 
-std::optional<GuardValuations::Source> GuardValuations::sourceOf(const Symbol &symbol, const Site &site, GuardedMove move) const {
+std::optional<GuardValuations::Source> GuardValuations::sourceOf(const Symbol &symbol, const Site &site,
+                                                                 GuardedMove move) const {
   const ProgramTransition &step = transitionAt(system, move);
   std::string name = symbol.name.str();
   if (int64_t offset = 0; site.operation && step.action.message)
@@ -193,7 +196,8 @@ static ArrayRef<Term> indicesIn(const SystemStep &step, GuardedMove move, const 
   return own.choices.empty() ? ArrayRef(own.duties.back().values) : ArrayRef<Term>();
 }
 
-std::optional<uint32_t> GuardValuations::valuationOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row) {
+std::optional<uint32_t> GuardValuations::valuationOf(const FiniteStates::Successor &step, GuardedMove move,
+                                                     ValueRow row) {
   auto found = readers.find(move);
   if (found == readers.end())
     return std::nullopt;

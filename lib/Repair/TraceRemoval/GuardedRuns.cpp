@@ -23,7 +23,8 @@ std::vector<GuardedRuns::Edge> GuardedRuns::edgesOf(const FiniteStates::Successo
   Edge edge{from, step.state, {}};
   for (GuardedMove move : step.step.movers)
     edge.movers.push_back({move, guards.valuationOf(step, move, row)});
-  if (edge.hasValuation() || step.action.label == LabelTable::Tau || !is_contained(states.place(step.state), ErrorLocation))
+  if (edge.hasValuation() || step.action.label == LabelTable::Tau ||
+      !is_contained(states.place(step.state), ErrorLocation))
     return {edge};
   Place place = states.place(from);
   for (uint32_t component = 0; component < system.components.size(); ++component) {
@@ -184,7 +185,8 @@ RemainingBehavior GuardedRuns::restWithout(const BitVector &removed, const BitVe
   return rest;
 }
 
-std::optional<RemainingBehavior> GuardedRuns::remove(const BitVector &usable, bool avoidsStalls, const Budget &budget) const {
+std::optional<RemainingBehavior> GuardedRuns::remove(const BitVector &usable, bool avoidsStalls,
+                                                     const Budget &budget) const {
   BitVector doomed = violations;
   do {
     closeBackwards(doomed, [&](const Edge &edge) { return !blockerOf(edge, usable); });

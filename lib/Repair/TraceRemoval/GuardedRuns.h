@@ -19,8 +19,8 @@ namespace tenon {
 /// What remains of a system after its error traces are removed.
 struct RemainingBehavior {
   llvm::BitVector kept, removed; ///< Indexed like GuardValuations::views. A valuation in neither set no longer occurs.
-  llvm::BitVector harmless; ///< The removed valuations that also block a step that leads to no failure.
-  size_t moves = 0; ///< The number of program transitions that are still taken.
+  llvm::BitVector harmless;      ///< The removed valuations that also block a step that leads to no failure.
+  size_t moves = 0;              ///< The number of program transitions that are still taken.
   /// The moves of the component up to the first blocked step, for each site that blocks one.
   std::map<uint32_t, std::vector<GuardedMove>> traces;
 };

@@ -4,8 +4,8 @@
 
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
-#include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/BinderExpansion.h"
+#include "tenon/Lower/SystemParts.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 

@@ -80,8 +80,8 @@ static bool beginsBranch(const ir::Stmt &statement, SMLoc position) {
     if (statement.kind == ir::Stmt::Kind::Select) {
       const ir::Stmt *first = firstOf(child.get());
       bool isStep = first->isSynchronization() || is_contained({ir::Stmt::Kind::Assign, ir::Stmt::Kind::Assume,
-                                                           ir::Stmt::Kind::Atomic, ir::Stmt::Kind::If},
-                                                          first->kind);
+                                                                ir::Stmt::Kind::Atomic, ir::Stmt::Kind::If},
+                                                               first->kind);
       if (isStep && first->range.Start == position)
         return true;
     }

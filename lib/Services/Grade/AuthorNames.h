@@ -21,7 +21,7 @@ struct FolderOfSolutions {
 enum class FolderRole {
   Student,
   Doubtful, ///< Treated as a student, but its solutions may come from several.
-  Section, ///< Each entry in the folder belongs to a different student.
+  Section,  ///< Each entry in the folder belongs to a different student.
 };
 
 /// Classifies folders by the names in them, which alone distinguish `monday/ada.lts` and `monday/bob.lts` from

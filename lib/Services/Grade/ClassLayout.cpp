@@ -183,7 +183,8 @@ static void addByOwnNames(ArrayRef<DividedEntry> entries, const Gradebook &book,
     } else {
       division.shares.push_back(shareByOwnName(folder->entry));
       division.shares.back().mayHaveSeveralAuthors =
-          role == FolderRole::Doubtful || any_of(folder->inner.shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors));
+          role == FolderRole::Doubtful ||
+          any_of(folder->inner.shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors));
     }
 }
 

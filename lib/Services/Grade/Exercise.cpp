@@ -855,7 +855,8 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
     if (!version)
       return markOfMissing(system);
     if (system.name != goal.subject.text && !system.isProperty)
-      if (std::string lacking = lackingActionsOf(system.forComparisonWith(*version), *version, meetsComponents, drivers);
+      if (std::string lacking =
+              lackingActionsOf(system.forComparisonWith(*version), *version, meetsComponents, drivers);
           !lacking.empty())
         blocked[system.name] = std::move(lacking);
   }

@@ -31,14 +31,14 @@ struct GradedSystem {
   bool isProperty = false;
   std::shared_ptr<LabelTable> labels;
   SystemVersion reference;
-  llvm::DenseSet<LabelId> watched; ///< The graded labels, and those that goals observe.
-  llvm::StringSet<> users; ///< The system, and all definitions that are built from it.
+  llvm::DenseSet<LabelId> watched;     ///< The graded labels, and those that goals observe.
+  llvm::StringSet<> users;             ///< The system, and all definitions that are built from it.
   std::vector<GradedChannel> channels; ///< The visible channels of the reference.
   LabelMatcher listed;
-  llvm::StringSet<> families; ///< Labels without their indices, for which every index is graded.
+  llvm::StringSet<> families;             ///< Labels without their indices, for which every index is graded.
   std::vector<LabelId> optionalArguments; ///< The steps with arguments whose values the exercise never names.
   llvm::StringSet<> refusals; ///< The names of the diagnostics that the reference itself gets without its driver.
-  unsigned threads = 0; ///< The number of the reference's threads that can run at the same time.
+  unsigned threads = 0;       ///< The number of the reference's threads that can run at the same time.
 };
 
 /// A model's version of each system, if it defines one.
@@ -85,12 +85,12 @@ public:
   RepairSettings settings;
   std::vector<GradedSystem> systems;
   std::vector<Criterion> criteria;
-  std::vector<std::string> notes; ///< The notes for Gradebook::notes.
-  std::vector<std::string> submittedPaths;     ///< The real paths of all files that are graded.
-  std::set<llvm::StringRef> numbers; ///< The numbers that occur in the exercise's text.
-  std::vector<std::string> files; ///< The real paths of all files of the exercise.
-  llvm::StringMap<std::string> handouts; ///< The texts that submissions may include, by file name.
-  llvm::StringSet<> spelledSteps;        ///< The names of the steps whose arguments a submission has in its labels.
+  std::vector<std::string> notes;          ///< The notes for Gradebook::notes.
+  std::vector<std::string> submittedPaths; ///< The real paths of all files that are graded.
+  std::set<llvm::StringRef> numbers;       ///< The numbers that occur in the exercise's text.
+  std::vector<std::string> files;          ///< The real paths of all files of the exercise.
+  llvm::StringMap<std::string> handouts;   ///< The texts that submissions may include, by file name.
+  llvm::StringSet<> spelledSteps;          ///< The names of the steps whose arguments a submission has in its labels.
 
 private:
   llvm::Error read(llvm::StringRef text, const llvm::StringSet<> &steps, const Budget &budget);
@@ -124,8 +124,8 @@ private:
   llvm::StringSet<> namedValues; ///< The steps whose values the text names.
   std::unique_ptr<LoadedModel> written;
   std::unique_ptr<LoadedModel> judge; ///< The exercise with an empty process in place of each system.
-  llvm::StringSet<> users; ///< The systems, and all definitions that are built from them.
-  std::vector<Goal> goals; ///< The goals of `judge`, or of `written` if they look at variables or threads.
+  llvm::StringSet<> users;            ///< The systems, and all definitions that are built from them.
+  std::vector<Goal> goals;            ///< The goals of `judge`, or of `written` if they look at variables or threads.
 
   /// The actions of each goal, by subject and property, if the reference performs one of them.
   std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> concerns;

@@ -121,8 +121,8 @@ static std::vector<Submission> markAll(Exercise &exercise, ArrayRef<SubmittedFil
 }
 
 /// Hints are a second round, so that a search that is too long costs no verdict. Partial credit needs them, too.
-static void addHints(Exercise &exercise, ArrayRef<SubmittedFile> files, std::vector<Submission> &all, const Budget &budget,
-                     Gradebook &book) {
+static void addHints(Exercise &exercise, ArrayRef<SubmittedFile> files, std::vector<Submission> &all,
+                     const Budget &budget, Gradebook &book) {
   if (exercise.options.hints < HintLevel::Place && !exercise.modes.partialCredit)
     return;
   std::vector<SubmittedFile> failed;

@@ -13,8 +13,8 @@
 namespace tenon {
 
 struct GradedStep {
-  llvm::StringRef word; ///< The step's name in its component.
-  LabelId label = 0; ///< The step's name in the system.
+  llvm::StringRef word;   ///< The step's name in its component.
+  LabelId label = 0;      ///< The step's name in the system.
   bool hasValues = false; ///< True if its labels include its arguments.
 };
 

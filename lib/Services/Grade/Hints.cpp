@@ -186,8 +186,8 @@ private:
     Lts visible = visiblePart(*whole);
     Mark mark = exercise.compare(visible, reference);
     keepDifference(mark);
-    bool mayPass = mark.holds() || (!exercise.needsSameBehavior() &&
-                                    set_is_subset(transitionLabelsOf(reference, false), transitionLabelsOf(visible, false)));
+    bool mayPass = mark.holds() || (!exercise.needsSameBehavior() && set_is_subset(transitionLabelsOf(reference, false),
+                                                                                   transitionLabelsOf(visible, false)));
     if (mayPass && passes(lowering, revision.repair.text))
       return {.outcome = Outcome::Passes, .stillViolated = !mark.holds()};
     if (mark.trace.size() < known.trace.size() || mark.trace == known.trace)

@@ -188,7 +188,7 @@ private:
 } // namespace
 
 std::string goalTextToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<GradedSystem> graded,
-                      const SemaOptions &options, const GoalAdaptation &fit) {
+                          const SemaOptions &options, const GoalAdaptation &fit) {
   Lender lender(exercise, graded, fit, "_");
   std::string last;
   for (const ast::Definition *restriction : ungradedRestrictions(exercise, graded))

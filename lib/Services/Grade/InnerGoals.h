@@ -32,8 +32,9 @@ struct GoalAdaptation {
 /// cannot override them. The `graded` systems and their components are left out, and referred to by the submission's
 /// names.
 std::string goalTextToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
-                      const SemaOptions &options, const GoalAdaptation &fit);
-/// Like goalTextToAdd(), but for a bound. The new names differ from those for a goal, and from those for another `number`.
+                          const SemaOptions &options, const GoalAdaptation &fit);
+/// Like goalTextToAdd(), but for a bound. The new names differ from those for a goal, and from those for another
+/// `number`.
 std::string boundToAdd(const ast::Definition &bound, size_t number, const LoadedModel &exercise,
                        llvm::ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalAdaptation &fit);
 

@@ -130,7 +130,7 @@ static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std:
 }
 
 Expected<std::vector<SubmittedFile>> findSubmissions(ArrayRef<std::string> paths, ArrayRef<std::string> ofExercise,
-                                                  Gradebook &book) {
+                                                     Gradebook &book) {
   std::vector<SubmittedFile> found;
   for (const std::string &path : paths) {
     if (passesStudentsLink(path, book.exercise, paths)) {

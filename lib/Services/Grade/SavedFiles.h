@@ -17,10 +17,10 @@ struct SavedFile {
   bool isFolder = false;
   std::string text = {}, problem = {};
   bool isJunk = false;
-  bool isModel = false; ///< True if its name or text says that it is a model. It may have errors.
+  bool isModel = false;       ///< True if its name or text says that it is a model. It may have errors.
   bool definesSystem = false; ///< True if it seems to define the system of the exercise.
-  std::string name = {}; ///< The author's original name for the file.
-  uint64_t upload = 0; ///< The upload number that Canvas has assigned.
+  std::string name = {};      ///< The author's original name for the file.
+  uint64_t upload = 0;        ///< The upload number that Canvas has assigned.
 
   /// Returns true if the text seems to include the file with this name.
   bool includes(llvm::StringRef other) const { return llvm::StringRef(text).contains((other + "\"").str()); }
@@ -29,7 +29,7 @@ struct SavedFile {
 struct SubmittedFile {
   std::string path;
   std::string home = {}; ///< The real path of the folder from which it may include files.
-  bool isLoose = false; ///< True if that folder is not known to belong to one student.
+  bool isLoose = false;  ///< True if that folder is not known to belong to one student.
   /// All files of the student, including this one, the latest first. If there are any, the disk is not accessed.
   std::vector<SavedFile> own = {};
   std::string student = {}, id = {};
@@ -53,7 +53,7 @@ llvm::Expected<std::string> decodeSavedText(llvm::StringRef bytes);
 /// folders, including the exercise's, are recorded in `book` as skipped, as are links that a student may have made.
 /// When grading by student, all files and folders are listed, even hidden ones.
 llvm::Expected<std::vector<SubmittedFile>> findSubmissions(llvm::ArrayRef<std::string> paths,
-                                                        llvm::ArrayRef<std::string> ofExercise, Gradebook &book);
+                                                           llvm::ArrayRef<std::string> ofExercise, Gradebook &book);
 
 /// Returns the paths of the files below a folder that findSubmissions() would take for models.
 std::vector<std::string> modelsBelow(const std::string &folder, llvm::ArrayRef<std::string> ofExercise);
@@ -61,7 +61,7 @@ std::vector<std::string> modelsBelow(const std::string &folder, llvm::ArrayRef<s
 /// Reads exports of Moodle and Canvas, or a folder or file for each student (docs/teaching.md). Returns one model for
 /// each student, or else a file whose `problem` says that there is none. Fails if there are no students.
 llvm::Expected<std::vector<SubmittedFile>> findStudents(llvm::ArrayRef<SubmittedFile> listed,
-                                                     llvm::ArrayRef<std::string> paths, Gradebook &book);
+                                                        llvm::ArrayRef<std::string> paths, Gradebook &book);
 
 /// Lists an archive and its nested archives in memory, as if they were folders. Only models and automata are unpacked.
 /// An error in a file or nested archive becomes its `problem`. Fails if the archive itself is damaged or exceeds the

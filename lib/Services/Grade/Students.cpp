@@ -92,7 +92,8 @@ static void collectFiles(ArrayRef<StudentFiles> shares, SubmittedFile &work, Gra
     append_range(work.own, hidden);
   else
     for (const SavedFile &file : hidden)
-      book.skip(file.path, "it is hidden", file.isModel && any_of(shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors)));
+      book.skip(file.path, "it is hidden",
+                file.isModel && any_of(shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors)));
 }
 
 /// Chooses the latest model that defines the system, or else the latest one that no other includes. Returns null if
@@ -165,7 +166,7 @@ static void excuseLinks(ArrayRef<StudentFiles> shares, Gradebook &book) {
 }
 
 Expected<std::vector<SubmittedFile>> findStudents(ArrayRef<SubmittedFile> listed, ArrayRef<std::string> paths,
-                                               Gradebook &book) {
+                                                  Gradebook &book) {
   std::vector<SavedFile> files;
   for (const SubmittedFile &file : listed)
     files.push_back(savedFileAt(file.path, is_contained(paths, file.path), files));

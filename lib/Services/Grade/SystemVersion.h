@@ -25,9 +25,9 @@ struct SystemVersion {
   void dropIgnoredArguments();
 
   Network network; ///< The system. Its only component is the product, unless that is large.
-  Mark error; ///< A run to ERROR. The mark holds if there is none.
-  Alphabet shown; ///< The graded actions.
-  LtsRef visible; ///< Null, or an LTS that compares like the product with all other actions hidden.
+  Mark error;      ///< A run to ERROR. The mark holds if there is none.
+  Alphabet shown;  ///< The graded actions.
+  LtsRef visible;  ///< Null, or an LTS that compares like the product with all other actions hidden.
   llvm::DenseSet<LabelId> plainSteps = {}; ///< The steps whose arguments `visible` lacks.
 };
 

@@ -20,10 +20,10 @@ struct CsvColumns {
   std::vector<std::vector<std::string>> actions; ///< A row is a header if it has all names of one of these lists.
   std::set<std::string> read; ///< The columns to read. The header may spell them loosely, and has each at most once.
   std::set<std::string> ofHistories; ///< The columns of a Jepsen history, read instead if none is called `action`.
-  std::set<std::string> lists = {"values"}; ///< The columns whose cells are comma-separated lists.
-  std::set<std::string> keys; ///< The columns that name sessions.
+  std::set<std::string> lists = {"values"};               ///< The columns whose cells are comma-separated lists.
+  std::set<std::string> keys;                             ///< The columns that name sessions.
   std::map<std::string, std::set<std::string>> variables; ///< The model's variables, by lowercase name.
-  std::function<bool(llvm::StringRef)> isAction; ///< Returns true if a cell names an action of the model.
+  std::function<bool(llvm::StringRef)> isAction;          ///< Returns true if a cell names an action of the model.
 };
 
 /// Returns true if the line begins with a JSON or EDN object.
@@ -71,7 +71,7 @@ private:
   size_t rowsAboveHeader;
   std::vector<std::string> header;
   std::vector<size_t> actionCells; ///< The indices of the columns that the action may be read from.
-  std::vector<Column> columns; ///< Empty until the header has been read.
+  std::vector<Column> columns;     ///< Empty until the header has been read.
 };
 
 } // namespace tenon::logs

@@ -56,8 +56,8 @@ private:
   DriveResult result;
   std::optional<TestRun> failure;
   std::optional<TestRun> last; ///< The last test that this process of the program has passed.
-  std::deque<Test> passed;   ///< The latest tests, among which the cause of a bad exit is sought.
-  bool isSound = false;      ///< The program still replies, so that a reset is enough.
+  std::deque<Test> passed;     ///< The latest tests, among which the cause of a bad exit is sought.
+  bool isSound = false;        ///< The program still replies, so that a reset is enough.
 };
 
 } // namespace

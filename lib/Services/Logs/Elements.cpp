@@ -17,8 +17,8 @@ const json::Value *partOf(const json::Value &value, StringRef step) {
   return value.getAsObject() ? value.getAsObject()->get(step) : nullptr;
 }
 
-static const RecordPositions *outlineOfPart(const json::Value &whole, const RecordPositions *outline, const json::Value &part,
-                                    StringRef step) {
+static const RecordPositions *outlineOfPart(const json::Value &whole, const RecordPositions *outline,
+                                            const json::Value &part, StringRef step) {
   if (!outline || &part == &whole)
     return outline;
   if (!whole.getAsArray())
@@ -27,8 +27,8 @@ static const RecordPositions *outlineOfPart(const json::Value &whole, const Reco
   return index < outline->parts.size() ? &outline->parts[index] : nullptr;
 }
 
-static void collectElements(ArrayRef<std::string> path, const json::Value &value, const RecordPositions *outline, Element outer,
-                            std::vector<Element> &found) {
+static void collectElements(ArrayRef<std::string> path, const json::Value &value, const RecordPositions *outline,
+                            Element outer, std::vector<Element> &found) {
   if (path.empty() || value.getAsNull()) {
     outer.isEmptyArray = !path.empty() && path.front() == EachElement; // Go writes an empty slice as null.
     return found.push_back(std::move(outer));
@@ -58,7 +58,8 @@ static void collectElements(ArrayRef<std::string> path, const json::Value &value
   }
 }
 
-std::vector<Element> elementsAlong(ArrayRef<std::string> path, const json::Value &record, const RecordPositions &outline) {
+std::vector<Element> elementsAlong(ArrayRef<std::string> path, const json::Value &record,
+                                   const RecordPositions &outline) {
   std::vector<Element> found;
   collectElements(path, record, &outline, {}, found);
   return found;

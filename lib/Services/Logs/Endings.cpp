@@ -110,8 +110,8 @@ bool Endings::isAtStart(uint32_t component, const Row &row) const {
   const std::set<Numbers> &starts = components[component].starts;
   auto here = make_range(starts.lower_bound({now.front()}), starts.lower_bound({now.front() + 1}));
   return starts.contains(now) || any_of(here, [&](const Numbers &start) {
-           return std::ranges::equal(start, now,
-                                     [](int64_t first, int64_t value) { return first == Unspecified || first == value; });
+           return std::ranges::equal(
+               start, now, [](int64_t first, int64_t value) { return first == Unspecified || first == value; });
          });
 }
 
@@ -155,7 +155,8 @@ Ending Endings::of(ArrayRef<NodeRef> states) {
   auto visit = [&](const NodeRef &, const Row &next, bool isStable) {
     isFinished = isFinished || (!subject.watch.broken(next) && rests(next, hasHalted(next, isStable)));
   };
-  bool isComplete = visitUnloggedClosure(subject, hopeful, MostStatesAroundEnd, visit, nullptr, /*followsWatchers=*/true);
+  bool isComplete =
+      visitUnloggedClosure(subject, hopeful, MostStatesAroundEnd, visit, nullptr, /*followsWatchers=*/true);
   if (isFinished)
     return Ending::Finished;
   return isComplete && knowsAllStarts && !subject.stepper.omission ? Ending::Unfinished : Ending::Unknown;

@@ -28,8 +28,8 @@ public:
 private:
   struct OfComponent {
     std::vector<llvm::BitVector> live; ///< The local and shared variables that are live at each location.
-    std::set<Numbers> starts; ///< Each start is a location, followed by the values of its live variables.
-    llvm::BitVector mayRest; ///< The locations from which the component may come to rest without an event.
+    std::set<Numbers> starts;          ///< Each start is a location, followed by the values of its live variables.
+    llvm::BitVector mayRest;           ///< The locations from which the component may come to rest without an event.
   };
 
   Numbers localState(uint32_t component, const Row &row) const;

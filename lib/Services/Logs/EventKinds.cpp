@@ -94,7 +94,8 @@ Error EventKinds::resolve(EventKind &kind) const {
     for (ArrayRef<std::string> rest = action.parts; !rest.empty() && !name.empty(); rest = rest.drop_front()) {
       if (!rest.take_front(name.size()).equals(name))
         continue;
-      const ActionReading &reading = named.emplace_back(ActionReading{&action, rest.drop_front(name.size()), action.rules});
+      const ActionReading &reading =
+          named.emplace_back(ActionReading{&action, rest.drop_front(name.size()), action.rules});
       ArrayRef<std::string> prefix = ArrayRef(action.parts).drop_back(rest.size());
       if (prefix.take_back(who.size()).equals(who)) {
         found[prefix.size() != who.size()].push_back(reading);

@@ -17,7 +17,7 @@ struct ActionReading {
   const NamedAction *action = nullptr;
   llvm::ArrayRef<std::string> indices; ///< The end of the action's label, which the event's first values must match.
   std::vector<uint32_t> rules;
-  size_t fewestValues = 0; ///< With fewer values than this, the event means a shorter label.
+  size_t fewestValues = 0;                      ///< With fewer values than this, the event means a shorter label.
   std::shared_ptr<const MessageType> type = {}; ///< The action's message type, with the range of a channel of numbers.
 };
 
@@ -26,7 +26,7 @@ struct EventKind {
   std::string who, action;
   std::vector<ActionReading> readings;
   std::string prefix; ///< The label prefix before the action, if all readings have the same.
-  std::string owner; ///< The component in which an unqualified name in `state` is looked up first.
+  std::string owner;  ///< The component in which an unqualified name in `state` is looked up first.
   bool isIgnored = false;
   bool hasSeveralOwners = false; ///< True if `who` is ambiguous, so that a more specific one would say more.
   std::vector<uint32_t> leaders; ///< The leading components of the kind's rules (StepRule::leader).
@@ -66,7 +66,7 @@ private:
   const Model &model;
   llvm::StringSet<> words;                            ///< The parts of all labels.
   llvm::StringMap<std::set<std::string>> byLooseName; ///< The sequences of label parts without numbers, by looseName().
-  llvm::StringMap<std::vector<std::string>> formals; ///< The parameter names of each operation.
+  llvm::StringMap<std::vector<std::string>> formals;  ///< The parameter names of each operation.
   llvm::StringMap<std::string> spellings;
   llvm::StringMap<EventKind> kinds;
   llvm::StringMap<std::optional<NumberRange>> families;

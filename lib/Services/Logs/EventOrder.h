@@ -35,7 +35,7 @@ public:
   void forgetBefore(uint64_t rank);
 
   std::vector<std::deque<Event>> chains;
-  uint64_t count = 0; ///< The number of events read so far.
+  uint64_t count = 0;       ///< The number of events read so far.
   llvm::BitVector observed; ///< The state slots to which the events give values.
   unsigned observedCount = 0;
 

@@ -410,9 +410,9 @@ Error EventParser::readValues(Event &event) {
   if (event.ways.empty())
     return Error::success();
   const Event::ActionMatch &way = event.ways.front();
-  lacksValues =
-      values.size() < way.reading->indices.size() || !all_of(values, std::mem_fn(&LoggedValue::value)) ||
-      (!hasNullValue && is_contained(ArrayRef(way.message).take_front(way.reading->type->argumentScalars), Unspecified));
+  lacksValues = values.size() < way.reading->indices.size() || !all_of(values, std::mem_fn(&LoggedValue::value)) ||
+                (!hasNullValue &&
+                 is_contained(ArrayRef(way.message).take_front(way.reading->type->argumentScalars), Unspecified));
   lacksResult = way.reading->type->result && !result.value;
   if (lacksValues)
     fields.noteLack(Fields::Values);

@@ -27,7 +27,7 @@ struct Event {
   uint32_t source = 0;
   uint32_t column = 0; ///< 0 unless the event is an array element within its record.
   uint64_t line = 0;
-  uint64_t rank = 0; ///< The event's position in one linearization of the partial order.
+  uint64_t rank = 0;           ///< The event's position in one linearization of the partial order.
   std::vector<uint32_t> needs; ///< With clocks or times: how many events of each chain precede this one.
 
   std::string text() const;
@@ -36,9 +36,9 @@ struct Event {
 /// Statistics on how much of a log was actually checked.
 struct LogTally {
   uint64_t compared = 0, nulls = 0; ///< The numbers of scalar values that were compared, and that were null.
-  uint64_t incomplete = 0; ///< The number of events that lack a value or a result that the model has.
-  uint64_t lackedOptions = 0; ///< The number of events that lack a value that could be `none`.
-  uint64_t uncovered = 0; ///< The number of events whose lines have text that the pattern did not match.
+  uint64_t incomplete = 0;          ///< The number of events that lack a value or a result that the model has.
+  uint64_t lackedOptions = 0;       ///< The number of events that lack a value that could be `none`.
+  uint64_t uncovered = 0;           ///< The number of events whose lines have text that the pattern did not match.
   std::string firstUncovered;
   NameSample unread, otherActions;
   StrayFields strays;
@@ -123,7 +123,7 @@ private:
   std::vector<NameParts> ignored;
   std::vector<std::string> ignoredLists;
   std::vector<std::string> actionKeys;
-  std::vector<LinePattern> beginnings; ///< The patterns, cut off after their action groups.
+  std::vector<LinePattern> beginnings;           ///< The patterns, cut off after their action groups.
   bool lacksValues = false, lacksResult = false; ///< Both describe the event that was read last.
   bool isNumbering = false;
   ValuesByRange special;

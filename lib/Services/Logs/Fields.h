@@ -38,9 +38,9 @@ struct UnreadField {
 
 /// An array of which the paths name only some elements.
 struct PartlyReadArray {
-  std::string path; ///< Empty if the record itself is the array.
+  std::string path;        ///< Empty if the record itself is the array.
   std::string firstUnread; ///< The path of the first unread element, such as `spans.1`.
-  std::string wholePath; ///< The path that would read the actions of all elements, if the array holds the action.
+  std::string wholePath;   ///< The path that would read the actions of all elements, if the array holds the action.
 };
 
 /// Finds the parts of an event in a record, as `--field` says, and remembers which fields it has read.

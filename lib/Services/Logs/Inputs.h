@@ -28,7 +28,7 @@ public:
 
   struct Offers {
     std::vector<Input> inputs; ///< The inputs that the model accepts in every one of the states, sorted.
-    std::string dueOutput; ///< One possible output, if the model cannot stay silent.
+    std::string dueOutput;     ///< One possible output, if the model cannot stay silent.
   };
   /// Returns what a test may send in these states. The result is valid until the next call.
   const Offers &offersIn(llvm::ArrayRef<NodeRef> states);
@@ -51,7 +51,7 @@ private:
   Abilities abilitiesIn(const Row &row, std::string &output);
 
   Subject &subject;
-  llvm::DenseSet<LabelId> crashes; ///< The labels of crashes and restarts, which never have to happen.
+  llvm::DenseSet<LabelId> crashes;         ///< The labels of crashes and restarts, which never have to happen.
   std::map<uint32_t, Location> afterCrash; ///< The location of each component after a crash.
   std::vector<std::pair<const NamedAction *, Numbers>> all;
   std::map<std::pair<const NamedAction *, Numbers>, Input> numbers;

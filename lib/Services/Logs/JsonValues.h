@@ -42,7 +42,7 @@ llvm::Expected<llvm::StringRef> nameForNull(llvm::function_ref<bool(llvm::String
 
 struct LoggedValue {
   const llvm::json::Value *value = nullptr; ///< Null if the log omits the value.
-  bool isNumbered = false; ///< True if `--number` names the value's member.
+  bool isNumbered = false;                  ///< True if `--number` names the value's member.
 
   bool isKnown() const { return value && !value->getAsNull(); }
 };
@@ -63,7 +63,7 @@ public:
   /// null is `none` or a name where the model has these, and matches any value elsewhere.
   std::optional<llvm::json::Value> null;
   llvm::SmallPtrSet<const llvm::json::Value *, 4> definiteNulls; ///< The nulls that were read as a definite value.
-  bool lacksOption = false; ///< True if a value was missing where the model has an option type.
+  bool lacksOption = false;       ///< True if a value was missing where the model has an option type.
   Numbering *numbering = nullptr; ///< Null without `--number`.
 
 private:

@@ -23,9 +23,10 @@ struct LogSegment {
 
 struct Judgement {
   std::vector<NodeRef> states; ///< The states after the events, if the log continues.
-  NodeRef end; ///< The last state of one run that explains the events.
-  bool isTooLarge = false; ///< True if there is no answer within LogSegment::mostStates.
-  bool needsSecondSearch = false; ///< True if there is no answer, but a second search will find one (LogSearch::needsSecondSearch).
+  NodeRef end;                 ///< The last state of one run that explains the events.
+  bool isTooLarge = false;     ///< True if there is no answer within LogSegment::mostStates.
+  bool needsSecondSearch =
+      false; ///< True if there is no answer, but a second search will find one (LogSearch::needsSecondSearch).
   const char *doubt = nullptr;
 };
 

@@ -23,7 +23,8 @@ static inline char *packNumber(int64_t number, char *out) {
   return out + NumberBytes;
 }
 
-StateKeyBuilder::StateKeyBuilder(const Rules &table, const BitVector &kept, bool endsCount) : others(table.slots.size()) {
+StateKeyBuilder::StateKeyBuilder(const Rules &table, const BitVector &kept, bool endsCount)
+    : others(table.slots.size()) {
   for (auto [number, component] : enumerate(table.components)) {
     bool isWatched =
         kept[number] || kept.find_first_in(table.slots.slotOf(component.first), table.slots.slotOf(component.end)) >= 0;

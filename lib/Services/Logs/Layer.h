@@ -15,7 +15,7 @@ namespace tenon::logs {
 /// more events.
 struct StateKey {
   llvm::SmallString<32> bytes;
-  uint32_t head = 0; ///< The offset in `bytes` where the retired components begin.
+  uint32_t head = 0;  ///< The offset in `bytes` where the retired components begin.
   uint64_t ended = 0; ///< A bit for each retired component that has ended, by its index modulo 64.
 };
 
@@ -58,8 +58,8 @@ struct Node : llvm::RefCountedBase<Node> {
   uint64_t line = 0; ///< The line of the event that the step explains, if any.
   uint32_t column = 0, source = 0, width;
   uint64_t deadline = NoRank; ///< The rank of an event that no run from this state explains.
-  uint32_t delay = 0; ///< The node's priority in the queue of its Layer, the least first.
-  bool hasDeadlines = false; ///< True if `Lookahead` has computed the deadlines of all components.
+  uint32_t delay = 0;         ///< The node's priority in the queue of its Layer, the least first.
+  bool hasDeadlines = false;  ///< True if `Lookahead` has computed the deadlines of all components.
   bool isBeforeLog = false;
   bool isPutOff = false; ///< True if only the steps for an event after the node's first were tried.
   StateKey key;
@@ -90,7 +90,7 @@ public:
 
 private:
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 4> queue; ///< A heap of delays with positions in `nodes`.
-  llvm::DenseMap<uint64_t, uint32_t> alike; ///< State counts, by a hash of the locations.
+  llvm::DenseMap<uint64_t, uint32_t> alike;                  ///< State counts, by a hash of the locations.
   llvm::SmallDenseSet<llvm::CachedHashStringRef, 8> keys;
   llvm::DenseMap<llvm::CachedHashStringRef, llvm::SmallVector<std::pair<uint64_t, const StateKey *>, 1>> byHead;
 };

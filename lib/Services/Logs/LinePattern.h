@@ -22,7 +22,7 @@ public:
 
   struct Match {
     llvm::json::Value record;
-    unsigned lines; ///< The number of lines in which the match covers text.
+    unsigned lines;        ///< The number of lines in which the match covers text.
     unsigned reachedLines; ///< The number of lines including those in which it covers only blanks.
     /// The unmatched words before and after the match, and its lines in which no group has matched.
     llvm::SmallVector<std::string, 0> unread = {};
@@ -31,7 +31,7 @@ public:
   /// Matches the pattern, which must begin in the first line. Groups with the same name give an array.
   std::optional<Match> match(llvm::StringRef text) const;
 
-  unsigned lines = 1; ///< The most lines that a record can have: one more for each newline escape in the expression.
+  unsigned lines = 1;   ///< The most lines that a record can have: one more for each newline escape in the expression.
   std::string repeated; ///< The name of a group that `*`, `+` or a count repeats. Only its last match is kept.
   /// The prefix of the expression up to each named group, by the group's name.
   std::map<std::string, std::string> beginnings;
@@ -41,7 +41,7 @@ private:
 
   std::shared_ptr<const re2::RE2> expression;
   std::vector<std::string> names; ///< One name for each capturing group.
-  std::string looksAround; ///< The opening of a lookahead or lookbehind group, which RE2 does not support.
+  std::string looksAround;        ///< The opening of a lookahead or lookbehind group, which RE2 does not support.
 };
 
 /// Returns true if the text has more than blanks and punctuation.

@@ -44,13 +44,14 @@ public:
   NeededSteps steps;
   NodeRef end; ///< The last state of a run that explains the log and violates nothing.
   NodeRef violatingEnd;
-  bool isLogOver = false; ///< True if no event follows, so a state is an `end` only if endsWellRoundRobin() holds for it.
+  bool isLogOver =
+      false;           ///< True if no event follows, so a state is an `end` only if endsWellRoundRobin() holds for it.
   NodeRef doubtfulEnd; ///< The first state for which endsWellRoundRobin() failed.
-  NodeRef best;           ///< The first of the furthest states with the most events.
+  NodeRef best;        ///< The first of the furthest states with the most events.
   Budget::Limit limit = Budget::Limit::None;
   uint64_t states = 0;
   uint64_t mostStates = UINT64_MAX; ///< The state limit, beyond which the search ends with Limit::States.
-  bool hasDropped = false; ///< True if some states were pruned, which get no further than the others.
+  bool hasDropped = false;          ///< True if some states were pruned, which get no further than the others.
   /// True if the log first named a variable late, so that states that differ in it may have been merged.
   bool needsSecondSearch = false;
   bool hasLeftPipe = false; ///< True if the search stopped waiting for a pipe, since all runs violate something.
@@ -79,7 +80,7 @@ private:
   Aim aim;
   std::deque<Layer> layers{1};
   uint64_t firstRank = 0;
-  uint64_t soundRank = 0; ///< The furthest rank that a run without a violation has reached.
+  uint64_t soundRank = 0;    ///< The furthest rank that a run without a violation has reached.
   std::deque<uint64_t> busy; ///< The ranks of layers that may have work, in ascending order.
   std::pair<uint64_t, uint64_t> bestProgress;
   llvm::SmallVector<NodeRef, 4> oldest; ///< The nodes whose past will be discarded next.

@@ -24,7 +24,7 @@ public:
 
   struct LookaheadResult {
     uint64_t deadline = NoRank; ///< The rank of an event that no run from the state explains.
-    bool isPrivate = false; ///< True if the component can do nothing before then that affects another.
+    bool isPrivate = false;     ///< True if the component can do nothing before then that affects another.
   };
   /// Looks ahead for a bounded number of steps. `rank` is that of the first event whose step has not been taken.
   LookaheadResult lookAhead(uint32_t component, const Row &state, uint64_t rank);

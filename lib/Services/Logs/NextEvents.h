@@ -16,7 +16,7 @@ public:
   enum Kind {
     Unknown,
     AsAtStart, ///< The same logs can follow as in the initial states.
-    Ended ///< No event can follow, after either termination or deadlock.
+    Ended      ///< No event can follow, after either termination or deadlock.
   };
   explicit NextEvents(Subject &system);
 

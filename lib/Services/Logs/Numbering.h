@@ -64,7 +64,7 @@ private:
     std::map<int64_t, llvm::StringRef> names;
     std::set<int64_t> literals;
     std::set<size_t> lengths; ///< The lengths of the names.
-    uint64_t tried[3] = {}; ///< The number of values known to be unusable, for each pass of freeValue().
+    uint64_t tried[3] = {};   ///< The number of values known to be unusable, for each pass of freeValue().
 
     bool has(int64_t value) const { return names.contains(value) || literals.contains(value); }
   };

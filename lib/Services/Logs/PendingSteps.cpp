@@ -24,7 +24,8 @@ static bool hasStep(Subject &subject, const StepRule &rule, const Row &row) {
   return isEnabled;
 }
 
-/// Returns the rules that have a due step, in the order of their leaders. No silent step may read an `Unspecified` slot.
+/// Returns the rules that have a due step, in the order of their leaders. No silent step may read an `Unspecified`
+/// slot.
 static std::vector<const StepRule *> dueRules(Subject &subject, const Row &row) {
   std::vector<const StepRule *> rules = rulesAt(subject.rules, row), due;
   for (const StepRule *rule : rules)
@@ -56,7 +57,8 @@ static bool isForbiddenDeadlock(Subject &subject, const Row &row) {
 /// Gives some value to each `Unspecified` slot that a silent step reads.
 static void fillOpenSlots(Subject &subject, Row &row) {
   for (const StepRule *rule : rulesAt(subject.rules, row))
-    while (std::optional<unsigned> slot = rule->action ? std::nullopt : Stepper::firstUnspecified(rule->access.reads, row)) {
+    while (std::optional<unsigned> slot =
+               rule->action ? std::nullopt : Stepper::firstUnspecified(rule->access.reads, row)) {
       Numbers values = subject.stepper.choicesAt(*slot);
       row[*slot] = values.empty() ? 0 : values.front();
     }

@@ -12,20 +12,20 @@ namespace tenon::logs {
 /// One object of a log, or a line that holds none.
 struct Record {
   llvm::json::Value value = nullptr;
-  std::string mistake; ///< The syntax error, or empty for a valid object.
+  std::string mistake;           ///< The syntax error, or empty for a valid object.
   uint64_t line = 0, column = 0; ///< Where the object begins, or where the mistake is.
-  std::string skipped = {}; ///< The text of a comment, or of a line that is not a record or has color codes.
-  bool isBroken = false; ///< True if the record has a mistake, but begins like an object or is a CSV row.
-  bool isCutOff = false; ///< True if the only mistake is that the log ends inside the record.
-  bool isFatal = false; ///< True if the mistake prevents reading the later records.
+  std::string skipped = {};      ///< The text of a comment, or of a line that is not a record or has color codes.
+  bool isBroken = false;         ///< True if the record has a mistake, but begins like an object or is a CSV row.
+  bool isCutOff = false;         ///< True if the only mistake is that the log ends inside the record.
+  bool isFatal = false;          ///< True if the mistake prevents reading the later records.
   bool isComment = false; ///< True for an EDN comment in a log of another format, where it may not be meant as one.
-  bool isTitle = false; ///< True for a line above a CSV header.
-  bool isShort = false; ///< True for a row with fewer cells than the header.
+  bool isTitle = false;   ///< True for a line above a CSV header.
+  bool isShort = false;   ///< True for a row with fewer cells than the header.
   bool hasOtherDecimals = false; ///< True if the row's key is an integer with other decimals than in an earlier row.
   bool isRest = false; ///< True for a line in which the previous record's match ended, before any of the line's text.
   llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of the record's lines that its pattern did not match.
   std::vector<std::string> repeatedKeys = {}; ///< The keys that occur more than once in one of the record's objects.
-  RecordPositions outline = {}; ///< May be empty unless RecordForms::needPositions is set.
+  RecordPositions outline = {};               ///< May be empty unless RecordForms::needPositions is set.
 };
 
 } // namespace tenon::logs

@@ -14,7 +14,7 @@ struct RecordForms {
   bool areArrays = false; ///< If true, each array is a record by itself.
   bool needPositions = false;
   bool skipsOthers = false; ///< If true, lines that are not records are skipped without an error.
-  bool mayBeTable = true; ///< True if the log may be CSV. A pattern that matches the first row still wins.
+  bool mayBeTable = true;   ///< True if the log may be CSV. A pattern that matches the first row still wins.
   CsvColumns columns;
 };
 

@@ -304,7 +304,7 @@ void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sou
   }
   RefusalFinder finder(subject, event, result);
   bool isComplete = visitUnloggedClosure(subject, starts, MaxStates,
-                                      [&](const NodeRef &node, const Row &row, bool) { finder.visit(node, row); });
+                                         [&](const NodeRef &node, const Row &row, bool) { finder.visit(node, row); });
   result.allowed = finder.allowed();
   if (lacksCaller(*event.kind, subject))
     result.notes.push_back("no component calls '" + event.kind->action +

@@ -30,11 +30,11 @@ struct StepRule {
   llvm::SmallVector<uint32_t, 2> partners; ///< The components that take part, the leader first.
   std::optional<uint32_t> reader;
   const NamedAction *action = nullptr; ///< Null if no log can name the step.
-  bool isUnlogged = true; ///< True if the step is not logged, so it may happen between events.
-  bool isInput = false; ///< True if the environment calls or sends.
+  bool isUnlogged = true;              ///< True if the step is not logged, so it may happen between events.
+  bool isInput = false;                ///< True if the environment calls or sends.
   StepAccess access;
   bool readsOnlyOwn = false; ///< True if the step has no partner, and reads only slots that its leader owns.
-  bool isPrivate = false; ///< True if, in addition, the step writes only such slots.
+  bool isPrivate = false;    ///< True if, in addition, the step writes only such slots.
 
   uint32_t leader() const { return partners.front(); }
 };
@@ -49,10 +49,10 @@ public:
   Rules(const ProgramSystem &programs, llvm::ArrayRef<Watcher> watchers, llvm::ArrayRef<std::string> unlogged);
 
   struct AtLocation {
-    std::vector<uint32_t> led;                  ///< The rules that the component leads from here.
+    std::vector<uint32_t> led;                           ///< The rules that the component leads from here.
     llvm::SmallVector<Location, 2> unloggedPredecessors; ///< The locations from which unlogged steps lead here.
-    StepAccess quiet; ///< The accesses of the steps that the component can lead before it takes part in an event.
-    llvm::BitVector live; ///< The component's live variables, indexed from OfComponent::first.
+    StepAccess quiet;      ///< The accesses of the steps that the component can lead before it takes part in an event.
+    llvm::BitVector live;  ///< The component's live variables, indexed from OfComponent::first.
     bool isRetired = true; ///< True if the component will take part in no more events.
     bool hasEnded = false; ///< True if the location has no transitions.
     bool mayBeLed = false; ///< True if the component may take part in an unlogged step that another one leads.

@@ -2,11 +2,11 @@
 
 #include "Sessions.h"
 
-#include "IndexSymmetry.h"
 #include "Endings.h"
+#include "IndexSymmetry.h"
 #include "Judge.h"
-#include "PendingSteps.h"
 #include "NextEvents.h"
+#include "PendingSteps.h"
 #include "Refusal.h"
 #include "Witness.h"
 

@@ -4,9 +4,9 @@
 #define TENON_LIB_SERVICES_LOGS_SUBJECT_H
 
 #include "Events.h"
+#include "GoalMonitors.h"
 #include "Layer.h"
 #include "LogProgress.h"
-#include "GoalMonitors.h"
 
 #include "tenon/Check/Goals/SourceRuns.h"
 
@@ -17,9 +17,9 @@ struct Translation {
   ProgramSystem programs;
   std::shared_ptr<const Network> network;
   std::vector<Watcher> watchers;
-  std::vector<Rational> numbers; ///< The numbers that the system computes with.
+  std::vector<Rational> numbers;      ///< The numbers that the system computes with.
   std::vector<std::string> unwatched; ///< A sentence on each goal that a log could violate unnoticed.
-  bool watchesDeadlock = false; ///< True if a goal forbids deadlocks, and no bound can cause one.
+  bool watchesDeadlock = false;       ///< True if a goal forbids deadlocks, and no bound can cause one.
 };
 llvm::Expected<Translation> translate(llvm::StringRef system, Lowering &lowering, bool isOpen);
 

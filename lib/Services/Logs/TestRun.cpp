@@ -15,7 +15,8 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-TestRun::TestRun(Subject &system, Inputs &table, Adapter &program) : subject(&system), inputs(&table), adapter(&program) {
+TestRun::TestRun(Subject &system, Inputs &table, Adapter &program)
+    : subject(&system), inputs(&table), adapter(&program) {
   for (const Row &row : system.stepper.initialRows())
     states.push_back(makeIntrusiveRefCnt<Node>(row));
   exchange(json::Object{{"reset", true}}, nullptr);

@@ -37,8 +37,8 @@ bool mayEventHappen(Subject &subject, const Row &row) {
 }
 
 bool visitUnloggedClosure(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
-                       function_ref<void(const NodeRef &, const Row &, bool)> visit, SilentSteps *silent,
-                       bool followsWatchers) {
+                          function_ref<void(const NodeRef &, const Row &, bool)> visit, SilentSteps *silent,
+                          bool followsWatchers) {
   std::vector<NodeRef> nodes = starts.take_front(most);
   bool isComplete = starts.size() <= most;
   StringMap<uint32_t> numbers;

@@ -113,9 +113,10 @@ static bool isStepOf(const Event &event, const Node &node, const ConcreteMove &m
     append_range(message, evaluate(part, valueOf).elements);
   return any_of(event.ways, [&](const Event::ActionMatch &way) {
     return way.reading->action == rules.of(*node.step).action && way.message.size() <= message.size() &&
-           std::equal(
-               way.message.begin(), way.message.end(), message.begin(),
-               [](int64_t logged, const Rational &value) { return logged == Unspecified || value.numerator == logged; });
+           std::equal(way.message.begin(), way.message.end(), message.begin(),
+                      [](int64_t logged, const Rational &value) {
+                        return logged == Unspecified || value.numerator == logged;
+                      });
   });
 }
 

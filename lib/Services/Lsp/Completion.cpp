@@ -521,7 +521,8 @@ bool Completer::offerWhatMustFollow(Place place) {
   // Elsewhere a dot ends a definition, or leads to the next part of a label.
   bool isOverData = is_contained({Place::Component, Place::Condition, Place::Values}, place) ||
                     (word(0) == "." && is_contained({"component", "given", "observer"}, before.front().text));
-  if (std::optional<std::vector<VocabularyEntry>> members = isOverData ? vocabulary->membersAt(position) : std::nullopt) {
+  if (std::optional<std::vector<VocabularyEntry>> members =
+          isOverData ? vocabulary->membersAt(position) : std::nullopt) {
     for (const VocabularyEntry &member : *members)
       add(member, member.rewritten.empty() ? '0' : '1');
     return true;

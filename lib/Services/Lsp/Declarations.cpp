@@ -168,9 +168,10 @@ private:
       at = behind(at);
     if (word == ast::MutexWord || word == ast::CondWord || word == ast::ThreadWord)
       return ApproximateType{word == ast::MutexWord  ? TypeKind::Mutex
-                       : word == ast::CondWord ? TypeKind::Cond
-                                               : TypeKind::Thread};
-    return is_contained({"int", "real", "bool", "bits", "void"}, word) ? std::optional(ApproximateType()) : std::nullopt;
+                             : word == ast::CondWord ? TypeKind::Cond
+                                                     : TypeKind::Thread};
+    return is_contained({"int", "real", "bool", "bits", "void"}, word) ? std::optional(ApproximateType())
+                                                                       : std::nullopt;
   }
 
   std::optional<ApproximateType> readType(size_t &at, size_t depth = 0) const {

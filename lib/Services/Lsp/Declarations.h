@@ -18,9 +18,9 @@ namespace tenon::lsp {
 struct ApproximateType {
   enum class Kind { Other, Named, Array, List, Set, Option, Channel, Buffer, Component, Mutex, Cond, Thread };
   Kind kind = Kind::Other;
-  llvm::StringRef name = {}; ///< The name of a named type or a component.
+  llvm::StringRef name = {};                         ///< The name of a named type or a component.
   std::shared_ptr<const ApproximateType> inner = {}; ///< The type of the elements or messages.
-  llvm::StringRef tag = {}; ///< The tag that a union is known to have.
+  llvm::StringRef tag = {};                          ///< The tag that a union is known to have.
 
   ApproximateType within(Kind outer) const { return {outer, {}, std::make_shared<ApproximateType>(*this)}; }
   ApproximateType element() const { return inner ? *inner : ApproximateType(); }
@@ -43,12 +43,12 @@ struct Declared {
   };
   Kind kind = Kind::Variable;
   llvm::StringRef name;
-  size_t position = 0; ///< The index of the name's token in Words.
+  size_t position = 0;        ///< The index of the name's token in Words.
   std::string text;           ///< The declaration without an initializer or a body.
-  ApproximateType type = {}; ///< The declared type, or a function's result type.
+  ApproximateType type = {};  ///< The declared type, or a function's result type.
   llvm::StringRef owner = {}; ///< The enclosing type or component, or the primitive that a library function is for.
-  llvm::StringRef tag = {}; ///< The tag of a union's member, or the one that an index selects.
-  size_t domain = 0; ///< The last token of the expression that an index ranges over.
+  llvm::StringRef tag = {};   ///< The tag of a union's member, or the one that an index selects.
+  size_t domain = 0;          ///< The last token of the expression that an index ranges over.
   size_t scopeBegin = 0, scopeEnd = SIZE_MAX;
 
   bool isType() const { return kind == Kind::Record || kind == Kind::Enumeration || kind == Kind::Alias; }

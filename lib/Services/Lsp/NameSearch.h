@@ -34,15 +34,15 @@ public:
   struct File {
     std::string path; ///< The first path by which the file was reached.
     const Document *open = nullptr;
-    std::optional<std::string> text; ///< The editor's text, or else that on disk. Empty if the file cannot be read.
+    std::optional<std::string> text;   ///< The editor's text, or else that on disk. Empty if the file cannot be read.
     std::vector<std::string> includes; ///< The included paths, as written.
   };
   /// A file that is read as a model or a program of its own.
   struct Root {
     std::string path;
-    std::vector<size_t> files; ///< The root file, followed by all files that it includes.
+    std::vector<size_t> files;          ///< The root file, followed by all files that it includes.
     std::unique_ptr<ParsedText> parsed; ///< Null unless the name occurs in one of the files.
-    std::set<SymbolId> symbols; ///< The symbols that the name resolves to in this root.
+    std::set<SymbolId> symbols;         ///< The symbols that the name resolves to in this root.
   };
   struct FileOffset {
     size_t file = 0, offset = 0;

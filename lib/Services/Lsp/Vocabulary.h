@@ -23,7 +23,7 @@ struct VocabularyEntry {
   /// The text that replaces the whole path, for a function that other languages write as a method: `f(x)` for `x.f`.
   std::string rewritten = {};
   std::string filter = {}; ///< The word that the user may type to get `rewritten`.
-  bool isEffect = false; ///< True for a member or an operator with side effects, which no condition can use.
+  bool isEffect = false;   ///< True for a member or an operator with side effects, which no condition can use.
 };
 
 VocabularyEntry entryOf(const BuiltinWord &word);

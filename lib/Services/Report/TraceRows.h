@@ -14,13 +14,13 @@ struct TraceRow {
     std::string actionText, effects;
   };
 
-  size_t step = 0; ///< The index of the step whose number the row shows.
-  std::string thread; ///< The thread, or in a system of processes all that take part.
-  std::string place; ///< The source line, such as `line 4`.
-  std::string actionText;    ///< The statement with what it reads, or the action.
-  std::string effects; ///< The fluents that hold afterwards, the new values, and the partners of a statement.
+  size_t step = 0;        ///< The index of the step whose number the row shows.
+  std::string thread;     ///< The thread, or in a system of processes all that take part.
+  std::string place;      ///< The source line, such as `line 4`.
+  std::string actionText; ///< The statement with what it reads, or the action.
+  std::string effects;    ///< The fluents that hold afterwards, the new values, and the partners of a statement.
   std::optional<Brief> brief = {}; ///< Set for a folded row with new values, and used if the row is too long.
-  bool continuesLine = false; ///< True if the row is folded, and may be joined to the preceding one.
+  bool continuesLine = false;      ///< True if the row is folded, and may be joined to the preceding one.
   size_t omittedSteps = 0; ///< The number of omitted steps that the row summarizes. Such a row has nothing else.
 };
 

@@ -124,7 +124,8 @@ void TraceTable::writeStatement(StringRef margin, const TraceRow &row, bool name
   constexpr size_t LeastRoom = 24;
   std::string start = startOfStatement(margin, namesThread ? row.thread : "", row.place);
   size_t indentation = startOfStatement("", "", "").size() + Gap;
-  if (indentation + std::max({LeastRoom, longestWordOf(row.actionText), longestWordOf(row.effects) + EffectsMark.size()}) >
+  if (indentation +
+          std::max({LeastRoom, longestWordOf(row.actionText), longestWordOf(row.effects) + EffectsMark.size()}) >
       width)
     indentation = startOfRow("").size() + Gap;
   size_t firstWord = columnsOf(StringRef(row.actionText).split(' ').first);
@@ -149,8 +150,8 @@ void TraceTable::writeStatement(StringRef margin, const TraceRow &row, bool name
 
 void TraceTable::writeAction(StringRef margin, const TraceRow &row) const {
   const std::string start = startOfRow(margin);
-  std::string aligned =
-      padded(row.actionText, deedWidth) + padded(row.thread, moversWidth) + padded(row.effects, effectsWidth) + row.place;
+  std::string aligned = padded(row.actionText, deedWidth) + padded(row.thread, moversWidth) +
+                        padded(row.effects, effectsWidth) + row.place;
   if (columnsOf(start) + columnsOf(StringRef(aligned).rtrim()) > width)
     aligned = padded(row.actionText, deedWidth) + padded(row.thread, 0) + padded(row.effects, 0) + row.place;
   writeWrapped(StringRef(aligned).rtrim(), columnsOf(start), columnsOf(start) + Gap, width, os << start);

@@ -6,8 +6,8 @@
 #include "SourceLines.h"
 
 #include "tenon/Core/Lts/Minimize.h"
-#include "tenon/Lower/Finite/FiniteProgram.h"
 #include "tenon/Lower/Components/ShownNames.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
 #include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Services/Report/Drawing.h"
 #include "tenon/Services/Report/Report.h"

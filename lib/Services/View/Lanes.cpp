@@ -7,8 +7,8 @@
 #include "tenon/Front/Sema/SystemModel.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Types/Primitives.h"
-#include "tenon/Lower/Lower.h"
 #include "tenon/Lower/Components/ShownNames.h"
+#include "tenon/Lower/Lower.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -257,7 +257,7 @@ static DenseMap<LabelId, std::vector<size_t>> lanesOfActions(const Run &run) {
 }
 
 std::vector<std::vector<std::string>> starvedActionsIn(const Run &run, ArrayRef<std::string> missing, StringRef system,
-                                                Lowering &lowering) {
+                                                       Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::vector<std::vector<std::string>> starved(run.programs ? run.programs->components.size()
                                                              : run.network->components.size());

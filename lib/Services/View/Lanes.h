@@ -36,7 +36,7 @@ llvm::json::Value sourceOf(const Program &program, const ComponentModel *compone
 /// Returns, for each program of a run or else each component of its network, the `missing` actions and fluents that
 /// concern it. These are the ones that the run waits for in vain.
 std::vector<std::vector<std::string>> starvedActionsIn(const Run &run, llvm::ArrayRef<std::string> missing,
-                                                llvm::StringRef system, Lowering &lowering);
+                                                       llvm::StringRef system, Lowering &lowering);
 
 } // namespace tenon
 

@@ -8,8 +8,8 @@
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Processes/StateNames.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/Advice.h"
 

@@ -126,7 +126,8 @@ static Error dropFailingContracts(std::string contracts, ContractDraft &draft, W
   return Error::success();
 }
 
-Expected<ContractDraft> draftAndProveContracts(Workspace &workspace, ArrayRef<Question> questions, const Answer &answer) {
+Expected<ContractDraft> draftAndProveContracts(Workspace &workspace, ArrayRef<Question> questions,
+                                               const Answer &answer) {
   const Question &first = questions.front();
   if (!all_equal(map_range(questions, std::mem_fn(&Question::system))))
     return problem("the goals are about several systems; name one with --system");

@@ -247,7 +247,8 @@ void SizeRounds::report(Diagnostic diagnostic) {
 /// At a tiny size, a warning counts only as a hint at why the goal fails.
 void SizeRounds::reportWarnings(const SizeSeries &series) {
   int64_t size = series.next - 1;
-  bool fails = any_of(series.tracks, [](const SizeTrack &track) { return track.failsAt && !track.answer.meetsExpectation(); });
+  bool fails =
+      any_of(series.tracks, [](const SizeTrack &track) { return track.failsAt && !track.answer.meetsExpectation(); });
   for (const Diagnostic &warning : series.warnings)
     if (size >= typicalSize || size == sizes.to || (fails && warning.severity == Severity::Warning))
       report(warning);

@@ -17,7 +17,7 @@ struct SizeTrack {
   bool isProvedFrom(int64_t size) const { return !failsAt && proof && proof->isFound() && proof->leastSize() <= size; }
   bool isProved() const { return isProvedFrom(next); }
 
-  Answer answer; ///< The answer at the size that is reported.
+  Answer answer;                           ///< The answer at the size that is reported.
   std::shared_ptr<const SizedModel> sized; ///< The model at that size.
   int64_t next = 0;                        ///< No size below this one fails.
   /// A size that fails. It is above `next` if the search has skipped to the model's own size.

@@ -82,8 +82,8 @@ TEST(FiniteProgram, VerdictsAreThoseOfThePrograms) {
       std::optional<Lts> monitor = monitorLts(system, values, network.alphabet());
       if (!monitor)
         continue;
-      network.components.push_back(
-          {"P", network.restrictToVisible(*network.overRules(std::make_shared<const Lts>(withValues(*monitor, values))))});
+      network.components.push_back({"P", network.restrictToVisible(*network.overRules(
+                                             std::make_shared<const Lts>(withValues(*monitor, values))))});
     }
     SafetyOptions search;
     Budget budget;

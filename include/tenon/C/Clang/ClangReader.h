@@ -41,12 +41,12 @@ bool matchesHost(llvm::StringRef triple);
 /// Returns the arguments of a compile command as Clang sees them: `arguments` if given, or else `line` split into
 /// words. Expands each response file `@file`, whose path is relative to `folder`.
 llvm::Expected<std::vector<std::string>> splitCommand(const std::optional<std::vector<std::string>> &arguments,
-                                                        llvm::StringRef line, llvm::StringRef folder);
+                                                      llvm::StringRef line, llvm::StringRef folder);
 
 struct ClangRequest {
   std::vector<TranslationUnit> units;
   std::map<std::string, std::string> macros = {}; ///< Macros that override any `#define` of the same name.
-  std::vector<std::string> arguments = {}; ///< The program's `argv`.
+  std::vector<std::string> arguments = {};        ///< The program's `argv`.
   /// Optional. May return a text to read in place of one of the program's files.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
   std::vector<std::string> overlaidFiles = {}; ///< Files to look up in the overlay even if they are system headers.
@@ -74,7 +74,7 @@ std::unique_ptr<Program> readWithClang(const ClangInstallation &clang, const Cla
                                        llvm::SourceMgr &sources, DiagnosticEngine &diagnostics, const Budget &budget);
 
 struct PreprocessedText {
-  std::string text; ///< The output. After errors, it ends where Clang stopped.
+  std::string text;   ///< The output. After errors, it ends where Clang stopped.
   std::string errors; ///< Clang's messages, or empty if it accepted the text.
 };
 

@@ -42,8 +42,8 @@ struct Translation {
   /// loop heads have a source location. The variables of a state have distinct names.
   std::vector<ir::Unit> units;
   std::vector<InputChannel> inputChannels; ///< Indexed by channel number.
-  bool usesOptimism = false; ///< True if TranslationOptions::isOptimistic made a difference.
-  std::optional<Untranslatable> obstacle; ///< Why the translation failed, if it did. There are then no units.
+  bool usesOptimism = false;               ///< True if TranslationOptions::isOptimistic made a difference.
+  std::optional<Untranslatable> obstacle;  ///< Why the translation failed, if it did. There are then no units.
 };
 
 /// Translates a program. The worst-case time is its size with all calls inlined, times the number of loops.

@@ -16,7 +16,7 @@ struct Gap {
     Blocks,
     Calls,
     Inputs,
-    Address, ///< The numeric value of an address is needed.
+    Address,  ///< The numeric value of an address is needed.
     Identity, ///< The numeric value of a thread ID is needed.
     Time,
     Bytes, ///< The bytes of a `long double` or of a mathematical integer are needed.
@@ -24,12 +24,12 @@ struct Gap {
     Races, ///< One instruction accesses several values that threads race for.
     Section,
     Width,
-    Result, ///< A function returned nothing, or a different type than its caller expects.
+    Result,  ///< A function returned nothing, or a different type than its caller expects.
     Size,    ///< A block is too large for Tenon, but perhaps not for the platform.
     Lacking, ///< A function or a construct is not modelled.
     Foreign, ///< No file of the program defines a variable.
     Stack,
-    LiveLockBytes, ///< The private bytes of a live lock or similar object are needed.
+    LiveLockBytes,   ///< The private bytes of a live lock or similar object are needed.
     CopiedLockBytes, ///< The private bytes of a copy of such an object are needed.
   };
   Kind kind = Kind::Threads;

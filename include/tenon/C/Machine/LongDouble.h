@@ -25,7 +25,7 @@ inline bool exceedsDouble(Value value) {
 /// The `constant` of an Op::Convert from `long double` to `double`.
 enum class Narrowing : uint8_t {
   Rounds,
-  Exact, ///< The result is platform-dependent unless it equals the operand.
+  Exact,      ///< The result is platform-dependent unless it equals the operand.
   KeepsClass, ///< The result has the sign of the operand, and `fpclassify` gives the same for both.
 };
 

@@ -35,11 +35,11 @@ enum Form : uint8_t { Malloc, New, NewArray, Aligned = 4 };
 
 /// The size, type and origin of the object that a pointer points to.
 struct ObjectFacts {
-  int64_t bytes = -1; ///< The size, or a negative number if the lifetime has ended.
-  VarId variable = None; ///< The object's variable, or None on the heap.
-  TypeId layout = None; ///< The type of an aggregate or a heap block.
+  int64_t bytes = -1;                  ///< The size, or a negative number if the lifetime has ended.
+  VarId variable = None;               ///< The object's variable, or None on the heap.
+  TypeId layout = None;                ///< The type of an aggregate or a heap block.
   int64_t alignment = MallocAlignment; ///< The alignment of a heap block.
-  int64_t form = Malloc; ///< How a live heap block was allocated.
+  int64_t form = Malloc;               ///< How a live heap block was allocated.
   bool lives() const { return bytes >= 0; }
 };
 
@@ -49,7 +49,7 @@ enum class Stop : uint8_t { Exit, Assumption, Fault, Gap };
 class Machine {
 public:
   struct Frame {
-    Address at = 0; ///< The current instruction. In a caller, this is the call.
+    Address at = 0;  ///< The current instruction. In a caller, this is the call.
     size_t base = 0; ///< The index of the frame's first register.
   };
 

@@ -16,24 +16,24 @@ struct Value {
     Initial, ///< The location still has its initial value. Never in a register.
     /// A number or NULL. A floating-point number is a `double` in a register, and has its own format in memory.
     Number,
-    Pointer, ///< An object and a byte offset. It stays a Pointer when it is converted to a `long`.
+    Pointer,  ///< An object and a byte offset. It stays a Pointer when it is converted to a `long`.
     Dangling, ///< A pointer to a dead object, whose ID may have been reused.
     Function, ///< A pointer to the function `bits`.
-    Thread, ///< The ID of the thread `bits`, or of a thread that is gone if `bits` is 0.
+    Thread,   ///< The ID of the thread `bits`, or of a thread that is gone if `bits` is 0.
     Unset,
     /// A partially initialized byte. `bits` holds the known bits, and above them a mask of the uninitialized ones.
     Partial,
-    Pieces, ///< Bytes of several values, or a part of one value. `bits` is an index into a PieceTable.
-    Big, ///< A mathematical integer beyond 64 bits. `bits` is an index into a table of the machine.
+    Pieces,   ///< Bytes of several values, or a part of one value. `bits` is an index into a PieceTable.
+    Big,      ///< A mathematical integer beyond 64 bits. `bits` is an index into a table of the machine.
     Extended, ///< A `long double` in memory has the bits of a `double`, unless it needs more (LongDouble.h).
-    Open, ///< A platform-dependent number, which can be copied. `bits` holds the Gap::Kind that says why.
+    Open,     ///< A platform-dependent number, which can be copied. `bits` holds the Gap::Kind that says why.
     // The remaining kinds occur only in a search.
     Arbitrary, ///< An input that is known only up to an interval. `bits` is the index of the interval.
-    Ignored, ///< A number that the search has abstracted away. `bits` is its origin.
+    Ignored,   ///< A number that the search has abstracted away. `bits` is its origin.
     Forgotten, ///< A value that was dropped because only the output depends on it.
-    Handle, ///< The ID of any one of several symmetric threads.
-    Argument, ///< The pointer that one of several symmetric threads was started with.
-    Row, ///< `bits` refers to a row of a StateStore.
+    Handle,    ///< The ID of any one of several symmetric threads.
+    Argument,  ///< The pointer that one of several symmetric threads was started with.
+    Row,       ///< `bits` refers to a row of a StateStore.
   };
   static constexpr unsigned OffsetBits = 36, BoundBits = 28;
   /// The largest distance from the start of its object that a pointer can represent.

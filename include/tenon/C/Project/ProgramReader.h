@@ -18,11 +18,11 @@ enum class Reader { Auto, BuiltIn, Clang };
 struct ReaderOptions {
   Reader reader = Reader::Auto;
   std::map<std::string, std::string> macros = {}; ///< Macros that override the definitions in the files.
-  std::vector<std::string> folders = {}; ///< The include path.
-  std::vector<std::string> flags = {}; ///< Further compiler flags, as meaningfulFlags() returns them.
+  std::vector<std::string> folders = {};          ///< The include path.
+  std::vector<std::string> flags = {};            ///< Further compiler flags, as meaningfulFlags() returns them.
   std::string database = {};                      ///< A compilation database or its folder, if any.
-  std::vector<std::string> arguments = {}; ///< The program's `argv`.
-  bool isMath = false; ///< True for mathematical integers, which only the built-in reader supports.
+  std::vector<std::string> arguments = {};        ///< The program's `argv`.
+  bool isMath = false;     ///< True for mathematical integers, which only the built-in reader supports.
   bool needsTrees = false; ///< If true, the built-in reader is used whenever it accepts the files, as for a repair.
   /// The folder in which the file is meant to be, if it is elsewhere. Its headers are also looked up there.
   std::optional<std::string> homeFolder = {};

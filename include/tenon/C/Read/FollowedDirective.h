@@ -31,7 +31,7 @@ struct MacroName {
 
 /// A definition, an `#undef`, the inclusion of a standard header, or a condition that was evaluated.
 struct FollowedDirective {
-  std::string text; ///< The directive on one line, without the `#`, and with `if` for `elif`.
+  std::string text;                 ///< The directive on one line, without the `#`, and with `if` for `elif`.
   std::optional<bool> outcome = {}; ///< The value of a condition. Other directives have none.
   /// The names that a condition tests, or the name that a `#define` in a file defines.
   std::vector<MacroName> names = {};

@@ -22,7 +22,7 @@ struct LibraryExtension {
   LibraryExtension(llvm::StringRef functionTexts, llvm::StringRef declarations);
 
   llvm::StringMap<std::string> functions; ///< The source of each function, by name.
-  std::string variables; ///< The declarations of variables and constants.
+  std::string variables;                  ///< The declarations of variables and constants.
 };
 
 /// Returns the result type of a function such as `nondet_int`, or nothing if the name is not of that family. Returns

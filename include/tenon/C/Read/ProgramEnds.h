@@ -34,9 +34,9 @@ inline bool readsStandardInput(llvm::StringRef function) {
 
 /// Describes a failed assertion within this library function. The caller appends a location, such as " at prog.c:3:10".
 inline const char *describeFailureOf(llvm::StringRef function) {
-  return function == "abort"         ? "call of `abort`"
+  return function == "abort"               ? "call of `abort`"
          : function == CheckStatusFunction ? "failing exit status"
-                                     : "assertion fails";
+                                           : "assertion fails";
 }
 
 } // namespace tenon::seq

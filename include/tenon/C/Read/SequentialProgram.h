@@ -84,7 +84,7 @@ struct ScalarType {
   uint8_t width = 32; ///< 8 to 128 bits, 1 for `_Bool`, or 0 for the truth value of a condition, which no variable has.
   bool isSigned = true;
   bool isStruct = false; ///< True for a struct value, which is passed around as a pointer to it.
-  bool isFloat = false; ///< True for a floating-point type (C/Read/FloatingPoint.h).
+  bool isFloat = false;  ///< True for a floating-point type (C/Read/FloatingPoint.h).
   TypeId pointee = None; ///< What a pointer points to.
 
   static constexpr ScalarType truth() { return {0, false}; }
@@ -125,9 +125,9 @@ struct ObjectType {
   Kind kind = Kind::Void;
   ScalarType scalar;
   bool isAtomic = false;
-  bool isOpaque = false; ///< True for a mutex or similar type, whose members only the library knows.
-  TypeId element = None; ///< The element type of an array, or the result type of a function.
-  int64_t length = 0; ///< The length of an array, or 0 if it is undeclared or not constant.
+  bool isOpaque = false;       ///< True for a mutex or similar type, whose members only the library knows.
+  TypeId element = None;       ///< The element type of an array, or the result type of a function.
+  int64_t length = 0;          ///< The length of an array, or 0 if it is undeclared or not constant.
   VarId lengthVariable = None; ///< Holds a length that is not constant.
   std::string tag;
   std::vector<Member> members;
@@ -141,30 +141,30 @@ enum class Primitive : uint8_t {
   /// (count, zeroed) returns a new object, or NULL if it would exceed MostCells. For the machine, an alignment and the
   /// form of a `new` may follow.
   Allocate,
-  Free, ///< (pointer) frees a block. For the machine, the form of a `delete` and its size argument may follow.
-  Extent, ///< (pointer) returns the size of its object.
-  Whole, ///< (pointer) returns the same pointer without the bounds of a struct member.
-  Fill, ///< (pointer, byte, count) is `memset`.
-  Copy, ///< (to, from, count) is `memmove`. Uninitialized bytes may be copied.
-  Gap, ///< (a, b) returns a - b, or UnrelatedDistance if they point into different objects.
+  Free,     ///< (pointer) frees a block. For the machine, the form of a `delete` and its size argument may follow.
+  Extent,   ///< (pointer) returns the size of its object.
+  Whole,    ///< (pointer) returns the same pointer without the bounds of a struct member.
+  Fill,     ///< (pointer, byte, count) is `memset`.
+  Copy,     ///< (to, from, count) is `memmove`. Uninitialized bytes may be copied.
+  Gap,      ///< (a, b) returns a - b, or UnrelatedDistance if they point into different objects.
   MayReuse, ///< () returns true if the reuse of freed blocks is being explored. Only a search does that.
   /// (n) returns the type that the nth active handler catches, from the innermost on, or NULL for any type. Beyond the
   /// last handler, the exception is uncaught. Only the machine supports it.
   Catches,
-  Text, ///< () returns the standard input of a test as a string, or NULL.
+  Text,   ///< () returns the standard input of a test as a string, or NULL.
   Digits, ///< (string, real, letter, precision, has `#`) formats a number into the string, as `printf` does.
-  Span, ///< (string, limit) returns how many characters `strtod` would consume.
-  Real, ///< (string, limit, is for a `float`) returns the number that `strtod` would read.
+  Span,   ///< (string, limit) returns how many characters `strtod` would consume.
+  Real,   ///< (string, limit, is for a `float`) returns the number that `strtod` would read.
   Put,    ///< (character) writes to the standard output of a test.
 };
 
 enum class Op : uint8_t {
   Constant, ///< `constant`
-  Unknown, ///< The unknown constant number `constant`, which the solver has to find. Only in mutants.
+  Unknown,  ///< The unknown constant number `constant`, which the solver has to find. Only in mutants.
   Variable, ///< A scalar's value.
-  Element, ///< An array element, whose index is operand 0. It is 0 if the index is out of bounds.
+  Element,  ///< An array element, whose index is operand 0. It is 0 if the index is out of bounds.
   Input,    ///< An arbitrary value of the type, a new one at each evaluation.
-  Not, ///< Negates a truth value.
+  Not,      ///< Negates a truth value.
   Negate,
   Complement,
   Convert, ///< Converts to `type`. A truth value becomes 0 or 1.
@@ -192,7 +192,7 @@ enum class Op : uint8_t {
   Comma,       ///< The value of operand 1, after operand 0.
   Address,     ///< Points to the first cell of `variable`.
   Offset,      ///< The pointer operand 0, moved by operand 1 times `constant` cells.
-  Distance, ///< The difference of two pointers, in units of `constant` cells.
+  Distance,    ///< The difference of two pointers, in units of `constant` cells.
   /// A bounds check. Returns operand 0, which must be at least 0 and less than operand 1 (the length plus `constant`).
   Index,
   Load,      ///< The cell that operand 0 points to.
@@ -201,7 +201,7 @@ enum class Op : uint8_t {
   Math,      ///< A function of math.h; `constant` says which.
   // The bounded model checker cannot express the remaining operators.
   CallThrough, ///< Operand 0 points to a function, and the others are converted to the types of its parameters.
-  Statements, ///< Runs the statement `constant`, and returns 0.
+  Statements,  ///< Runs the statement `constant`, and returns 0.
   Thread,      ///< `constant` is a ThreadPrimitive.
 };
 
@@ -224,31 +224,31 @@ struct Expr {
   /// `++` is implicit. Operand 0 is the assignment's target, possibly under a conversion. The target's address is
   /// evaluated first, then operand 1, and only then is the target read (C11 6.5.16.2).
   bool isCompound = false;
-  bool isMember = false; ///< Offset: selects the part of an aggregate that begins at the cell given by operand 1.
+  bool isMember = false;    ///< Offset: selects the part of an aggregate that begins at the cell given by operand 1.
   bool isDiscarded = false; ///< Call: the callee need not return a value, usually because nothing uses it.
   bool isAtomic = false; ///< True if it accesses an `_Atomic` object. A compound assignment reads and writes at once.
   UnitId unit = None;
   /// A Constant's value, normalized for its type. An unsigned 64-bit value is stored as its bit pattern.
   int64_t constant = 0;
-  VarId variable = None; ///< The variable of a Variable, Element, Assign or Address node.
+  VarId variable = None;    ///< The variable of a Variable, Element, Assign or Address node.
   FunctionId callee = None; ///< The function of a Call node.
-  InputId input = None; ///< The input of an Input node.
-  SourceSpan source; ///< The whole expression, including enclosing parentheses.
-  SourceSpan mark; ///< The main token: the operator, constant or name.
+  InputId input = None;     ///< The input of an Input node.
+  SourceSpan source;        ///< The whole expression, including enclosing parentheses.
+  SourceSpan mark;          ///< The main token: the operator, constant or name.
   llvm::SmallVector<ExprId, 2> operands;
 };
 
 enum class StmtKind : uint8_t {
-  Evaluate, ///< Evaluates `expr` for its side effects.
-  If, ///< `if (expr) first else second`, where `second` may be None.
-  Loop, ///< `for (; expr; second) first`, where `expr` and `second` may be None. See also isDoWhile.
-  Block, ///< Runs `items` in order.
-  Break,           ///
-  Continue, ///< Jumps to the loop's `second`.
-  Return, ///< Returns `expr` (which may be None) in the function's result `variable`.
-  Assume,          ///< Executions in which `expr` is false end here, without an error.
-  Assert, ///< Fails if `expr` is false.
-  Arbitrary,       ///< `variable` takes arbitrary values (`input`).
+  Evaluate,  ///< Evaluates `expr` for its side effects.
+  If,        ///< `if (expr) first else second`, where `second` may be None.
+  Loop,      ///< `for (; expr; second) first`, where `expr` and `second` may be None. See also isDoWhile.
+  Block,     ///< Runs `items` in order.
+  Break,     ///
+  Continue,  ///< Jumps to the loop's `second`.
+  Return,    ///< Returns `expr` (which may be None) in the function's result `variable`.
+  Assume,    ///< Executions in which `expr` is false end here, without an error.
+  Assert,    ///< Fails if `expr` is false.
+  Arbitrary, ///< `variable` takes arbitrary values (`input`).
   /// Fills the array from the pointer `expr` on with arbitrary values, and sets its last element to 0.
   ArbitraryString,
   /// Creates `variable`, uninitialized, until the end of the block. The optional `expr` is its number of cells. If
@@ -276,20 +276,20 @@ struct Stmt {
 
 struct Variable {
   std::string name;
-  ScalarType type; ///< The variable's type, or the element type of an array.
+  ScalarType type;          ///< The variable's type, or the element type of an array.
   uint64_t length = 0;      ///< The cells of an array or a struct, if their number is constant.
   TypeId layout = None;     ///< The whole type of an array or a struct.
-  bool isArray = false; ///< True for a one-dimensional array of scalars, which Element and Assign access.
+  bool isArray = false;     ///< True for a one-dimensional array of scalars, which Element and Assign access.
   bool isAggregate = false; ///< True for any other array or a struct, which is accessed only through Address.
   bool isAddressed = false; ///< True if its address may be taken.
   bool isAtomic = false, isThreadLocal = false;
   bool isIndexedByThread = false; ///< True for a library table that is indexed by thread number.
-  bool isLiteral = false; ///< True for a string literal, which is read-only.
-  bool isHidden = false; ///< True if Tenon generated it, such as for a literal or a function's result.
-  FunctionId function = None; ///< The function of a local, or None for a global, which starts as `initial` or 0.
-  FunctionId owner = None; ///< The function that declares a static local.
-  std::vector<int64_t> initial; ///< The initial value of each element of a global. Empty means all 0.
-  llvm::SMRange range; ///< The location of its name in the declaration.
+  bool isLiteral = false;         ///< True for a string literal, which is read-only.
+  bool isHidden = false;          ///< True if Tenon generated it, such as for a literal or a function's result.
+  FunctionId function = None;     ///< The function of a local, or None for a global, which starts as `initial` or 0.
+  FunctionId owner = None;        ///< The function that declares a static local.
+  std::vector<int64_t> initial;   ///< The initial value of each element of a global. Empty means all 0.
+  llvm::SMRange range;            ///< The location of its name in the declaration.
   /// The locations of a global's name in all its file-scope declarations.
   llvm::SmallVector<llvm::SMRange, 1> declared;
 
@@ -304,16 +304,16 @@ struct Function {
   std::optional<ScalarType> result; ///< None: void.
   VarId resultVariable = None;      ///< Holds what is returned.
   StmtId body = None;
-  bool isAtomic = false; ///< True if no other thread runs during a call of it.
+  bool isAtomic = false;  ///< True if no other thread runs during a call of it.
   bool isLibrary = false; ///< True if Tenon provides it. It is never mutated, and its loops have no unwinding bound.
-  bool isSystem = false; ///< True if it comes from a system header or from the compiler.
+  bool isSystem = false;  ///< True if it comes from a system header or from the compiler.
   /// True for a C++ library function that takes a memory order or reveals a reference count.
   bool forwardsMemoryOrder = false;
   /// True for a C++ library function whose own weak memory orders need not concern the user.
   bool isSynchronized = false;
-  bool managesLifetime = false; ///< True for a C++ constructor or destructor.
-  int64_t typeHash = 0; ///< Clang's hash of the function's type, or 0 if there is none.
-  llvm::SMRange range; ///< The location of its name.
+  bool managesLifetime = false;                 ///< True for a C++ constructor or destructor.
+  int64_t typeHash = 0;                         ///< Clang's hash of the function's type, or 0 if there is none.
+  llvm::SMRange range;                          ///< The location of its name.
   llvm::SmallVector<llvm::SMRange, 1> declared; ///< The locations of its name in all declarations.
 
   /// Returns true for the user's functions, whose statements reports show. The others are shown only as calls.
@@ -355,9 +355,9 @@ struct Doubt {
 };
 
 struct Program {
-  bool isSvCompTask = false; ///< True if it follows the conventions of SV-COMP (ProgramEnds.h). It need not terminate.
-  bool isMath = false;         ///< `--int=math`
-  bool hasThreads = false; ///< True if it mentions threads or atomics, so races and deadlocks are among its goals.
+  bool isSvCompTask = false;  ///< True if it follows the conventions of SV-COMP (ProgramEnds.h). It need not terminate.
+  bool isMath = false;        ///< `--int=math`
+  bool hasThreads = false;    ///< True if it mentions threads or atomics, so races and deadlocks are among its goals.
   bool startsThreads = false; ///< True if it mentions a function that starts a thread.
   bool takesArguments = false; ///< True if `main` receives the arguments that the user gave.
   bool readsErrno = false;
@@ -380,7 +380,7 @@ struct Program {
   StmtId start = None;
   std::vector<llvm::SMRange> files; ///< The source texts, or empty if the program does not come from C files.
   llvm::SMRange floating;           ///< The first use of floating point, if any. Such a program has no formula.
-  llvm::SMRange weakOrder; ///< The first weak memory order in the source that no comment allows.
+  llvm::SMRange weakOrder;          ///< The first weak memory order in the source that no comment allows.
   /// The bytecode, if Clang has read the program (C/Clang/ClangReader.h). Only library functions then have syntax
   /// trees, and the user's statements are mere source ranges, so only the explicit-state search can check the program.
   std::shared_ptr<const bytecode::Bytecode> translated;

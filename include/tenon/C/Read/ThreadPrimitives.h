@@ -19,22 +19,22 @@ enum class ThreadPrimitive : uint8_t {
   Begin, ///< Begins an atomic section: no other thread runs until the matching End.
   End,
   Await, ///< (condition, Obstacle, object, holder) blocks the whole section until the condition holds here.
-  Self, ///< ([in the kernel]) returns the ID of the running thread.
+  Self,  ///< ([in the kernel]) returns the ID of the running thread.
          ///< An ID can only be copied and compared for equality.
   /// (ID) returns that thread's number, for use within one section, or MostThreads + 1 if the thread is gone. A plain
   /// number is returned unchanged.
   Number,
   NewNumber, ///< (is detached, stack size or 0) returns an unused thread number.
-            ///< Cuts the run off if there are too many threads.
-  Start, ///< (number, call) starts a thread and returns its ID. The call's first argument is the start routine.
-  Halt, ///< (result) ends the running thread.
-  Find, ///< (ID, is for a join) is like Number, for a thread that is about to be joined or detached.
-  Forget, ///< (number, has been joined) frees the number of a finished thread.
+             ///< Cuts the run off if there are too many threads.
+  Start,     ///< (number, call) starts a thread and returns its ID. The call's first argument is the start routine.
+  Halt,      ///< (result) ends the running thread.
+  Find,      ///< (ID, is for a join) is like Number, for a thread that is about to be joined or detached.
+  Forget,    ///< (number, has been joined) frees the number of a finished thread.
   Sleep, ///< (object, mutex) sleeps on the object. Returns true if another thread sleeps there with a different mutex.
-  Wake, ///< (object, Waking) wakes sleepers. A thread that wakes itself need not name the object.
-  Rest, ///< Returns the running thread's sleep state, as a Rest.
+  Wake,  ///< (object, Waking) wakes sleepers. A thread that wakes itself need not name the object.
+  Rest,  ///< Returns the running thread's sleep state, as a Rest.
   Sleepers, ///< (object) returns true if a thread sleeps on it, or with it as the mutex. It may be uninitialized.
-  IsHeld, ///< (pointer) returns true if the `int` there holds a thread ID. It may be uninitialized.
+  IsHeld,   ///< (pointer) returns true if the `int` there holds a thread ID. It may be uninitialized.
   Spurious, ///< Returns 0, or nondeterministically 1. A 1 does not count as an escape from a deadlock.
   /// (is taken) returns true if an attempt to take a lock or a semaphore fails. The result is the operand, except in a
   /// search with ThreadOptions::attemptsMayFail.
@@ -44,8 +44,8 @@ enum class ThreadPrimitive : uint8_t {
   /// by `step`. A step of 0 means the fraction of a second. With a deadline as the fourth operand, returns true if that
   /// is sure to have passed.
   Clock,
-  Pause, ///< (time is sure to pass) notes that the thread sleeps, or may be waiting for others.
-  Holds, ///< (lock, Holding) records for reports that the running thread has taken or released the lock.
+  Pause,  ///< (time is sure to pass) notes that the thread sleeps, or may be waiting for others.
+  Holds,  ///< (lock, Holding) records for reports that the running thread has taken or released the lock.
   Misuse, ///< (literal) reports undefined behavior, which the string explains.
   /// (pointer to the last `int` of a lock or similar object, is being initialized) reports a second initialization, or
   /// the use of a copy. That `int` may be uninitialized.

@@ -16,11 +16,11 @@ namespace tenon::seq {
 
 struct TrialOptions {
   ProgramOptions check = {};
-  std::vector<std::string> files = {}; ///< The files that both readers were given.
+  std::vector<std::string> files = {};     ///< The files that both readers were given.
   std::vector<std::string> testFiles = {}; ///< A fix must not change the files with these names.
   MutatedFile changed = {};                ///< The name of the file that the fix changes, and its new text.
-  bool allowsTrivial = false; ///< If true, any text whose goals hold is accepted.
-  bool allowsGuess = true; ///< If false, a text that needs review is rejected.
+  bool allowsTrivial = false;              ///< If true, any text whose goals hold is accepted.
+  bool allowsGuess = true;                 ///< If false, a text that needs review is rejected.
 };
 
 /// Returns the program's own files, in the order in which they were read.

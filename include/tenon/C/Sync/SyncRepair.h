@@ -22,8 +22,8 @@ struct SyncOptions {
   std::vector<std::string> testFiles = {}; ///< No patch may change the files with these names.
   bool editsHeaders = true;
   bool allowsTrivial = false; ///< If true and all patches lose behavior or do harm, the best of them is accepted.
-  bool allowsGuess = true; ///< If true, a patch need not be verified (Repair/Judge/FixJudge.h).
-  bool hasTimeLimit = false; ///< True if the user set a time limit. A search without a result then runs until it.
+  bool allowsGuess = true;    ///< If true, a patch need not be verified (Repair/Judge/FixJudge.h).
+  bool hasTimeLimit = false;  ///< True if the user set a time limit. A search without a result then runs until it.
 };
 
 /// Diagnoses a program with threads, and searches for patches if the built-in front end is given as `trees`. The report

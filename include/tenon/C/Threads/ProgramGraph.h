@@ -25,15 +25,15 @@ namespace tenon::seq {
 struct ProgramEvents {
   RunEvents table;
   llvm::StringSet<> declared; ///< The names of the faulty version's variables, types and members.
-  llvm::StringSet<> shared; ///< The topics on the stack or the heap that several threads use.
+  llvm::StringSet<> shared;   ///< The topics on the stack or the heap that several threads use.
   bool isFaultyVersion = true;
 };
 
 struct ProgramGraph {
   /// The graph. The name of a Read event has the form `PLACE = VALUE`.
   EventGraph runs;
-  std::set<std::string> asserted; ///< The topics that assertions read.
-  std::set<std::string> used; ///< The topics that some other statement reads without also writing them.
+  std::set<std::string> asserted;        ///< The topics that assertions read.
+  std::set<std::string> used;            ///< The topics that some other statement reads without also writing them.
   std::set<uint32_t> constantConditions; ///< The indices of the conditions that have the same outcome in all runs.
 };
 

@@ -19,9 +19,9 @@ namespace tenon::seq {
 
 struct ThreadOptions {
   bool checkUndefined = true, checkBounds = false;
-  unsigned maxThreads = 128; ///< The limit on running and unjoined threads, including `main`. At most MostThreads.
+  unsigned maxThreads = 128;  ///< The limit on running and unjoined threads, including `main`. At most MostThreads.
   unsigned maxBlocks = 65536; ///< The limit on live heap blocks of one type that one thread has allocated.
-  bool hasSpurious = true; ///< If true, waits may wake spuriously, and a weak compare-exchange may fail spuriously.
+  bool hasSpurious = true;    ///< If true, waits may wake spuriously, and a weak compare-exchange may fail spuriously.
   /// If true, a `trylock` or similar call may fail although it could succeed. Such runs need not be real.
   bool attemptsMayFail = false;
   bool wantsCoverage = false;
@@ -39,7 +39,7 @@ struct ThreadOptions {
 struct ProgramAnswers {
   std::vector<Answer> answers;
   std::optional<Coverage> coverage = {};
-  bool hasNoRun = false; ///< True if every run ends at a false assumption.
+  bool hasNoRun = false;         ///< True if every run ends at a false assumption.
   llvm::SMRange weakOrder = {};  ///< The first access of a run whose memory order is not sequentially consistent.
   bool hasFailedAttempt = false; ///< True if a `trylock` or similar call fails in some run.
   Budget::Limit limit = Budget::Limit::None; ///< The limit that has ended the search.

@@ -23,12 +23,12 @@ struct Symptom {
   std::vector<llvm::SMRange> calls = {}; ///< The call stack: the location itself, then its callers from the inside out.
   bool isWrite = false;
   VarId variable = None; ///< The variable that a race is on, if any.
-  TypeId block = None; ///< The type of the heap block that a race is on, if any.
+  TypeId block = None;   ///< The type of the heap block that a race is on, if any.
 };
 
 /// A thread that is waiting when the program ends, and would wait forever if the others continued.
 struct AbandonedThread {
-  std::string routine; ///< The thread's start routine.
+  std::string routine;              ///< The thread's start routine.
   std::vector<llvm::SMRange> calls; ///< The call stack, as in a Symptom.
   Obstacle obstacle;
 };
@@ -45,7 +45,7 @@ struct LockRisk {
 /// A simple statement or a condition of the user's text.
 struct ProgramStatement {
   llvm::SMRange range;
-  std::string code; ///< The statement's tokens, which identify it across versions of the program.
+  std::string code;                      ///< The statement's tokens, which identify it across versions of the program.
   llvm::SmallVector<StmtId, 1> ids = {}; ///< A macro or a template makes several statements of one text.
   // These flags describe the statement itself, not the functions that it calls.
   bool asserts = false, prints = false, stores = false;
@@ -62,7 +62,7 @@ struct ThreadSurvey {
   std::vector<LockRisk> lockRisks;
   std::set<CheckKind> proved; ///< The goals that hold.
   std::string fault;          ///< Why `safety` is violated, if it is.
-  bool isComplete = false; ///< True if all runs have been explored.
+  bool isComplete = false;    ///< True if all runs have been explored.
   bool canEnd = false;
   bool canSpin = false; ///< True if a complete search found a state from which all runs are infinite.
   bool mayPoll = false; ///< True if a thread may be merely polling in such runs, although it is not known to be stuck.

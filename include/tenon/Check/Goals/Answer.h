@@ -61,7 +61,7 @@ struct AutomatonReport {
   uint64_t states = 0;
   uint64_t transitions = 0;
   std::vector<std::string> alphabet; ///< In label order.
-  std::string source; ///< The automaton as a complete FSP definition.
+  std::string source;                ///< The automaton as a complete FSP definition.
 };
 
 /// An assumption that a proof rests on.
@@ -76,9 +76,9 @@ struct InterfaceReport {
   enum class Outcome {
     NotBegun, ///< The search for an interface could not begin.
     Unknown,
-    All, ///< Every environment is safe.
-    None, ///< No environment is safe.
-    Some, ///< The automaton describes the safe environments.
+    All,   ///< Every environment is safe.
+    None,  ///< No environment is safe.
+    Some,  ///< The automaton describes the safe environments.
     Given, ///< The user has given the interface.
   };
   enum class Permissive { NotBegun, Unknown, Proved, NotRefuted, Refuted };
@@ -113,7 +113,7 @@ struct RepairStepReport {
   std::string trigger;    ///< `membership query`, `equivalence query`, or `check` where copies were repaired together.
   std::string trace;      ///< The component's part of the error trace, as source.
   std::string constraint; ///< The inserted constraint. Empty if traces were removed instead.
-  std::string location; ///< Where the constraint was inserted, or where the trace ended.
+  std::string location;   ///< Where the constraint was inserted, or where the trace ended.
 };
 
 enum class RepairOutcome {
@@ -129,24 +129,24 @@ enum class RepairOutcome {
 struct RepairReport {
   std::string component;
   RepairOutcome outcome = RepairOutcome::Unknown;
-  std::string method; ///< The method used: `exact`, `approximate` or `aggressive`.
+  std::string method;     ///< The method used: `exact`, `approximate` or `aggressive`.
   uint64_t states = 0;    ///< The number of states of the component, after the repair if there is one.
-  std::string source; ///< The whole repaired file. Empty if there is no repair.
-  std::string diff; ///< The repair as a unified diff.
+  std::string source;     ///< The whole repaired file. Empty if there is no repair.
+  std::string diff;       ///< The repair as a unified diff.
   std::string assumption; ///< The assumption that the proof rests on, as source; empty if there is none.
   std::vector<RepairStepReport> steps;
   /// Describes the side effects of the repair: goals that held before and do not any more, actions that nobody does any
   /// more, deadlocks that were not there, constraints that stay false. It may also say that they are not known.
   std::vector<std::string> costs;
   std::vector<std::string> remarks; ///< Further remarks on how the repair was made.
-  std::vector<std::string> cycle; ///< If the outcome is Diverges, the steps that the error traces repeat.
+  std::vector<std::string> cycle;   ///< If the outcome is Diverges, the steps that the error traces repeat.
   struct Alternative {
     std::string source, diff;
     std::vector<std::string> changes, costs; ///< User-visible descriptions.
-    std::string difference = {}; ///< Describes a shortest run that distinguishes this repair from the best one.
+    std::string difference = {};         ///< Describes a shortest run that distinguishes this repair from the best one.
     std::optional<RepairKind> kind = {}; ///< Unset for a mutation.
     std::vector<std::string> grounds = {}; ///< Sentences on what is proved about the repair, or why it is a guess.
-    std::vector<unsigned> lines = {}; ///< The 1-based line of each change in the faulty text, or 0 if unknown.
+    std::vector<unsigned> lines = {};      ///< The 1-based line of each change in the faulty text, or 0 if unknown.
   };
   std::vector<Alternative> alternatives;   ///< The best comes first, and is the repair itself.
   std::vector<std::string> details;        ///< Methods and counts, for --verbose.
@@ -203,9 +203,9 @@ struct ContractReport {
   };
   /// A step that one part may take, and that a clause of another part or the goal forbids.
   struct Gap {
-    std::string mover; ///< The part that takes the step. Empty if the clause is false initially.
+    std::string mover;                   ///< The part that takes the step. Empty if the clause is false initially.
     std::vector<std::string> guarantees; ///< The guarantees that allow the step. Empty if the part has no contract.
-    std::string relier; ///< The part that assumes the clause. Empty if the clause is the goal.
+    std::string relier;                  ///< The part that assumes the clause. Empty if the clause is the goal.
     std::string clause;
     std::vector<std::string> before, after; ///< Values, as in `x = 1`.
   };
@@ -216,21 +216,21 @@ struct ContractReport {
   std::vector<Premise> premises;
   std::vector<Reliance> reliances;
   std::optional<Gap> gap;
-  std::optional<Run> run; ///< A run that violates the last of the premises.
+  std::optional<Run> run;            ///< A run that violates the last of the premises.
   std::optional<bool> isReal;        ///< Whether the whole system can do that run, if this has been decided.
   std::vector<std::string> refusing; ///< The copies that cannot follow that run.
-  std::string whyVacuous; ///< Set if a contract, checked by itself, holds vacuously.
+  std::string whyVacuous;            ///< Set if a contract, checked by itself, holds vacuously.
 };
 
 /// The sizes that a verdict covers, if the goal was asked for all values of a constant (--every).
 struct SizeReport {
   Sizes asked;
-  bool isProved = false; ///< True if the goal holds at all sizes in `asked`.
+  bool isProved = false;            ///< True if the goal holds at all sizes in `asked`.
   std::optional<int32_t> upTo = {}; ///< The goal was checked, and holds, at each size up to this one.
-  std::optional<int32_t> at = {}; ///< The smallest size at which the goal is violated.
-  unsigned members = 0; ///< The number of identical threads in each view of the proof.
+  std::optional<int32_t> at = {};   ///< The smallest size at which the goal is violated.
+  unsigned members = 0;             ///< The number of identical threads in each view of the proof.
   uint64_t views = 0;
-  std::vector<std::string> grounds = {}; ///< Sentences on what the proof relies on.
+  std::vector<std::string> grounds = {};  ///< Sentences on what the proof relies on.
   std::shared_ptr<const void> store = {}; ///< Owns the data that a counterexample at another size refers to.
 };
 
@@ -262,18 +262,18 @@ template <typename Result> void markUnconfirmed(Result &result, Verdict found, s
 struct Answer {
   CheckKind kind = CheckKind::Deadlock;
   std::string system;
-  std::string property; ///< Empty if `kind` already identifies the check.
-  std::string method; ///< The name of the method in reports. Empty for the direct search.
+  std::string property;               ///< Empty if `kind` already identifies the check.
+  std::string method;                 ///< The name of the method in reports. Empty for the direct search.
   std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
   const Engine *answeredBy = nullptr; ///< The engine of the table that answered, or null.
   std::string networkEngine; ///< The name of that engine if it reads networks. Copied, since answers outlive the table.
-  bool isAboutPrograms = false;       ///< The system was given to the engines as programs.
-  bool hitLoweringLimit = false; ///< True if the verdict is Unknown because lowering reached a limit.
+  bool isAboutPrograms = false;   ///< The system was given to the engines as programs.
+  bool hitLoweringLimit = false;  ///< True if the verdict is Unknown because lowering reached a limit.
   bool isDefaultProperty = false; ///< True if the default checks chose `property`, which is not part of `system`.
   std::string fairness; ///< The fairness of a formula: `weak`, or the goal's word after `fair`. Otherwise empty.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
-  std::string reason;                          ///< The reason for Unknown, or an optional remark on Violated.
+  std::string reason;                ///< The reason for Unknown, or an optional remark on Violated.
   std::optional<Run> counterexample; ///< For a Reachability goal that holds, the witness run.
   /// A simulation counterexample (what only one side can do), or a game's play.
   std::optional<std::vector<ActionTree>> tree;
@@ -284,15 +284,15 @@ struct Answer {
   /// The assumptions of an assume-guarantee proof. The one about the most sides comes first.
   std::vector<AssumptionReport> assumptions;
   std::vector<std::string> components;        ///< The components that a proof rests on, if it did not need all.
-  std::vector<Attempt> attempts; ///< How far each engine got, if the verdict is Unknown.
-  std::optional<uint64_t> iterations; ///< The conjectures of an assume-guarantee rule.
-  std::optional<uint64_t> membershipQueries; ///< Set by learning methods.
+  std::vector<Attempt> attempts;              ///< How far each engine got, if the verdict is Unknown.
+  std::optional<uint64_t> iterations;         ///< The conjectures of an assume-guarantee rule.
+  std::optional<uint64_t> membershipQueries;  ///< Set by learning methods.
   std::optional<uint64_t> equivalenceQueries; ///< Set by learning methods.
-  std::optional<uint64_t> satVariables; ///< Set by rules that use SAT.
-  std::optional<uint64_t> satClauses; ///< Set by rules that use SAT.
+  std::optional<uint64_t> satVariables;       ///< Set by rules that use SAT.
+  std::optional<uint64_t> satClauses;         ///< Set by rules that use SAT.
   std::vector<std::string> notes;             ///< What the method made use of, or why it did not apply.
   SearchStatistics statistics;
-  bool searched = false;         ///< Whether `statistics` is meaningful.
+  bool searched = false;             ///< Whether `statistics` is meaningful.
   bool hasCountsOfOtherGoal = false; ///< True if `statistics` come from another goal's search, so reports hide them.
   /// Whether the system's `bound` cuts off a step. Unset if the search cannot tell.
   std::optional<bool> meetsBound = {};
@@ -302,15 +302,15 @@ struct Answer {
   /// True if certification started from the translation of components or C, and not from the source.
   bool isAfterTranslation = false;
   double seconds = 0;
-  Work work = 0; ///< The work that the engines spent on this answer.
+  Work work = 0;                    ///< The work that the engines spent on this answer.
   bool vacuous = false;             ///< The property looked at nothing, so the verdict says nothing of the system.
   std::vector<std::string> without; ///< For a deadlock check, the properties removed from the system.
 
   /// For a deadlock check, whether some run ends in ERROR. Unset if the search did not find out.
   std::optional<bool> reachesError;
   std::optional<Unconfirmed> unconfirmed = {}; ///< If set, `reason` is derived from this.
-  std::vector<std::string> verboseNotes = {}; ///< Notes that are shown only with --verbose.
-  std::optional<SizeReport> every = {}; ///< Set if the goal was asked for all values of a constant.
+  std::vector<std::string> verboseNotes = {};  ///< Notes that are shown only with --verbose.
+  std::optional<SizeReport> every = {};        ///< Set if the goal was asked for all values of a constant.
   /// The location of the goal, or else of the system's definition. For a C program, that of its entry function.
   SourcePlace source = {};
 

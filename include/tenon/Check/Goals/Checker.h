@@ -217,9 +217,9 @@ private:
   const CheckOptions options;
   std::unique_ptr<Reviewer> review;
   std::optional<bool> compiles; ///< The cached result of compileEverything().
-  bool isOnlyTarget = false; ///< True if the file's default checks cover just one system.
-  std::vector<Answer> results; ///< The results of the current question.
-  Agenda *agenda = nullptr; ///< Non-null during run().
+  bool isOnlyTarget = false;    ///< True if the file's default checks cover just one system.
+  std::vector<Answer> results;  ///< The results of the current question.
+  Agenda *agenda = nullptr;     ///< Non-null during run().
   Stopwatch watch;
   /// run() copies these two from its listener. The callback is bound to the current question, and may be empty.
   Run::Detail detail = Run::Detail::Whole;

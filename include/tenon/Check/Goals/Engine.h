@@ -50,7 +50,7 @@ struct FormulaAim {
 /// not say how the engine was chosen, only the settings that follow from that choice.
 struct Task {
   std::variant<SafetyAim, ProgressAim, FormulaAim> aim;
-  const Network *network = nullptr; ///< The property, if any, is its first component.
+  const Network *network = nullptr;        ///< The property, if any, is its first component.
   const ProgramSystem *programs = nullptr; ///< The property is their monitor.
   /// Where the task comes from. Both are null for a system that no model has, such as a premise.
   const Question *question = nullptr;
@@ -119,7 +119,7 @@ struct Finding {
   /// states.
   bool exceedsOneProcess = false;
   const Engine *engine = nullptr; ///< The engine that found this. The schedule sets it.
-  bool needsShortening = false; ///< True if the traces may be needlessly long, so that decide() shortens them.
+  bool needsShortening = false;   ///< True if the traces may be needlessly long, so that decide() shortens them.
   /// Certifies everything that the search claims to hold, from evidence that it has kept and with independent code.
   /// Returns nullopt if the budget ends. If this is empty, the checker has the interpreter visit all states.
   std::function<std::optional<bool>(const Budget &)> certificate = {};
@@ -222,7 +222,7 @@ public:
   /// Returns the InternalError for a trace of this engine that does not replay.
   llvm::Error replayError() const;
 
-  const llvm::StringRef name; ///< The name for `--method` and `using`. Empty if users cannot choose the engine.
+  const llvm::StringRef name;    ///< The name for `--method` and `using`. Empty if users cannot choose the engine.
   const llvm::StringRef summary; ///< The engine's line in the help.
   const Input input;
 };

@@ -3,9 +3,9 @@
 #ifndef TENON_CHECK_GOALS_FORMULAOVERVALUES_H
 #define TENON_CHECK_GOALS_FORMULAOVERVALUES_H
 
-#include "tenon/Lower/Processes/FormulaLabels.h"
-#include "tenon/Lower/Lower.h"
 #include "tenon/Lower/Finite/SystemGraph.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Lower/Processes/FormulaLabels.h"
 
 namespace tenon {
 

@@ -5,8 +5,8 @@
 
 #include "tenon/Check/Goals/Answer.h"
 #include "tenon/Check/Goals/Engine.h"
-#include "tenon/Lower/Lower.h"
 #include "tenon/Lower/Finite/SystemGraph.h"
+#include "tenon/Lower/Lower.h"
 
 namespace tenon {
 
@@ -41,7 +41,7 @@ struct LiveSystem {
   /// True if the on-the-fly search used partial-order reduction, even if the graph does not.
   bool isSearchReduced = false;
   bool isErrorFree = false; ///< True if the on-the-fly search saw all states, and no step to ERROR.
-  std::string refusal; ///< Why the graph was built without reductions, although the question asked for them.
+  std::string refusal;      ///< Why the graph was built without reductions, although the question asked for them.
 
 private:
   std::optional<Network> written; ///< The network as it was before separate().
@@ -71,8 +71,8 @@ constexpr uint64_t MaxCertifiedGraph = uint64_t(1) << 22;
 /// ERROR or fails `isEnough`. With the default method, building a large graph stops early once a part satisfies
 /// `isViolated`. Before reducing, this calls `isSettled`, and returns no graph if the question was decided in another
 /// way.
-Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering, const CheckOptions &options,
-                             llvm::function_ref<bool(const LiveSystem &)> isViolated = {},
+Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering,
+                             const CheckOptions &options, llvm::function_ref<bool(const LiveSystem &)> isViolated = {},
                              llvm::function_ref<bool(const LiveSystem &)> isEnough = {},
                              llvm::function_ref<bool()> isSettled = {});
 

@@ -22,7 +22,7 @@ llvm::StringSet<> namesReadByBounds(const SystemModel &system, const Model &mode
 /// Returns an explanation if a bound of the system, or the `observer`, names one of the shared variables `ofOthers`
 /// that the system itself does not use. Otherwise the result is empty. `observer` may be empty.
 std::string whyConditionsDependOnOthers(const SystemModel &system, llvm::StringRef observer,
-                                 llvm::ArrayRef<const VariableModel *> ofOthers, const Model &model);
+                                        llvm::ArrayRef<const VariableModel *> ofOthers, const Model &model);
 
 } // namespace tenon
 

@@ -31,8 +31,8 @@ bool areChangedByOthers(const ComparedSystem &left, const ComparedSystem &right)
 /// The role of the right side of a comparison.
 enum class ComparisonKind : uint8_t {
   Specification, ///< It ignores actions outside its alphabet, and its plain `c` matches all values of `c`.
-  Preorder, ///< It must match all actions of the left side.
-  Equivalence, ///< Each side must match all actions of the other.
+  Preorder,      ///< It must match all actions of the left side.
+  Equivalence,   ///< Each side must match all actions of the other.
 };
 
 /// Refines the `result` of comparing two definitions in isolation. If that holds, and they share variables with other
@@ -44,8 +44,8 @@ enum class ComparisonKind : uint8_t {
 /// For those, it takes place even if no variable is open. A result that holds becomes unknown if the sides spell
 /// their values differently, or have a shared variable with different types.
 void compareInEnvironment(Answer &result, const ComparedSystem &left, const ComparedSystem &right,
-                        llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare,
-                        ComparisonKind kind);
+                          llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare,
+                          ComparisonKind kind);
 
 } // namespace tenon
 

@@ -86,8 +86,8 @@ struct Question {
   Meaning meaning;
   Expectation expectation = Expectation::None;
   LtsRef assumption = nullptr; ///< A user-supplied assumption, which a rule uses instead of searching for one.
-  const Goal *goal = nullptr; ///< The goal in the source that asks this, or null.
-  bool replacesGoals = false; ///< True if the user asks this instead of the file's goals.
+  const Goal *goal = nullptr;  ///< The goal in the source that asks this, or null.
+  bool replacesGoals = false;  ///< True if the user asks this instead of the file's goals.
   /// If the user tells `auto` how to divide the system, these are the names of the components on each side.
   std::vector<std::vector<std::string>> sides;
 };

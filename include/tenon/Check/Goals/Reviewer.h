@@ -21,7 +21,7 @@ struct CheckedFormula {
   const AssertionModel &assertion;
   const LiveSystem &system;
   const FormulaQuestion &question; ///< The formula over the labels of `system`.
-  const FormulaOverValues *over; ///< Null if the system uses the assertion's own labels.
+  const FormulaOverValues *over;   ///< Null if the system uses the assertion's own labels.
   const Alphabet &occurring;
   bool hasConditions; ///< True if one of the formula's fluents is a condition on variables.
 };

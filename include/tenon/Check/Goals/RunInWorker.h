@@ -16,7 +16,7 @@ namespace tenon {
 /// allowance. So work that counts nothing still takes turns, and work that counts accurately is scheduled
 /// deterministically.
 std::string runInWorker(const Task &task, const Budget &budget,
-                     llvm::function_ref<std::string(const Budget &, bool isInWorker)> work);
+                        llvm::function_ref<std::string(const Budget &, bool isInWorker)> work);
 
 } // namespace tenon
 

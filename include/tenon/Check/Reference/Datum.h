@@ -39,9 +39,9 @@ struct Type {
   enum class Shape { Plain, List, SortedSet, Option, Union };
   Shape shape = Shape::Plain;
   std::vector<std::vector<uint32_t>> fields = {}; ///< For each tag of a union, the parts that are its members.
-  const Type *index = nullptr; ///< The range or enumeration that indexes an Array, if it was declared with one.
+  const Type *index = nullptr;       ///< The range or enumeration that indexes an Array, if it was declared with one.
   std::vector<Integer> numbers = {}; ///< The member values of an `enum` that does not fill its range.
-  llvm::StringRef primitive = {};                 ///< The name of a Record that the library has defined.
+  llvm::StringRef primitive = {};    ///< The name of a Record that the library has defined.
 
   bool isSequence() const { return shape == Shape::List || shape == Shape::SortedSet; }
   bool isLoose() const { return isSequence() && kind == Kind::Array; }
@@ -60,7 +60,7 @@ const Type &boolType();
 struct Datum {
   enum class Kind : uint8_t {
     Number,    ///< A bool is 0 or 1, and a member of an enumeration is its position.
-    Label, ///< A name that has not been converted to a type yet, or the name of an action.
+    Label,     ///< A name that has not been converted to a type yet, or the name of an action.
     Parts,     ///< A record, an array, or the arguments of a call.
     Unset,     ///< A variable without an initializer, of which no run has needed the value yet.
     Undefined, ///< The result of a failed computation.

@@ -17,12 +17,12 @@ enum class ExploreResult {
 /// Visits the states of a new system breadth first, in the order of their numbers, until `visit` returns false. It
 /// also visits those that only choose a value. It gives up when it has found more than `maxStates`.
 ExploreResult explore(System &system, size_t maxStates, const Budget &budget,
-                 llvm::function_ref<bool(State, const Expansion &)> visit);
+                      llvm::function_ref<bool(State, const Expansion &)> visit);
 
 /// The observable part of one step of a run.
 struct SeenStep {
   llvm::SmallVector<uint32_t, 2> leaves; ///< As in Step.
-  std::string label; ///< The text of Step::label, or empty for a hidden step.
+  std::string label;                     ///< The text of Step::label, or empty for a hidden step.
   std::vector<Rational> inputs;          ///< What the environment sends.
   bool fails = false; ///< True if the step goes to ERROR. Its leaves and label are then not compared.
   /// Whether a variable has this value afterwards.
@@ -32,7 +32,7 @@ struct SeenStep {
 struct Replay {
   enum class Outcome { Followed, Refused, GivenUp };
   Outcome outcome = Outcome::Followed;
-  size_t steps = 0; ///< The number of steps that could be followed.
+  size_t steps = 0;             ///< The number of steps that could be followed.
   std::vector<Expansion> ends;  ///< The states that the run can end in. There are none if it ends in ERROR.
   bool breaksWatcher = false;   ///< As in Step, for a run that ends in ERROR.
   bool breaksInvariant = false; ///< As in Step, for the last one.

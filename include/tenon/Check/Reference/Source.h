@@ -69,9 +69,9 @@ struct Source {
   std::vector<const ast::Definition *> queues; ///< The buffered channels that are shared, or are treated as shared.
   std::map<std::pair<std::string, std::vector<Words>>, ThreadPlan> plans; ///< Keyed by component and arguments.
   std::vector<const char *> assignedParameters; ///< The positions of the names of parameters that are assigned to.
-  llvm::StringSet<> spelledSteps; ///< The names of the steps whose labels include their arguments.
-  llvm::StringSet<> library;      ///< The names of the definitions that come from the built-in library.
-  bool hasIdle = false; ///< True if any definition has an idle state. The interpreter verifies this.
+  llvm::StringSet<> spelledSteps;               ///< The names of the steps whose labels include their arguments.
+  llvm::StringSet<> library;                    ///< The names of the definitions that come from the built-in library.
+  bool hasIdle = false;           ///< True if any definition has an idle state. The interpreter verifies this.
   bool isLikeLtsa = false;        ///< Expressions are evaluated as with `--compat=ltsa`.
   bool ignoresProperties = false; ///< Each `property` is a process without actions.
   const Budget *budget = nullptr; ///< Limits the work of assembling a system.

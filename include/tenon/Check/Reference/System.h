@@ -26,7 +26,7 @@ struct Slot {
   std::optional<uint32_t> leaf; ///< The leaf that owns the variable. Unset for a shared variable.
   /// The location of the variable's name. A buffer's variables count as members of one variable.
   llvm::SMLoc declaration;
-  uint32_t member = 0; ///< The index among the members of the flattened record.
+  uint32_t member = 0;  ///< The index among the members of the flattened record.
   uint32_t element = 0; ///< The flattened index into all arrays around that member, in row-major order.
 };
 
@@ -83,7 +83,7 @@ struct Step {
   /// `isDoubtful` is set too.
   bool breaksInvariant = false;
   bool isSpurious = false; ///< True if the step is a spurious wakeup: it ends a wait without a signal.
-  bool isCut = false; ///< True if a bound cuts off the step. It then has no label, and `target` is meaningless.
+  bool isCut = false;      ///< True if a bound cuts off the step. It then has no label, and `target` is meaningless.
 };
 
 /// The successors and properties of one state.
@@ -100,7 +100,7 @@ struct Expansion {
   bool isDeadlock = false, mayBeDeadlock = false;
   bool hasRace = false; ///< Computed only with `findsRaces`.
   bool allAccept = true;
-  bool watcherFails = false; ///< True if the watcher is in ERROR or rejects.
+  bool watcherFails = false;  ///< True if the watcher is in ERROR or rejects.
   llvm::BitVector conditions; ///< The conditions that hold. An undefined condition counts as false.
   llvm::BitVector resting;    ///< The leaves that have ended or are idle, and those that are no threads.
 };

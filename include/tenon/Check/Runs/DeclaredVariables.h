@@ -15,7 +15,7 @@ class Model;
 struct VariableCell {
   DataType type;
   uint64_t offset = 0; ///< The index of the cell's first scalar in the variable.
-  std::string path; ///< The access path from the variable, such as `[2].epoch`.
+  std::string path;    ///< The access path from the variable, such as `[2].epoch`.
 
   llvm::ArrayRef<Rational> in(llvm::ArrayRef<Rational> whole) const { return whole.slice(offset, type.scalarCount()); }
 };

@@ -10,7 +10,7 @@ namespace tenon {
 
 /// A message that passes through a shared container: a step uses a member that another thread has inserted.
 struct MessageTransfer {
-  size_t sent, received; ///< The positions of the two steps. The numbering continues from the trace into the cycle.
+  size_t sent, received;     ///< The positions of the two steps. The numbering continues from the trace into the cycle.
   uint32_t from, to, memory; ///< The sender, the receiver and the container's owner, as indices for programAt().
   std::string container, text; ///< For example, `reports[1]` and `{from: 0, value: 1}`.
 };
@@ -18,7 +18,8 @@ struct MessageTransfer {
 /// Returns the messages that a run passes through shared containers, sorted by `received`. A step uses the members that
 /// it depends on: the one that it chooses or removes, or as many as its condition counts. If it only reads an ordered
 /// container, the last of these stands for all. The list is incomplete if the budget ends.
-std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVariables &declared, const Budget &budget);
+std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVariables &declared,
+                                                const Budget &budget);
 
 /// Returns the edges from each `spawn` to the start of its thread, and from the end of a thread to a step that joins
 /// it. These have no container.

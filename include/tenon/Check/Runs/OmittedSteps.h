@@ -17,7 +17,7 @@ struct StepLog;
 
 struct Run::Omission {
   size_t count = 0;
-  ConcreteState after; ///< The state of the programs after the omitted steps.
+  ConcreteState after;                ///< The state of the programs after the omitted steps.
   std::shared_ptr<const StepLog> log; ///< Its first `count` steps are the omitted ones.
   /// Callbacks that give a newly described piece the annotations that the other steps got after recording. The piece
   /// starts with an empty summary step that holds its first state. `first` is the number of omitted steps before the

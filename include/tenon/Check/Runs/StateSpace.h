@@ -15,15 +15,15 @@
 namespace tenon {
 
 struct SpaceEdge {
-  LabelId label = LabelTable::Tau; ///< The label, including the values of a message.
+  LabelId label = LabelTable::Tau;  ///< The label, including the values of a message.
   LabelId action = LabelTable::Tau; ///< The label without those values.
   StateId target = 0;
-  bool isQuiet = false; ///< True if a thread only computes, uses a shared variable or calls an operation.
-  bool isCrash = false; ///< True for a crash or a restart.
+  bool isQuiet = false;    ///< True if a thread only computes, uses a shared variable or calls an operation.
+  bool isCrash = false;    ///< True for a crash or a restart.
   bool isSpurious = false; ///< True for a spurious wakeup, which ends a wait without a signal.
-  uint64_t movers = 0; ///< A bit mask of the participating StateSpace::threads.
-  uint32_t note = 0; ///< A tag for the use of a StepObserver.
-  uint32_t step = 0; ///< The step's ID, which StateSpace::transitionsOf() resolves.
+  uint64_t movers = 0;     ///< A bit mask of the participating StateSpace::threads.
+  uint32_t note = 0;       ///< A tag for the use of a StepObserver.
+  uint32_t step = 0;       ///< The step's ID, which StateSpace::transitionsOf() resolves.
 };
 
 /// Observes the steps of a system with data while a StateSpace turns them into edges.
@@ -72,10 +72,10 @@ public:
 
   std::shared_ptr<LabelTable> labels;
   llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.
-  llvm::DenseSet<LabelId> calls, hidden; ///< Operation calls and hidden actions, which are not user-visible.
-  std::vector<std::string> threads; ///< The names of the first 64 components that move by themselves.
-  std::vector<std::string> processes; ///< The names of the processes of a system without data.
-  std::vector<std::string> providers; ///< The first 64 components that provide operations or shared variables.
+  llvm::DenseSet<LabelId> calls, hidden;      ///< Operation calls and hidden actions, which are not user-visible.
+  std::vector<std::string> threads;           ///< The names of the first 64 components that move by themselves.
+  std::vector<std::string> processes;         ///< The names of the processes of a system without data.
+  std::vector<std::string> providers;         ///< The first 64 components that provide operations or shared variables.
   uint64_t quietThreads = 0; ///< A bit mask of the threads with no end and no action, whose calls count as their work.
   llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
 };

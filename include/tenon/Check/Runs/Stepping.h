@@ -34,7 +34,8 @@ llvm::json::Value steppingJson(const Network &network);
 ///   broken     for each watcher, its `name` and the `states` in which it is violated
 ///
 /// A system with watchers has no monitor.
-llvm::json::Value steppingJson(const ProgramSystem &system, const Budget &budget, llvm::ArrayRef<Watcher> watchers = {});
+llvm::json::Value steppingJson(const ProgramSystem &system, const Budget &budget,
+                               llvm::ArrayRef<Watcher> watchers = {});
 
 } // namespace tenon
 

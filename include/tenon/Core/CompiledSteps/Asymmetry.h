@@ -15,7 +15,7 @@ namespace tenon {
 struct Asymmetry {
   uint32_t first = 0, second = 0;
   llvm::SMRange statement = {}; ///< The statement that distinguishes them, or invalid if their variables do.
-  bool isUndecided = false; ///< True if the proof was only too hard, at `statement` if that is valid.
+  bool isUndecided = false;     ///< True if the proof was only too hard, at `statement` if that is valid.
 
   /// Returns a one-line explanation for the user. `sources` may be null.
   std::string describe(const ProgramSystem &system, const llvm::SourceMgr *sources) const;

@@ -19,7 +19,7 @@ namespace tenon {
 struct Cell {
   Term name; ///< The variable that stands for the cell in terms. Its id is the index of the cell.
   uint32_t component;
-  bool isWide; ///< True if the cell has no smallDomainOf().
+  bool isWide;               ///< True if the cell has no smallDomainOf().
   std::vector<Term> initial; ///< The possible initial values, which are independent of the other cells.
 };
 
@@ -64,7 +64,7 @@ public:
   /// Returns the condition that a component has ended or is idle.
   Term isResting(uint32_t component);
 
-  TermContext terms; ///< Owns the terms of all members.
+  TermContext terms;       ///< Owns the terms of all members.
   std::vector<Cell> cells; ///< Each component has its location and then its variables. The monitor comes last.
   std::vector<Command> commands;
   /// With `stopsAtViolation`, the states that are violations although no failing command leads to them.

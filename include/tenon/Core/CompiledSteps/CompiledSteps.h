@@ -25,10 +25,10 @@ struct StepReducers;
 struct NamedStep {
   const SystemStep *step = nullptr; ///< The step. It has no movers if it leads to an initial state.
   std::vector<DataValue> message;
-  bool isEager = false; ///< True if the reduction has left out the steps of the other components.
+  bool isEager = false;       ///< True if the reduction has left out the steps of the other components.
   bool changesReader = false; ///< True if it changes a shared variable or a variable of its second mover.
-  bool overwrites = false; ///< True if SystemStep::overwrites holds.
-  bool changesState = false; ///< True if the step changes the state. Only set for a step with fairness duties.
+  bool overwrites = false;    ///< True if SystemStep::overwrites holds.
+  bool changesState = false;  ///< True if the step changes the state. Only set for a step with fairness duties.
   std::vector<std::string> dutyValues = {}; ///< For each fairness duty of the step, a key for its values.
   /// If symmetries were applied after the step, the component that has taken the place of each component.
   std::vector<uint32_t> images = {};

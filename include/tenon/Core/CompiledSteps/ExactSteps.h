@@ -34,8 +34,8 @@ struct FlatStep {
   };
   std::vector<Store> stores;
   llvm::SmallVector<std::pair<uint32_t, Location>, 2> targets;
-  size_t firstInput = 0; ///< The index in `message` at which the inputs begin.
-  bool fails = false; ///< True if the step takes a component to ERROR.
+  size_t firstInput = 0;   ///< The index in `message` at which the inputs begin.
+  bool fails = false;      ///< True if the step takes a component to ERROR.
   bool usesInputs = false; ///< True if the inputs are used outside the message too.
 
   /// Returns the step as stepsFrom() gives it at this place.

@@ -75,12 +75,12 @@ public:
   /// offer for each combination of their values.
   struct Offer {
     const ProgramAction *action;
-    uint64_t name; ///< Identifies the step across states.
+    uint64_t name;                                        ///< Identifies the step across states.
     uint32_t position;                                    ///< The index of the step in stepsFrom().
-    llvm::ArrayRef<StepInput> inputs; ///< The inputs, without the choices.
+    llvm::ArrayRef<StepInput> inputs;                     ///< The inputs, without the choices.
     llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers; ///< As in SystemStep.
-    bool isFiltered; ///< True if the guard may reject some inputs.
-    bool fails; ///< True if the step takes a component to ERROR.
+    bool isFiltered;                                      ///< True if the guard may reject some inputs.
+    bool fails;                                           ///< True if the step takes a component to ERROR.
     const PackedStep *step;
     const SystemStep *source; ///< The step. Its target is valid only for its movers.
     llvm::SmallVector<int64_t, 2> chosen = {};

@@ -51,7 +51,7 @@ struct StaticStep {
   /// The slots used. The step reads the locations of its parts, and writes those that change. Resetting a dead variable
   /// does not count as a write.
   StepAccess access;
-  bool fails = false; ///< True if the step takes a component to ERROR. It then writes nothing.
+  bool fails = false;   ///< True if the step takes a component to ERROR. It then writes nothing.
   uint32_t variant = 0; ///< The index among the steps with the same leading transition, reader and locations.
   /// With StepPasses::keepsRoles, a number for each part, which a symmetry must preserve.
   llvm::SmallVector<uint32_t, 2> roles = {};

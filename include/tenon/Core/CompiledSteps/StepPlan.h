@@ -27,7 +27,7 @@
 namespace tenon {
 
 struct StepPasses {
-  bool resetDead = true; ///< Reset a variable where it is dead, that is, written before it is read.
+  bool resetDead = true;   ///< Reset a variable where it is dead, that is, written before it is read.
   bool dropUnused = false; ///< With resetDead, also reset a variable that is read only to compute dead ones.
   bool mergeLocal = false; ///< Treat steps without a partner as safe.
   /// Treat as safe the only reader of a nonempty queue, and the only writer of a queue that has room.
@@ -129,7 +129,6 @@ bool needsCopies(const ProgramSystem &system, StepPasses passes);
 bool leavesFewerStates(const StepPlan &plan, const StepPlan &other);
 /// Returns log2 of the number of permutations of the instances of each component. No symmetry saves more bits.
 double bitsOfSymmetry(const ProgramSystem &system);
-
 /// Returns a line for each location, with the live variables and the condition under which the component is eager. Then
 /// come the steps that cannot form a persistent set alone, the symmetries, and the narrowed variables.
 

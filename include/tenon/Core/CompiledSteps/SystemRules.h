@@ -29,7 +29,7 @@ struct SystemRule {
   const ProgramTransition *transition;
   std::optional<uint32_t> reader;
   llvm::SmallVector<const Partner *, 1> partners; ///< The reader comes first.
-  bool isWatched; ///< True if the location of the monitor matters.
+  bool isWatched;                                 ///< True if the location of the monitor matters.
 
   bool isReadyAt(const Place &place) const;
   /// Returns the locations that the rule's steps depend on, other than the leader's.

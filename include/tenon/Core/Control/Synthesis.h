@@ -24,7 +24,7 @@ struct StateCondition {
 /// deadlocks, and meets its goals. Where the plant has silent steps or is nondeterministic, the controller knows only
 /// the trace.
 struct ControlProblem {
-  Network plant; ///< The system to control. It must have no priority, hiding or observer.
+  Network plant;                 ///< The system to control. It must have no priority, hiding or observer.
   std::vector<Component> safety; ///< Composed with the plant. They count as goals.
   std::vector<PlantFluent> fluents;
   llvm::DenseSet<LabelId> controllable;
@@ -56,8 +56,8 @@ Network gameNetwork(const ControlProblem &problem);
 struct CounterStrategy {
   enum class Turn {
     Environment, ///< The environment makes the only move. Tau stands for an infinite run of silent steps.
-    Controller, ///< The controller must allow one of the moves. If there is none, this is a deadlock.
-    Blocked, ///< All moves are listed, and only positions of a lower rank lead on to a marked state.
+    Controller,  ///< The controller must allow one of the moves. If there is none, this is a deadlock.
+    Blocked,     ///< All moves are listed, and only positions of a lower rank lead on to a marked state.
     Error,
   };
   struct Move {
@@ -86,7 +86,7 @@ struct Synthesis {
   std::vector<size_t> abandoned;
   std::vector<size_t> neverTrue; ///< The goals that hold in no state, if the whole game was explored.
 
-  std::optional<CounterStrategy> play;            ///< Shows how the environment wins if there is no controller.
+  std::optional<CounterStrategy> play;       ///< Shows how the environment wins if there is no controller.
   Budget::Limit limit = Budget::Limit::None; ///< Says why there is neither a controller nor a play.
   SearchStatistics statistics;               ///< Counts only the part of the game that was explored.
 };
@@ -114,7 +114,7 @@ std::optional<Lts> determinizedForControl(const Lts &plant, const llvm::DenseSet
 /// too long to find out.
 struct Remedy {
   std::vector<std::string> names; ///< The goals or actions to change. None of them can be left out.
-  bool isSmallest = false; ///< True if no shorter list works either.
+  bool isSmallest = false;        ///< True if no shorter list works either.
 };
 /// These functions find a remedy by solving variants of the problem, each within about half a million states in total.
 /// `states` is the number of states that the original game took.
@@ -123,7 +123,8 @@ Remedy actionsToControl(const ControlProblem &problem, uint64_t states, const Bu
 
 /// Returns true if the play proves that there is no controller, or nullopt if the budget runs out. The check replays it
 /// with Search/Interpreter.h, and shares no code with the solver.
-std::optional<bool> certifyCounterStrategy(const ControlProblem &problem, const CounterStrategy &play, const Budget &budget);
+std::optional<bool> certifyCounterStrategy(const ControlProblem &problem, const CounterStrategy &play,
+                                           const Budget &budget);
 
 } // namespace tenon
 

@@ -26,9 +26,9 @@ public:
 
   /// How likely it is that one name is a typo for another, the most likely first.
   enum class Likeness {
-    Typo, ///< `aquire`, `gte`: a typing error.
+    Typo,    ///< `aquire`, `gte`: a typing error.
     Related, ///< `opened` and `open`, `ping` and `pong`: both may be words.
-    Faint, ///< `pot` and `put`: names so short that many are this similar.
+    Faint,   ///< `pot` and `put`: names so short that many are this similar.
     None,
   };
   /// Returns the labels and prefixes that differ from `path` by a letter or two in one part, the most likely first.

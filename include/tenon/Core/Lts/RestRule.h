@@ -23,8 +23,8 @@ struct RestProfile {
   bool hasIdle = false;
   /// True if it uses a buffer or an operation, so that it may not rest just because others have ended.
   bool needsMark = false;
-  bool endCounts = true; ///< False for LTSA's reading of a process that is nothing but END.
-  std::vector<LabelId> labels; ///< Once the leaf is at END, other leaves may rest while they wait for these labels.
+  bool endCounts = true;        ///< False for LTSA's reading of a process that is nothing but END.
+  std::vector<LabelId> labels;  ///< Once the leaf is at END, other leaves may rest while they wait for these labels.
   std::vector<LabelId> awaited; ///< The labels that the leaf may wait for.
   /// The awaited labels that are internal to a server, sorted. A server is a nested composition that hides them, and
   /// whose processes have neither END nor idle states.

@@ -26,8 +26,8 @@ public:
   /// How to treat a set that would contain ERROR.
   enum class OnError {
     Absorb, ///< The set becomes ErrorState, which is not the id of a set.
-    Keep, ///< The set has ErrorState as its last member.
-    Drop, ///< The set has only its other members. Silent steps to ERROR are then among its moves.
+    Keep,   ///< The set has ErrorState as its last member.
+    Drop,   ///< The set has only its other members. Silent steps to ERROR are then among its moves.
   };
 
   /// All steps of the members of a set with one action.
@@ -39,7 +39,7 @@ public:
   /// What a closure has visited, for callers that count their work.
   struct Effort {
     llvm::ArrayRef<StateId> states; ///< Empty if ERROR absorbed the set before any silent step.
-    size_t silentSteps = 0; ///< The number of silent steps, without those to ERROR.
+    size_t silentSteps = 0;         ///< The number of silent steps, without those to ERROR.
   };
 
   /// `lts` must outlive the sets. `silent` has a flag for each action, and actions beyond its end are visible. By
@@ -82,7 +82,7 @@ private:
 
   const Lts &lts;
   OnError onError;
-  llvm::BitVector silent; ///< A flag for each action, up to the last silent one.
+  llvm::BitVector silent;     ///< A flag for each action, up to the last silent one.
   std::vector<Status> status; ///< By state.
   SetStore<StateId> sets;
 

@@ -23,7 +23,7 @@ struct ExpansionOptions {
   /// With `binders`, also rewrite the operators of TermNode::hasWideArithmetic() to sums, products, quotients and
   /// cases.
   bool arithmetic = false;
-  uint64_t maxCopies = uint64_t(1) << 20; ///< The limit for all transitions together. A copy takes about a kilobyte.
+  uint64_t maxCopies = uint64_t(1) << 20;    ///< The limit for all transitions together. A copy takes about a kilobyte.
   uint64_t maxInstances = uint64_t(1) << 23; ///< The limit for all binders together.
 };
 
@@ -37,7 +37,7 @@ struct ExpansionFailure {
   };
   Kind kind = Kind::OutOfBudget;
   Budget::Limit limit = Budget::Limit::States; ///< For OutOfBudget, the limit that was reached.
-  llvm::SMRange range = {}; ///< The source of the transition or variable. Invalid for a single term.
+  llvm::SMRange range = {};                    ///< The source of the transition or variable. Invalid for a single term.
 
   /// Returns a clause for the user, which names the line if `sources` is not null.
   std::string describe(const llvm::SourceMgr *sources, const Budget &budget) const;
@@ -65,7 +65,7 @@ struct ExpansionFailure {
 /// and unrolling stops at a test that becomes false. The results are meaningless once `allowsRound` has refused an
 /// iteration.
 std::vector<Term> unrollLoop(Term loop, TermContext &terms, llvm::function_ref<Term(Term)> simplified,
-                                 llvm::function_ref<bool()> allowsRound);
+                             llvm::function_ref<bool()> allowsRound);
 
 /// Rewrites the system to terms that a solver supports. Choices with many values stay, and become inputs of the solver.
 [[nodiscard]] std::optional<ExpansionFailure> expandForSolver(ProgramSystem &system, const Budget &budget);

@@ -19,7 +19,7 @@ bool mayBeViolated(const Monitor &monitor, const ProgramSystem &system);
 /// violation wherever one of them has. Returns nullopt if the product exceeds `maxTransitions`, which also bounds the
 /// time.
 std::optional<ProgramSystem> withJointMonitor(ProgramSystem system, llvm::ArrayRef<Monitor> monitors,
-                                          size_t maxTransitions);
+                                              size_t maxTransitions);
 
 /// Returns the indices of the monitors that the last step of a violating run may have violated. `joint` is the result
 /// of withJointMonitor(). A constraint belongs to one monitor, and an event to all that watch it.

@@ -1,9 +1,9 @@
 //===- tenon/Core/Program/MessageColumns.h - Long lists in messages -------===//
 //
 // A label has a scalar for each element of a list up to its capacity, and so does a message of a single program. Within
-// a system, a message may pass *in columns* instead (Lower/Channels/ColumnMessages.h). Each parameter or result with a long list
-// is then stored like a variable, with one value (usually an array) for each column of its type. The other parts remain
-// scalars.
+// a system, a message may pass *in columns* instead (Lower/Channels/ColumnMessages.h). Each parameter or result with a
+// long list is then stored like a variable, with one value (usually an array) for each column of its type. The other
+// parts remain scalars.
 //
 //===----------------------------------------------------------------------===//
 

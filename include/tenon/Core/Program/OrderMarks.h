@@ -15,7 +15,7 @@ namespace tenon {
 
 enum class OrderMark : uint32_t {
   Sorts = 1 << 29, ///< If this mark is replaced by false, the operators give the same members, but unsorted.
-  NeedsOrder, ///< The enclosing term is correct only for sorted members.
+  NeedsOrder,      ///< The enclosing term is correct only for sorted members.
 };
 
 Term termOfMark(OrderMark mark, TermContext &terms);

@@ -31,7 +31,7 @@ struct ProgramVariable {
   std::string name; ///< Qualified within a system: `Client.pw`, `c[1].pw`.
   Sort sort;
   std::optional<Rational> low, high; ///< The bounds of a range, or of an array's elements. Both are set or neither.
-  Term initial = nullptr; ///< The initial value, or null for any value within the sort and the range.
+  Term initial = nullptr;            ///< The initial value, or null for any value within the sort and the range.
   llvm::SMRange range;               ///< Its declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
   DataType item = {};                ///< The type of the scalars or the sets that it holds.
@@ -105,7 +105,7 @@ struct FailureCauses {
 struct StepChoice {
   Term index = nullptr;
   Term low = nullptr, high = nullptr; ///< The bounds. They may mention variables and earlier choices, but no inputs.
-  std::string name = {}; ///< The name in traces. If it is empty, the choice is not shown.
+  std::string name = {};              ///< The name in traces. If it is empty, the choice is not shown.
   /// The index is the position among the values of this type. If that is `int`, the index is the number itself.
   DataType type = {};
 
@@ -160,7 +160,8 @@ struct ProgramAction {
   /// then check the ranges of the variables. Otherwise a store outside a range goes to ERROR implicitly.
   bool isCompound = false;
   bool takesUndefined = true; ///< True if an Event also synchronizes with a message that cannot be computed.
-  bool blocksOutOfRange = false; ///< True if a Read blocks on a value outside the bounds of its inputs, instead of failing.
+  bool blocksOutOfRange =
+      false; ///< True if a Read blocks on a value outside the bounds of its inputs, instead of failing.
   std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
   FailureCauses causes = {};
   /// For a read of numbers, the input with only the bounds of the receiving variable, and not those of the channel.
@@ -232,9 +233,9 @@ struct ProgramTransition {
   /// if only the terms are known.
   std::string text;
   llvm::StringRef remark = {}; ///< A note that a trace shows beside the step, such as `lost`.
-  bool isBystander = false; ///< True if it only lets a value pass that does not concern its process.
-  bool isUnfair = false; ///< True if it belongs to an `unfair` statement.
-  bool isRestart = false; ///< True if it is the step of `or restart`.
+  bool isBystander = false;    ///< True if it only lets a value pass that does not concern its process.
+  bool isUnfair = false;       ///< True if it belongs to an `unfair` statement.
+  bool isRestart = false;      ///< True if it is the step of `or restart`.
   /// After choices have been expanded (Expansion.h), the index of the original transition.
   std::optional<uint32_t> origin = {};
   std::vector<int64_t> chosen = {}; ///< The values of the choices that this copy stands for.
@@ -252,7 +253,7 @@ struct ProgramTransition {
   /// bound cuts, if it would be enabled after that step (testAfterCut() in StepConditions.h).
   bool testsCutSteps = false;
   std::vector<std::string> namedAsides = {}; ///< Like `asides`, but by namedTextOf(). Empty unless that says more.
-  bool isSpurious = false; ///< True for a spurious wakeup, which ends a wait without a signal.
+  bool isSpurious = false;                   ///< True for a spurious wakeup, which ends a wait without a signal.
   /// True for an incomplete step, which only gets as far as the synchronization with its partners, or a read after
   /// that. Only the search for data races uses these.
   bool isAttempt = false;
@@ -310,12 +311,12 @@ struct Program {
   Location initial = 0;          ///< May be ErrorLocation.
   std::vector<LabelId> channels; ///< Sorted. Also those that no transition uses.
   std::vector<LabelId> events;   ///< Sorted: the alphabet of plain labels, also those that no transition uses.
-  bool isLibrary = false; ///< True for a component of the built-in library.
-  bool isBuffer = false; ///< True for the buffer of a channel. Its first variable counts the messages.
-  std::string process = {}; ///< The name of the LTS that the program was made from, if any.
-  bool isShared = false; ///< True for a memory: it has one idle location, and other programs use its variables.
-  std::string shownName = {}; ///< The user-visible name, as in SystemLeaf. Empty if that is `name`.
-  bool isSpawned = false; ///< True if it waits at `initial` until it is started, and never returns there.
+  bool isLibrary = false;        ///< True for a component of the built-in library.
+  bool isBuffer = false;         ///< True for the buffer of a channel. Its first variable counts the messages.
+  std::string process = {};      ///< The name of the LTS that the program was made from, if any.
+  bool isShared = false;         ///< True for a memory: it has one idle location, and other programs use its variables.
+  std::string shownName = {};    ///< The user-visible name, as in SystemLeaf. Empty if that is `name`.
+  bool isSpawned = false;        ///< True if it waits at `initial` until it is started, and never returns there.
   std::vector<JointStep> jointSteps = {}; ///< Checked and then dropped when a system is built.
   bool mayPoll = false;                   ///< As in ComponentModel.
 
@@ -352,7 +353,7 @@ struct ConditionReason {
   bool isTrue = false;
   std::vector<std::string> indices;
   std::vector<std::pair<VariableId, size_t>> reads = {}; ///< Variables and their elements, sorted.
-  llvm::StringRef failure = {}; ///< As in FailureCauses::Cause::detail.
+  llvm::StringRef failure = {};                          ///< As in FailureCauses::Cause::detail.
 };
 
 /// A `property` or `observer` that watches a system. Its program has no variables of its own; its constraints are over

@@ -41,9 +41,9 @@ public:
 };
 
 struct RunSearchOptions {
-  bool mayRest = false; ///< If set, a run may stay forever where no duty is due, with steps of letter 0.
+  bool mayRest = false;          ///< If set, a run may stay forever where no duty is due, with steps of letter 0.
   bool skipsSingleStart = false; ///< If set, the automaton skips the step from the zero vector if there is only one.
-  unsigned jobs = 1; ///< The number of threads, which does not affect the result.
+  unsigned jobs = 1;             ///< The number of threads, which does not affect the result.
 };
 
 struct RunSearch {
@@ -59,7 +59,8 @@ struct RunSearch {
 /// Looks for a run on which no duty stays pending forever, and stops at the first. The time is linear in the
 /// transitions of the visited pairs. It stores the states, 4 bytes for each pair, and its stacks. While memory is
 /// plentiful, all jobs also precompute transitions, at 8 bytes each.
-RunSearch searchRun(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options, const Budget &budget);
+RunSearch searchRun(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options,
+                    const Budget &budget);
 
 } // namespace tenon
 

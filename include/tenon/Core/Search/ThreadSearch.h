@@ -19,10 +19,10 @@ namespace tenon {
 struct ThreadRoles {
   struct Role {
     llvm::BitVector moves; ///< The threads that move in a step of this rule.
-    llvm::BitVector due; ///< The threads that count as able to move where the rule is enabled.
-    llvm::BitVector acts; ///< The threads that do more than compute and read in this step.
+    llvm::BitVector due;   ///< The threads that count as able to move where the rule is enabled.
+    llvm::BitVector acts;  ///< The threads that do more than compute and read in this step.
     bool isCrash = false;
-    bool isUnfair = false; ///< True if fairness does not force the step, so a run may rest before it.
+    bool isUnfair = false;   ///< True if fairness does not force the step, so a run may rest before it.
     bool isSpurious = false; ///< True if the step may happen at any time or never, like a spurious wakeup.
     /// True if the bound cuts the step. It makes threads able to move, and leads to the state `beyond`.
     bool isCut = false;
@@ -39,7 +39,7 @@ struct ThreadRoles {
   /// bound. This is the visible label of the steps into that state, and of its only step, a self-loop.
   std::optional<LabelId> beyond;
   struct Freed {
-    llvm::BitVector surely; ///< The threads for which a run has been found.
+    llvm::BitVector surely;  ///< The threads for which a run has been found.
     llvm::BitVector perhaps; ///< The threads for which there is neither a run nor a proof that none exists.
   };
   /// Returns which of the `waiting` threads could act or come to rest after a state in which a step is cut, if no step

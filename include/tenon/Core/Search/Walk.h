@@ -18,7 +18,7 @@ constexpr Work ShorteningWork = 60 * WorkPerMillisecond;
 
 struct WalkOptions {
   uint64_t seed = DefaultSeed; ///< The same seed gives the same walks on every machine.
-  Work maxWork = UINT64_MAX; ///< After this much work, the walks end with Budget::Limit::States.
+  Work maxWork = UINT64_MAX;   ///< After this much work, the walks end with Budget::Limit::States.
   /// If set, the walks also end that way if the system seems small and they have long found no new state. Otherwise
   /// they look for a second kind of fault only about as long as the first one took.
   bool stopsWhenStale = false;

@@ -157,7 +157,7 @@ private:
 
   Bias bias = Bias::None;
   unsigned strength = 1; ///< Each step takes the best of this many enabled rules.
-  uint64_t stretch = 0; ///< A random seed for the weights of the current stretch.
+  uint64_t stretch = 0;  ///< A random seed for the weights of the current stretch.
   std::vector<RuleInfo> infos;
 
   std::vector<uint32_t> visits; ///< How often each cell has got each value, indexed by a hash of both.

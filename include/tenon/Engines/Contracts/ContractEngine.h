@@ -18,7 +18,8 @@ namespace tenon {
 /// them. If a premise fails, a bounded search replays its counterexample in the whole system. The goal is violated if
 /// that leads to a violation, and unknown otherwise.
 ///
-/// A mistake in a clause is reported as a diagnostic. A copy that shares variables with other parts gives UnsuitableSystem.
+/// A mistake in a clause is reported as a diagnostic. A copy that shares variables with other parts gives
+/// UnsuitableSystem.
 std::unique_ptr<Engine> contractEngine();
 
 /// Makes a guarantee that mentions an action which its definition lacks an error only if the contract would otherwise

@@ -20,7 +20,7 @@ struct CountingResult {
     Proved,
     Solvable, ///< A solution has a fault, and no trap excludes it. It may be unreachable.
     TooLarge, ///< The leaves have too many states that no counter summarizes.
-    GivenUp, ///< The budget ran out, or the solver answered unknown.
+    GivenUp,  ///< The budget ran out, or the solver answered unknown.
   };
   Outcome outcome = Outcome::GivenUp;
   CountingProof proof = {}; ///< Set only if the outcome is Proved.

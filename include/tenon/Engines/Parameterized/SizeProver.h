@@ -21,7 +21,7 @@ struct ViewProof;
 struct SizeAttempt {
   enum class Outcome {
     Proved,
-    Alarm, ///< The views cover a failing state, which may be unreachable.
+    Alarm,   ///< The views cover a failing state, which may be unreachable.
     Stopped, ///< The budget ran out.
   };
   Outcome outcome = Outcome::Stopped;

@@ -20,8 +20,8 @@
 namespace tenon {
 
 enum class ProgramEngine {
-  States, ///< Explicit breadth-first search, for finite data. Finds the canonical trace.
-  Search, ///< Symbolic breadth-first search of sets of states, up to a fixpoint. Finds the canonical trace.
+  States,    ///< Explicit breadth-first search, for finite data. Finds the canonical trace.
+  Search,    ///< Symbolic breadth-first search of sets of states, up to a fixpoint. Finds the canonical trace.
   Intervals, ///< Uses octagons (Mine, 2006) with widening. Finds a proof, or facts for the other engines.
   Induction, ///< Searches backwards from the goal, within the facts that Intervals has found.
   Spacer,    ///< Solves Horn clauses, within the same facts.
@@ -60,11 +60,11 @@ struct ProgramAnswer {
   std::optional<ProgramRun> run;
   std::optional<ProgramInvariant> invariant; ///< The proof, if the verdict is Holds.
   std::string reason;                        ///< Why the verdict is Unknown.
-  std::vector<std::string> notes; ///< If the verdict is Unknown, how far each engine got.
+  std::vector<std::string> notes;            ///< If the verdict is Unknown, how far each engine got.
   uint64_t states = 0;                       ///< States, or sets of states, that the search has seen.
   uint64_t depth = 0;                        ///< The depth that the search has reached.
-  bool reachesError = false; ///< True if the search for a deadlock met ERROR, where runs end.
-  std::optional<SearchStatistics> searched; ///< The statistics of States, if it answered on finite data.
+  bool reachesError = false;                 ///< True if the search for a deadlock met ERROR, where runs end.
+  std::optional<SearchStatistics> searched;  ///< The statistics of States, if it answered on finite data.
   /// True if States has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
   bool isFaultless = false;
   bool hasFewStates = false; ///< True if States proved Holds without reductions, on few enough states for an invariant.

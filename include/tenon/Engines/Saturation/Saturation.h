@@ -36,7 +36,7 @@ struct SaturationOptions {
   Work countingWork = 0;
   /// The size in bytes that triggers the first garbage collection.
   size_t firstCollection = diagram::Forest::DefaultCollectionBytes;
-  unsigned firstOrder = 0; ///< The index of the first variable order to try; the list is cyclic.
+  unsigned firstOrder = 0;                 ///< The index of the first variable order to try; the list is cyclic.
   Work firstTurn = 8 * WorkPerMillisecond; ///< The work that the first order gets before others join; at least 8.
 };
 

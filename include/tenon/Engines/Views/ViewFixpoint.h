@@ -22,7 +22,7 @@ struct ViewGraph {
   enum class Outcome {
     /// The system cannot reach ERROR, and its states, ignoring waiters on condition variables, have only these views.
     Closed,
-    Fails, ///< A view has a step to ERROR. Larger views may show that it is spurious.
+    Fails,         ///< A view has a step to ERROR. Larger views may show that it is spurious.
     TooManyValues, ///< The initial state or an input has too many values, or a number exceeds 64 bits.
     OutOfBudget,
   };
@@ -32,7 +32,7 @@ struct ViewGraph {
 
   /// The components that take a step, and the message that it passes.
   struct Event {
-    std::vector<uint32_t> movers; ///< The indices of the components. They need not be in the view.
+    std::vector<uint32_t> movers;      ///< The indices of the components. They need not be in the view.
     LabelId channel = LabelTable::Tau; ///< Tau unless the step communicates.
     LabelId message = LabelTable::Tau; ///< The channel with the values.
     friend auto operator<=>(const Event &, const Event &) = default;
@@ -65,7 +65,7 @@ struct ViewGraph {
 /// With n threads of s states, there are O((n s)^size) views for each common state. Each is extended in O(n s) ways for
 /// each thread that one step can involve. With unbounded data, it may stop only when the budget runs out.
 ViewGraph computeViewFixpoint(const ProgramSystem &system, llvm::ArrayRef<uint32_t> threads, unsigned size,
-                     const Budget &budget);
+                              const Budget &budget);
 
 } // namespace tenon
 

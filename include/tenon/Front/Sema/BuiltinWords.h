@@ -16,7 +16,7 @@ namespace tenon {
 struct BuiltinWord {
   enum class Kind {
     Effect,     ///< A function that only a component can call: `cas(x, 0, 1)`.
-    Function, ///< A function that a condition can call too: `min(a, b)`.
+    Function,   ///< A function that a condition can call too: `min(a, b)`.
     Quantifier, ///< `count [i:R] (e)`
     Value,      ///< A constant or an operator: `none`, `is`.
     Statement,
@@ -30,7 +30,7 @@ struct BuiltinWord {
   };
   Kind kind;
   llvm::StringRef name;
-  llvm::StringRef usage; ///< The syntax, such as `bool cas(T &x, T old, T new)`.
+  llvm::StringRef usage;   ///< The syntax, such as `bool cas(T &x, T old, T new)`.
   llvm::StringRef meaning; ///< The documentation, in whole sentences with code in backquotes.
 };
 

@@ -43,7 +43,7 @@ ir::ExprRef bindClause(const ContractModel::Condition &condition, llvm::ArrayRef
 
 /// Returns true if a condition is valid for this copy of a component. Otherwise reports why not.
 bool isValidAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
-                    const SystemModel &host, DiagnosticEngine &diagnostics);
+                       const SystemModel &host, DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

@@ -19,8 +19,8 @@ constexpr llvm::StringLiteral MutexLock = "lock", MutexUnlock = "unlock";
 
 /// A call of an operation, or a use of a `shared mutex` or of a primitive of the library.
 struct OperationCall {
-  std::string prefix; ///< Selects the provider, as `cond[i].` does. Has no white space.
-  llvm::StringRef name; ///< The name of the operation.
+  std::string prefix;                                 ///< Selects the provider, as `cond[i].` does. Has no white space.
+  llvm::StringRef name;                               ///< The name of the operation.
   const ast::FunctionStatement *operation = nullptr;  ///< Null for a mutex, and where the system has no provider.
   const ast::ComponentDefinition *provider = nullptr; ///< Null in the same cases.
   bool isOfMutex = false;
@@ -32,18 +32,18 @@ struct OperationCall {
 /// What some code may do, including its callees. An element or a field counts as its whole variable.
 struct Effects {
   std::set<llvm::StringRef> reads, writes; ///< Includes constants, parameters, buffers and declared variables.
-  std::set<llvm::StringRef> shared; ///< The shared variables among these, plus those of the called operations.
+  std::set<llvm::StringRef> shared;        ///< The shared variables among these, plus those of the called operations.
   std::vector<const ast::SimpleStatement *> stores; ///< The assignments, with `++` and `--`.
-  std::vector<OperationCall> calls; ///< In source order.
+  std::vector<OperationCall> calls;                 ///< In source order.
   bool readsShared = false, writesShared = false;
-  bool acts = false; ///< True if the code does a plain action.
+  bool acts = false;         ///< True if the code does a plain action.
   bool communicates = false; ///< True if the code sends or receives.
   bool waits = false; ///< True if the code may wait for a message, a partner or a shared variable. Calls do not count.
   bool asserts = false;
   bool jumps = false; ///< True if a `return`, `break` or `continue` may leave the code.
   bool callsFunction = false;
   bool isEndless = false; ///< True if the code has a loop without an exit.
-  size_t statements = 0; ///< The number of statements in the code.
+  size_t statements = 0;  ///< The number of statements in the code.
 
   /// Returns true if another thread could observe the code or influence it.
   bool isShared() const { return readsShared || writesShared || communicates || !calls.empty(); }

@@ -129,7 +129,7 @@ private:
   llvm::DenseMap<const ast::Definition *, std::vector<SymbolId>> variables; ///< Shared variables have the key null.
   llvm::DenseMap<const char *, Occurrence> uses;
   std::vector<std::pair<SymbolId, SymbolId>> namesakes; ///< Pairs of symbols that one path denotes.
-  llvm::DenseMap<const void *, DataType> types; ///< Keyed by syntax node or symbol.
+  llvm::DenseMap<const void *, DataType> types;         ///< Keyed by syntax node or symbol.
   llvm::DenseMap<const char *, const ast::ChannelDefinition *> channels;
   std::vector<HoleSite> sites;
 };

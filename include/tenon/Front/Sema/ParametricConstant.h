@@ -23,7 +23,7 @@ struct MemberIndex {
 /// An FSP value that may depend on the symbols, or on the state of a process.
 struct ParametricValue {
   Value fixed = {};
-  ir::ExprRef symbolic = {}; ///< If set, the value is this int, and `fixed` is unused.
+  ir::ExprRef symbolic = {};          ///< If set, the value is this int, and `fixed` is unused.
   std::optional<DataType> range = {}; ///< Set for an index that takes all values of this parametric range.
 
   ir::ExprRef number() const { return symbolic ? symbolic : ir::number(fixed.number()); }

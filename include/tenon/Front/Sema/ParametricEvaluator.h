@@ -20,7 +20,8 @@ struct GuardedLabel {
 /// Errors go to the diagnostics, and the results are meaningless after one.
 class ParametricEvaluator {
 public:
-  ParametricEvaluator(ParametricConstant &open, LabelTable &labels, Evaluator &plain) : open(open), labels(labels), plain(plain) {}
+  ParametricEvaluator(ParametricConstant &open, LabelTable &labels, Evaluator &plain)
+      : open(open), labels(labels), plain(plain) {}
 
   ParametricValue evaluate(const Expression &e, const ParametricEnvironment &env);
   ir::ExprRef number(const Expression &e, const ParametricEnvironment &env);
@@ -29,7 +30,8 @@ public:
   ir::ExprRef symbolicSpanOf(const IndexPattern &index, const ParametricEnvironment &env);
   std::vector<ParametricValue> valuesOf(const IndexPattern &index, const ParametricEnvironment &env);
   /// Returns an environment for each combination of values.
-  std::vector<ParametricEnvironment> combinationsOf(llvm::ArrayRef<IndexPattern> indices, const ParametricEnvironment &env);
+  std::vector<ParametricEnvironment> combinationsOf(llvm::ArrayRef<IndexPattern> indices,
+                                                    const ParametricEnvironment &env);
   std::vector<GuardedLabel> expand(const LabelPattern &pattern, const ParametricEnvironment &env);
   /// Returns the labels of a set that has no conditions.
   std::vector<LabelId> labelsOf(const SetPattern &set, const ParametricEnvironment &env);
@@ -50,7 +52,8 @@ private:
   ParametricValue ofLabels(const Expression &e, const ParametricEnvironment &env);
   std::vector<GuardedLabel> expand(const SetPattern &set, const ParametricEnvironment &env);
   std::vector<GuardedLabel> expand(const LabelPattern::Part &part, const ParametricEnvironment &env);
-  std::vector<GuardedLabel> asIndex(const ParametricValue &value, llvm::SMRange range, const ParametricEnvironment &env);
+  std::vector<GuardedLabel> asIndex(const ParametricValue &value, llvm::SMRange range,
+                                    const ParametricEnvironment &env);
 
   ParametricConstant &open;
   LabelTable &labels;

@@ -18,7 +18,7 @@ namespace tenon {
 /// An action of a leaf, under the name that the leaf has for it.
 struct LeafAction {
   enum class Role : uint8_t {
-    Joins, ///< Takes part in every step of its rule.
+    Joins,  ///< Takes part in every step of its rule.
     Writes, ///< A step takes one of the writers and one of the readers of its rule.
     Reads,
     ByName, ///< Belongs to a buffer or an operation, of which there is only one per name.
@@ -29,8 +29,8 @@ struct LeafAction {
 };
 
 struct SyncRule {
-  LabelId label = 0; ///< Unique to this rule. Has a scope if the rule is hidden or shares its name.
-  LabelId name = 0; ///< The name from labelsInSystem(), which is externally visible unless the rule is hidden.
+  LabelId label = 0;  ///< Unique to this rule. Has a scope if the rule is hidden or shares its name.
+  LabelId name = 0;   ///< The name from labelsInSystem(), which is externally visible unless the rule is hidden.
   uint32_t scope = 0; ///< The scope of the hiding that hides the rule, or 0.
   struct Part {
     LeafAction action;

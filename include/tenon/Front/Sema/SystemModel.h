@@ -44,7 +44,7 @@ struct LabelOperation {
   /// For Hide and Expose, identifies the use of the hiding composite. Only its leaves have this number.
   uint32_t scope = 0;
   Relabelling relabelling = {}; ///< Applies `oldToNew`.
-  LabelMatcher listed = {}; ///< For Hide and Expose, matches `labels`.
+  LabelMatcher listed = {};     ///< For Hide and Expose, matches `labels`.
   /// For Hide and Expose, the channels whose messages are all listed. Unlike `labels`, they match no other action.
   std::vector<ChannelModel> wholeChannels = {};
   /// For Prefix and Share, recognizes shared channels and their messages, which get no prefix. Null if there are none.
@@ -54,8 +54,8 @@ struct LabelOperation {
   const CompositeModel *composite = nullptr;
   std::string instance = {};                ///< For Enclose: the composite with its arguments, `P(1)`.
   const CompositeBodyModel *body = nullptr; ///< For Relabel, the body that has the relabeling.
-  std::vector<Value> environment = {}; ///< For Enclose, the values of the parameters.
-  bool isRepeated = false; ///< True inside a `forall`.
+  std::vector<Value> environment = {};      ///< For Enclose, the values of the parameters.
+  bool isRepeated = false;                  ///< True inside a `forall`.
 };
 
 struct SystemLeaf {
@@ -63,17 +63,17 @@ struct SystemLeaf {
   /// component's name if there are none (`Client`), or both if several leaves have the same prefixes (`c[1].Client`). A
   /// number is appended where that is not unique either (`Client#2`), which no property can write.
   std::string name;
-  std::string shownName; ///< The user-visible name of copies that differ only in such a number: `Client(1)`.
+  std::string shownName;        ///< The user-visible name of copies that differ only in such a number: `Client(1)`.
   std::vector<PathPart> prefix; ///< The prefixes around it, from the outside in.
   /// A leaf is a component, or else a process, import, constraint or composite that isComposedFirst().
   const ComponentModel *component = nullptr; ///< Null for the other kinds, which have no variables.
   DefinitionKind kind{};
   bool isProperty = false;
   std::string definition;                         ///< The name of the process, import, constraint or composite.
-  std::vector<Value> arguments; ///< Empty if the defaults apply.
+  std::vector<Value> arguments;                   ///< Empty if the defaults apply.
   llvm::SMRange range;                            ///< Where the composite names it.
   std::vector<const LabelOperation *> operations; ///< Innermost first; leaves share them.
-  std::shared_ptr<const void> store; ///< Keeps `operations` alive.
+  std::shared_ptr<const void> store;              ///< Keeps `operations` alive.
   uint32_t operand = 0; ///< The index of the operand of the system's outermost `( … || … )` that contains the leaf.
 
   std::optional<uint32_t> parent = {}; ///< For a thread, the leaf that spawns it. Its prefix then ends with its name.
@@ -95,15 +95,15 @@ struct Restriction {
 
 struct SystemModel {
   std::string name;
-  llvm::SMRange range = {}; ///< The range of its name in the definition.
+  llvm::SMRange range = {};            ///< The range of its name in the definition.
   std::vector<SystemLeaf> leaves = {}; ///< In textual order, `forall` and prefixes expanded in order of their values.
 
-  bool isAlone = false; ///< True for a definition in isolation, whose operations the environment calls.
-  bool isPart = false; ///< True if its environment stands for other components, as in a contract.
+  bool isAlone = false;   ///< True for a definition in isolation, whose operations the environment calls.
+  bool isPart = false;    ///< True if its environment stands for other components, as in a contract.
   bool isPending = false; ///< True if it has not been flattened yet; see Model::systems.
-  bool isFlat = false; ///< True if it has operations or buffers.
-  uint32_t scopes = 0; ///< The number of uses of composites that hide something.
-  uint32_t ownScope = 0;                      ///< The scope of the system's own hiding, or 0 if it has none.
+  bool isFlat = false;    ///< True if it has operations or buffers.
+  uint32_t scopes = 0;    ///< The number of uses of composites that hide something.
+  uint32_t ownScope = 0;  ///< The scope of the system's own hiding, or 0 if it has none.
   std::vector<Restriction> restrictions = {}; ///< The file's restrictions whose variables the system has.
 
   bool hasBound() const { return llvm::any_of(restrictions, std::mem_fn(&Restriction::isBound)); }
@@ -146,7 +146,7 @@ std::optional<SystemModel> flattenToProcesses(llvm::StringRef name, const Model 
 /// both writes and reads. A composite that `staysWhole` is one leaf. Its components must have been elaborated with
 /// these arguments. Errors are handled as in flatten().
 std::optional<SystemModel> flattenIsolated(llvm::StringRef name, llvm::ArrayRef<Value> arguments, const Model &model,
-                                        Evaluator &evaluator, const FlatteningOptions &options);
+                                           Evaluator &evaluator, const FlatteningOptions &options);
 
 /// Returns true if the leaves both write to and read from the buffer, under one of its names in their system.
 bool haveBothEnds(llvm::ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model);

@@ -47,7 +47,7 @@ ExprRef unionOf(const ExprRef &a, const ExprRef &b);
 
 /// The equivalent of a node, in simpler nodes over the same operands.
 struct Expansion {
-  ExprRef value; ///< The result. Failures inside this expression are ignored.
+  ExprRef value;            ///< The result. Failures inside this expression are ignored.
   ExprRef requirement = {}; ///< If not null, the node fails where this is false.
   llvm::StringRef problem = {};
 };

@@ -21,10 +21,10 @@ using ConstantRef = std::shared_ptr<const std::vector<Rational>>;
 enum class Storage {
   Own, ///< Declared in the outermost block of a component.
   Shared,
-  Local, ///< Declared in an inner block or a function, and part of the state.
-  Scratch, ///< Created by a pass, to hold a value between the steps of one statement.
+  Local,     ///< Declared in an inner block or a function, and part of the state.
+  Scratch,   ///< Created by a pass, to hold a value between the steps of one statement.
   Temporary, ///< Lives for one step, and is not part of the state.
-  Bound, ///< Bound by a binder, such as a quantifier.
+  Bound,     ///< Bound by a binder, such as a quantifier.
   Prefix, ///< A parameter that is never copied: an index of `m[i].f()` or of a reference, or a parameter in Builtins.h.
   Observed, ///< Belongs to a component of a system, and is read by a condition.
 };
@@ -35,17 +35,17 @@ struct Variable {
   DataType type;
   Storage storage = Storage::Local;
   llvm::SMRange range = {};
-  ConstantRef initial = {}; ///< The initial value. If null, the variable starts with any value.
-  llvm::StringRef function = {}; ///< The name of the function that declares it.
-  bool isAssigned = false; ///< True if a statement other than its declaration changes it.
+  ConstantRef initial = {};         ///< The initial value. If null, the variable starts with any value.
+  llvm::StringRef function = {};    ///< The name of the function that declares it.
+  bool isAssigned = false;          ///< True if a statement other than its declaration changes it.
   bool isPassedByReference = false; ///< True if it is passed by reference, so a call can change it.
   bool isDurable = false, isMutex = false, isCond = false;
-  bool isCursor = false; ///< True if a `for` over an index keeps its position or its values here.
+  bool isCursor = false;      ///< True if a `for` over an index keeps its position or its values here.
   bool isAnyPosition = false; ///< True if a quantifier or a `choose` runs it over the positions of a container.
-  bool isChosen = false; ///< True if a `choose` keeps the value of its index here.
-  bool isOpen = false; ///< True for a parameter without an argument, of which even the variant is arbitrary.
-  bool linksThreads = false; ///< True if the `threads` pass created it.
-  VariableRef waiters = {}; ///< The built-in condition variable of a mutex.
+  bool isChosen = false;      ///< True if a `choose` keeps the value of its index here.
+  bool isOpen = false;        ///< True for a parameter without an argument, of which even the variant is arbitrary.
+  bool linksThreads = false;  ///< True if the `threads` pass created it.
+  VariableRef waiters = {};   ///< The built-in condition variable of a mutex.
   std::vector<DataType> indexTypes = {}; ///< The declared index types of a shared channel.
   /// The number of its first column (VariableModel.h), if it is Observed or laid out, and the leaf that owns it.
   uint32_t number = 0, leaf = 0;
@@ -54,7 +54,7 @@ struct Variable {
 /// What code may do, including everything that it calls. Unreachable parts count too.
 struct Effects {
   enum Kind : uint16_t {
-    Acts = 1 << 0, ///< Communicates, has marks, or assigns an own or shared variable.
+    Acts = 1 << 0,     ///< Communicates, has marks, or assigns an own or shared variable.
     HasSteps = 1 << 1, ///< Has statements other than initialized declarations, assignments, `if` and `return`.
     ReadsShared = 1 << 2,
     ChecksRanges = 1 << 3, ///< Declares a variable whose type is a range or is not scalar.
@@ -64,7 +64,7 @@ struct Effects {
     MayVary = 1 << 6,
     Waits = 1 << 7, ///< May wait or choose.
     Loops = 1 << 8,
-    Calls = 1 << 9, ///< Has an expression that contains a call or statements.
+    Calls = 1 << 9,  ///< Has an expression that contains a call or statements.
     Binds = 1 << 10, ///< Has a quantifier or an aggregate.
   };
   uint16_t kinds = 0;
@@ -84,12 +84,12 @@ struct Effects {
 enum class Op : uint8_t {
   Constant,
   Variable,
-  Element, ///< `a[b]`, for an array, a sequence or a queue. Fails if b is out of bounds.
+  Element,   ///< `a[b]`, for an array, a sequence or a queue. Fails if b is out of bounds.
   Member,    ///< The field of a that has the number `field`.
   Aggregate, ///< The value whose parts are the operands.
   Fill,      ///< The array whose elements are all a.
-  SetOf, ///< The set or list of the operands. Fails if one is out of range.
-  ToInt, ///< Converts bits, a bool or an enumeration to an int.
+  SetOf,     ///< The set or list of the operands. Fails if one is out of range.
+  ToInt,     ///< Converts bits, a bool or an enumeration to an int.
   ToReal,
   ToBits, ///< Converts to bits, wrapping around.
   ToEnum, ///< Converts a number that is known to be in range.
@@ -122,11 +122,11 @@ enum class Op : uint8_t {
   Intersection,
   Difference,
   Concat,
-  Slice, ///< The elements of the list a from b to c. Fails if that range is not empty and is out of bounds.
-  Convert, ///< Converts the option or container a. Only a conversion to a set of flags checks the range at once.
-  Subset, ///< The b-th subset of the sorted set a.
+  Slice,       ///< The elements of the list a from b to c. Fails if that range is not empty and is out of bounds.
+  Convert,     ///< Converts the option or container a. Only a conversion to a set of flags checks the range at once.
+  Subset,      ///< The b-th subset of the sorted set a.
   Permutation, ///< The b-th permutation of the members of a, as a list.
-  ValueAt, ///< The b-th value of a type. The constant a is an option of that type, which may be a range.
+  ValueAt,     ///< The b-th value of a type. The constant a is an option of that type, which may be a range.
   /// The array a with `a[i] = d[i + e]` for the c positions i from b on. All these positions are known to exist.
   Copy,
   Sorts, ///< Sorts and NeedsOrder are always true. They are hints for the symmetry proof (Program/OrderMarks.h).
@@ -140,26 +140,26 @@ enum class Op : uint8_t {
   Min, ///< Min and Max skip a b without a value, and may have no value themselves. After the layout, they then give 0.
   Max,
   Collect,  ///< The union of sets.
-  First, ///< The first number of a Span for which b holds. Stops there, and may have no value.
+  First,    ///< The first number of a Span for which b holds. Stops there, and may have no value.
   Tabulate, ///< The array of the values. Only the layout pass creates it.
-  Span, ///< The numbers from a to b. After the layout, c is a filter on them.
+  Span,     ///< The numbers from a to b. After the layout, c is a filter on them.
   Every,    ///< All values of its type.
   Lesser,   ///< The minimum of a and b, each of which may have no value.
   Larger,
   HasValue,
   Sure,     ///< The value of a, which is known not to fail.
   Succeeds, ///< True if evaluating a does not fail. Never fails itself.
-  Present, ///< The value of a. Fails if a has no value.
+  Present,  ///< The value of a. Fails if a has no value.
 
   Let,     ///< b, where `variable` has the value of a.
-  Then, ///< b, after evaluating a only to see whether it fails.
-  Fail, ///< Always fails. `text` may say why.
+  Then,    ///< b, after evaluating a only to see whether it fails.
+  Fail,    ///< Always fails. `text` may say why.
   Call,    ///< `function` with the operands as its arguments.
   Inlined, ///< A Call with its own copy of the function's `body`.
   Invoke,  ///< A call of the operation `name`.
-  Do, ///< a, after running `body`, which changes only its own temporaries and neither waits nor chooses.
-  Touch, ///< Always true. Records a read or write of the `site`, starting at the scalar with offset a.
-  Tuple, ///< Several values or places side by side. Its type is meaningless.
+  Do,      ///< a, after running `body`, which changes only its own temporaries and neither waits nor chooses.
+  Touch,   ///< Always true. Records a read or write of the `site`, starting at the scalar with offset a.
+  Tuple,   ///< Several values or places side by side. Its type is meaningless.
 };
 
 inline bool isBinder(Op op) {
@@ -184,7 +184,7 @@ struct Name {
   std::vector<Part> parts;
   llvm::SMRange range;
   std::shared_ptr<const MessageType> signature = {}; ///< Set for an operation or a `step`.
-  uint32_t site = 0; ///< Identifies a call of an operation. All copies of the call share the number.
+  uint32_t site = 0;      ///< Identifies a call of an operation. All copies of the call share the number.
   size_t prefixParts = 0; ///< The number of parts that form the prefix of a call. A shared channel ignores them.
 };
 
@@ -202,14 +202,14 @@ struct Expr {
   /// True for an Or, And or Conditional in a quantifier, where an operand that a constant rules out is ignored.
   bool isLazy = false;
   bool mayBeAbsent = false; ///< True for a Member that fails unless the variant of a has that field.
-  bool isFromEnd = false; ///< True for an Element that is the last one of a list.
+  bool isFromEnd = false;   ///< True for an Element that is the last one of a list.
   bool mayBeNumber = false; ///< True for a file-level Constant, which is an int where its own type does not fit.
   /// The access site of a Variable or a Touch, set by Passes/AccessSites.h. A node with a site counts as one that may
   /// fail, so that the passes evaluate it exactly where the source does.
   std::shared_ptr<const AccessSite> site = {};
 
   // The attributes, which are computed from the other members, except for the value of a Constant.
-  ConstantRef constant = {}; ///< The value, if the expression is constant as docs/semantics.md defines it.
+  ConstantRef constant = {};           ///< The value, if the expression is constant as docs/semantics.md defines it.
   std::optional<Interval> bounds = {}; ///< The bounds of a finite scalar or a Span that follow from the types.
   Effects effects = {};
   bool mayFail = false;

@@ -1,7 +1,8 @@
 //===- tenon/IR/Code/ParametricValues.h - Values that depend on a symbolic N -===//
 //
-// The *symbols* are the parametric constant N (Lower/Parametric/ParametricSystem.h) and the positions of the members of a family. They
-// are Bound variables that nothing binds, so they have no bounds and no effects. They become free indices in terms.
+// The *symbols* are the parametric constant N (Lower/Parametric/ParametricSystem.h) and the positions of the members of
+// a family. They are Bound variables that nothing binds, so they have no bounds and no effects. They become free
+// indices in terms.
 //
 //===----------------------------------------------------------------------===//
 

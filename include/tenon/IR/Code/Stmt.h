@@ -13,10 +13,10 @@ struct Stmt {
   enum class Kind : uint8_t {
     Block,
     Declare, ///< Brings the variable `target` into scope, with the optional initializer a.
-    Assign, ///< `target = a`. Fails if a is out of range.
+    Assign,  ///< `target = a`. Fails if a is out of range.
     Store,   ///< An assignment whose target is known to exist, and whose value is known to fit.
     Update,  ///< `target op= a`
-    Reset, ///< Sets the target to the value nearest to zero.
+    Reset,   ///< Sets the target to the value nearest to zero.
     Insert,  ///< `target += a` for a set.
     Remove,
     Evaluate, ///< Evaluates a and drops the value.
@@ -24,8 +24,8 @@ struct Stmt {
     Action,
     Send, ///< Send, Receive and Invoke have a `name`, and later a `channel`.
     Receive,
-    Invoke, ///< Calls an operation. The target is null if the result is dropped.
-    Reply, ///< Returns the result of an operation, which began with a Receive of its parameters.
+    Invoke,  ///< Calls an operation. The target is null if the result is dropped.
+    Reply,   ///< Returns the result of an operation, which began with a Receive of its parameters.
     Enqueue, ///< The queue is a, and the message the second operand.
     Dequeue,
     Clear,
@@ -61,27 +61,27 @@ struct Stmt {
     Join, ///< Waits for the thread a to end or, without an operand, for all threads that this one started.
     // Tests.
     Test, ///< The condition a, evaluated after running the children.
-    All, ///< The short-circuit conjunction of the children.
+    All,  ///< The short-circuit conjunction of the children.
     Any,
     Not,
 
     // Only passes create the following, except that withHead() and forEach() create a Confined or a Prelude.
-    Await, ///< Waits for the test x. Wherever it waits, it can also take the optional step y.
-    Retest, ///< An Atomic that drops the paths on which a loop has too many iterations.
-    Rounds, ///< A retry loop: runs y and the test x. If x is false after its first step, runs z and starts over.
-    Note, ///< Tells the enclosing Rounds to remember the value of the shared place `target`.
-    Confined, ///< A Select whose last step does not extend beyond it.
+    Await,     ///< Waits for the test x. Wherever it waits, it can also take the optional step y.
+    Retest,    ///< An Atomic that drops the paths on which a loop has too many iterations.
+    Rounds,    ///< A retry loop: runs y and the test x. If x is false after its first step, runs z and starts over.
+    Note,      ///< Tells the enclosing Rounds to remember the value of the shared place `target`.
+    Confined,  ///< A Select whose last step does not extend beyond it.
     Breakable, ///< A block that a Break leaves.
-    Instance, ///< The copy of an unrolled `choose` for the value that `text` names.
+    Instance,  ///< The copy of an unrolled `choose` for the value that `text` names.
     Pick, ///< Stores any value of the domain a. After the layout, that is a position in `type`, unless `type` is int.
     Prelude, ///< Runs the children as part of the steps that follow. They end no step.
-    Access, ///< Precedes an access (a shared variable, call or communication). A step that has had one ends here.
+    Access,  ///< Precedes an access (a shared variable, call or communication). A step that has had one ends here.
     Read, ///< Records that the enclosing atomic step reads a shared variable if a holds, even if the read is dropped.
     Unreached, ///< The children never run, and only contribute to the alphabet.
     Call,      ///< x is the body of `function`, the operands are its arguments, and `target` may take its result.
     Arguments, ///< A block that passes arguments, not all of them constant, to the Body at its end.
     Body,      ///< x is the body of `function`.
-    Locked, ///< x, followed by y on every exit. A Return continues with z, if there is one.
+    Locked,    ///< x, followed by y on every exit. A Return continues with z, if there is one.
   };
 
   Kind kind = Kind::Block;
@@ -96,18 +96,18 @@ struct Stmt {
   uint32_t channel = 0;
   std::shared_ptr<const MessageType> signature = {}; ///< For an Invoke or an Action, the signature of its name.
   FunctionRef function = {};
-  std::string text = {}; ///< What a trace shows for an Instance, a Pick or an `[else]`.
+  std::string text = {};       ///< What a trace shows for an Instance, a Pick or an `[else]`.
   llvm::StringRef remark = {}; ///< A literal that a trace shows beside the step.
 
   bool takesStep = false; ///< Test: true if it is a step even when its condition is constant.
   bool endsSleep = false; ///< Atomic: true if a thread that waits for this step must wake before it can crash.
   /// Atomic: true if a thread that waits for this step has been woken, so `idle` no longer applies.
   bool endsIdle = false;
-  bool isSpurious = false; ///< Atomic: true if it ends a wait without a signal. Fairness never forces such a step.
-  bool isPlain = false; ///< Atomic: true if it has one access, which is not atomic in the source.
-  bool notesReads = false; ///< Rounds: true if they start over only when a value that they read has changed.
+  bool isSpurious = false;     ///< Atomic: true if it ends a wait without a signal. Fairness never forces such a step.
+  bool isPlain = false;        ///< Atomic: true if it has one access, which is not atomic in the source.
+  bool notesReads = false;     ///< Rounds: true if they start over only when a value that they read has changed.
   bool isInExpression = false; ///< Call, Invoke: true if its last step continues with the enclosing expression.
-  bool onlyComputes = false; ///< Call, Body: true if its statements are part of the enclosing Prelude.
+  bool onlyComputes = false;   ///< Call, Body: true if its statements are part of the enclosing Prelude.
   /// Declare, Block: true if it stores a constant, and does not end a step that has branched.
   bool joinsBranch = false;
   bool takesIdle = false; ///< Evaluate, Call, Body: true if an `idle` before it covers the whole function.
@@ -145,10 +145,10 @@ private:
 struct Function {
   /// How a call inside an expression is translated.
   enum class Form {
-    Formula, ///< The call is an expression, which is constant if the arguments and all that it reads are.
+    Formula,  ///< The call is an expression, which is constant if the arguments and all that it reads are.
     Computes, ///< The function's statements are part of one step.
-    Reads, ///< Only the function's reads of shared variables are steps.
-    Steps, ///< The function's statements are steps.
+    Reads,    ///< Only the function's reads of shared variables are steps.
+    Steps,    ///< The function's statements are steps.
   };
 
   llvm::StringRef name;
@@ -156,10 +156,10 @@ struct Function {
   std::vector<VariableRef> parameters = {};
   std::optional<DataType> result = {};
   StmtRef body = {};
-  bool mayReturn = true; ///< True if control can return from the function.
+  bool mayReturn = true;  ///< True if control can return from the function.
   bool isLibrary = false; ///< True for a library function, whose steps are shown at the call.
-  bool isSimple = false; ///< True for a built-in function that counts as part of the simple statement that calls it.
-  Effects effects = {}; ///< Computed from the other members.
+  bool isSimple = false;  ///< True for a built-in function that counts as part of the simple statement that calls it.
+  Effects effects = {};   ///< Computed from the other members.
 
   Form form() const {
     return effects.has(Effects::Acts | Effects::HasSteps) ? Form::Steps

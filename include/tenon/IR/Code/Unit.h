@@ -47,7 +47,7 @@ struct Columns {
 
 /// The shared variables through which a thread and its parent communicate.
 struct ThreadLinks {
-  VariableRef runs = {}; ///< Set by the `spawn`. If the thread `isJoined`, it clears this when it ends.
+  VariableRef runs = {};  ///< Set by the `spawn`. If the thread `isJoined`, it clears this when it ends.
   VariableRef ended = {}; ///< For `joinAll()`, the number of the parent's threads that have ended.
   std::vector<VariableRef> arguments = {}; ///< One per parameter, or null if the argument is constant.
   bool isJoined = false;
@@ -59,7 +59,7 @@ struct ThreadLinks {
 /// A thread that a unit may start, at most once.
 struct Thread {
   std::string component;
-  llvm::SMRange site; ///< The range of the name after its `spawn`.
+  llvm::SMRange site;         ///< The range of the name after its `spawn`.
   std::vector<ExprRef> fixed; ///< For each parameter, its constant argument, or null if that depends on the run.
   ThreadLinks links = {};
 };
@@ -69,7 +69,7 @@ struct Unit {
   std::string name;
   Stage stage = Stage::Checked;
   std::vector<VariableRef> shared = {}; ///< The shared variables that its code names, even in unreachable parts.
-  StmtRef body = {}; ///< In the automaton form, this has only declarations.
+  StmtRef body = {};                    ///< In the automaton form, this has only declarations.
   std::vector<State> states = {};       ///< The first is the initial one.
   std::vector<StmtRef> operations = {}; ///< The atomic steps of operations, which can run between any two other steps.
   StmtRef restart = {}; ///< The step that restarts the component, which can also run between any two steps.

@@ -21,7 +21,7 @@ struct AccessSite {
   };
   VariableRef variable;
   unsigned depth = 0; ///< The number of indices and members on the path to the place, which never enters a container.
-  int64_t size = 1; ///< The number of scalars in the place.
+  int64_t size = 1;   ///< The number of scalars in the place.
   bool isAtomic = false;
   bool isRead = true; ///< False if the place is only the target of a store.
   llvm::SMRange statement = {};

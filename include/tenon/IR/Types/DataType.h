@@ -47,8 +47,8 @@ public:
   /// Returns the range from the least to the greatest number of an `enum`. Numbers in between that are not members are
   /// its *gaps*. As in C, a variable can hold them, but an arbitrary value or an index never does.
   static DataType numbered(std::vector<llvm::DynamicAPInt> numbers);
-  /// Returns the *parametric range* from `low` to N + `offset`, for a symbolic N (Lower/Parametric/ParametricSystem.h). Its kind is Int,
-  /// so nothing relies on its bounds. The size() of an array or a set over it is meaningless.
+  /// Returns the *parametric range* from `low` to N + `offset`, for a symbolic N (Lower/Parametric/ParametricSystem.h).
+  /// Its kind is Int, so nothing relies on its bounds. The size() of an array or a set over it is meaningless.
   static DataType parametricRange(int64_t low, int64_t offset);
   /// Returns the range `0..count-1`.
   static DataType positions(uint64_t count);

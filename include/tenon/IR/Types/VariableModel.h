@@ -16,9 +16,9 @@ struct ColumnPath {
   std::vector<Step> steps = {}; ///< The path from `root` to one scalar or one set.
   bool isMutex = false;
   DataType type = {};    ///< The type of the whole variable.
-  uint32_t column = 0; ///< The position of this column among the variable's columns.
+  uint32_t column = 0;   ///< The position of this column among the variable's columns.
   bool isChosen = false; ///< True for the index of a `choose`, whose value is meaningless outside it.
-  bool isCond = false; ///< True if it counts the threads that wait on a condition variable.
+  bool isCond = false;   ///< True if it counts the threads that wait on a condition variable.
 };
 
 /// One column (a scalar or a flat array) of a component's variable. A record `p` has a column `p.id` for its field
@@ -33,7 +33,7 @@ struct VariableModel {
   /// True if declared in a block or a function. It still keeps its value from one execution to the next.
   bool isLocal = false;
   std::optional<DataType> declared = {}; ///< The type of the whole variable. Set only in the first column.
-  bool isScratch = false; ///< True if it is generated, and not user-visible.
+  bool isScratch = false;                ///< True if it is generated, and not user-visible.
   ColumnPath written = {};
   bool linksThreads = false; ///< True if it is one of the ir::ThreadLinks.
 };

@@ -31,14 +31,14 @@ inline bool isWork(const ir::Stmt &s) {
 
 struct ControlEdge {
   enum class Kind {
-    Pass, ///< Transfers control, and does nothing else.
-    Gate, ///< Like Pass, but taken only as part of the next step, so control never rests after it.
+    Pass,   ///< Transfers control, and does nothing else.
+    Gate,   ///< Like Pass, but taken only as part of the next step, so control never rests after it.
     Choice, ///< A Gate that enters a branch of a `select`.
     Accept, ///< Marks the location at which the step began as accepting.
     Access, ///< Precedes an access (a shared variable, call or communication). A step that has had one ends here.
-    Entry, ///< Precedes the body of a function. A step that has had an access ends here too.
-    Exit, ///< Returns from a function into an expression, which counts as an access.
-    Round, ///< Starts an iteration of a loop inside an expression. A step runs at most one without an access.
+    Entry,  ///< Precedes the body of a function. A step that has had an access ends here too.
+    Exit,   ///< Returns from a function into an expression, which counts as an access.
+    Round,  ///< Starts an iteration of a loop inside an expression. A step runs at most one without an access.
     Repeat, ///< Ends the iteration that the previous kind starts.
     Finish, ///< Ends the action of an automaton, and so ends the step, even an empty one.
     Work,   ///< An action, or one outcome of a test.
@@ -49,7 +49,7 @@ struct ControlEdge {
   // The remaining members describe Work edges.
   const ir::Stmt *action = nullptr;
   const ir::Stmt *test = nullptr; ///< A Test or an Assert, which is set instead of `action`.
-  std::string chosen = {}; ///< The values of the enclosing unrolled `choose` statements, as in `i = 1`.
+  std::string chosen = {};        ///< The values of the enclosing unrolled `choose` statements, as in `i = 1`.
   bool isNegated = false;
   bool isBranch = false; ///< True if another edge takes the opposite outcome of the test.
   /// Set if this outcome falsifies the `assume` that begins at the given point. A step that has passed that point
@@ -59,8 +59,8 @@ struct ControlEdge {
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   bool endsStep = true, returnEndsStep = true;
   bool joinsBranch = false; ///< True for a declaration with a constant, which does not end a step that has branched.
-  bool isIdle = false; ///< True if waiting here forever is no deadlock. Also used by Entry and Pass.
-  uint32_t order = 0; ///< The position of this edge among those of its kind, in source order.
+  bool isIdle = false;      ///< True if waiting here forever is no deadlock. Also used by Entry and Pass.
+  uint32_t order = 0;       ///< The position of this edge among those of its kind, in source order.
 
   bool isUnfair = false; ///< True if the edge enters or is inside an `unfair` statement. Also used by Gate and Choice.
 
@@ -90,8 +90,8 @@ struct ControlPoint {
 struct ControlGraph {
   std::vector<ControlPoint> points;
   Point initial = 0;
-  std::optional<Point> end; ///< The exit point of a C-like component.
-  std::vector<Point> restPoints; ///< The points at which a step can begin, including unreachable ones.
+  std::optional<Point> end;         ///< The exit point of a C-like component.
+  std::vector<Point> restPoints;    ///< The points at which a step can begin, including unreachable ones.
   std::vector<ir::StmtRef> actions; ///< Owns the statements that edges refer to and the component does not own.
 };
 

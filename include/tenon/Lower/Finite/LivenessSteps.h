@@ -38,7 +38,7 @@ public:
   /// `programs` is lowerSystem() of `source`, and both must outlive this object. Given a budget for `proofs`, a search
   /// for stuck threads also uses symmetry, and its steps then have NamedStep::images. `room` is passed to the StepPlan.
   LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphOptions &view,
-              StateRoom room, const Budget *proofs = nullptr);
+                StateRoom room, const Budget *proofs = nullptr);
 
   ThreadRoles::Role roleOf(const NamedStep &named) const;
   /// Returns the index in `valuations` of the set of conditions that hold in a state. Index 0 is the empty set.
@@ -46,7 +46,7 @@ public:
 
   const ProgramSystem &system;
   std::shared_ptr<const CompiledSteps> compiled; ///< The compiled steps, with their names.
-  llvm::BitVector passive; ///< The result of passiveComponents().
+  llvm::BitVector passive;                       ///< The result of passiveComponents().
   bool isSymmetric = false;
   std::vector<llvm::BitVector> valuations;
   /// The bits for strong fairness: one per leaf, then one per fairness obligation (duty) that roleOf() has seen.

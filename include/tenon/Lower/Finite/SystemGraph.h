@@ -25,11 +25,11 @@ class LivenessSteps;
 struct GraphOptions {
   enum class Threads {
     Ignored,
-    Fair, ///< Observes where each thread is enabled. A state in which no thread has to move gets a silent loop.
+    Fair,  ///< Observes where each thread is enabled. A state in which no thread has to move gets a silent loop.
     Stuck, ///< Observes what each thread can still do without crashes.
   };
   Threads threads = Threads::Ignored;
-  std::vector<LabelId> labels = {}; ///< The actions whose order is observed. They may name messages.
+  std::vector<LabelId> labels = {};         ///< The actions whose order is observed. They may name messages.
   std::vector<ir::ExprRef> conditions = {}; ///< Conditions from bindCondition(). An undefined one counts as false.
   StepPasses passes = {}; ///< The requested reductions. Those that would change an observation are skipped.
   uint64_t maxStates = UINT64_MAX;
@@ -66,9 +66,9 @@ struct SystemGraph {
     llvm::BitVector started, ended;
   };
   std::vector<Change> changes;
-  std::optional<LabelId> rest; ///< The rule of the added silent loops, which are not steps of the system.
+  std::optional<LabelId> rest;               ///< The rule of the added silent loops, which are not steps of the system.
   Budget::Limit limit = Budget::Limit::None; ///< If a limit was reached, only `expanded` is valid.
-  uint64_t expanded = 0; ///< The number of states whose successors were computed.
+  uint64_t expanded = 0;                     ///< The number of states whose successors were computed.
 };
 
 /// Builds the state graph from the compiled steps of `programs`, which is lowerSystem() of `system`. Takes about twice

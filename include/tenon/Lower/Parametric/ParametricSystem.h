@@ -72,7 +72,7 @@ struct ParametricSystem {
 /// The reason why a model cannot be proved for all sizes.
 struct SizeObstacle {
   llvm::SMRange range; ///< Invalid if no particular place in the source is the cause.
-  std::string clause; ///< User-visible text without a line number, such as "the capacity of 'line' depends on N".
+  std::string clause;  ///< User-visible text without a line number, such as "the capacity of 'line' depends on N".
 };
 
 /// Analyzes the model again with `constant` as a symbol, and lowers one of its systems. `property` names an invariant
@@ -80,8 +80,8 @@ struct SizeObstacle {
 /// does each unsupported feature. Reports no diagnostics and does not change the model, so it can run alongside other
 /// engines. The time does not depend on the constant's value in the model.
 std::variant<ParametricSystem, SizeObstacle> lowerParametricSystem(const Model &model, const llvm::SourceMgr &sources,
-                                                       llvm::StringRef constant, llvm::StringRef system,
-                                                       llvm::StringRef property, const Budget &budget);
+                                                                   llvm::StringRef constant, llvm::StringRef system,
+                                                                   llvm::StringRef property, const Budget &budget);
 
 } // namespace tenon
 

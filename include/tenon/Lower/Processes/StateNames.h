@@ -16,7 +16,7 @@ namespace tenon {
 
 /// The place in the source that defines a state of a process.
 struct SourceState {
-  std::string name; ///< The name from namesOfStates().
+  std::string name;    ///< The name from namesOfStates().
   std::string local;   ///< The local process that the state is, or lies within.
   llvm::SMRange range; ///< The range of the state's first action, or else of its local process.
   struct Offer {

@@ -18,7 +18,7 @@ TemporalFormulaRef invariantPartOf(const TemporalFormulaRef &formula, const Mode
 /// formula's variables. The monitor goes to ERROR where the condition is false. With the role Target, the system's own
 /// failures are blocked.
 void addInvariantMonitor(ProgramSystem &lowered, const SystemModel &system, const AssertionModel &assertion,
-                           Monitor::Role role, Lowering &lowering);
+                         Monitor::Role role, Lowering &lowering);
 
 } // namespace tenon
 

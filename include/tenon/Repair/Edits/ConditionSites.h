@@ -17,9 +17,9 @@ struct ConditionTerm {
   enum class Role { Variable, Parameter, Constant };
   std::string text; ///< `r.term`, `flag[1-Me]`, `count.get()`, `N`
   Role role = Role::Variable;
-  bool isTruth = false; ///< True if the term is a condition by itself.
+  bool isTruth = false;                  ///< True if the term is a condition by itself.
   std::vector<std::string> members = {}; ///< The members of the term's enumeration, whose values are their positions.
-  std::string opposite = {}; ///< The negation, if a leading `!` would not give it, as for `x in s`.
+  std::string opposite = {};             ///< The negation, if a leading `!` would not give it, as for `x in s`.
 };
 
 /// An existing condition, or a place where a guard or an `if` could be added.
@@ -29,10 +29,10 @@ struct ConditionSite {
   llvm::StringRef definition, function;
   /// The source text of the condition, of the step that a new guard would precede, or of a new `if`'s body.
   llvm::StringRef text;
-  llvm::StringRef name; ///< The name of the guarded step or operation, for descriptions.
-  bool hasElseBranch = false; ///< True if another branch runs when the condition is false. Otherwise the step blocks.
-  bool isRun = false; ///< NewIf: true if the text is a sequence of several statements.
-  bool lacksBraces = false; ///< NewIf: true if an `else` may follow the text.
+  llvm::StringRef name;         ///< The name of the guarded step or operation, for descriptions.
+  bool hasElseBranch = false;   ///< True if another branch runs when the condition is false. Otherwise the step blocks.
+  bool isRun = false;           ///< NewIf: true if the text is a sequence of several statements.
+  bool lacksBraces = false;     ///< NewIf: true if an `else` may follow the text.
   bool transfersValues = false; ///< NewIf: true if the text stores, sends or receives.
   std::vector<ConditionTerm> terms;
 

@@ -18,8 +18,7 @@ struct DiffHunk {
 
 /// Returns the hunks in order, with unchanged items between them. Takes O(items × moved items) time. If thousands of
 /// items have moved, the diff may not be minimal.
-std::vector<DiffHunk> diffHunksOf(llvm::ArrayRef<llvm::StringRef> before,
-                                          llvm::ArrayRef<llvm::StringRef> after);
+std::vector<DiffHunk> diffHunksOf(llvm::ArrayRef<llvm::StringRef> before, llvm::ArrayRef<llvm::StringRef> after);
 
 } // namespace tenon
 

@@ -41,7 +41,7 @@ enum class FillingPrecedence { Or, And, Comparison, Sum, Product, Negation, Word
 
 struct Hole : HoleSite {
   FillingPrecedence tightness = FillingPrecedence::Or; ///< A filling of lower precedence needs parentheses here.
-  std::vector<HoleTerm> terms = {}; ///< The available operands, the most likely ones first.
+  std::vector<HoleTerm> terms = {};                    ///< The available operands, the most likely ones first.
   std::vector<HoleStep> steps = {};
 };
 

@@ -26,33 +26,33 @@ enum class EditKind {
   Exchange, ///< Two adjacent steps are swapped.
   Respell,  ///< An action gets the spelling that a partner or a goal has.
   Number,   ///< A number goes up or down by one.
-  Sibling, ///< Uses another operation of the same provider, `while` for `if`, or a larger buffer.
-  Guard, ///< A `when` guard is added.
+  Sibling,  ///< Uses another operation of the same provider, `while` for `if`, or a larger buffer.
+  Guard,    ///< A `when` guard is added.
   LeaveOut, ///< An alternative or a branch is removed.
 
-  Partner, ///< A step is inserted that a synchronization partner has been doing alone.
+  Partner,     ///< A step is inserted that a synchronization partner has been doing alone.
   AtomicStore, ///< One assignment becomes atomic.
-  Join, ///< Alternatives with a common prefix are merged.
+  Join,        ///< Alternatives with a common prefix are merged.
 
-  Insert, ///< A step is inserted.
-  Borrow, ///< A process gets an alternative that its partner has, or a step gets a branch of a `select`.
-  Narrow, ///< A guard is strengthened with a conjunct.
-  Remove, ///< A step is deleted.
+  Insert,    ///< A step is inserted.
+  Borrow,    ///< A process gets an alternative that its partner has, or a step gets a branch of a `select`.
+  Narrow,    ///< A guard is strengthened with a conjunct.
+  Remove,    ///< A step is deleted.
   Operand,   ///< A name, constant or comparison is replaced, or a part of an expression is dropped.
   NextState, ///< A process continues in another state, or ends where its guard fails.
 
   Widen, ///< A guard gets a disjunct, or a two-way branch condition gets a conjunct or a disjunct.
 
   Bracket, ///< Steps are wrapped in two calls of one provider, such as `lock()` and `unlock()`.
-  Mirror, ///< One of several copies of a thread swaps two steps, which breaks the symmetry.
+  Mirror,  ///< One of several copies of a thread swaps two steps, which breaks the symmetry.
 
-  Relabel, ///< A relabelling is reversed, or gets another word.
-  Move, ///< A statement moves past more than one other.
-  Enclose, ///< Steps are wrapped in any other pair of steps, or such a pair is deleted.
-  Copy, ///< A copy of one of the model's compound statements is inserted.
-  Skip, ///< Statements are wrapped in an `if` or a `while`.
+  Relabel,  ///< A relabelling is reversed, or gets another word.
+  Move,     ///< A statement moves past more than one other.
+  Enclose,  ///< Steps are wrapped in any other pair of steps, or such a pair is deleted.
+  Copy,     ///< A copy of one of the model's compound statements is inserted.
+  Skip,     ///< Statements are wrapped in an `if` or a `while`.
   Alphabet, ///< An alphabet extension gains or loses a label.
-  Invent, ///< A store or a step that occurs nowhere in the model is inserted.
+  Invent,   ///< A store or a step that occurs nowhere in the model is inserted.
 
   NewLock, ///< A new mutex is held in one or two regions.
 
@@ -62,8 +62,8 @@ enum class EditKind {
 
   Reshape, ///< A condition is deleted, steps become atomic, or an operand of a composition changes.
   Replace, ///< A step is replaced by another, or an action moves past more than one other.
-  Offer, ///< An alternative is added.
-  Recast, ///< A composition gets another size, or one of its processes is replaced.
+  Offer,   ///< An alternative is added.
+  Recast,  ///< A composition gets another size, or one of its processes is replaced.
 };
 
 /// Returns the weight of an edit, which measures its size from 2 (a typo) to 5. Two of the lightest edits weigh less
@@ -91,11 +91,11 @@ struct ModelEdit {
   /// of them, the edit cannot affect that run. There are none if the edit may affect any run, as a new alphabet does.
   std::vector<SourceEdit> probes;
   unsigned misplacedSteps = 0; ///< See Preferences::misplacedSteps.
-  size_t extent = 0; ///< The number of statements that come under a lock, or that a moved statement passes.
-  bool addsLock = false; ///< True if the edit holds a lock where none was held.
-  bool changesValues = false; ///< True if the edit changes a value that is stored or sent.
+  size_t extent = 0;           ///< The number of statements that come under a lock, or that a moved statement passes.
+  bool addsLock = false;       ///< True if the edit holds a lock where none was held.
+  bool changesValues = false;  ///< True if the edit changes a value that is stored or sent.
   bool changesCheckedValues = false; ///< See Preferences::changesCheckedValues.
-  bool isAbduced = false; ///< True if abduction found the condition, as the weakest that prevents an error.
+  bool isAbduced = false;            ///< True if abduction found the condition, as the weakest that prevents an error.
   /// The condition that the edit adds, or the new text of one that it changes. Empty for other edits.
   std::string condition = {};
 
@@ -110,7 +110,9 @@ struct ModelEdit {
   RepairKind claim = RepairKind::Guess;
   std::string evidence = {}; ///< The hint in the model that points to the mistake, if the claim is a slip.
 
-  unsigned weight() const { return weightOf(changesCheckedValues ? EditKind::Recast : isAbduced ? EditKind::Guard : kind); }
+  unsigned weight() const {
+    return weightOf(changesCheckedValues ? EditKind::Recast : isAbduced ? EditKind::Guard : kind);
+  }
 };
 
 /// The inputs for generating the edits of a system. All come from that system, so the rest of the file has no
@@ -125,10 +127,10 @@ struct EditContext {
   llvm::StringMap<std::vector<LabelPath>> labels; ///< Actions of the system, as each definition would name them.
   /// The conditions that abduction has found, for each definition.
   llvm::StringMap<std::vector<std::string>> conditions;
-  std::vector<ModelEdit> computed = {}; ///< Edits whose conditions were found by solving a game.
-  bool guessesConditions = true; ///< True if simple comparisons are also tried as conditions.
+  std::vector<ModelEdit> computed = {};                   ///< Edits whose conditions were found by solving a game.
+  bool guessesConditions = true;                          ///< True if simple comparisons are also tried as conditions.
   std::vector<const ast::Definition *> editableData = {}; ///< The shared variables and records that may be edited.
-  std::shared_ptr<const Meanings> meanings = {}; ///< The checked name resolution of the whole file.
+  std::shared_ptr<const Meanings> meanings = {};          ///< The checked name resolution of the whole file.
   /// Returns how messages refer to a line of the text.
   std::function<std::string(size_t)> nameOfLine = [](size_t line) { return "line " + std::to_string(line); };
   /// The mutexes that a contract mentions. An edit may hold them anywhere, even where a thread waits, and even if no

@@ -22,8 +22,8 @@ void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &words
 /// The names of the operations with which the threads of a system synchronize.
 struct LockOperations {
   llvm::StringSet<> takes, releases; ///< The operations that acquire a lock, and those that release one.
-  llvm::StringSet<> waits; ///< The operations that wait for something other than a lock.
-  llvm::StringSet<> all; ///< All operations that acquire or release a lock, wait or wake.
+  llvm::StringSet<> waits;           ///< The operations that wait for something other than a lock.
+  llvm::StringSet<> all;             ///< All operations that acquire or release a lock, wait or wake.
 };
 LockOperations lockOperationsOf(const EditContext &words);
 

@@ -16,22 +16,22 @@ namespace tenon {
 struct Difference {
   /// Reports list the differences in this order.
   enum class Kind : uint8_t {
-    GhostRead, ///< The program now reads a ghost variable: one that only goals and assertions read.
-    GhostStore, ///< The stores to a ghost variable have changed.
-    GhostTest, ///< A condition that guards only an assertion or a ghost store has changed.
-    LargerSize, ///< A goal fails if a constant is increased by one.
+    GhostRead,           ///< The program now reads a ghost variable: one that only goals and assertions read.
+    GhostStore,          ///< The stores to a ghost variable have changed.
+    GhostTest,           ///< A condition that guards only an assertion or a ghost store has changed.
+    LargerSize,          ///< A goal fails if a constant is increased by one.
     OtherQuestion,       ///< The goals or the environment have changed, although the fix works without that.
-    LostThread, ///< A thread no longer does any work.
-    LostConcurrency, ///< Two threads can no longer work concurrently.
+    LostThread,          ///< A thread no longer does any work.
+    LostConcurrency,     ///< Two threads can no longer work concurrently.
     DeadCode,            ///< A statement or an assertion of the passing runs is still there, but never runs.
     LostAction,          ///< A thread no longer does an action, or no longer with some value.
-    LostWork, ///< A thread no longer stores to a variable, checks an assertion or uses some lock.
+    LostWork,            ///< A thread no longer stores to a variable, checks an assertion or uses some lock.
     LostSynchronization, ///< A thread no longer acquires a lock or waits, and no new synchronization replaces that.
     LostRead,
-    LostCase, ///< A thread no longer reaches a case that only failing runs had, or new code never runs.
+    LostCase,    ///< A thread no longer reaches a case that only failing runs had, or new code never runs.
     NewSignal,   ///< A thread signals at more places. How many signals are enough may depend on the number of threads.
-    NewRace, ///< A variable that had no data race now has one.
-    NewOverlap, ///< Two other pieces of work can now overlap that could not before.
+    NewRace,     ///< A variable that had no data race now has one.
+    NewOverlap,  ///< Two other pieces of work can now overlap that could not before.
     LostRun,     ///< A passing run without preemption is lost.
     LostOutcome, ///< One thread's part of a passing run is lost, or a final value.
     NewRun,
@@ -46,12 +46,12 @@ struct Difference {
 struct MissingGoal {
   enum class Kind : uint8_t {
     Reaches,    ///< The event happened in a passing run, and is now impossible.
-    Never, ///< The event happened in no passing run, and is now possible.
+    Never,      ///< The event happened in no passing run, and is now possible.
     Eventually, ///< A run can now avoid the event.
-    Order, ///< The event now occurs in other runs or at other times.
+    Order,      ///< The event now occurs in other runs or at other times.
   };
   Kind kind = Kind::Order;
-  std::string event; ///< The event, as a run prints it.
+  std::string event;  ///< The event, as a run prints it.
   std::string target; ///< See RunEvent::target.
 };
 

@@ -14,8 +14,8 @@ namespace tenon {
 struct EventGraph {
   /// A source statement, whether or not it is reachable.
   struct Statement {
-    std::string code; ///< A key that is equal in all versions that have the statement.
-    std::string text; ///< The user-visible text, as in "`n++` (line 4)".
+    std::string code;     ///< A key that is equal in all versions that have the statement.
+    std::string text;     ///< The user-visible text, as in "`n++` (line 4)".
     bool isListed = true; ///< True if the steps that execute the statement list it in Step::statements.
   };
 
@@ -24,8 +24,8 @@ struct EventGraph {
     ThreadSet threads = 0;
     llvm::SmallVector<EventId, 4> events = {};
     llvm::SmallVector<uint32_t, 1> statements = {};
-    bool onlyPolls = false; ///< True if the step does no work that another thread or a goal could observe.
-    bool spawns = false; ///< True if the step starts a thread.
+    bool onlyPolls = false;  ///< True if the step does no work that another thread or a goal could observe.
+    bool spawns = false;     ///< True if the step starts a thread.
     bool isOptional = false; ///< True if the thread need not take the step, as for a crash or a spurious wakeup.
     /// True if the edge stands for the same step as another edge of its state, so it is no separate choice.
     bool isVariant = false;
@@ -40,8 +40,8 @@ struct EventGraph {
   };
 
   struct State {
-    size_t firstEdge = 0; ///< An index into `edges`. The state's edges end where those of the next state begin.
-    ThreadSet resting = 0; ///< The threads that have ended or are idle.
+    size_t firstEdge = 0;     ///< An index into `edges`. The state's edges end where those of the next state begin.
+    ThreadSet resting = 0;    ///< The threads that have ended or are idle.
     bool isProperEnd = false; ///< True if having no edges is termination rather than deadlock.
     bool isViolation = false;
     bool isQuiescent = false; ///< True if each thread is resting or at its initial location.

@@ -37,12 +37,12 @@ struct RunEvent {
   std::string topic = {}; ///< The action, variable, assertion or lock, without values and in the user's words.
   std::string place = {}; ///< The element or member of the variable that a store writes.
 
-  std::string text = {}; ///< The text that a printed run shows. Empty if a neighboring event already says it all.
+  std::string text = {};   ///< The text that a printed run shows. Empty if a neighboring event already says it all.
   std::string target = {}; ///< The target of a `reaches` goal for this event, if such a goal can be written.
-  std::string word = {}; ///< The last word of the label, if the event is an action of a model.
-  bool isOrdered = true; ///< True if the event's order relative to other threads' events matters.
-  bool isAtomic = false; ///< True if the variable is meant for concurrent use, as a channel is.
-  bool isLocal = false; ///< True if the variable is thread-local.
+  std::string word = {};   ///< The last word of the label, if the event is an action of a model.
+  bool isOrdered = true;   ///< True if the event's order relative to other threads' events matters.
+  bool isAtomic = false;   ///< True if the variable is meant for concurrent use, as a channel is.
+  bool isLocal = false;    ///< True if the variable is thread-local.
   /// What a synchronization does: it acquires a lock or waits, releases a lock, or has any other effect.
   enum class Role : uint8_t { Takes, Releases, Signals } role = Role::Signals;
 

@@ -68,13 +68,13 @@ std::optional<RunDifference> shortestDifference(StateSpace &first, StateSpace &s
 /// Lists the ways in which a change has made a system worse. Each action is in the first list that applies.
 struct BehaviorChange {
   std::vector<LabelId> impossible; ///< The actions that can no longer happen.
-  std::vector<LabelId> ceasing; ///< The actions that can no longer happen repeatedly.
-  std::vector<LabelId> abandoned; ///< The actions in which fewer processes take part.
+  std::vector<LabelId> ceasing;    ///< The actions that can no longer happen repeatedly.
+  std::vector<LabelId> abandoned;  ///< The actions in which fewer processes take part.
   /// The actions that always remained reachable before, and that some runs now lose forever.
   std::vector<LabelId> endangered;
-  std::optional<BadRun> deadlock;  ///< A deadlock, if the system had none before.
-  bool reachesError = false; ///< True if the system can now reach ERROR, and could not before.
-  bool isCertain = true; ///< True if all states and values were compared.
+  std::optional<BadRun> deadlock; ///< A deadlock, if the system had none before.
+  bool reachesError = false;      ///< True if the system can now reach ERROR, and could not before.
+  bool isCertain = true;          ///< True if all states and values were compared.
 
   /// Returns a sentence for each finding except `isCertain`, such as `this can no longer happen: enter`.
   std::vector<std::string> describe(const LabelTable &labels) const;

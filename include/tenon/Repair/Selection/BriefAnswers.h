@@ -18,8 +18,7 @@ bool getsQuickCheck(const RepairQuestion &question, Lowering &lowering, const Re
 
 /// Like answerOf(), but if getsQuickCheck() holds, gives up after half a second of processor time, and reports only the
 /// verdict and vacuity.
-std::optional<Answer> quickAnswerOf(const RepairQuestion &question, Lowering &lowering,
-                                      const RepairSettings &settings);
+std::optional<Answer> quickAnswerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings);
 
 } // namespace tenon
 

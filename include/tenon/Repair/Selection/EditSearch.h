@@ -23,7 +23,7 @@ struct FoundRepair {
   std::string text; ///< The whole file, with the `expect` clauses of its goals updated.
   struct Change {
     std::string definition, description;
-    unsigned line = 0; ///< 1-based.
+    unsigned line = 0;          ///< 1-based.
     std::string condition = {}; ///< See ModelEdit::condition.
     EditKind kind = {};
   };
@@ -31,10 +31,10 @@ struct FoundRepair {
   std::string editedText; ///< The file before the `expect` clauses were updated.
   RepairKind kind = RepairKind::Guess;
   std::vector<std::string> grounds; ///< See RepairReport::Alternative. Empty while the repair's claim is unproved.
-  std::vector<std::string> costs; ///< What the repair makes worse, in whole sentences.
-  std::string difference; ///< See RepairReport::Alternative.
+  std::vector<std::string> costs;   ///< What the repair makes worse, in whole sentences.
+  std::string difference;           ///< See RepairReport::Alternative.
   RunCounts runs;
-  bool counts = true; ///< True if the repair is acceptable, because nothing has become worse.
+  bool counts = true;     ///< True if the repair is acceptable, because nothing has become worse.
   bool isCompared = true; ///< True if the costs cover all states and values.
   std::optional<bool> certified;
   bool isAfterTranslation = false; ///< As in Answer.
@@ -43,18 +43,18 @@ struct FoundRepair {
 /// A judge's findings about an edited text.
 struct Assessment {
   enum class Outcome : uint8_t {
-    Fails, ///< The text fails in the same way as before the edit.
+    Fails,      ///< The text fails in the same way as before the edit.
     FailsLater, ///< The text gets past the original failure, so another edit may help.
-    Passes, ///< A quick check has found no failure.
-    Undecided, ///< The proof reached a limit.
+    Passes,     ///< A quick check has found no failure.
+    Undecided,  ///< The proof reached a limit.
     Proved,
   };
   Outcome outcome = Outcome::Fails;
-  bool loses = false; ///< True if the system can no longer do something that it could do.
-  bool harms = false; ///< True if the edit introduces a new fault.
+  bool loses = false;           ///< True if the system can no longer do something that it could do.
+  bool harms = false;           ///< True if the edit introduces a new fault.
   bool changesQuestion = false; ///< True if the goals hold only because the edit weakens them (QuestionChanges.h).
-  uint32_t depth = 0; ///< The number of actions before the failure, if the outcome is FailsLater.
-  uint32_t stillViolated = 0; ///< The number of other goals that are still violated.
+  uint32_t depth = 0;           ///< The number of actions before the failure, if the outcome is FailsLater.
+  uint32_t stillViolated = 0;   ///< The number of other goals that are still violated.
   Preferences against = {};
   /// Why the text fails, or which other goals it violates. Filled only while repair logging is on.
   std::vector<std::string> notes = {};
@@ -63,7 +63,7 @@ struct Assessment {
 /// The distance of a guess from the passing runs of the faulty model. Less is better.
 struct RunDistance {
   bool changesThread = false; ///< True if some thread can no longer do its own actions of a passing run.
-  size_t steps = 0; ///< The average number of actions and stores to insert into or delete from a passing run.
+  size_t steps = 0;           ///< The average number of actions and stores to insert into or delete from a passing run.
 
   auto operator<=>(const RunDistance &) const = default;
 };
@@ -77,7 +77,7 @@ struct Revision : Assessment {
   bool addsLock = false;
   size_t extent = 0;
   std::vector<std::string> exempt; ///< The words of the actions that a slip (a small, evident mistake) concerns.
-  std::string evidence; ///< See ModelEdit::evidence.
+  std::string evidence;            ///< See ModelEdit::evidence.
   llvm::SmallVector<EditKind, 3> kinds;
   bool changesValues = false, hasFoundCondition = false; ///< A found condition comes from a game or from abduction.
 
@@ -137,7 +137,7 @@ public:
   virtual std::optional<std::string> difference(const Revision &, const Revision &) { return std::nullopt; }
 
   LockBalance locks; ///< The lock balance of the text whose edits are being tried.
-  uint64_t work = 0;      ///< Each call adds its work, in the units of StateSpace::work.
+  uint64_t work = 0; ///< Each call adds its work, in the units of StateSpace::work.
   /// True once an acceptable repair is known, so look() need not analyze unacceptable edits further.
   bool hasRepair = false;
   uint64_t maxStates = 0; ///< The state limit of each search or composition in look().
@@ -145,11 +145,11 @@ public:
 
 struct EditSearchOptions {
   unsigned alternatives = 1; ///< How many repairs are wanted.
-  unsigned guesses = 1; ///< See RepairSettings::guesses.
+  unsigned guesses = 1;      ///< See RepairSettings::guesses.
   unsigned maxEdits = 3;
   uint64_t maxWork = 0; ///< The work limit. The search ends earlier if no other edit can beat the best repair so far.
   bool allowsTrivial = true; ///< If true and no repair is acceptable, the best unacceptable one is proved.
-  bool listsAll = false; ///< If true, a guess is returned even beside a clearly better repair.
+  bool listsAll = false;     ///< If true, a guess is returned even beside a clearly better repair.
   /// After this much work, a repair that fixes all goals and loses no work competes only with lighter edits.
   uint64_t workForRivals = UINT64_MAX;
 };
@@ -159,7 +159,7 @@ struct EditSearchResult {
   std::vector<FoundRepair> repairs;
   uint64_t candidates = 0, refuted = 0, proved = 0, trivial = 0;
   uint64_t undecided = 0;      ///< Candidates that might have been repairs.
-  bool triedAll = false; ///< True if every single edit was tried.
+  bool triedAll = false;       ///< True if every single edit was tried.
   std::set<unsigned> suspects; ///< The lines of the single edits that get past the counterexample.
 };
 

@@ -14,7 +14,7 @@ struct MutationReport {
     size_t size = 0, sameRuns = 0, runs = 0;
     std::string cut;
     std::string source; ///< The repaired text of the first file.
-    std::string diff; ///< The diff of all files.
+    std::string diff;   ///< The diff of all files.
     std::vector<std::string> places, costs;
     /// What a synchronization repair changes and what has been checked, in words.
     std::vector<std::string> changes = {}, grounds = {};
@@ -27,8 +27,8 @@ struct MutationReport {
   std::vector<Refuted> refuted;
   std::vector<MutatedFile> files;
   Verdict verdict = Verdict::Unknown; ///< Holds if the input is correct as it is, or with the repairs.
-  std::string summary; ///< Printed after the number of repairs, if there are any.
-  std::vector<std::string> notes; ///< Printed before the repairs.
+  std::string summary;                ///< Printed after the number of repairs, if there are any.
+  std::vector<std::string> notes;     ///< Printed before the repairs.
   std::vector<std::string> references;
   bool isComplete = false, isVacuous = false;
   /// True if the program has threads, so that statements were edited and no runs compared.
@@ -38,7 +38,7 @@ struct MutationReport {
   MutationStatistics statistics;
   std::string system;
   std::string property, component; ///< Empty for a program.
-  size_t trivial = 0; ///< The number of candidates that were rejected because they lose too much.
+  size_t trivial = 0;              ///< The number of candidates that were rejected because they lose too much.
 
   bool isComponent() const { return !component.empty(); }
 };
@@ -46,7 +46,8 @@ struct MutationReport {
 /// Adds `file:line` unless it is among the places.
 void addPlace(std::vector<std::string> &places, llvm::StringRef file, unsigned line);
 /// Describes what is known about repairs beyond those found. `limit` names the limit that ended the search, if any.
-std::string describeOtherRepairs(const MutationReport &report, const MutationSearchOptions &options, const std::string &limit);
+std::string describeOtherRepairs(const MutationReport &report, const MutationSearchOptions &options,
+                                 const std::string &limit);
 
 /// Runs searchMutations on a model and builds its report, which refers to the text.
 llvm::Expected<MutationReport> reportMutations(llvm::StringRef text, llvm::StringRef file,

@@ -22,7 +22,7 @@ enum class RepairMethod {
   Approximate,
   Aggressive,
   Restriction, ///< The search, with only the edits that take behavior away.
-  Best, ///< The search, and then Approximate if it finds no acceptable repair.
+  Best,        ///< The search, and then Approximate if it finds no acceptable repair.
   Mutation,    ///< The search alone.
 };
 llvm::StringRef repairMethodName(RepairMethod method);
@@ -57,17 +57,17 @@ struct RepairSettings {
   Placement place = Placement::Early;
   bool allowTrivial = false;
   bool allowsGuess = true;
-  unsigned alternatives = 1;    ///< How many repairs are reported at most.
+  unsigned alternatives = 1; ///< How many repairs are reported at most.
   unsigned guesses = 3; ///< The number of repairs to report if the best is a guess, even if `alternatives` is less.
   bool needsAssumption = false; ///< Unless this is set, the search adds an assumption only if it is quickly learned.
-  bool showsAssumption = true; ///< If false, the search adds an assumption only if one is needed.
+  bool showsAssumption = true;  ///< If false, the search adds an assumption only if one is needed.
   /// True if a search has just failed for another goal of this system, which shortens this one.
   bool hasFailed = false;
   LearnerKind learner = LearnerKind::ObservationTable;
   SemaOptions sema;
   CheckOptions check;                   ///< How each version of the model is checked.
   const JoinedSource *joined = nullptr; ///< Set if the text is a version of this joined source's text.
-  size_t lastWrittenLine = SIZE_MAX; ///< The last line of the user's text. Later lines were added by Tenon.
+  size_t lastWrittenLine = SIZE_MAX;    ///< The last line of the user's text. Later lines were added by Tenon.
 
   /// Returns the user-visible name of a line of `version`, such as `line 4` or `lock.fsp:2`. Empty for a line that
   /// Tenon added.

@@ -18,10 +18,10 @@ namespace tenon {
 constexpr llvm::StringLiteral DefaultProgress = "progress";
 
 struct RepairSearchOptions {
-  bool editsOtherSide = false; ///< If true, B is edited in `A simulates B`.
+  bool editsOtherSide = false;       ///< If true, B is edited in `A simulates B`.
   const Answer *asWritten = nullptr; ///< The answer to the question, if the caller has it already.
   unsigned alternatives = 1;         ///< How many repairs are wanted. One that behaves like a better one is left out.
-  unsigned guesses = 1; ///< See RepairSettings::guesses.
+  unsigned guesses = 1;              ///< See RepairSettings::guesses.
   unsigned maxEdits = 3;
   bool listsAll = false; ///< See EditSearchOptions::listsAll. Also certifies every repair, not only the first.
   std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If it is empty, all are tried.

@@ -68,8 +68,9 @@ private:
 /// Collects the definitions that may be edited for a question, and the words that edits may use. `others` are the
 /// questions of the file, whose properties are never edited. Fails if the question names a component that cannot be
 /// edited. The words get their types from an analysis with `options`.
-llvm::Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph &mentions, const RepairQuestion &question,
-                                   llvm::ArrayRef<RepairQuestion> others, const SemaOptions &options = {});
+llvm::Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph &mentions,
+                                           const RepairQuestion &question, llvm::ArrayRef<RepairQuestion> others,
+                                           const SemaOptions &options = {});
 
 } // namespace tenon
 

@@ -44,7 +44,7 @@ llvm::Expected<RemovalScope> scopeOfRemoval(LoadedModel &loaded, const RemovalQu
 /// The outcome of learning an assumption about a component.
 struct LearnedProof {
   std::string component; ///< The name of the component's definition.
-  uint64_t states = 0; ///< The number of states of the component, including its repairs.
+  uint64_t states = 0;   ///< The number of states of the component, including its repairs.
   uint64_t membershipQueries = 0, equivalenceQueries = 0;
   std::optional<AssumptionReport> assumption; ///< Empty if the loop did not reach a proof with an assumption.
 };
@@ -58,7 +58,7 @@ std::optional<LearnedProof> learnProof(LoadedModel &loaded, const RemovalQuestio
 struct RepairedText {
   std::string text;
   std::vector<std::string> changes = {}; ///< Descriptions of the changes.
-  bool rejects = false; ///< True if some accepting states have become rejecting.
+  bool rejects = false;                  ///< True if some accepting states have become rejecting.
 };
 
 struct RemovalOptions {
@@ -73,9 +73,9 @@ struct RemovalResult {
   LearnedProof proof;
   std::vector<RepairStepReport> steps;
   std::vector<std::string> details;    ///< A sentence for each step.
-  std::vector<std::string> cycle; ///< The steps that the error traces repeat, if there are infinitely many.
+  std::vector<std::string> cycle;      ///< The steps that the error traces repeat, if there are infinitely many.
   std::optional<RepairedText> written; ///< The repair, if there is one. The caller has to prove and certify it.
-  std::string unwritable; ///< Why the repair cannot be expressed in the definition, if it cannot.
+  std::string unwritable;              ///< Why the repair cannot be expressed in the definition, if it cannot.
 };
 
 /// Removes error traces from the question's component, and writes the result into its definition. If the definition has

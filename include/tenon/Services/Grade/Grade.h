@@ -23,7 +23,7 @@ struct GradeModes {
 struct GradeOptions {
   GradeModes modes;
   HintLevel hints = HintLevel::Run;
-  double seconds = 10; ///< The processor time for each submission, and as much again for its hint.
+  double seconds = 10;                  ///< The processor time for each submission, and as much again for its hint.
   double memory = 1;                    ///< GiB for each submission.
   uint64_t maxStates = 0;               ///< The state limit for a component with data.
   std::optional<uint64_t> searchStates; ///< The state limit for a system.
@@ -82,11 +82,11 @@ struct Submission {
   std::vector<std::string> assumed; ///< The assumptions that lenient grading has made.
   std::vector<std::string> remarks; ///< How partial credit came about, and what else the grade depends on.
 
-  std::string text; ///< The source, in UTF-8.
+  std::string text;                              ///< The source, in UTF-8.
   std::map<std::string, std::vector<int>> lines; ///< The lines on which the text names each action of the runs.
   std::string likeness;                          ///< The key by which submissions are grouped.
-  std::vector<std::string> includes; ///< The included files, as real paths or paths within an archive.
-  std::vector<std::string> inputs; ///< All files that the grading process has read.
+  std::vector<std::string> includes;             ///< The included files, as real paths or paths within an archive.
+  std::vector<std::string> inputs;               ///< All files that the grading process has read.
   bool lacksSystem = false;
 
   /// Returns the status as reports name it.

@@ -27,7 +27,7 @@ struct Drawing {
     uint32_t from = 0, to = 0;
     std::vector<std::string> lines;
     std::array<Point, 4> curve; ///< A cubic Bézier curve, which ends where the arrowhead begins.
-    Point label; ///< The center of the label's `lines`.
+    Point label;                ///< The center of the label's `lines`.
   };
   std::vector<Node> nodes; ///< The states, and then ERROR if something leads there.
   std::vector<Arrow> arrows;

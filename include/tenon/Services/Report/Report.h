@@ -38,13 +38,13 @@ struct DefinitionStatistics {
 };
 
 struct ReportOptions {
-  bool quiet = false; ///< Show only the results with an unwanted verdict.
+  bool quiet = false;   ///< Show only the results with an unwanted verdict.
   bool verbose = false; ///< Also show times, memory and search depth.
   /// Write the report as a comment followed by the interfaces, so that the output is valid FSP. With `quiet`, only the
   /// interfaces are written.
   bool asSource = false;
-  size_t warnings = 0; ///< The number of warnings, for the summary line.
-  bool hasSummary = true; ///< Write the summary line at the end.
+  size_t warnings = 0;     ///< The number of warnings, for the summary line.
+  bool hasSummary = true;  ///< Write the summary line at the end.
   bool namesFiles = false; ///< Begin even a single report with the name of its file.
   /// The width of the terminal. With 0, sentences are not wrapped, and traces are laid out for 80 columns.
   size_t width = 0;

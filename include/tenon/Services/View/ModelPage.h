@@ -19,8 +19,8 @@ struct RejectedEvent {
   uint64_t line = 0;
   std::string reason;
   std::vector<std::string> allowed; ///< What the model could do instead.
-  std::string refusal; ///< What keeps the event from happening.
-  SourcePlace statement; ///< The source of `refusal`.
+  std::string refusal;              ///< What keeps the event from happening.
+  SourcePlace statement;            ///< The source of `refusal`.
   /// The lines of the log around the event, which begin at `firstLine`. There may be none.
   std::vector<std::string> lines = {};
   uint64_t firstLine = 0;
@@ -36,7 +36,7 @@ struct ModelPageOptions {
   uint64_t maxPartTransitions = 2'000'000;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
-  std::string system; ///< If set, the results are the default checks of this definition.
+  std::string system;      ///< If set, the results are the default checks of this definition.
   bool withRepairs = true; ///< Whether the repair goals are carried out.
   RepairSettings repair;
   std::vector<RejectedEvent> rejections; ///< The rejected events, which only answers about logs have.

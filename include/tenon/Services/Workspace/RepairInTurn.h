@@ -10,7 +10,7 @@ namespace tenon {
 
 struct RepairedModel {
   std::vector<Answer> results; ///< One for each task.
-  std::string text; ///< The text with all repairs applied, or the original if there are none.
+  std::string text;            ///< The text with all repairs applied, or the original if there are none.
 };
 
 /// Progress callbacks, for a caller that reports partial results if the run is interrupted.

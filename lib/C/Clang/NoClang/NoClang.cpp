@@ -20,8 +20,7 @@ bool matchesHost(StringRef) {
   return false;
 }
 
-Expected<std::vector<std::string>> splitCommand(const std::optional<std::vector<std::string>> &, StringRef,
-                                                  StringRef) {
+Expected<std::vector<std::string>> splitCommand(const std::optional<std::vector<std::string>> &, StringRef, StringRef) {
   return findClang().takeError();
 }
 

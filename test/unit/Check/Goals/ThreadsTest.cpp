@@ -10,8 +10,8 @@
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Check/Runs/Animation.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
-#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Finite/SystemGraph.h"
+#include "tenon/Lower/ProgramLowering.h"
 
 #include <gtest/gtest.h>
 
@@ -270,7 +270,7 @@ std::vector<bool> faultsWith(StepPasses passes, LoweredText &text, const Tempora
   }
   for (Choice choice : {Choice::Fair, Choice::Arbitrary, Choice::Weak}) {
     GraphOptions view{.threads = choice == Choice::Weak ? GraphOptions::Threads::Fair : GraphOptions::Threads::Ignored,
-                   .passes = passes};
+                      .passes = passes};
     collectLabels(text.model(), formula, view.labels);
     graph = text.lowering->graph(data, view);
     auto search = [&](FormulaAim aim) {

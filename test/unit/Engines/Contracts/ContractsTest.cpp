@@ -330,7 +330,8 @@ TEST(Contracts, AreDraftedWithFoldedStates) {
     ASSERT_TRUE(loaded.isGood) << loaded.errors();
     Question question = loaded.question("direct");
     Answer answer = loaded.workspace.ask(question).at(0);
-    std::optional<ContractDraft> draft = llvm::expectedToStdOptional(draftAndProveContracts(loaded.workspace, question, answer));
+    std::optional<ContractDraft> draft =
+        llvm::expectedToStdOptional(draftAndProveContracts(loaded.workspace, question, answer));
     ASSERT_TRUE(draft && draft->source.find("contract M") != string::npos) << body;
     folded += draft->source.find("[v:") != string::npos;
   }
@@ -349,7 +350,8 @@ TEST(Contracts, AreDraftedForWhatHolds) {
     if (answer.verdict != Verdict::Holds || text.model.find("<<") != string::npos)
       continue;
     ++wanted;
-    std::optional<ContractDraft> draft = llvm::expectedToStdOptional(draftAndProveContracts(loaded.workspace, question, answer));
+    std::optional<ContractDraft> draft =
+        llvm::expectedToStdOptional(draftAndProveContracts(loaded.workspace, question, answer));
     if (!draft)
       continue;
     ++drafted;

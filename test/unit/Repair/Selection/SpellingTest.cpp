@@ -130,7 +130,8 @@ protected:
   std::vector<ModelEdit> editsFor(LoadedModel &model) {
     if (!model.isGood())
       return {};
-    return editsOf(cantFail(editContextFor(model, DefinitionGraph(model), questionsOf(model.lowering(), settings).front(), {})));
+    return editsOf(
+        cantFail(editContextFor(model, DefinitionGraph(model), questionsOf(model.lowering(), settings).front(), {})));
   }
 
   /// Returns the kind, weight, misplaced steps and result of each edit.
