@@ -1,6 +1,7 @@
 //===- main.cpp - tenon check under mpirun --------------------------------===//
 //
-// Rank 0 is `tenon check` with another direct search. The other ranks read no file and only take part in searches.
+// Rank 0 runs `tenon check`, with a distributed search in place of the direct one. The other ranks read no file, and
+// only take part in these searches.
 //
 //===----------------------------------------------------------------------===//
 

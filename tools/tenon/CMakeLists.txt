@@ -12,8 +12,8 @@ target_link_libraries(tenon PRIVATE tenonCommands tenonFullHost)
 tenon_compile_at(tenon g USES_GOALS)
 # This file names the commit, and is compiled again after each.
 set_source_files_properties(Version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
-# The variables of the options have names that other files use for their own.
-set_source_files_properties(Options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# The table uses the names of the commands unqualified, which would hide types such as Lts in the other files.
+set_source_files_properties(OptionTable.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 tenon_link_runtime_statically(tenon)
 add_dependencies(tenonCommands tenonRevision)
 

@@ -1,4 +1,4 @@
-//===- ChildProgram.cpp - The program that drive tests --------------------===//
+//===- ChildProgram.cpp - The program that `tenon drive` tests ------------===//
 
 #include "ChildProgram.h"
 

@@ -1,4 +1,4 @@
-//===- ChildProgram.h - The program that drive tests ----------------------===//
+//===- ChildProgram.h - The program that `tenon drive` tests --------------===//
 
 #ifndef TENON_TOOLS_TENON_CHILDPROGRAM_H
 #define TENON_TOOLS_TENON_CHILDPROGRAM_H
@@ -8,7 +8,8 @@
 
 namespace tenon::driver {
 
-/// A command that answers each line with a line. It gets time to tidy up before it is killed.
+/// A child process that replies to each line on its standard input with one line on its standard output. It gets time
+/// to clean up before it is killed.
 class ChildProgram final : public logs::Adapter {
 public:
   ChildProgram(std::vector<std::string> words, double replySeconds, const Budget &limits)
@@ -22,16 +23,18 @@ public:
   llvm::Expected<bool> finish() override;
 
 private:
-  /// Throws away some output, so that the program does not wait for a reader. Returns false at the end of it.
+  /// Discards pending output, so that the program does not block on a full pipe. Returns false at the end of the
+  /// output.
   bool drain();
+  /// Returns an error that says how the program ended, or that it closed its output.
   llvm::Error death();
   void stop();
 
   std::vector<std::string> command;
-  double patience;
+  double patience; ///< The time limit for one reply, in seconds.
   const Budget &budget;
   std::unique_ptr<ChildProcess> child;
-  std::string received;
+  std::string received; ///< Output that has been read, but not yet returned as a reply.
   uint64_t exchanges = 0;
 };
 

@@ -1,4 +1,4 @@
-//===- CommandReader.cpp - The lines of standard input --------------------===//
+//===- CommandReader.cpp - Reading standard input line by line ------------===//
 
 #include "CommandReader.h"
 

@@ -1,4 +1,4 @@
-//===- CommandReader.h - The lines of standard input ----------------------===//
+//===- CommandReader.h - Reading standard input line by line --------------===//
 
 #ifndef TENON_TOOLS_TENON_COMMANDREADER_H
 #define TENON_TOOLS_TENON_COMMANDREADER_H
@@ -12,10 +12,10 @@
 
 namespace tenon::driver {
 
-/// Reads standard input line by line, and waits for no more than it needs. Lines may end in LF, CR LF or CR.
+/// Reads standard input line by line, without reading ahead. Lines may end in LF, CR LF or CR.
 class CommandReader {
 public:
-  /// Returns nullopt at the end of the input. It fails as TextDecoder does.
+  /// Returns the next line, or nullopt at the end of the input. It fails if TextDecoder cannot decode the input.
   llvm::Expected<std::optional<std::string>> next();
 
 private:

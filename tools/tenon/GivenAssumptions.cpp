@@ -1,4 +1,4 @@
-//===- GivenAssumptions.cpp - The automata of --assumption ----------------===//
+//===- GivenAssumptions.cpp - Reading the automata of --assumption --------===//
 
 #include "GivenAssumptions.h"
 

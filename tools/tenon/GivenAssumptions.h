@@ -1,4 +1,4 @@
-//===- GivenAssumptions.h - The automata of --assumption ------------------===//
+//===- GivenAssumptions.h - Reading the automata of --assumption ----------===//
 
 #ifndef TENON_TOOLS_TENON_GIVENASSUMPTIONS_H
 #define TENON_TOOLS_TENON_GIVENASSUMPTIONS_H
@@ -7,11 +7,13 @@
 
 namespace tenon::driver {
 
-/// In a file with the assumptions of several goals, the names of those for this one begin with the result.
+/// Returns the prefix, such as `Channel_Order_`, that marks the assumptions for this question in a file that has the
+/// assumptions of several goals.
 std::string assumptionPrefixOf(const Question &question);
 
-/// Reads the assumptions for a question. One goes to the question, and those for single sides go to `how`, which gets
-/// the rule for simulation if the file is from that. Anything but success has been reported.
+/// Reads the assumptions for a question. A single assumption is stored in `question`, and assumptions for individual
+/// sides in `how`. If the simulation rule wrote the file and no method is given, `how` gets that rule. A failure has
+/// already been printed when the function returns.
 ExitCode readAssumptions(Session &session, const Model &model, Question &question, VerifyOptions &how);
 
 } // namespace tenon::driver

@@ -1,4 +1,4 @@
-//===- GivenComponent.cpp - A component as the assumption -----------------===//
+//===- GivenComponent.cpp - An assumption that is a component -------------===//
 
 #include "GivenComponent.h"
 

@@ -1,4 +1,4 @@
-//===- GivenComponent.h - A component as the assumption -------------------===//
+//===- GivenComponent.h - An assumption that is a component ---------------===//
 
 #ifndef TENON_TOOLS_TENON_GIVENCOMPONENT_H
 #define TENON_TOOLS_TENON_GIVENCOMPONENT_H
@@ -7,14 +7,15 @@
 
 namespace tenon::driver {
 
-/// Whether the file of an assumption has a component, as the assumptions about components with data have.
+/// Says whether a file of assumptions defines a component. Assumptions about components with data have this form.
 bool definesComponent(llvm::StringRef file);
 
-/// Answers a question by such a file, which is read beside the model. Anything but success has been reported.
+/// Answers a question under the assumption in the file of --assumption, which is compiled together with the model. A
+/// failure has already been printed when the function returns.
 ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Question &question, Answer &answer);
 
-/// Reads the source of components that a rule has found, as verifyByGivenComponent() would. A remark says why they
-/// would not prove the question again. There is none if the budget ends first.
+/// Checks that the emitted `source` of an assumption proves the question again when --assumption reads it back. If it
+/// does not, a remark says why, unless the budget has run out.
 void remarkUnlessReadBack(const Session &session, const Workspace &workspace, const Question &question,
                           llvm::StringRef source, const VerifyOptions &how);
 

@@ -1,4 +1,4 @@
-//===- GivenFile.h - Several automata in a file of their own --------------===//
+//===- GivenFile.h - Loading automata from a separate file ----------------===//
 
 #ifndef TENON_TOOLS_TENON_GIVENFILE_H
 #define TENON_TOOLS_TENON_GIVENFILE_H
@@ -7,13 +7,13 @@
 
 namespace tenon::driver {
 
-/// Loads such a file. It is null, with the diagnostics printed, if that fails.
+/// Loads a file of assumptions or interfaces, to which -D does not apply. On failure, it prints the diagnostics and
+/// returns null.
 std::unique_ptr<Workspace> openGiven(Session &session, llvm::StringRef file);
 
-/// An automaton of the file, with labels of its own: a transition system, or FSP with one definition, one property, or
-/// one definition that is named as wanted (`M1Interface`, also spelled `M1_INTERFACE`). Null, with what is wrong
-/// printed and the exit code in `problem`. The file is read only once, since it may be a pipe, and stays in
-/// `workspace`.
+/// Returns one automaton of the file, with its own label table. This is the only definition, the one named `wanted`
+/// (`M1Interface` also matches `M1_INTERFACE`), or the only property. On failure, it prints the error, stores the exit
+/// code in `problem` and returns null. The file may be a pipe, so it is read only once and then kept in `workspace`.
 LtsRef loadGiven(Session &session, llvm::StringRef file, llvm::StringRef wanted, ExitCode &problem,
                  std::unique_ptr<Workspace> &workspace);
 

@@ -1,19 +1,14 @@
-//===- GivenFlags.cpp - A compiler's flags on the command line ------------===//
+//===- GivenFlags.cpp - Compiler flags on the command line ----------------===//
 
 #include "GivenFlags.h"
+
+#include "OptionTable.h"
 
 #include "tenon/C/Project/CompilerFlags.h"
 
 using namespace llvm;
 
 namespace tenon::driver {
-
-/// The option of the command that a word gives, or null. `-D` and `-I` have their values attached.
-static const cl::Option *optionOf(StringRef word, cl::SubCommand &command) {
-  StringRef name =
-      word.starts_with("-D") || word.starts_with("-I") ? word.substr(1, 1) : word.ltrim('-').split('=').first;
-  return word.starts_with("-") ? cl::getRegisteredOptions(command).lookup(name) : nullptr;
-}
 
 /// Drops each `-D` of a name from the words so far, as a later `-U` or `-Wp,-D` does for a compiler.
 static void dropDefinitions(StringRef name, std::vector<const char *> &words) {
@@ -31,12 +26,9 @@ static void dropDefinitions(StringRef name, std::vector<const char *> &words) {
   }
 }
 
-std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<cl::SubCommand *> commands,
-                                               Options &options) {
+std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, Options &options) {
   SmallVector<StringRef> all(words.begin(), words.end());
-  const auto *command =
-      find_if(commands, [&](cl::SubCommand *one) { return all.size() > 1 && one->getName() == all[1]; });
-  if (command == commands.end() || !optionOf("--reader", **command) || (all[1] != "test" && none_of(all, isCFile)))
+  if (!findOption("--reader", options.command) || (options.command != Command::Test && none_of(all, isCFile)))
     return {words.begin(), words.end()};
   std::vector<const char *> rest;
   auto passOn = [&](ArrayRef<std::string> flags) {
@@ -49,7 +41,7 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<
   SmallVector<StringRef> passedOn;
   for (size_t next = 0, length = 0; next < all.size(); next += length) {
     ArrayRef<StringRef> left = ArrayRef(all).drop_front(next);
-    const cl::Option *own = optionOf(left.front(), **command);
+    const OptionRow *own = findOption(left.front(), options.command);
     length = own || seq::namesFileOfFlags(left.front()) ? 0 : seq::lengthOfCompilerFlag(left);
     if (length > 0 && (left.front().starts_with("-Wp,") || left.front() == "-Xclang")) {
       append_range(passedOn, left.take_front(length));
@@ -64,7 +56,7 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<
       passOn(kept);
       continue;
     }
-    bool takesNext = own && own->getValueExpectedFlag() == cl::ValueRequired && left.front().ltrim('-') == own->ArgStr;
+    bool takesNext = own && own->takesWordAfter(left.front());
     length = left.front() == "--" ? left.size() : std::min<size_t>(1 + takesNext, left.size());
     append_range(rest, words.slice(next, length));
   }

@@ -1,27 +1,29 @@
-//===- IgnoredOptions.h - Options that a call has no use for --------------===//
+//===- IgnoredOptions.h - Remarks on options that have no effect ----------===//
 //
-// A command accepts some options that do nothing in some calls, so that one command line serves many inputs. Such an
-// option gets a remark. One that asks for a check which would not be made is refused instead, in OptionChecks.cpp.
+// Some options of a command have no effect in some calls, such as `--unwind` when a model is checked. They are accepted
+// so that one command line serves many inputs, and they get a remark.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_TOOLS_TENON_IGNOREDOPTIONS_H
 #define TENON_TOOLS_TENON_IGNOREDOPTIONS_H
 
+#include "OptionTable.h"
 #include "Session.h"
 
 namespace tenon::driver {
 
-/// Remarks on each option that the command line itself shows to have no effect.
+/// Remarks on each given option that has no effect in this call, according to the table of options.
+void remarkOnIgnoredOptions(const Session &session, const Invocation &call);
+
+/// Does the same for the command line of the session. It skips `tenon test`, which has to find its files first.
 void remarkOnIgnoredOptions(const Session &session);
 
-/// Remarks on the options for C if none of these files is a C program, and on those for models if all of them are.
-void remarkOnOptionsOfOtherInputs(const Session &session, llvm::ArrayRef<std::string> files);
-
-/// Remarks on those of the options that were given. This is for what a command knows only when it has read its input.
+/// Remarks on each of the named options that was given. A command calls this if only the content of its input shows
+/// that an option has no effect.
 void remarkIfGiven(const Session &session, std::initializer_list<llvm::StringRef> names, const llvm::Twine &why);
 
-/// Remarks on the options that only C programs with threads, or only those without, have a use for.
+/// Remarks on the options that do not apply to this C program, such as `--max-threads` if it has no threads.
 void remarkOnOptionsOfProgram(const Session &session, const seq::Program &program);
 
 } // namespace tenon::driver

@@ -106,14 +106,6 @@ static void setLogsSoFar(std::vector<logs::LogResult> results) {
   followedSoFar.results = std::move(results);
 }
 
-/// Releases have let the last of several values win, so that stays, but not in silence.
-static void remarkOnRepeats(const Session &session) {
-  for (const std::string &name : session.options().repeatedNames)
-    session.remark(Warning::IgnoredOption, "only the last --" + name + " counts");
-  for (const std::string &field : logs::replacedFields(session.options().follow.fields))
-    session.remark(Warning::IgnoredOption, "a later --field replaces " + field);
-}
-
 static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower &, logs::LogReport &)> work) {
   const Options &options = session.options();
   logs::LogReport report;
@@ -121,13 +113,9 @@ static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower
   std::unique_ptr<Workspace> workspace = session.open(report.model);
   if (!workspace)
     return ExitCode::BadInput;
-  remarkOnRepeats(session);
-  auto remarkOnComment = [&](const std::string &option) {
-    session.remark(Warning::IgnoredOption, "in the model, a later option replaces " + option);
-  };
   logs::FollowOptions wanted = options.follow;
   if (options.command == Command::Follow)
-    if (Error error = logs::addOptionsOfModel(workspace->frontend(), wanted, remarkOnComment))
+    if (Error error = logs::addOptionsOfModel(workspace->frontend(), wanted))
       return session.fail(std::move(error));
   auto follower = logs::Follower::create(workspace->lowering(), wanted, options.command == Command::Drive);
   // A model of a log has open channels on purpose, so only the refusals of the review count, and not its warnings.

@@ -1,5 +1,6 @@
 //===- ManualCommands.cpp - tenon guide, help, completion and man ---------===//
 
+#include "OptionParser.h"
 #include "Session.h"
 
 #include "tenon/Support/CommandManual.h"

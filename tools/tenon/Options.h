@@ -1,4 +1,8 @@
 //===- Options.h - The command line of tenon ------------------------------===//
+//
+// `Options` is the result of parsing. OptionTable.cpp describes each option, and sets the default of its member.
+//
+//===----------------------------------------------------------------------===//
 
 #ifndef TENON_TOOLS_TENON_OPTIONS_H
 #define TENON_TOOLS_TENON_OPTIONS_H
@@ -18,18 +22,14 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
-
-namespace tenon {
-struct ProgramEntry;
-} // namespace tenon
 
 namespace tenon::driver {
 
 class Session;
 
 enum class Command {
-  None,
   Check,
   Test,
   Verify,
@@ -50,14 +50,37 @@ enum class Command {
   Completion,
   Man
 };
+
+/// A set of commands, which is written as in `Command::Check | Command::Test`.
+class CommandSet {
+public:
+  constexpr CommandSet() = default;
+  constexpr CommandSet(Command command) : bits(1U << std::to_underlying(command)) {}
+  static constexpr CommandSet all() { return CommandSet(~0U); }
+
+  constexpr bool empty() const { return bits == 0; }
+  constexpr bool contains(Command command) const { return (bits & CommandSet(command).bits) != 0; }
+  constexpr CommandSet operator|(CommandSet other) const { return CommandSet(bits | other.bits); }
+  constexpr CommandSet operator-(CommandSet other) const { return CommandSet(bits & ~other.bits); }
+
+private:
+  explicit constexpr CommandSet(unsigned mask) : bits(mask) {}
+
+  unsigned bits = 0;
+};
+
+constexpr CommandSet operator|(Command a, CommandSet b) {
+  return CommandSet(a) | b;
+}
+
 enum class EmitFormat { Fsp, Aut, Dot, Hoa, Svg, Json, Promela };
 
 /// The command line, parsed and checked.
 struct Options {
-  Command command = Command::None;
-  ExitCode (*run)(Session &) = nullptr; ///< What carries the command out.
+  Command command = Command::Help;
+  ExitCode (*run)(Session &) = nullptr; ///< The function that implements the command.
   std::vector<std::string> arguments;   ///< Files, then names, as the command takes them.
-  std::set<std::string> givenNames;     ///< Those of the options on the command line, without dashes.
+  std::set<std::string> givenNames;     ///< The names of the options on the command line, without dashes.
   std::vector<std::string> words;       ///< The whole command line.
 
   bool json = false, sarif = false, quiet = false, verbose = false, strict = false;
@@ -67,7 +90,7 @@ struct Options {
   uint64_t maxStates = 0;               ///< Of a component with data, as a transition system.
   std::optional<uint64_t> searchStates; ///< The same, if it was given. It also limits searches, or the graphs of view.
   unsigned jobs = 1;
-  const Engine *method = nullptr; ///< Null: auto. It is a row of the table that the help lists.
+  const Engine *method = nullptr; ///< An engine of methodTable(), or null for auto.
   EngineOptions engines;
   bool ltsa = false;
   std::map<std::string, std::string> definitions;
@@ -77,7 +100,7 @@ struct Options {
   Meaning meaning;
   std::optional<Sizes> every;
 
-  unsigned unwind = 5; ///< C: so often the body of a loop is entered at most.
+  unsigned unwind = 0; ///< C: the greatest number of iterations of a loop in bounded model checking.
   bool isUnwindGiven = false;
   bool isMath = false; ///< C: integers are mathematical.
   bool checkBounds = false, checkUndefined = true;
@@ -95,11 +118,8 @@ struct Options {
   bool exactOutput = false;
 
   seq::MutationRepairOptions mutation;
-  /// Repair: those that were given of the options that only mutations, C programs or components have, as they are
-  /// typed.
-  std::string forMutations, forPrograms, forComponents;
-  bool hasPlace = false;   ///< Repair: --place was given.
-  bool hasNoNames = false; ///< Repair: a name was given that is empty.
+  bool stopsAtFirstRepair = false, liftsMaxSize = false;
+  std::string forMutations; ///< A given option that only repair by mutation has, such as `--level`, or empty.
 
   std::string property;
   std::string assumptionFile, emitAssumption, emitContracts;
@@ -137,10 +157,10 @@ struct Options {
 
   logs::FollowOptions follow;
   logs::DriveOptions drive;
-  std::vector<std::string> repeatedNames; ///< Of the options for logs that take one value, but were given several.
   std::string page, save; ///< Follow and drive: the files for the page and for a failing test, or empty.
   double replySeconds = 0;
 
+  bool isGiven(llvm::StringRef name) const { return givenNames.contains(name.str()); }
   /// Whether the engine divides a system into sides, and finds assumptions about them.
   static bool isRule(const Engine &engine) {
     return engine.input == Engine::Input::Source && !engine.name.empty() && engine.name != ContractsMethod;
@@ -157,8 +177,8 @@ struct Options {
 /// Parses the command line. Help, the version and errors are printed here; the exit code is then in `exitCode`.
 std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode);
 
-/// The commands and options, as manuals and completions need them.
-const ProgramEntry &programEntry();
+/// Returns the engines that `--method` can name. They live until the process ends.
+const EngineTable &methodTable();
 
 } // namespace tenon::driver
 

@@ -1,4 +1,4 @@
-//===- Outcome.cpp - What a run has found so far --------------------------===//
+//===- Outcome.cpp - The results that are known so far --------------------===//
 
 #include "Outcome.h"
 
@@ -233,19 +233,16 @@ bool Outcome::mayReplaceOutput() const {
 
 Error Outcome::close(double seconds) {
   mutex.lock();
-  bool hasJson = options.json && !is_contained({Command::Fmt, Command::Lsp, Command::Guide, Command::Help,
-                                                Command::Completion, Command::Man},
-                                               options.command);
   bool hasText = options.command == Command::Check &&
                  any_of(reports, [](const FileReport &report) { return !report.results.empty(); });
-  if (isWritten || !(hasJson || options.sarif || hasText))
+  if (isWritten || !(options.writesDocument() || hasText))
     return Error::success();
-  if (options.command == Command::Animate || !mayReplaceOutput()) // `animate` does not take -o.
+  if (!mayReplaceOutput())
     protectOutput();
   return print([&](raw_ostream &os) {
     if (options.sarif)
       writeSarif(alerts(knownReports()), os);
-    else if (!hasJson)
+    else if (!options.json)
       writeRest(reports, style(), seconds, os);
     else if (options.stats)
       writeStatisticsJson(options.arguments.front(), {}, diagnostics(), os);

@@ -1,4 +1,4 @@
-//===- Outcome.h - What a run has found so far ----------------------------===//
+//===- Outcome.h - The results that are known so far ----------------------===//
 
 #ifndef TENON_TOOLS_TENON_OUTCOME_H
 #define TENON_TOOLS_TENON_OUTCOME_H
@@ -18,61 +18,62 @@ struct Question;
 
 namespace tenon::driver {
 
-/// Keeps diagnostics and results, so that they can be told also where a command does not come to its report. The
-/// command fills it, and any thread may close it.
+/// Collects diagnostics and results as they arise, so that they can be reported even if the command is stopped before
+/// it writes its report. The command fills it, and any thread may close it.
 class Outcome {
 public:
   explicit Outcome(const Options &call) : options(call) {}
 
-  /// What follows is about this file of the call, which is read with these diagnostics.
+  /// Starts a new input file, whose diagnostics `engine` collects.
   void beginInput(llvm::StringRef file, const DiagnosticEngine &engine);
-  /// Replaces what was kept of the engine before.
+  /// Copies the engine's current diagnostics, in place of those that were copied from it before.
   void keep(const DiagnosticEngine &engine);
   void keep(PlacedDiagnostic diagnostic);
-  /// Replaces the answers that were kept since the last report.
+  /// Stores a complete report, in place of the partial results that were stored since the last one.
   void keep(const FileReport &report);
-  /// Some results of the report that comes next.
+  /// Stores the answers to one question, as partial results of the next report.
   void keep(llvm::StringRef file, const Question &asked, llvm::ArrayRef<Answer> answers);
-  /// A question of that report, with the results that it has until its answers are kept. They are unknown, or have a
-  /// violation that is not explained yet.
+  /// Stores provisional answers to a question, for the case that the run ends before it has the final ones. Each is
+  /// unknown, or is a violation without a counterexample.
   void expect(llvm::StringRef file, const Question &asked, llvm::ArrayRef<Answer> provisional);
-  /// Holds something that the results refer to, until the process ends.
+  /// Keeps an object that the results refer to alive until the process ends.
   void keepAlive(std::shared_ptr<const void> owner) { owners.push_back(std::move(owner)); }
-  /// The run ends now for this reason, so the provisional results are kept. Returns whether a goal has failed.
+  /// Makes the provisional answers final, because the run ends for `reason`. Returns whether a goal has failed.
   bool abandon(const std::string &reason);
-  /// Writes the text of the results that are kept, if it goes to standard output. `open` has those that are to come.
+  /// Prints the results so far, if `check` writes text to standard output. `open` has the answers that are pending.
   void printKnown(llvm::ArrayRef<Answer> open);
-  /// If printKnown() has begun the text of this report, its results are put in the order in which they were kept.
+  /// Puts the results of `report` into the order in which printKnown() has printed them, if it has printed any.
   void continueIn(FileReport &report);
-  /// Writes a report in text, as far as printKnown() has not.
+  /// Writes the part of the text report that printKnown() has not printed yet.
   void writeRest(llvm::ArrayRef<FileReport> all, ReportOptions how, double seconds, llvm::raw_ostream &os);
-  /// The question that is worked on. It is unknown if the run ends undecided before the next report is kept.
+  /// Records the current question. It is reported as unknown if the run ends undecided before its report is stored.
   void ask(CheckKind kind, llvm::StringRef system, llvm::StringRef property, llvm::StringRef method,
            SourcePlace source = {});
   std::vector<PlacedDiagnostic> diagnostics();
-  /// What is wrong according to these reports and the diagnostics that are kept.
+  /// Returns the SARIF alerts for these reports and for the stored diagnostics.
   std::vector<Alert> alerts(llvm::ArrayRef<FileReport> all);
   size_t warningCount();
-  /// Whether a diagnostic has been kept by itself, and not with the engine of an input.
+  /// Says whether a diagnostic was stored directly, and not copied from an input's DiagnosticEngine.
   bool hasFailures();
-  /// How a report in text is to be written now.
+  /// Returns the options for writing a text report.
   ReportOptions style(bool asSource = false);
 
-  /// The file of -o has turned out to be an input, so standard output takes its place.
+  /// Redirects the output to standard output, because the file of -o must not be replaced.
   void protectOutput();
   /// Writes the output of the command, after which close() adds nothing.
   llvm::Error write(llvm::function_ref<llvm::Error(llvm::raw_ostream &)> content);
-  /// The same for output that can fail only in being written.
+  /// Does the same as write(), for content whose generation cannot fail.
   llvm::Error print(llvm::function_ref<void(llvm::raw_ostream &)> content);
-  /// The command answers on standard output bit by bit from now on, and close() adds nothing.
+  /// Declares that the command writes to standard output interactively, so that close() adds nothing.
   void beginDialog();
-  /// Tells what is known, if the command has not. Every other thread that comes here later waits for ever.
+  /// Writes the results so far, unless the command has written its output. It never releases the lock, so any other
+  /// thread that uses the outcome afterwards blocks until the process ends.
   llvm::Error close(double seconds);
 
 private:
   struct Input {
     std::string file;
-    const DiagnosticEngine *engine; ///< It is only compared, since it may be gone.
+    const DiagnosticEngine *engine; ///< The pointer is only compared, since the engine may be destroyed.
     std::vector<PlacedDiagnostic> diagnostics = {};
   };
 

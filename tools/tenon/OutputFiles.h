@@ -9,7 +9,7 @@
 
 namespace tenon::driver {
 
-/// Returns what the command writes to the file of -o.
+/// Returns the kind of content that the command writes to the file of -o.
 FileKind kindOfOutput(const Options &options);
 
 /// Fails if two options name the same output.
@@ -19,11 +19,11 @@ llvm::Error checkOutputsDiffer(const Options &options);
 /// file seems to be one that the user meant as an input, as in `-o *.log`.
 llvm::Error checkMainOutput(const Options &options);
 
-/// Fails if any output must not be replaced, given the inputs that are known so far, or if a file beside that of -o
-/// cannot be written. Writing it would fail too, but only after the work is done.
+/// Fails if any output must not be replaced, given the inputs that are known so far, or if an output other than that of
+/// -o cannot be written. This reports the problem before the work is done.
 llvm::Error checkOutputFiles(const Options &options);
 
-/// Writes the source text of a model that Tenon has made, such as assumptions or contracts.
+/// Writes the source text of a model that Tenon has generated, such as assumptions or contracts.
 llvm::Error writeModel(llvm::StringRef path, llvm::StringRef source);
 
 } // namespace tenon::driver

@@ -1,4 +1,4 @@
-//===- RejectedEvents.cpp - A rejected event amid its log -----------------===//
+//===- RejectedEvents.cpp - The log lines around a rejected event ---------===//
 
 #include "RejectedEvents.h"
 

@@ -1,4 +1,4 @@
-//===- RejectedEvents.h - A rejected event amid its log ---------*- C++ -*-===//
+//===- RejectedEvents.h - The log lines around a rejected event -----------===//
 
 #ifndef TENON_TOOLS_TENON_REJECTEDEVENTS_H
 #define TENON_TOOLS_TENON_REJECTEDEVENTS_H
@@ -8,8 +8,8 @@
 
 namespace tenon::driver {
 
-/// Returns the event at which each failed log ends, for an HTML report. It reads the log again up to there, for the
-/// lines around the event. These are left out unless the log is a regular file of plain text.
+/// Returns the event at which each failed log was rejected, for the HTML report. If the log is a regular file of plain
+/// text, it is read again to get the lines around the event.
 std::vector<RejectedEvent> rejectedEventsOf(llvm::ArrayRef<logs::LogResult> logs);
 
 } // namespace tenon::driver

@@ -303,7 +303,7 @@ ExitCode runRepair(Session &session) {
   if (!options.forMutations.empty())
     return session.fail(problem(options.forMutations + " is for --method=mutation"));
   auto hasData = [&](const RepairTask &task) { return model.findSystem(task.question.system) != nullptr; };
-  if (options.hasPlace && none_of(*tasks, hasData))
+  if (options.isGiven("place") && none_of(*tasks, hasData))
     return session.fail(problem("--place is for components with data: there are no constraints in processes"));
   auto isComponent = [&](const RepairTask &task) {
     const SystemModel *system = model.findSystem(task.question.system);

@@ -1,4 +1,4 @@
-//===- Suite.h - The files of tenon test, and what became of them ---------===//
+//===- Suite.h - The files of `tenon test`, and their results -------------===//
 
 #ifndef TENON_TOOLS_TENON_SUITE_H
 #define TENON_TOOLS_TENON_SUITE_H
@@ -16,7 +16,7 @@
 
 namespace tenon::driver {
 
-/// A file of a suite, or a folder that yields none. Its texts may hold any bytes.
+/// One file of a suite, or a folder without such files. The strings need not be valid UTF-8.
 struct TestCase {
   /// The first four are the exit codes of `tenon check`.
   enum class Status { Passed, Failed, Error, Undecided, Skipped, Unchecked };
@@ -25,21 +25,21 @@ struct TestCase {
   Status status = Status::Unchecked;
   std::string summary = {};  ///< One line: the tally of the goals, or the reason for the status.
   std::string details = {};  ///< The messages, and the results that are not as expected.
-  std::string report = {};   ///< The JSON of `tenon check`, if it was asked for and the check came to its end.
+  std::string report = {};   ///< The JSON of `tenon check`, if it was requested and the check finished.
   std::string includer = {}; ///< A file of the suite that includes this one, and that no other includes.
   double seconds = 0;
-  std::string output = {};        ///< What JUnit shows if the case has passed.
-  std::vector<Alert> alerts = {}; ///< They are there if SARIF was asked for and the check came to its end.
+  std::string output = {};        ///< The output that the JUnit report has for a passed case.
+  std::vector<Alert> alerts = {}; ///< The SARIF alerts, if they were requested and the check finished.
 };
 
 /// Returns the files among `paths`, and the models and C programs below the folders in the order of their names. Each
 /// comes once, and is Unchecked unless there is a reason not to check it. What matches one of the patterns in
 /// `excluded` is left out. Only a malformed pattern is an error.
-/// Files of C++ in a folder count only with `takesCxx`, since suites of models have adapters in that language.
+/// C++ files in a folder count only with `takesCxx`, since a suite of models may have C++ adapters for `tenon drive`.
 llvm::Expected<std::vector<TestCase>> findTests(llvm::ArrayRef<std::string> paths, llvm::ArrayRef<std::string> excluded,
                                                 bool takesCxx);
 
-/// The exit code that `tenon check` has for several files.
+/// Returns the exit code of the suite, which combines those of its files as `tenon check` does.
 ExitCode exitCodeOf(llvm::ArrayRef<TestCase> tests);
 
 /// Writes the line of a file, and its details. `withTime` adds how long it took.
@@ -51,7 +51,7 @@ void writeSuiteJson(llvm::ArrayRef<TestCase> tests, llvm::ArrayRef<PlacedDiagnos
                     llvm::raw_ostream &os);
 /// Returns the alerts of all files, and one for each file that has not passed and has no alert to say why.
 std::vector<Alert> alertsOfSuite(llvm::ArrayRef<TestCase> tests);
-/// Writes JUnit's XML with one test case for each file. It is well-formed whatever the names and texts are.
+/// Writes JUnit XML with one test case for each file. It is well-formed whatever the names and texts are.
 void writeJUnit(llvm::ArrayRef<TestCase> tests, double seconds, llvm::raw_ostream &os);
 
 } // namespace tenon::driver

@@ -195,10 +195,9 @@ ExitCode runTest(Session &session) {
     if (test.status == TestCase::Status::Unchecked)
       files.push_back(test.path);
   }
-  if (!checkOptionsOfInputs(options, files))
+  if (!checkConditions({options, files}))
     return ExitCode::BadInput;
-  if (!files.empty())
-    remarkOnOptionsOfOtherInputs(session, files);
+  remarkOnIgnoredOptions(session, {options, files});
   if (!session.checkOutputs())
     return ExitCode::BadInput;
   prepareParsers(tests);

@@ -1,4 +1,4 @@
-//===- TestWorkers.cpp - Each file of a suite in a process of its own -----===//
+//===- TestWorkers.cpp - Checking each file in a worker process -----------===//
 
 #include "TestWorkers.h"
 

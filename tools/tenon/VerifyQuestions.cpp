@@ -1,4 +1,4 @@
-//===- VerifyQuestions.cpp - What tenon verify asks -----------------------===//
+//===- VerifyQuestions.cpp - The questions of `tenon verify` --------------===//
 
 #include "VerifyQuestions.h"
 

@@ -1,4 +1,4 @@
-//===- VerifyQuestions.h - What tenon verify asks -------------------------===//
+//===- VerifyQuestions.h - The questions of `tenon verify` ----------------===//
 
 #ifndef TENON_TOOLS_TENON_VERIFYQUESTIONS_H
 #define TENON_TOOLS_TENON_VERIFYQUESTIONS_H
@@ -7,13 +7,14 @@
 
 namespace tenon::driver {
 
-/// Whether the call names a rule or contracts.
+/// Says whether the options ask for a compositional proof, by an assume-guarantee rule or by contracts.
 bool wantsProofByParts(const Options &options);
 
-/// The question that the options name. Without --property, these are all goals of the file, or all about --system.
+/// Returns the questions that the options select. Without --property, these are all goals of the file, or all goals
+/// about --system.
 llvm::Expected<std::vector<Question>> questionsToVerify(Workspace &workspace, const Options &options);
 
-/// What --system and --property ask.
+/// Returns the question whether `system` satisfies `property`, as --system and --property ask it.
 Question namedQuestion(const Workspace &workspace, llvm::StringRef system, llvm::StringRef property);
 
 } // namespace tenon::driver

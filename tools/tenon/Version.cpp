@@ -1,4 +1,4 @@
-//===- Version.cpp - What `tenon --version` says --------------------------===//
+//===- Version.cpp - The output of `tenon --version` ----------------------===//
 
 #include "Version.h"
 

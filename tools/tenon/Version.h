@@ -1,4 +1,4 @@
-//===- Version.h - What `tenon --version` says ----------------------------===//
+//===- Version.h - The output of `tenon --version` ------------------------===//
 
 #ifndef TENON_TOOLS_TENON_VERSION_H
 #define TENON_TOOLS_TENON_VERSION_H

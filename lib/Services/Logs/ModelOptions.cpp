@@ -38,17 +38,15 @@ void FollowOptions::addSessionFields(StringRef names) {
       by += (by.empty() ? "" : ",") + name.str();
 }
 
-std::vector<std::string> replacedFields(ArrayRef<std::string> fields) {
-  std::vector<std::string> replaced;
-  for (StringRef field : fields) {
-    auto hasSameName = [&](StringRef other) { return other.split('=').first == field.split('=').first; };
-    if (*find_if(reverse(fields), hasSameName) != field)
-      replaced.push_back(field.str());
-  }
-  return replaced;
+Error FollowOptions::addField(StringRef field) {
+  StringRef name = field.split('=').first;
+  if (any_of(fields, [&](StringRef earlier) { return earlier.split('=').first == name; }))
+    return problem(name + " is given more than once");
+  fields.push_back(field.str());
+  return Error::success();
 }
 
-static Error readComment(StringRef text, FollowOptions &options, std::vector<std::string> &replaced) {
+static Error readComment(StringRef text, FollowOptions &options) {
   const std::map<StringRef, std::variant<bool *, std::string *, std::vector<std::string> *>> targets{
       {"--by", &options.by},
       {"--field", &options.fields},
@@ -88,8 +86,11 @@ static Error readComment(StringRef text, FollowOptions &options, std::vector<std
     if (name == "--by") {
       options.addSessionFields(value);
     } else if (std::string *const *single = std::get_if<std::string *>(&target->second)) {
-      if (std::string earlier = std::exchange(**single, value.str()); !earlier.empty() && earlier != value)
-        replaced.push_back((name + "=" + earlier).str());
+      if (!std::exchange(**single, value.str()).empty())
+        return problem(name + " takes one value, but is given more than once");
+    } else if (name == "--field") {
+      if (Error error = options.addField(value))
+        return problem(name + " " + toString(std::move(error)));
     } else {
       std::get<std::vector<std::string> *>(target->second)->push_back(value.str());
     }
@@ -97,10 +98,8 @@ static Error readComment(StringRef text, FollowOptions &options, std::vector<std
   return Error::success();
 }
 
-Error addOptionsOfModel(Frontend &frontend, FollowOptions &options,
-                        function_ref<void(const std::string &)> onReplaced) {
+Error addOptionsOfModel(Frontend &frontend, FollowOptions &options) {
   FollowOptions own;
-  std::vector<std::string> replaced;
   const SourceMgr &sources = frontend.sourceManager();
   for (const ast::SourceFile &file : frontend.files())
     for (const ast::Comment &comment : file.comments) {
@@ -109,14 +108,10 @@ Error addOptionsOfModel(Frontend &frontend, FollowOptions &options,
       text = text.drop_back(comment.block ? 2 : 0).ltrim("/* \t\r\n");
       if (!text.consume_front_insensitive("follow:") || !text.ltrim().starts_with("--"))
         continue;
-      if (Error error = readComment(text, own, replaced))
+      if (Error error = readComment(text, own))
         return problem(sources.getMemoryBuffer(file.bufferId)->getBufferIdentifier() + ":" +
                        Twine(sources.FindLineNumber(comment.range.Start)) + ": " + toString(std::move(error)));
     }
-  for (const std::string &field : replacedFields(own.fields))
-    replaced.push_back("--field " + field);
-  if (onReplaced)
-    for_each(replaced, onReplaced);
   for (auto text : {&FollowOptions::system, &FollowOptions::by, &FollowOptions::null, &FollowOptions::skew})
     if ((options.*text).empty())
       options.*text = own.*text;

@@ -11,24 +11,21 @@ LIMITS = "--timeout=600 --max-memory=4"
 
 # A call, the options that it ignores, and some that it does not.
 CALLS = [
-    ("completion bash", f"--format=json --quiet --verbose {LIMITS} --max-states=9 --jobs=2 --compat=ltsa -DN=1", "-o=out"),
-    ("guide", f"--format=json --quiet --verbose {LIMITS} --max-states=9 --jobs=2 --compat=ltsa -DN=1", "-o=out"),
-    ("man check", f"--format=json --quiet --verbose {LIMITS} --max-states=9 --jobs=2 --compat=ltsa -DN=1", "-o=out"),
-    ("fmt m.fsp", "--format=json --quiet --verbose --max-states=9 --jobs=2 --compat=ltsa -DN=1", f"-o=out {LIMITS}"),
+    ("fmt m.fsp", "--quiet", f"-o=out {LIMITS}"),
     ("fmt --check m.fsp", "-o=out", "--quiet"),
     ("fmt -i given.fsp", "-o=out --quiet", ""),
-    ("lsp", "--format=json --quiet --verbose -o=out", "--stdio --clientProcessId=1 --jobs=2"),
-    ("animate m.fsp", "--quiet -o=out", "--format=json --verbose"),
-    ("lts m.fsp S", "--quiet", "--emit=dot --format=json"),
+    ("lsp", "", "--stdio --clientProcessId=1 --jobs=2"),
+    ("animate m.fsp", "", "--format=json --verbose"),
+    ("lts m.fsp S", "", "--emit=dot --format=json"),
     ("lts m.fsp S --format=json", "--emit=dot", "--emit=json --minimize=weak"),
-    ("view m.fsp", f"--quiet --verbose {FOR_C}", FOR_MODELS),
+    ("view m.fsp", FOR_C, FOR_MODELS),
     ("check m.fsp", FOR_C, f"--quiet --verbose --max-states=99 {FOR_MODELS}"),
     ("check m.fsp --format=json", "--quiet --verbose", ""),
     ("check p.c", f"{FOR_MODELS} --system=S --each --method=direct --seed=2 --jobs=2", f"{FOR_C} --certify --max-states=99"),
     ("check p.c m.fsp", "", "--unwind=3 --fair=off"),
     ("test m.fsp", FOR_C, FOR_MODELS),
     ("test p.c", "--fair=off", "--unwind=3 --jobs=2"),
-    ("grade m.fsp m.fsp", "--verbose", "--quiet"),
+    ("grade m.fsp m.fsp", "", "--quiet"),
     ("compare p.aut p.aut", "--system=P", ""),
     (VERIFY, "--learner=tree --encoding=binary --alphabet-refinement=off", ""),
     (VERIFY + " --method=asym-learn", "--encoding=binary", "--learner=tree --alphabet-refinement=off"),
@@ -61,11 +58,4 @@ for call, ignored, used in CALLS:
     for option in used.split():
         remarks, (code, _) = run(f"{call} {option}")
         assert remarks == [] and code == outcome[0], (call, option, remarks, code)
-
-# The help of a command that reads no model has only the options that are used, so a new option of all commands is
-# noticed.
-for call, ignored, used in CALLS[:2]:
-    text = subprocess.run(["tenon", call.split()[0], "--help"], capture_output=True, text=True).stdout
-    offered = set(re.findall(r"^  (--[a-z-]+|-[A-Za-z])", text, re.M))
-    assert offered == set(map(name_of, used.split())), (call, offered)
 print("passed")

@@ -27,14 +27,14 @@ for command, arguments in CALLS.items():
         return subprocess.run(call, input="", capture_output=True, text=True).stderr
 
     shown = options_of(command)
-    # All of these stay accepted, and the help has none that is said to have no effect.
-    said = stderr_of(*(name + value for name, value in COMMON.items()))
-    assert "tenon help COMMAND" not in said and "Unknown" not in said, (command, said)
-    ignored = set(re.findall(r"remark: (\S+) has no effect", said))
-    assert not ignored & set(shown), (command, ignored)
-    assert set(COMMON) - set(shown) <= ignored | ({"--jobs"} if command == "follow" else set()), (command, said)
-    for value in "sarif", "csv", "markdown":
-        is_refused = f"--format={value} is for" in stderr_of(f"--format={value}")
+    # A command accepts exactly the options that its help shows.
+    said = stderr_of(*(name + value for name, value in COMMON.items() if name in shown))
+    assert "tenon help COMMAND" not in said and "Unknown" not in said and "has no effect" not in said, (command, said)
+    for name in COMMON.keys() - shown.keys():
+        assert f"{command} has no option {name}; it is for" in stderr_of(name + COMMON[name]), (command, name)
+    for value in "json", "sarif", "csv", "markdown":
+        refusal = f"--format={value} is for" if "--format" in shown else "has no option --format"
+        is_refused = refusal in stderr_of(f"--format={value}")
         assert is_refused != (value in shown.get("--format", "")), (command, value)
 
 # No option speaks of another command.

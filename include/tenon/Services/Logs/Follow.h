@@ -21,7 +21,7 @@ namespace tenon::logs {
 struct FollowOptions {
   std::string system; ///< Defaults to the last composite, or else the only definition, or DEFAULT.
   std::vector<std::string> unlogged, ignored; ///< Action names.
-  std::vector<std::string> fields; ///< Field mappings, such as `action=event.name`.
+  std::vector<std::string> fields;            ///< Field mappings, such as `action=event.name`.
   bool certify = false, coverage = false;
   bool merge = false, ignoresOthers = false, fromAnywhere = false, explain = false;
   std::vector<std::string> patterns = {}, numbered = {};
@@ -35,17 +35,15 @@ struct FollowOptions {
 
   /// Adds the fields of one more `--by`.
   void addSessionFields(llvm::StringRef names);
+  /// Adds the `NAME=PATH` of one more `--field`. It fails if an earlier one has the same name.
+  llvm::Error addField(llvm::StringRef field);
   bool needsWholeRun() const { return certify || coverage || explain; }
 };
 
-/// Adds the options from the model's `// follow: --option ...` comments, unless `options` overrides them. Fails for a
-/// malformed comment, and for an option that does not describe logs. Calls `onReplaced` with each option of a comment
-/// that a later one replaces, such as `--null=0`.
-llvm::Error addOptionsOfModel(Frontend &frontend, FollowOptions &options,
-                              llvm::function_ref<void(const std::string &)> onReplaced = nullptr);
-
-/// Returns the `--field` values that a later one for the same name overrides with a different mapping.
-std::vector<std::string> replacedFields(llvm::ArrayRef<std::string> fields);
+/// Adds the options from the model's comments `// follow: --option ...`, except where `options` already has a value. It
+/// fails for a malformed comment, for an option that does not describe logs, and for a second value of an option that
+/// takes only one.
+llvm::Error addOptionsOfModel(Frontend &frontend, FollowOptions &options);
 
 /// A log file, or standard input for `-`. If `text` is set, it is the content, and the name is used only in messages.
 struct LogSource {
@@ -72,12 +70,12 @@ struct LogResult {
   std::string reason; ///< Empty if the answer is Run.
   uint64_t events = 0, ignored = 0,
            states = 0; ///< The events that are explained, those skipped, the states searched.
-  std::string file; ///< With `line`, the location of the event that the reason is about, if any.
+  std::string file;    ///< With `line`, the location of the event that the reason is about, if any.
   uint64_t line = 0;
-  uint64_t column = 0; ///< 0 unless the event is an element of a nested array.
+  uint64_t column = 0;              ///< 0 unless the event is an element of a nested array.
   std::vector<std::string> allowed; ///< What the model could do instead.
-  std::string refusal; ///< What prevents the event from happening.
-  SourcePlace statement; ///< The source position of the statement that prevents it.
+  std::string refusal;              ///< What prevents the event from happening.
+  SourcePlace statement;            ///< The source position of the statement that prevents it.
   std::vector<std::string> notes;
   std::optional<LoggedRun> lastSteps; ///< The last steps of a run that explains the log up to that event.
   std::vector<LoggedRun> runs; ///< With FollowOptions::explain, the run of an accepted log, or those of its sessions.
@@ -88,9 +86,9 @@ struct LogResult {
 
   struct Values {
     uint64_t compared = 0, nulls = 0; ///< The numbers of compared values, and of nulls that matched anything.
-    uint64_t incompleteEvents = 0; ///< The number of events that lack a value or result that the model has.
+    uint64_t incompleteEvents = 0;    ///< The number of events that lack a value or result that the model has.
   };
-  std::optional<Values> values; ///< Set if a run explains the log.
+  std::optional<Values> values;    ///< Set if a run explains the log.
   std::vector<std::string> unread; ///< A few of the event fields that were never read.
 
   struct Sessions {
