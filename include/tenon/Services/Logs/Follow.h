@@ -35,17 +35,15 @@ struct FollowOptions {
 
   /// Adds the fields of one more `--by`.
   void addSessionFields(llvm::StringRef names);
+  /// Adds the `NAME=PATH` of one more `--field`. It fails if an earlier one has the same name.
+  llvm::Error addField(llvm::StringRef field);
   bool needsWholeRun() const { return certify || coverage || explain; }
 };
 
-/// Adds the options from the model's `// follow: --option ...` comments, unless `options` overrides them. Fails for a
-/// malformed comment, and for an option that does not describe logs. Calls `onReplaced` with each option of a comment
-/// that a later one replaces, such as `--null=0`.
-llvm::Error addOptionsOfModel(Frontend &frontend, FollowOptions &options,
-                              llvm::function_ref<void(const std::string &)> onReplaced = nullptr);
-
-/// Returns the `--field` values that a later one for the same name overrides with a different mapping.
-std::vector<std::string> replacedFields(llvm::ArrayRef<std::string> fields);
+/// Adds the options from the model's comments `// follow: --option ...`, except where `options` already has a value. It
+/// fails for a malformed comment, for an option that does not describe logs, and for a second value of an option that
+/// takes only one.
+llvm::Error addOptionsOfModel(Frontend &frontend, FollowOptions &options);
 
 /// A log file, or standard input for `-`. If `text` is set, it is the content, and the name is used only in messages.
 struct LogSource {
