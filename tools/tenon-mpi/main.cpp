@@ -99,7 +99,7 @@ static double memoryOfRank(double givenGiB) {
   std::_Exit(0);
 }
 
-static void tellShares(const Session &session, ArrayRef<RankShare> shares, uint64_t depth, StringRef system) {
+static void tellShares(const Session &session, ArrayRef<RankStatistics> shares, uint64_t depth, StringRef system) {
   bool isTold = false;
   for (auto [rank, share] : enumerate(shares)) {
     double gib = static_cast<double>(share.peakBytes) / BytesInGiB;
@@ -120,7 +120,7 @@ template <typename Search>
 static Search conclude(Session &session, ClusterSearch<Search> found, StringRef system, const Budget &budget) {
   job.isTogether = job.hasWarned = false;
   tellShares(session, found.shares, found.search.statistics.depth, system);
-  if (is_contained(map_range(found.shares, std::mem_fn(&RankShare::limit)), Budget::Limit::Cancelled) &&
+  if (is_contained(map_range(found.shares, std::mem_fn(&RankStatistics::limit)), Budget::Limit::Cancelled) &&
       budget.exceeded() != Budget::Limit::Cancelled)
     session.cancel(); // Another rank got the signal.
   return std::move(found.search);
@@ -192,7 +192,7 @@ static void lead(Options &options) {
 }
 
 int main(int argc, char **argv) {
-  reportFailuresOfSystem();
+  installFailureHandlers();
   sigset_t signals;
   sigemptyset(&signals);
   for (int signal : {SIGINT, SIGTERM})

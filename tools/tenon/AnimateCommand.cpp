@@ -4,8 +4,8 @@
 #include "Session.h"
 
 #include "tenon/Check/Runs/ValueNamer.h"
-#include "tenon/Lower/ShownNames.h"
-#include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/Components/ShownNames.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Services/Report/AnimationReport.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/Workspace/EverySize.h"

@@ -23,7 +23,7 @@ static ExitCode exitCodeOf(ArrayRef<FileReport> reports) {
 static void nameRepairs(const Model &model, const std::string &file, MutableArrayRef<Answer> results) {
   for (Answer &result : results)
     for (const Goal &goal : model.goals)
-      if (result.kind == CheckKind::Repair && result.verdict == Verdict::Violated && !result.asWanted() &&
+      if (result.kind == CheckKind::Repair && result.verdict == Verdict::Violated && !result.meetsExpectation() &&
           goal.kind == Goal::Kind::Repair && goal.system.text == result.system && goal.property.text == result.property)
         result.notes.push_back("`tenon repair " + file + "` looks for a repair of " + goal.subject.text.str());
 }
@@ -87,7 +87,7 @@ static bool checkProgram(Session &session, ArrayRef<std::string> files, FileRepo
       checkGoals(*program, reader.diagnostics().sourceManager(), session.programOptions(), session.budget());
   report.results = std::move(found.answers);
   if (Answer &last = report.results.back(); !reader.note().empty())
-    (reader.hasNoReasonForClang() ? last.verboseNotes : last.notes).push_back(reader.note());
+    (reader.isClangByDefault() ? last.verboseNotes : last.notes).push_back(reader.note());
   for (Answer &result : report.results)
     result.source = entry;
   report.coverage = std::move(found.coverage);

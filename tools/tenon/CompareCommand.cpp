@@ -9,7 +9,7 @@
 #include "tenon/Core/Lts/Failures.h"
 #include "tenon/Core/Lts/Stops.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Repair/Selection/Behavior.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Output.h"
@@ -177,7 +177,7 @@ static std::vector<std::string> costsOf(const Side &old, const Side &now, const 
 
 /// Components may do all their work in variables, which are no actions.
 static void markIfNothingCompared(const Session &session, Answer &result, const Side &left, const Side &right) {
-  SimulationSide one{left.file->workspace->lowering(), left.name}, other{right.file->workspace->lowering(), right.name};
+  ComparedSystem one{left.file->workspace->lowering(), left.name}, other{right.file->workspace->lowering(), right.name};
   if (result.verdict == Verdict::Holds && left.file->model().hasData(left.name) && !allowsSomeAction(one) &&
       !areVariablesCompared(one, other, /*isSymmetric=*/!session.options().simulation))
     result.setVacuous(left.title + " does no visible action, and no variable was compared");
@@ -265,8 +265,8 @@ ExitCode runCompare(Session &session) {
     return describe(comparison, relation, left, right);
   };
   auto compareAgain = [&](Answer &result) {
-    compareAmongOthers(result, {left.file->workspace->lowering(), left.name},
-                       {right.file->workspace->lowering(), right.name}, compare, ComparisonKind::Equivalence);
+    compareInEnvironment(result, {left.file->workspace->lowering(), left.name},
+                         {right.file->workspace->lowering(), right.name}, compare, ComparisonKind::Equivalence);
   };
   if (std::optional<Answer> refuted = refuteOnDemand(left, right, relation, session.budget())) {
     compareAgain(*refuted);

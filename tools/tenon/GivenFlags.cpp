@@ -42,7 +42,7 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, Options &
   for (size_t next = 0, length = 0; next < all.size(); next += length) {
     ArrayRef<StringRef> left = ArrayRef(all).drop_front(next);
     const OptionRow *own = findOption(left.front(), options.command);
-    length = own || seq::namesFileOfFlags(left.front()) ? 0 : seq::lengthOfCompilerFlag(left);
+    length = own || seq::isResponseFile(left.front()) ? 0 : seq::lengthOfCompilerFlag(left);
     if (length > 0 && (left.front().starts_with("-Wp,") || left.front() == "-Xclang")) {
       append_range(passedOn, left.take_front(length));
       continue;

@@ -35,7 +35,7 @@ static GradeOptions gradeOptions(const Session &session) {
   how.sema = asking.sema;
   how.check = asking.check;
   how.check.jobs = 1; // The jobs are for the submissions.
-  how.beforeMarking = [&session, &options]() -> Error {
+  how.beforeGrading = [&session, &options]() -> Error {
     std::unique_ptr<Workspace> exercise = session.open(options.arguments.front());
     if (!exercise || !exercise->refusesGoals())
       return prepareGradeOutputs(options);

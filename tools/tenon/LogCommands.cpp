@@ -139,7 +139,7 @@ ExitCode runFollow(Session &session) {
     std::vector<logs::LogSource> sources;
     for (const std::string &file : drop_begin(session.options().arguments))
       sources.push_back({file});
-    setLogsSoFar(logs::unfollowedLogs(sources, follower.options()));
+    setLogsSoFar(logs::placeholderResults(sources, follower.options()));
     session.onGiveUp = writeLogsSoFar;
     // The line of progress would erase the events that somebody is typing.
     std::optional<Activity> activity;

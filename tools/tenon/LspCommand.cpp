@@ -13,7 +13,7 @@ namespace tenon::driver {
 
 ExitCode runLsp(Session &session) {
   const Options &options = session.options();
-  readerHasCommandLine = false;
+  userHasCommandLine = false;
   lsp::ServerOptions server;
   server.workspace = session.workspaceOptions();
   if (options.timeout > 0)

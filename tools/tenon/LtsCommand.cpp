@@ -8,9 +8,9 @@
 #include "tenon/Engines/Saturation/Saturation.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Lower/Finite/WholeSystem.h"
 #include "tenon/Lower/ModelFeatures.h"
-#include "tenon/Lower/StateNames.h"
-#include "tenon/Lower/WholeSystem.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Services/Report/Drawing.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Problem.h"
@@ -88,7 +88,7 @@ static DefinitionStatistics statisticsOf(Lowering &lowering, std::optional<Defin
   LoweredLts lts = product.failure().isLimit() ? product.failure()
                    : definition                ? lowering.lts(*definition)
                                                : lowering.ltsNamed(row.name);
-  lts = orFromCompiledSteps(std::move(lts), row.name, lowering);
+  lts = orExploreWhole(std::move(lts), row.name, lowering);
   if (!lts) {
     row.reason = lts.failure().isLimit() ? lts.failure().reason : "it has errors";
     if (lts.failure().isLimit())
@@ -231,7 +231,7 @@ ExitCode runLts(Session &session) {
   if (!options.json && options.emit == EmitFormat::Promela)
     return emitPromela(session, *workspace, name);
   Lowering &lowering = workspace->lowering();
-  LoweredLts lts = orFromCompiledSteps(lowering.ltsNamed(name), name, lowering);
+  LoweredLts lts = orExploreWhole(lowering.ltsNamed(name), name, lowering);
   if (lts)
     reportLeftOut(lowering, name);
   if (session.printDiagnostics(*workspace))

@@ -9,7 +9,7 @@
 
 #include "tenon/C/Read/ThreadPrimitives.h"
 #include "tenon/C/Threads/ThreadCheck.h"
-#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
 #include "tenon/Services/Grade/Grade.h"
 #include "tenon/Support/BracketSplit.h"
 #include "tenon/Support/Characters.h"

@@ -7,9 +7,9 @@
 
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/StateNames.h"
-#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Support/Activity.h"
 #include "tenon/Support/Characters.h"

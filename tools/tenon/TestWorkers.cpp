@@ -67,7 +67,7 @@ static TestCase workWithinLimits(const Options &options, const TestCase &test, T
         work(run->session, run->test);
         run->end.set_value();
       }))
-    failBySystem("cannot start a thread", std::make_error_code(std::errc::resource_unavailable_try_again));
+    reportSystemFailure("cannot start a thread", std::make_error_code(std::errc::resource_unavailable_try_again));
   while (end.wait_for(std::chrono::milliseconds(20)) != std::future_status::ready) {
     bool isLate = run->session.seconds() > options.secondsEach * 1.1 + 3;
     if (isLate || static_cast<double>(Budget::residentBytes()) > options.memoryEach * BytesInGiB * 1.1 + SpareBytes)

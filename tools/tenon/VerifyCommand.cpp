@@ -167,7 +167,7 @@ Expected<std::string> Verification::draftContracts() {
   }
   if (questions.empty() || options.emitContracts.empty())
     return "";
-  Expected<ContractDraft> draft = provedDraft(workspace, questions, *results.front());
+  Expected<ContractDraft> draft = draftAndProveContracts(workspace, questions, *results.front());
   if (!draft) {
     std::string why = "no contracts were written: " + toString(draft.takeError());
     if (all_of(results, [](const Answer *result) { return result->verdict == Verdict::Holds; }))

@@ -22,7 +22,7 @@ static void reportUnwrittenOutput() {
 }
 
 int main(int argc, char **argv) {
-  reportFailuresOfSystem();
+  installFailureHandlers();
   llvm::outs();
   std::atexit(reportUnwrittenOutput);
   int exitCode;
