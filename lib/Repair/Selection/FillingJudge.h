@@ -28,7 +28,8 @@ public:
 
   /// Returns true if a known counterexample or a short search shows a run to ERROR or a deadlock that a goal forbids.
   bool hasBadRun(Lowering &version);
-  /// Returns true if the checker refutes one of the other goals within the limits of the version.
+  /// Returns true if the checker refutes one of the other goals within the limits of the version, or if the version
+  /// has an error. It is always false if `isUnbounded`.
   bool missesOtherGoal(Lowering &version);
   SpaceOptions optionsFor(const std::string &system, bool showsStores = false) const;
   /// Returns a state space for each of the `systems`. A space is null if it hit a limit.

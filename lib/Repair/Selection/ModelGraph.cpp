@@ -197,7 +197,9 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
     for (EventRecorder::Mover mover : programs ? movers : ArrayRef<EventRecorder::Mover>())
       if (SMRange range = transitionAt(*programs, mover).range; range.isValid())
         texts.push_back(spellingOf(range));
-    const ProgramTransition *lead = programs && !movers.empty() ? &transitionAt(*programs, movers.front()) : nullptr;
+    // The monitor, which comes after the components, can take a step alone.
+    bool isLedByComponent = programs && !movers.empty() && movers.front().first < programs->components.size();
+    const ProgramTransition *lead = isLedByComponent ? &transitionAt(*programs, movers.front()) : nullptr;
     testsOfSteps.push_back(lead && isUsersTest(*lead, programs->components[movers.front().first]) ? lead : nullptr);
     return entry->second;
   };
