@@ -188,6 +188,10 @@ static std::optional<ExitCode> answerBeforeParsing(ArrayRef<char *> words, const
   for (size_t i = 0; i < words.size() && StringRef(words[i]) != "--"; ++i) {
     StringRef word = words[i], name = word.split('=').first.ltrim('-');
     if (word.starts_with("-") && (name == "help" || name == "h")) {
+      if (word.contains('=')) {
+        mistake = (word.split('=').first + " takes no value").str();
+        break;
+      }
       writeHelp(programEntry(), command ? programEntry().find(command->name) : nullptr, outs());
       return ExitCode::Success;
     }

@@ -515,10 +515,12 @@ private:
         "Stop a search that has stored N states (default: no limit, but 1000000 for the transition system of one "
         "component with data)")
         .except({View, "Build graphs of at most N states (default: 100000)"});
-    add("jobs", ModelCommands - LogCommands, number(o.jobs, 1), "Use up to N threads (default: 1)")
+    add("jobs", ModelCommands - Drive, number(o.jobs, 1), "Use up to N threads (default: 1)")
         .except({Check | Verify, "Use up to N threads (default: all processors, at most 64)"})
         .except({Repair, "Try up to N edits at once (default: all processors, at most 8)"})
         .except({Test | Grade, "Check N files at once (default: as processors and memory allow)"})
+        .unless(ignoredIf([](Call call) { return call.options.command == Follow && call.options.jobs > 1; },
+                          "one thread follows a log"))
         .unless(ignoredIf([](Call call) { return hasOnlyPrograms(call) && call.options.command != Test; },
                           "one thread works on a C program"));
   }

@@ -20,7 +20,7 @@ struct Record {
   bool isFatal = false;          ///< True if the mistake prevents reading the later records.
   bool isComment = false; ///< True for an EDN comment in a log of another format, where it may not be meant as one.
   bool isTitle = false;   ///< True for a line above a CSV header.
-  bool isShort = false;   ///< True for a row with fewer cells than the header.
+  bool isShort = false;   ///< True for a CSV row that ends before the header's last named column.
   bool hasOtherDecimals = false; ///< True if the row's key is an integer with other decimals than in an earlier row.
   bool isRest = false; ///< True for a line in which the previous record's match ended, before any of the line's text.
   llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of the record's lines that its pattern did not match.
