@@ -37,17 +37,25 @@ static Expected<SavedTest> testOfLog(const std::string &path, StringRef text, Su
   return problem(path + ":" + Twine(read.error->begin.line) + ": " + read.error->message + advice);
 }
 
-/// Takes values off a text in which textOf() has written them, with commas between them.
+static StringRef takeValueWord(StringRef &text) {
+  StringRef word = text.take_while([](char c) { return isAlnum(c) || !isASCII(c) || StringRef("_-.").contains(c); });
+  text = text.drop_front(word.size());
+  return word;
+}
+
+/// Parses the values at the start of a text, which has commas between them, and removes them from it. The members of a
+/// record are in their declared order, with or without their names.
 static json::Array takeWrittenValues(StringRef &text, unsigned depth = 0) {
   constexpr unsigned MaxDepth = 100;
   json::Array values;
   do {
-    StringRef word = text.take_while([](char c) { return isAlnum(c) || StringRef("_-.").contains(c); });
-    text = text.drop_front(word.size());
+    StringRef word = takeValueWord(text);
+    if (text.consume_front(": "))
+      word = takeValueWord(text);
     int64_t number = 0;
-    if (depth < MaxDepth && text.consume_front("{")) {
+    if (depth < MaxDepth && (text.consume_front("{") || text.consume_front("["))) {
       json::Value parts = takeWrittenValues(text, depth + 1);
-      text.consume_front("}");
+      text = text.substr(text.starts_with("}") || text.starts_with("]") ? 1 : 0);
       if (word.empty())
         values.push_back(std::move(parts));
       else
@@ -176,15 +184,15 @@ Expected<SavedTest> ReportedRun::read(const std::string &path) {
   size_t step = 0;
   for (StringRef list : {"trace", "cycle"})
     for (size_t position = 0; entry(list, position); ++position, ++step) {
-      const NamedAction *action = nullptr;
-      std::optional<Input> input;
-      for (StringRef text : {textAt("shown", step), textAt(list, position)})
-        if (Mention mention = mentionIn(text); !input && sent.contains(mention.action)) {
-          action = mention.action;
-          input = inputOf(*action, mention.values);
-        }
-      if (!action)
+      // The label decides the action unless it is hidden, because a receive from a buffer is shown like an input.
+      Mention label = mentionIn(textAt(list, position)), shown = mentionIn(textAt("shown", step));
+      const NamedAction *action = label.action ? label.action : shown.action;
+      if (!sent.contains(action))
         continue;
+      std::optional<Input> input;
+      for (const Mention &mention : {shown, label})
+        if (!input && mention.action == action)
+          input = inputOf(*action, mention.values);
       std::string place = path + ": step " + std::to_string(step + 1);
       if (!input)
         input = inputStoredBy(*action, step);

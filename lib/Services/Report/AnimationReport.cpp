@@ -11,13 +11,14 @@ using namespace llvm;
 namespace tenon {
 
 /// Writes what a step that was taken and a move that is offered have in common.
-template <typename Event> static void writeEvent(json::OStream &json, size_t index, const Event &event) {
+template <typename Event>
+static void writeEvent(json::OStream &json, size_t index, const Event &event, const std::string &shown) {
   json.attribute("number", index + 1);
   json.attribute("action", utf8(event.action));
   if (!event.hiddenAction.empty())
     json.attribute("hidden_action", utf8(event.hiddenAction));
-  if (!event.text.empty())
-    json.attribute("shown", utf8(event.text));
+  if (!shown.empty())
+    json.attribute("shown", utf8(shown));
   writeTexts(json, "movers", event.movers);
 }
 
@@ -37,7 +38,7 @@ static void writePosition(json::OStream &json, ArrayRef<size_t> offered, const A
   writeValues(json, animation.values());
   std::vector<Animation::Move> moves = animation.moves();
   writeObjects(json, "moves", offered, [&](size_t index) {
-    writeEvent(json, index, moves[index]);
+    writeEvent(json, index, moves[index], moves[index].text);
     json.attribute("takes_value", moves[index].takesValue);
     json.attribute("leads_to_error", moves[index].leadsToError);
   });
@@ -64,7 +65,7 @@ void writeJson(const AnimationReply &reply, const Animation &animation, Lowering
     writeObjects(json, "steps", reply.steps, [&](size_t index) {
       Run::Step step = animation.trace()[index];
       locate(step, lowering);
-      writeEvent(json, index, step);
+      writeEvent(json, index, step, step.text + step.asides);
       writeValues(json, step.values);
       json.attribute("sources", sourcesOf(step));
     });

@@ -17,7 +17,7 @@ def options_of(command: str) -> dict[str, str]:
 CALLS = {"check": "m.fsp", "test": "m.fsp", "verify": "m.fsp", "repair": "m.fsp", "lts": "m.fsp A", "compare": "m.fsp A A",
          "animate": "m.fsp", "view": "m.fsp", "follow": "m.fsp empty.jsonl", "grade": "m.fsp m.fsp", "fmt": "--check m.fsp",
          "lsp": "", "guide": "", "help": "", "completion": "bash", "man": ""}
-COMMON = {"--quiet": "", "--verbose": "", "--timeout": "=600", "--max-memory": "=4", "--max-states": "=99", "--jobs": "=2",
+COMMON = {"--quiet": "", "--verbose": "", "--timeout": "=600", "--max-memory": "=4", "--max-states": "=99", "--jobs": "=1",
           "--compat": "=ltsa", "-D": "N=1"}
 open("m.fsp", "w").write("const N = 1\nA = (a -> A).\nproperty P = (a -> P).\ncheck A satisfies P;\n")
 open("empty.jsonl", "w").close()
