@@ -26,7 +26,7 @@ using namespace tenon::driver;
 
 namespace {
 
-/// What the handlers need, which get no arguments.
+/// The state of this rank. It is global because the handlers take no arguments.
 struct MpiJob {
   std::unique_ptr<Ranks> ranks;
   const Session *session = nullptr;
@@ -45,28 +45,28 @@ static void keepPosition(const SearchProgress &progress) {
   job.depth = progress.depth;
 }
 
-/// It allocates nothing, since memory may have run out.
+/// Prints an event with the search's current depth and states. Allocates nothing, since memory may have run out.
 static void tellPosition(const char *event) {
   std::fprintf(stderr, "tenon: rank %u %s; the search was at depth %" PRIu64 " with %" PRIu64 " states\n", job.rank,
                event, job.depth.load(), job.states.load());
 }
 
-/// Where a rank dies, the launcher names it and sends the others SIGTERM, shortly before it kills them. Two ranks tell
-/// how far the search was, because one of them may be the dead one.
+/// Reports how far the search got when SIGTERM arrives, which the launcher sends to all ranks shortly before killing
+/// them if one has died. Ranks 0 and 1 both report, because either may be the dead one.
 static void tellOfInterrupt() {
   if (job.rank < 2)
     tellPosition("was told to stop");
 }
 
-/// The memory of a machine or of a cgroup is divided among the ranks in it, unless the command line says what each may
-/// use.
+/// Returns this rank's memory limit in GiB. Unless the command line gives one, the memory of the machine or cgroup is
+/// divided among the ranks in it.
 static double memoryOfRank(double givenGiB) {
   std::vector<uint64_t> given{std::bit_cast<uint64_t>(givenGiB)};
   job.ranks->broadcast(given);
   if (given.front() != 0)
     return std::bit_cast<double>(given.front());
   std::vector<CgroupMemory> limits = cgroupMemoryLimits();
-  limits.push_back({/*group=*/0, physicalMemory()}); // No inode has this number.
+  limits.push_back({/*group=*/0, physicalMemory()}); // 0 stands for the machine, since no cgroup has inode 0.
   std::vector<uint64_t> members =
       Ranks::gatherOnThisMachine(to_vector(map_range(limits, std::mem_fn(&CgroupMemory::group))));
   size_t share = SystemLimits::None;
@@ -80,7 +80,8 @@ static double memoryOfRank(double givenGiB) {
   std::_Exit(static_cast<int>(ExitCode::Undecided));
 }
 
-/// Only rank 0 has an exit code to tell: another one that failed would have it killed before it has written all.
+/// The main loop of every rank but 0. Always exits with 0, since the launcher would otherwise kill rank 0 before it has
+/// written its report.
 [[noreturn]] static void serve(const sigset_t &signals) {
   Budget budget;
   budget.setMaxMemory(memoryOfRank(0));
@@ -122,14 +123,14 @@ static Search conclude(Session &session, ClusterSearch<Search> found, StringRef 
   tellShares(session, found.shares, found.search.statistics.depth, system);
   if (is_contained(map_range(found.shares, std::mem_fn(&RankStatistics::limit)), Budget::Limit::Cancelled) &&
       budget.exceeded() != Budget::Limit::Cancelled)
-    session.cancel(); // Another rank got the signal.
+    session.cancel(); // Another rank was interrupted.
   return std::move(found.search);
 }
 
 static SafetySearch searchTogether(Session &session, const Network &network, const SafetyOptions &options,
                                    const Budget &budget) {
   job.isTogether = true;
-  SafetyOptions limited = options; // The other ranks get the options, but not the budget.
+  SafetyOptions limited = options; // The other ranks receive only the options, so copy the state limit there.
   limited.maxStates = std::min(options.maxStates != 0 ? options.maxStates : UINT64_MAX, budget.stateLimit());
   SafetySearch search = conclude(session, searchOnCluster(*job.ranks, network, limited, budget), network.name, budget);
   if (search.limit == Budget::Limit::States && !budget.allowsStates(job.states))
@@ -143,7 +144,7 @@ static StepsSearch searchStepsTogether(Session &session, const ProgramSystem &sy
   SafetyOptions limited = options;
   limited.maxStates = budget.stateLimit();
   StepsSearch search = conclude(session, searchOnCluster(*job.ranks, system, passes, limited, budget), "data", budget);
-  budget.allowsStates(search.statistics.states); // It notes the shortage, for the report.
+  budget.allowsStates(search.statistics.states); // Called to record a shortage for the report.
   return search;
 }
 
@@ -167,16 +168,17 @@ static ExitCode checkAndLeave(Session &session) {
   return code;
 }
 
-/// The supervisor ends the process. It gets a thread of its own, because MPI has to be left by the one that joined it.
+/// Runs the check on rank 0. The supervisor, which ends the process, runs in another thread, because MPI must be
+/// finalized by the thread that initialized it.
 static void lead(Options &options) {
   options.maxMemory = memoryOfRank(options.maxMemory);
   if (!options.givenNames.contains("jobs"))
-    options.jobs = 1; // The other processors have ranks of their own.
+    options.jobs = 1; // The other processors run their own ranks.
   std::shared_ptr<const EngineTable> table = standardEngines();
   bool countsAllStates = options.method && options.method->name == table->direct().name;
   if (!options.method)
     options.method = &table->direct();
-  for (const char *name : {"quiet", "verbose"}) // Here they also say what the log has, whatever the format is.
+  for (const char *name : {"quiet", "verbose"}) // These also control the log here, so they never count as ignored.
     options.givenNames.erase(name);
   Session session(options);
   if (!countsAllStates)
@@ -197,12 +199,13 @@ int main(int argc, char **argv) {
   sigemptyset(&signals);
   for (int signal : {SIGINT, SIGTERM})
     sigaddset(&signals, signal);
-  pthread_sigmask(SIG_BLOCK, &signals, nullptr); // The threads of MPI must not take them.
+  pthread_sigmask(SIG_BLOCK, &signals, nullptr); // Keep the threads of MPI from receiving these signals.
   job.ranks = std::make_unique<Ranks>();
   job.rank = job.ranks->own();
   if (job.rank != 0)
     serve(signals);
-  // After the help or a mistake in the command line, the others still wait for their limit and for an order.
+  // If rank 0 exits after the help or a usage error, it must still release the other ranks, which wait for their memory
+  // limit and for work.
   std::atexit([] {
     memoryOfRank(0);
     leaveJob();

@@ -15,7 +15,7 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-/// So long may a program take to tidy up after the end of its input, and again after SIGTERM.
+/// The time that a program gets to clean up after the end of its input, and again after SIGTERM.
 static constexpr unsigned SecondsToEnd = 1;
 static constexpr double Moment = 0.001;
 
@@ -51,7 +51,8 @@ void ChildProgram::stop() {
   constexpr double SecondsAfterInterrupt = 0.25;
   if (!child)
     return;
-  // The output stays open while a process that the program has started is still tidying up.
+  // Waits for the program to exit. With `ofAll`, also waits for its output to close, which its own child processes may
+  // keep open.
   auto awaitEnd = [&](double seconds, bool ofAll) {
     for (Stopwatch watch; watch.seconds() < seconds;)
       if (bool isOpen = drain(); child->endsWithin(Moment) && !(ofAll && isOpen))
@@ -61,7 +62,7 @@ void ChildProgram::stop() {
   bool isInterrupted = budget.exceeded() == Budget::Limit::Cancelled;
   child->closeInput();
   if (isInterrupted && !awaitEnd(SecondsAfterInterrupt, /*ofAll=*/true)) {
-    child->abandon(); // The report must not wait.
+    child->abandon(); // Do not delay the report after an interrupt.
   } else {
     awaitEnd(SecondsToEnd, /*ofAll=*/false);
     child->terminate();

@@ -15,7 +15,7 @@ namespace tenon::driver {
 /// Reads standard input line by line, without reading ahead. Lines may end in LF, CR LF or CR.
 class CommandReader {
 public:
-  /// Returns the next line, or nullopt at the end of the input. It fails if TextDecoder cannot decode the input.
+  /// Returns the next line, or nullopt at the end of the input. Fails if TextDecoder cannot decode the input.
   llvm::Expected<std::optional<std::string>> next();
 
 private:

@@ -12,7 +12,7 @@ struct CommandRow {
   Command command;
   ExitCode (*run)(Session &);
   llvm::StringRef name, summary;
-  llvm::StringRef arguments; ///< The help shows these after the options, as in `FILE P Q`.
+  llvm::StringRef arguments; ///< The positional arguments for the help, such as `FILE P Q`.
   llvm::StringRef example;   ///< The arguments of a typical call. Its models are in the folder `examples`.
   /// The meanings of the exit codes 0, 1 and 3. A code without a text does not occur.
   llvm::StringRef success, failure;
@@ -25,7 +25,7 @@ struct CommandRow {
 /// Returns all commands, in the order of the manuals.
 llvm::ArrayRef<CommandRow> commandTable();
 
-/// Returns null if no command has this name.
+/// Returns the command with this name, or null.
 const CommandRow *findCommand(llvm::StringRef name);
 
 /// Lists the names of the commands for a message, as in "check, test or verify".

@@ -47,7 +47,7 @@ ExitCode readAssumptions(Session &session, const Model &model, Question &questio
   if (how.rule == Rule::Simulation)
     return read(is_contained(names, simulating) ? simulating : single, question.assumption);
 
-  // Behind a single assumption, the numbered ones are only the steps of its own proof.
+  // If the file has an unnumbered assumption, ignore the numbered ones, which are only intermediate steps of its proof.
   for (StringRef name : is_contained(names, single) ? ArrayRef<StringRef>() : ArrayRef(names))
     if (unsigned side = 0; name.starts_with(single) && to_integer(name.drop_front(single.size()), side, 10))
       if (ExitCode code = read(name, how.assumptionsOfSides[side]); code != ExitCode::Success)

@@ -49,7 +49,7 @@ static StringRef textOf(SMRange range) {
   return StringRef(range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer()));
 }
 
-/// Returns the names to which a definition gives a meaning in the whole model. They point into its text.
+/// Returns the global names that a definition introduces. They point into its source text.
 static std::vector<StringRef> namesDefinedBy(const ast::Definition &definition) {
   std::vector<StringRef> names;
   if (!definition.name.name.empty())
@@ -68,9 +68,9 @@ static std::vector<StringRef> namesDefinedBy(const ast::Definition &definition) 
   return names;
 }
 
-/// The model and the assumption are analyzed in one scope. A definition that comes with the assumption could therefore
-/// hide a built-in function, the library or a composition from the model, and the proof would be about another system.
-/// This refuses each definition of a name that the model mentions. The model's files are the first of `frontend`.
+/// Fails if the assumption's files define a name that the model mentions. Both are analyzed in one scope, so such a
+/// definition could shadow a built-in function, the library or a composition, and the proof would be about another
+/// system. The model's files come first in `frontend`.
 static Error checkNoNameIsHidden(const Frontend &frontend, size_t numModelFiles) {
   std::vector<StringRef> mentioned;
   for (const ast::SourceFile &file : make_range(frontend.files().begin(), frontend.files().begin() + numModelFiles))
@@ -87,7 +87,8 @@ static Error checkNoNameIsHidden(const Frontend &frontend, size_t numModelFiles)
 
 using Components = std::vector<const ComponentModel *>;
 
-/// Reads the model and the assumptions into `both`, and returns the latter. There are none after a diagnostic.
+/// Loads the model and the assumptions into `both`, and returns the assumptions. The list is empty if loading reported
+/// an error.
 static Expected<Components> readBesideModel(Workspace &both, const Session &session, const Workspace &workspace,
                                             const Question &question, MemoryBufferRef given) {
   Frontend &frontend = both.frontend();
@@ -103,7 +104,7 @@ static Expected<Components> readBesideModel(Workspace &both, const Session &sess
     return problem("there is no component in the file of the assumption that the model does not have");
   if (Error error = checkNoNameIsHidden(frontend, numModelFiles))
     return error;
-  // Without using a name of the model, a component can join DEFAULT or make buffers shared.
+  // Even without a name clash, a new component can change the system, by joining DEFAULT or by making buffers shared.
   if (partsOf(question.system, both.model()) != partsOf(question.system, workspace.model()))
     return problem("the definitions in '" + given.getBufferIdentifier() + "' would change '" + question.system +
                    "' itself; name a composition of the model, such as `||System = (A || B).`, and let "
@@ -111,7 +112,7 @@ static Expected<Components> readBesideModel(Workspace &both, const Session &sess
   return assumptions;
 }
 
-/// The first error of a text that is not written yet, with the line that has it.
+/// Returns the first error. One in the assumption quotes its line, since that text is not in a file yet.
 static std::string firstErrorIn(const Workspace &both) {
   const SourceMgr &sources = both.frontend().sourceManager();
   for (const Diagnostic &diagnostic : both.diagnostics().all()) {
@@ -125,7 +126,7 @@ static std::string firstErrorIn(const Workspace &both) {
   return "it does not compile";
 }
 
-/// It is empty if the source proves the question again.
+/// Returns why the emitted `source` does not prove the question when it is read back, or an empty string if it does.
 static std::string whyUnreadable(const Session &session, const Workspace &workspace, const Question &question,
                                  StringRef source, VerifyOptions how) {
   if (question.aim == Goal::Kind::Reaches)

@@ -7,7 +7,8 @@
 
 namespace tenon::driver {
 
-/// Says whether a file of assumptions defines a component. Assumptions about components with data have this form.
+/// Returns true if a file of assumptions defines a component, which is the form of assumptions about components with
+/// data.
 bool definesComponent(llvm::StringRef file);
 
 /// Answers a question under the assumption in the file of --assumption, which is compiled together with the model. A

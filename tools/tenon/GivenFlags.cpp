@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-/// Drops each `-D` of a name from the words so far, as a later `-U` or `-Wp,-D` does for a compiler.
+/// Removes each `-D` of a macro from the words so far, since a later `-U` or `-Wp,-D` overrides it.
 static void dropDefinitions(StringRef name, std::vector<const char *> &words) {
   for (size_t next = 0; next < words.size();) {
     StringRef definition = words[next];
@@ -37,7 +37,8 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, Options &
         dropDefinitions(flag.take_front(flag.find_first_of("=(")), rest);
     append_range(options.compilerFlags, flags);
   };
-  // Compilers put these words behind their own `-D` and `-U`, and one flag may take several of them.
+  // Collect the words of `-Wp,` and `-Xclang` for the end. Compilers apply them after their own `-D` and `-U`, and one
+  // flag may span several of them.
   SmallVector<StringRef> passedOn;
   for (size_t next = 0, length = 0; next < all.size(); next += length) {
     ArrayRef<StringRef> left = ArrayRef(all).drop_front(next);
@@ -49,7 +50,7 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, Options &
     }
     if (length > 0) {
       std::vector<std::string> kept = seq::meaningfulFlags(left.take_front(length), "");
-      // A slip in one of Tenon's options could look like such a flag, so it is not dropped without a word.
+      // Record the dropped flag for a remark, since it could be a misspelled option of Tenon.
       if (kept.empty() &&
           (left.front().starts_with("-f") || left.front().starts_with("-m") || left.front().starts_with("-i")))
         options.droppedFlags.push_back(left.front().str());

@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-/// The pages come first, because the report may go into their folder.
+/// Checks that the outputs can be written. The folder of the pages is prepared first, because the report may go into
+/// it.
 static Error prepareGradeOutputs(const Options &options) {
   if (Error error = checkOutputFiles(options))
     return error;
@@ -34,7 +35,7 @@ static GradeOptions gradeOptions(const Session &session) {
   WorkspaceOptions asking = session.workspaceOptions();
   how.sema = asking.sema;
   how.check = asking.check;
-  how.check.jobs = 1; // The jobs are for the submissions.
+  how.check.jobs = 1; // --jobs applies across submissions, not within one.
   how.beforeGrading = [&session, &options]() -> Error {
     std::unique_ptr<Workspace> exercise = session.open(options.arguments.front());
     if (!exercise || !exercise->refusesGoals())
@@ -45,7 +46,7 @@ static GradeOptions gradeOptions(const Session &session) {
   return how;
 }
 
-/// A slip in the exercise, such as a missing include with goals, changes every grade.
+/// Prints the exercise's warnings, since a mistake in it, such as a missing include with goals, changes every grade.
 static void warnAboutExercise(const Session &session) {
   if (std::unique_ptr<Workspace> workspace = session.open(session.options().arguments.front())) {
     workspace->diagnose();
@@ -75,7 +76,7 @@ ExitCode runGrade(Session &session) {
   });
   if (error)
     return session.fail(std::move(error));
-  // The grades are safe by now, whatever becomes of the pages.
+  // Write the pages last, so that a failure here cannot lose the grades.
   if (Error failure = options.pages.empty() ? Error::success() : writeGradePages(*book, options.pages))
     return session.fail(std::move(failure));
   if (!book->stopped.empty())

@@ -16,7 +16,7 @@ namespace tenon::driver {
 /// Remarks on each given option that has no effect in this call, according to the table of options.
 void remarkOnIgnoredOptions(const Session &session, const Invocation &call);
 
-/// Does the same for the command line of the session. It skips `tenon test`, which has to find its files first.
+/// Remarks on the ignored options of the session's command line. Skips `tenon test`, which has to find its files first.
 void remarkOnIgnoredOptions(const Session &session);
 
 /// Remarks on each of the named options that was given. A command calls this if only the content of its input shows

@@ -40,7 +40,7 @@ static Error writeLogsAsJUnit(const Session &session, const logs::LogReport &rep
 }
 
 static Error writeLogsAsPage(Workspace &workspace, const logs::LogReport &report, raw_ostream &os) {
-  constexpr uint64_t SmallGraph = 2000; // The page is about runs, and should not wait for the graph of the system.
+  constexpr uint64_t SmallGraph = 2000; // The page is about runs, so it should not wait for a large state graph.
   std::vector<Answer> answers;
   append_range(answers, map_range(report.logs, logs::answerOf));
   if (report.tests && report.tests->explanation)
@@ -56,7 +56,7 @@ static Error writeLogsAsPage(Workspace &workspace, const logs::LogReport &report
   return Error::success();
 }
 
-/// Without a workspace, there is no HTML report.
+/// Writes all requested reports, and the failing test. The HTML page is skipped if `workspace` is null.
 static ExitCode writeLogReport(const Session &session, Workspace *workspace, const logs::LogReport &report) {
   const Options &options = session.options();
   ExitCode code = report.exitCode();
@@ -82,14 +82,14 @@ static ExitCode writeLogReport(const Session &session, Workspace *workspace, con
   return session.finish(std::move(written), code);
 }
 
-/// The verdicts so far, for the case that a step of `follow` does not notice a limit.
+/// The verdicts so far, which are reported if `follow` overruns a limit and has to be abandoned.
 static struct {
-  std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it.
+  std::recursive_mutex mutex; ///< Recursive, since the out-of-memory handler may run in the thread that holds it.
   std::vector<logs::LogResult> results;
 } followedSoFar;
 
 static ExitCode writeLogsSoFar(const Session &session, const std::string &reason) {
-  followedSoFar.mutex.lock(); // The command must not go on to its own report.
+  followedSoFar.mutex.lock(); // Never unlocked, so that the command cannot write a second report.
   if (followedSoFar.results.empty())
     return session.undecided(reason);
   logs::LogReport report;
@@ -118,7 +118,7 @@ static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower
     if (Error error = logs::addOptionsOfModel(workspace->frontend(), wanted))
       return session.fail(std::move(error));
   auto follower = logs::Follower::create(workspace->lowering(), wanted, options.command == Command::Drive);
-  // A model of a log has open channels on purpose, so only the refusals of the review count, and not its warnings.
+  // Drop the review's warnings unless it refuses the goals, since a model for logs has open channels on purpose.
   DiagnosticEngine &diagnostics = workspace->lowering().theDiagnostics();
   if (size_t mark = diagnostics.all().size();
       follower && options.command == Command::Follow && !workspace->refusesGoals(wanted.system))
@@ -141,7 +141,7 @@ ExitCode runFollow(Session &session) {
       sources.push_back({file});
     setLogsSoFar(logs::placeholderResults(sources, follower.options()));
     session.onGiveUp = writeLogsSoFar;
-    // The line of progress would erase the events that somebody is typing.
+    // Show no progress line while the user types events at the terminal, since it would erase them.
     std::optional<Activity> activity;
     if (!is_contained(session.options().arguments, "-") || !sys::Process::StandardInIsUserInput())
       activity.emplace("following a log");

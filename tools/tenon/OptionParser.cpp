@@ -21,9 +21,9 @@ namespace tenon::driver {
 
 namespace {
 
-/// The objects through which LLVM's parser knows the commands and options.
+/// The objects that register the commands and options with LLVM's parser.
 struct Registration {
-  /// An option as LLVM has it. `givenValues` returns one text for each value on the command line, and an empty text for
+  /// A registered option. `givenValues` returns one string for each value on the command line, and an empty string for
   /// a flag that is set.
   struct Entry {
     const OptionRow *row;
@@ -88,8 +88,8 @@ struct Registration {
   }
 
   cl::OptionCategory category{"Options"};
-  std::deque<cl::SubCommand> subcommands = makeSubcommands(); ///< They are in the order of commandTable().
-  /// LLVM adds a positional option only to the subcommands that exist already.
+  std::deque<cl::SubCommand> subcommands = makeSubcommands(); ///< In the order of commandTable().
+  /// Must follow `subcommands`, since LLVM adds a positional option only to existing subcommands.
   cl::list<std::string> arguments{cl::Positional, cl::desc("FILE..."), cl::sub(cl::SubCommand::getAll()),
                                   cl::cat(category)};
   std::vector<Entry> entries;
@@ -121,7 +121,8 @@ static CommandEntry describeCommand(const CommandRow &command, cl::SubCommand &s
   return entry;
 }
 
-/// A heading with a prefix gets the options whose description has that prefix, and any other lists its options.
+/// Returns the option groups of the help. A heading with a prefix selects the options whose descriptions have that
+/// prefix, and any other lists its options by name.
 static std::vector<OptionGroup> describeHeadings() {
   static std::map<StringRef, std::string> names;
   MapVector<StringRef, StringRef> prefixes;
@@ -161,13 +162,13 @@ const ProgramEntry &programEntry() {
 // Parsing
 //===----------------------------------------------------------------------===//
 
-/// Returns "a file name" or the like if the option takes a name, and else an empty text.
+/// Returns a phrase such as "a file name" if the option takes a name, or else an empty string.
 static StringRef expectedName(const OptionRow &row) {
   StringRef kind = row.value.placeholder;
   return kind == "file" ? "a file name" : kind == "folder" ? "a folder name" : kind == "name" ? "a name" : "";
 }
 
-/// Returns the message for an option that only other commands have, and an empty text for any other word.
+/// Returns the error message if the word is an option of other commands only, or else an empty string.
 static std::string foreignOptionMessage(StringRef word, const CommandRow &command) {
   CommandSet owners;
   std::string spelling;
@@ -181,8 +182,9 @@ static std::string foreignOptionMessage(StringRef word, const CommandRow &comman
   return command.name.str() + " has no option " + spelling + "; it is for " + commandNames("and", owners);
 }
 
-/// Answers `--help`, and refuses the mistakes that LLVM's parser would miss or explain badly. `words` follow the name
-/// of the program, and `command` is null if they begin with no command. Returns an exit code if the run ends here.
+/// Handles `--help`, and reports the mistakes that LLVM's parser would miss or explain badly. `words` follow the
+/// program's name, and `command` is null if they do not begin with a command. Returns an exit code if the run ends
+/// here.
 static std::optional<ExitCode> answerBeforeParsing(ArrayRef<char *> words, const CommandRow *command) {
   std::string mistake;
   for (size_t i = 0; i < words.size() && StringRef(words[i]) != "--"; ++i) {
@@ -213,7 +215,7 @@ static std::optional<ExitCode> answerBeforeParsing(ArrayRef<char *> words, const
   return ExitCode::BadInput;
 }
 
-/// Returns the commands in which the option accepts this one of its choices.
+/// Returns the commands in which the option accepts the value `choice`.
 static CommandSet commandsWithChoice(const OptionRow &row, StringRef choice) {
   CommandSet commands = row.commands;
   for (const OptionVariant &variant : row.variants)
@@ -222,7 +224,7 @@ static CommandSet commandsWithChoice(const OptionRow &row, StringRef choice) {
   return commands;
 }
 
-/// Stores the values of one option, or the default of the command if there are none.
+/// Stores the values of one option, or the command's default if there are none. Returns false after a usage error.
 static bool storeValues(const OptionRow &row, std::vector<std::string> given, Command command) {
   std::string spelling = spellingOf(row.name);
   if (given.size() > 1 && row.value.arity == OptionValue::Arity::Single)
@@ -259,7 +261,7 @@ std::expected<Options, ExitCode> parseWords(ArrayRef<char *> words) {
   std::vector<const char *> own = withoutCompilerFlags(words, options);
   if (!cl::ParseCommandLineOptions(static_cast<int>(own.size()), own.data(), "", &errs()))
     return std::unexpected(ExitCode::BadInput);
-  if (hasShortHelp()) { // A single -h has been answered above.
+  if (hasShortHelp()) { // answerBeforeParsing() has already handled a lone -h.
     usageError("-h cannot be combined with other letters");
     return std::unexpected(ExitCode::BadInput);
   }

@@ -29,8 +29,9 @@ using Arity = OptionValue::Arity;
 //===----------------------------------------------------------------------===//
 
 constexpr CommandSet LogCommands = Follow | Drive;
-constexpr CommandSet ProgramCommands = Check | Test | Repair | View; ///< They read C programs as well as models.
-constexpr CommandSet GoalCommands = ProgramCommands | Verify | Animate | Grade | Lsp; ///< They decide goals.
+constexpr CommandSet ProgramCommands = Check | Test | Repair | View; ///< The commands that also read C programs.
+/// The commands that decide goals.
+constexpr CommandSet GoalCommands = ProgramCommands | Verify | Animate | Grade | Lsp;
 constexpr CommandSet ModelCommands = GoalCommands | LogCommands | Interface | Synthesize | Lts | Compare;
 constexpr CommandSet AllCommands = ModelCommands | Fmt | Guide | Help | Completion | Man;
 
@@ -125,8 +126,8 @@ OptionValue sessionFields(logs::FollowOptions &target) {
           }};
 }
 
-/// As for a C compiler, a macro without a value is 1, and a later definition replaces an earlier one. The row must
-/// follow that of -p.
+/// Parses -D. As in a C compiler, a macro without a value is 1, and a later definition replaces an earlier one. Its row
+/// must follow that of -p.
 OptionValue definitions(Options &options) {
   return {Arity::Attached, "NAME=VALUE", [&options](StringRef word) -> Error {
             auto [name, value] = word.split('=');
@@ -138,7 +139,7 @@ OptionValue definitions(Options &options) {
           }};
 }
 
-/// The row must follow that of -D.
+/// Parses --every. Its row must follow that of -D.
 OptionValue sizes(Options &options) {
   return {Arity::Single, "constant", [&options](StringRef word) -> Error {
             auto [name, range] = word.split('=');
@@ -499,7 +500,7 @@ private:
         .unless(IgnoredForPrograms);
   }
 
-  /// Options.cpp computes the defaults that depend on the machine.
+  /// Adds the options for limits. Options.cpp computes the defaults that depend on the machine.
   void addLimits() {
     heading = {"Limits"};
     add("timeout", ModelCommands | Fmt, amount(o.timeout, 0, "seconds"), "Stop after this time (default: no limit)")
@@ -566,7 +567,7 @@ private:
         .except({Lts, "Log the progress"})
         .except({Animate, "Also show the library's variables, and all waiting threads"})
         .except({LogCommands, "Shorten no list or trace, and add statistics"})
-        // The commands test and animate have text beside or within their JSON.
+        // `test` and `animate` are exempt, since they also write text beside or within their JSON.
         .unless(
             ignoredIf([](Call call) { return call.options.json && !(Test | Animate).contains(call.options.command); },
                       "JSON always has all details"));
@@ -753,7 +754,7 @@ private:
                           "standard input cannot be formatted in place"));
     add("check", Fmt, flag(o.checkFormat),
         "Only list the files that need formatting, and exit with 1 if there are any");
-    // Editors pass these two to every language server.
+    // Accept and ignore these two options, which editors pass to every language server.
     auto discard = [](StringRef) { return Error::success(); };
     add("stdio", Lsp, {Arity::Flag, "", discard}, "");
     add("clientProcessId", Lsp, {Arity::Single, "N", discard}, "");
@@ -761,7 +762,7 @@ private:
 
   std::deque<OptionRow> &rows;
   Options &o;
-  OptionHeading heading; ///< The rows that are added next stand under this heading.
+  OptionHeading heading; ///< The heading for the rows that are added next.
 };
 
 } // namespace

@@ -16,7 +16,7 @@
 
 namespace tenon::driver {
 
-/// What the conditions of an option are tested on.
+/// The options and input files of a call, on which the conditions of an option are tested.
 struct Invocation {
   const Options &options;
   /// The inputs of a command that takes both models and C programs. The list is empty for other commands, and until
@@ -36,12 +36,12 @@ struct OptionCondition {
   std::string text; ///< The reason for a remark, or the message of a refusal, in which `{}` stands for the option.
 };
 
-/// How an option differs in some of its commands. An empty member is the same as in the row.
+/// How an option differs in some of its commands. An empty member inherits the row's value.
 struct OptionVariant {
   CommandSet commands;
   llvm::StringRef help;
-  std::string defaultValue = {};          ///< It is written as on the command line.
-  std::vector<OptionChoice> choices = {}; ///< These commands accept only these values.
+  std::string defaultValue = {}; ///< The default, written as on the command line.
+  std::vector<OptionChoice> choices = {}; ///< If not empty, the only values that these commands accept.
 };
 
 /// A heading of the help. `--help` drops `prefix` from the descriptions below it, and the manuals keep it.
@@ -51,10 +51,10 @@ struct OptionHeading {
 
 /// One option. Two rows may have the same name if they have no command in common.
 struct OptionRow {
-  llvm::StringRef name; ///< The name has no dashes.
+  llvm::StringRef name; ///< The name without dashes.
   CommandSet commands;
   OptionValue value;
-  llvm::StringRef help; ///< An option without help is accepted, but is not listed.
+  llvm::StringRef help; ///< The description. If it is empty, the option is accepted but not listed.
   OptionHeading heading;
   std::vector<OptionVariant> variants = {};
   std::vector<OptionCondition> conditions = {};
@@ -68,23 +68,24 @@ struct OptionRow {
     return *this;
   }
 
-  /// Returns null if the command has the option as the row describes it.
+  /// Returns the option's variant for a command, or null if the row applies unchanged.
   const OptionVariant *variantFor(Command command) const;
   bool isGiven(const Options &options) const;
-  /// Says whether `word` is just the option's name, so that the next word of the command line is its value.
+  /// Returns true if `word` is just the option's name, so that the next word of the command line is its value.
   bool takesWordAfter(llvm::StringRef word) const {
     return value.arity != OptionValue::Arity::Flag && word.ltrim('-') == name;
   }
-  /// Says whether a word of the command line gives this option, as `--jobs`, `--jobs=2` and `-DN=3` do.
+  /// Returns true if a word of the command line gives this option, as `--jobs`, `--jobs=2` and `-DN=3` do.
   bool matches(llvm::StringRef word) const;
-  /// Returns the first condition with this response that holds, or null. It is also null if the option is not given.
+  /// Returns the first condition with this response that holds. Returns null if there is none, or if the option is not
+  /// given.
   const OptionCondition *findCondition(OptionCondition::Response response, const Invocation &call) const;
 };
 
 struct OptionTable {
-  /// The rows store their values here. It has the defaults until the command line is parsed.
+  /// The values that the rows store. Holds the defaults until the command line is parsed.
   Options parsed;
-  /// The help shows the headings in the order of the rows, and the parser stores the values in that order.
+  /// All options. Their order determines the order of the help's headings, and the order in which values are stored.
   std::deque<OptionRow> rows;
 };
 
@@ -99,7 +100,7 @@ const OptionRow *findOption(llvm::StringRef word, Command command);
 /// Returns the name of an option with its dashes, as in `-o` and `--quiet`.
 std::string spellingOf(llvm::StringRef name);
 
-/// Returns the invocation as far as the command line shows it.
+/// Returns the Invocation with the input files that the command line names directly.
 Invocation invocationOf(const Options &options);
 
 } // namespace tenon::driver

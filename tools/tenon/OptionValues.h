@@ -35,10 +35,10 @@ struct OptionValue {
   };
 
   Arity arity;
-  llvm::StringRef placeholder; ///< The help shows it in place of the value, as in `--timeout=SECONDS`.
+  llvm::StringRef placeholder; ///< The value's name in the help, as in `--timeout=SECONDS`.
   /// Parses and stores one value. The message of an error continues the option's name: "takes a positive number".
   std::function<llvm::Error(llvm::StringRef)> store;
-  std::vector<OptionChoice> choices = {}; ///< If there are any, the parser accepts no other value.
+  std::vector<OptionChoice> choices = {}; ///< If not empty, the only values that the parser accepts.
 };
 
 namespace values {
@@ -95,7 +95,7 @@ inline OptionValue amount(double &target, double initial, llvm::StringRef unit) 
   return {OptionValue::Arity::Single, unit, [&target, unit](llvm::StringRef word) -> llvm::Error {
             if (!llvm::to_float(word, target) || !(target > 0))
               return problem("takes a positive number of " + unit + ", and not '" + word + "'");
-            // Larger amounts mean that there is no limit, and would overflow the clock or a count of bytes.
+            // Cap the amount, since a larger one is effectively unlimited and would overflow the clock or a byte count.
             constexpr double Largest = 1e9;
             target = std::min(target, Largest);
             return llvm::Error::success();

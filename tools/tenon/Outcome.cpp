@@ -33,7 +33,8 @@ void Outcome::keep(const DiagnosticEngine &engine) {
 
 void Outcome::keep(PlacedDiagnostic diagnostic) {
   std::scoped_lock lock(mutex);
-  // Only `check` works on one file after the other. Other commands read further files for the sake of the first.
+  // Attribute the diagnostic to the current input for `check`, which handles its files in turn. For other commands, the
+  // first file is the subject.
   if (!inputs.empty()) {
     const Input &input = options.command == Command::Check ? inputs.back() : inputs.front();
     diagnostic.input = input.file;
@@ -92,7 +93,7 @@ void Outcome::printKnown(ArrayRef<Answer> open) {
     append_range(outline, concat<const Answer>(reports.back().results, open));
   ReportOptions how = style();
   how.hasSummary = false;
-  // A failure to write shows again when the rest is written.
+  // Ignore a write error here, since it recurs when the rest is written.
   consumeError(writeOutput("-", [&](raw_ostream &os) {
     writeRest(reports, how, 0, os);
     return Error::success();
@@ -103,7 +104,7 @@ void Outcome::continueIn(FileReport &report) {
   std::scoped_lock lock(mutex);
   if (!isLastOpen || reports.back().outline.empty())
     return;
-  // The verdicts on controllers come first, and have not been kept.
+  // Only the verdicts on controllers, which come first, were not stored earlier. Move them after the printed results.
   report.results.resize(report.results.size() - reports.back().results.size());
   report.results.insert(report.results.begin(), reports.back().results.begin(), reports.back().results.end());
   report.outline = reports.back().outline;
@@ -113,7 +114,7 @@ void Outcome::writeRest(ArrayRef<FileReport> all, ReportOptions how, double seco
   std::scoped_lock lock(mutex);
   how.namesFiles =
       options.command == Command::Check && !all_of(options.arguments, isCFile) && options.arguments.size() > 1;
-  if (printedBytes == 0) { // The text of a long run need not be held in memory.
+  if (printedBytes == 0) { // Stream the text, so that a long run is not held in memory.
     uint64_t start = os.tell();
     writeText(all, how, seconds, os);
     printedBytes = os.tell() - start;
@@ -154,7 +155,7 @@ std::vector<PlacedDiagnostic> Outcome::diagnostics() {
 }
 
 std::vector<Alert> Outcome::alerts(ArrayRef<FileReport> all) {
-  // The input of a C program is named by all its files together, and the first of them stands for it.
+  // A C program's input name joins all its files, so use the first of them.
   auto fileOf = [&](StringRef input) -> std::string {
     if (is_contained(options.arguments, input))
       return input.str();
@@ -199,7 +200,7 @@ Error Outcome::print(function_ref<void(raw_ostream &)> content) {
   });
 }
 
-/// There is one for each input of the call, named as the command would name it.
+/// Returns one report for each input, with the results so far and the name that the command would give it.
 std::vector<FileReport> Outcome::knownReports() const {
   std::vector<FileReport> all;
   std::vector<std::string> together;
@@ -220,8 +221,8 @@ std::vector<FileReport> Outcome::knownReports() const {
   return all;
 }
 
-/// A run that ends early may not have seen all that its model includes. So it replaces only an earlier report, which
-/// begins as no input does.
+/// Returns true if an aborted run may overwrite the file of -o. Such a run may not know all files that its model
+/// includes, so it overwrites only an earlier JSON report, which begins with `{` as no model does.
 bool Outcome::mayReplaceOutput() const {
   if (errorToBool(checkMainOutput(options)))
     return false;

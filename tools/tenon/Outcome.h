@@ -53,7 +53,7 @@ public:
   /// Returns the SARIF alerts for these reports and for the stored diagnostics.
   std::vector<Alert> alerts(llvm::ArrayRef<FileReport> all);
   size_t warningCount();
-  /// Says whether a diagnostic was stored directly, and not copied from an input's DiagnosticEngine.
+  /// Returns true if a diagnostic was stored directly, rather than copied from an input's DiagnosticEngine.
   bool hasFailures();
   /// Returns the options for writing a text report.
   ReportOptions style(bool asSource = false);
@@ -62,7 +62,7 @@ public:
   void protectOutput();
   /// Writes the output of the command, after which close() adds nothing.
   llvm::Error write(llvm::function_ref<llvm::Error(llvm::raw_ostream &)> content);
-  /// Does the same as write(), for content whose generation cannot fail.
+  /// Like write(), for content whose generation cannot fail.
   llvm::Error print(llvm::function_ref<void(llvm::raw_ostream &)> content);
   /// Declares that the command writes to standard output interactively, so that close() adds nothing.
   void beginDialog();
@@ -73,7 +73,7 @@ public:
 private:
   struct Input {
     std::string file;
-    const DiagnosticEngine *engine; ///< The pointer is only compared, since the engine may be destroyed.
+    const DiagnosticEngine *engine; ///< Never dereferenced, since the engine may be destroyed.
     std::vector<PlacedDiagnostic> diagnostics = {};
   };
 
@@ -81,13 +81,14 @@ private:
   bool mayReplaceOutput() const;
 
   const Options &options;
-  std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it.
+  std::recursive_mutex mutex; ///< Recursive, since the out-of-memory handler may run in the thread that holds it.
   std::vector<Input> inputs;
   std::vector<PlacedDiagnostic> failures;
   std::vector<FileReport> reports;
-  bool isLastOpen = false; ///< The last report lacks some results.
+  bool isLastOpen = false; ///< True if the last report still lacks some results.
   std::string expectedFile;
-  llvm::MapVector<const Question *, std::vector<Answer>> expected; ///< The keys are only compared.
+  /// The provisional answers to each question. The keys are never dereferenced.
+  llvm::MapVector<const Question *, std::vector<Answer>> expected;
   std::vector<std::shared_ptr<const void>> owners;
   size_t printedBytes = 0;
   std::optional<Answer> question;

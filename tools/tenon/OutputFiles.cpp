@@ -17,19 +17,19 @@ namespace tenon::driver {
 
 namespace {
 
-/// A file that an option names.
+/// An output file that an option names.
 struct OutputFile {
   StringRef option, path;
   FileKind kind = FileKind::Report;
-  bool isNewVersion = false;      ///< It gets the first argument's source, repaired or formatted.
-  StringRef markup = StringRef(); ///< The format of a report in XML or HTML.
+  bool isNewVersion = false; ///< True if the file receives the repaired or formatted source of the first argument.
+  StringRef markup = StringRef(); ///< "XML" or "HTML" for a report in that format, and otherwise empty.
 
   bool isReport() const { return kind == FileKind::Report && !isNewVersion; }
 };
 
 } // namespace
 
-/// Says whether -o gets a new version of the model, rather than a report about it.
+/// Returns true if -o receives a new version of the model, rather than a report about it.
 static bool writesNewVersion(const Options &options) {
   bool isReport = options.diff || options.json || options.isMutation() || options.isProgramRepair();
   return options.command == Command::Fmt || (options.command == Command::Repair && !isReport);
@@ -63,7 +63,7 @@ static OutputFile mainOutputOf(const Options &options) {
   return {"-o", options.output, kindOfOutput(options), writesNewVersion(options)};
 }
 
-/// The file of -o comes first.
+/// Returns all output files of the call, starting with that of -o.
 static std::vector<OutputFile> outputsOf(const Options &options) {
   std::vector<OutputFile> files = {
       mainOutputOf(options),
@@ -78,7 +78,7 @@ static std::vector<OutputFile> outputsOf(const Options &options) {
   return files;
 }
 
-/// The files need not exist yet.
+/// Returns true if two paths name the same file, which need not exist yet.
 static bool isSameFile(StringRef a, StringRef b) {
   auto folder = [](StringRef path) { return sys::path::has_parent_path(path) ? sys::path::parent_path(path) : "."; };
   return a == b || sys::fs::equivalent(a, b) ||
@@ -88,7 +88,7 @@ static bool isSameFile(StringRef a, StringRef b) {
 Error checkOutputsDiffer(const Options &options) {
   std::vector<OutputFile> files = outputsOf(options);
   for (auto [position, later] : enumerate(files)) {
-    if (later.path == "-" && later.kind == FileKind::Model) // Assumptions and contracts may follow the report.
+    if (later.path == "-" && later.kind == FileKind::Model) // These may follow the report on standard output.
       continue;
     for (const OutputFile &earlier : ArrayRef(files).take_front(position))
       if (isSameFile(earlier.path, later.path))
@@ -99,12 +99,13 @@ Error checkOutputsDiffer(const Options &options) {
   return Error::success();
 }
 
-/// Logs and submissions may have any name.
+/// Returns true if the command's inputs are logs or submissions, which may have any file name.
 static bool readsAnyName(const Options &options) {
   return options.command == Command::Follow || options.command == Command::Grade;
 }
 
-/// Returns the file argument that directly follows an output on the command line, as it does after `-o PATTERN`.
+/// Returns the input file that directly follows an output on the command line, as happens when the shell expands `-o
+/// *.log`.
 static std::optional<StringRef> argumentBehind(const Options &options, StringRef path) {
   for (auto [word, next] : zip(options.words, drop_begin(options.words)))
     if (word == path && is_contained(options.arguments, next) && sys::fs::exists(next))
@@ -112,7 +113,7 @@ static std::optional<StringRef> argumentBehind(const Options &options, StringRef
   return std::nullopt;
 }
 
-/// Says whether the output and the arguments are all the files in the output's folder whose names end so.
+/// Returns true if every file in the output's folder with this ending is the output or an argument.
 static bool namesAllFiles(const Options &options, StringRef path, StringRef ending) {
   std::error_code error;
   StringRef folder = sys::path::has_parent_path(path) ? sys::path::parent_path(path) : ".";
@@ -125,8 +126,8 @@ static bool namesAllFiles(const Options &options, StringRef path, StringRef endi
   return true;
 }
 
-/// Says whether the output seems to be the first file of a pattern, as in `-o *.txt`. A model is often written beside
-/// another one, so it takes more evidence than a report.
+/// Returns true if the output seems to be the first match of a shell pattern, as in `-o *.txt`. This needs more
+/// evidence for a model than for a report, since models are often written beside other models.
 static bool beginsPattern(const Options &options, const OutputFile &file) {
   std::optional<StringRef> next = argumentBehind(options, file.path);
   StringRef extension = sys::path::extension(file.path);
@@ -137,7 +138,7 @@ static bool beginsPattern(const Options &options, const OutputFile &file) {
                              namesAllFiles(options, file.path, extension));
 }
 
-/// Says whether a text begins like a report of `follow` or `grade`, in JSON, CSV or text.
+/// Returns true if a text begins like a report of `follow` or `grade`, in JSON, CSV or text.
 static bool isReportOnInputs(StringRef text) {
   constexpr size_t LongestFirstLine = 1 << 16;
   static const Regex Beginning(
@@ -155,7 +156,7 @@ static Error checkIsEarlierReport(const Options &options, const OutputFile &file
     return problem(file.option + " would replace '" + file.path + "', which is not " + file.markup);
   if (!readsAnyName(options) || options.arguments.empty() || isReportOnInputs(text))
     return Error::success();
-  // A rotated log, such as `app.log.1`, begins with the name of the current one.
+  // Also match a rotated log such as `app.log.1`, whose name begins with that of the current log.
   auto isNamedAlike = [&](StringRef input) {
     return input != "-" && fileIdentity(input) &&
            (sys::path::extension(input) == sys::path::extension(file.path) || file.path.starts_with(input));

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-/// A log may have gigabytes, so it is read line by line.
+/// Adds the log's lines around the event. Reads line by line, since a log may have gigabytes.
 static void addLinesAround(RejectedEvent &event) {
   constexpr uint64_t LinesBefore = 5, LinesAfter = 2;
   constexpr size_t MaxLength = 1000;
@@ -21,7 +21,7 @@ static void addLinesAround(RejectedEvent &event) {
   std::vector<std::string> lines;
   std::string line;
   for (uint64_t number = 1; number <= event.line + LinesAfter && std::getline(log, line); ++number) {
-    // Packed files and UTF-16 have zero bytes in their first line.
+    // Give up on compressed files and UTF-16, which have zero bytes in their first line.
     if (StringRef(line).contains('\0'))
       return;
     if (number >= event.firstLine)

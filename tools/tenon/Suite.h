@@ -16,9 +16,9 @@
 
 namespace tenon::driver {
 
-/// One file of a suite, or a folder without such files. The strings need not be valid UTF-8.
+/// One file of a suite, or a folder that has no test files. The strings need not be valid UTF-8.
 struct TestCase {
-  /// The first four are the exit codes of `tenon check`.
+  /// The first four values equal the exit codes of `tenon check`.
   enum class Status { Passed, Failed, Error, Undecided, Skipped, Unchecked };
 
   std::string path;
@@ -26,16 +26,16 @@ struct TestCase {
   std::string summary = {};  ///< One line: the tally of the goals, or the reason for the status.
   std::string details = {};  ///< The messages, and the results that are not as expected.
   std::string report = {};   ///< The JSON of `tenon check`, if it was requested and the check finished.
-  std::string includer = {}; ///< A file of the suite that includes this one, and that no other includes.
+  std::string includer = {}; ///< A file of the suite that includes this one, and is not included itself.
   double seconds = 0;
-  std::string output = {};        ///< The output that the JUnit report has for a passed case.
+  std::string output = {}; ///< The `system-out` text of a passed case in the JUnit report.
   std::vector<Alert> alerts = {}; ///< The SARIF alerts, if they were requested and the check finished.
 };
 
-/// Returns the files among `paths`, and the models and C programs below the folders in the order of their names. Each
-/// comes once, and is Unchecked unless there is a reason not to check it. What matches one of the patterns in
-/// `excluded` is left out. Only a malformed pattern is an error.
-/// C++ files in a folder count only with `takesCxx`, since a suite of models may have C++ adapters for `tenon drive`.
+/// Returns the files among `paths`, and the models and C programs below the folders, sorted by name. Each appears once,
+/// and is Unchecked unless there is a reason to skip it. Paths that match a pattern in `excluded` are omitted. Only a
+/// malformed pattern is an error. C++ files in a folder count only with `takesCxx`, since a suite of models may have
+/// C++ adapters for `tenon drive`.
 llvm::Expected<std::vector<TestCase>> findTests(llvm::ArrayRef<std::string> paths, llvm::ArrayRef<std::string> excluded,
                                                 bool takesCxx);
 

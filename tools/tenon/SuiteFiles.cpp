@@ -21,11 +21,11 @@ namespace {
 
 class TestFinder {
 public:
-  std::vector<std::pair<StringRef, GlobPattern>> excluded; ///< Each pattern comes with its text.
+  std::vector<std::pair<StringRef, GlobPattern>> excluded; ///< The patterns of --exclude, each with its text.
   bool takesCxx = false;
   std::vector<TestCase> found;
 
-  /// They come last, because a later argument may name one of them.
+  /// Adds the files in other input formats as skipped. Call this last, because a later argument may name one of them.
   void addOtherInputs() {
     for (const std::string &path : otherInputs)
       add({path, TestCase::Status::Skipped,
@@ -34,7 +34,7 @@ public:
                .str()});
   }
 
-  /// What the command line names is checked whatever its name and kind are.
+  /// Adds a path from the command line. A file is checked whatever its extension and type are.
   void addNamed(const std::string &path) {
     if (isExcluded(path) || isInExcludedFolder(path))
       return;
@@ -53,8 +53,8 @@ private:
     return name.starts_with(".") && name != "." && name != "..";
   }
 
-  /// A pattern may match the whole path, or what follows any of its slashes. The folders `.` and `..` are not hidden,
-  /// so a pattern for hidden names, such as `.*`, does not match them.
+  /// Returns true if a pattern matches the whole path, or its rest after any slash. A pattern for hidden names, such as
+  /// `.*`, does not match `.` and `..`.
   bool isExcluded(StringRef path) const {
     for (path = path.rtrim('/'); !path.empty(); path = path.split('/').second) {
       for (const auto &[text, pattern] : excluded)
@@ -64,7 +64,8 @@ private:
     return false;
   }
 
-  /// The working folder and those above it do not count, so that it does not matter where a project is kept.
+  /// Returns true if a parent folder is excluded. The working folder and its ancestors are exempt, so that a project's
+  /// location does not matter.
   bool isInExcludedFolder(StringRef path) const {
     for (path = sys::path::parent_path(path); !path.empty(); path = sys::path::parent_path(path))
       if (isExcluded(path) && !(realPathOf(".") + "/").starts_with(realPathOf(path) + "/"))
@@ -72,7 +73,8 @@ private:
     return false;
   }
 
-  /// A link in another folder is a test of its own, because it finds other includes there.
+  /// Adds a test unless it is a duplicate. A link in another folder is a separate test, because it resolves its
+  /// includes there.
   void add(TestCase test) {
     ++candidates;
     std::string folder = realPathOf(sys::path::has_parent_path(test.path) ? sys::path::parent_path(test.path) : ".");
@@ -89,14 +91,14 @@ private:
     if (error)
       add({folder, TestCase::Status::Error, "cannot read this folder: " + error.message()});
     sort(paths);
-    // CMake keeps the programs with which it probes the compiler in CMakeFiles.
+    // Skip hidden entries, and CMakeFiles, where CMake keeps the programs that probe the compiler.
     for (const std::string &path : paths)
       if (StringRef name = sys::path::filename(path); !name.starts_with(".") && name != "CMakeFiles")
         addEntry(path);
   }
 
-  /// Tools write files in the other formats that `check` reads, such as `.i` and `.dot`, beside those that people
-  /// write. So they are no tests, but nobody should believe that they have passed.
+  /// Records a file in another format that `check` reads, such as `.i` or `.dot`. These are usually generated, so they
+  /// are not tests, but they are listed as skipped so that nobody assumes they passed.
   void noteOtherInput(const std::string &path) {
     if ((isCFile(path) || inputFormatOf(path, "") != InputFormat::Source) && !isExcluded(path))
       otherInputs.push_back(path);
@@ -107,7 +109,7 @@ private:
     std::error_code error = sys::fs::status(path, status);
     bool isTest =
         is_contained({".c", ".fsp", ".lts"}, sys::path::extension(path).lower()) || (takesCxx && isCxxFile(path));
-    // What cannot be looked at may be a folder of models.
+    // An entry without read permission may be a folder of models, so it is reported below.
     if (!isTest && !is_directory(status) && error != std::errc::permission_denied)
       return noteOtherInput(path);
     if (isExcluded(path))
@@ -118,7 +120,7 @@ private:
       add({path});
     else if (!is_directory(status))
       add({path, TestCase::Status::Skipped, "it is not a regular file"});
-    else if (sys::fs::is_symlink_file(path)) // It may lead in a circle, or out of the suite.
+    else if (sys::fs::is_symlink_file(path)) // A link may form a cycle, or lead out of the suite.
       add({path, TestCase::Status::Skipped, "it is a link to a folder; name it to check its files"});
     else
       addFolder(path);
@@ -126,7 +128,7 @@ private:
 
   std::vector<std::string> otherInputs;
   std::set<std::pair<std::string, std::string>> seen;
-  size_t candidates = 0; ///< It also counts what is excluded, or was seen before.
+  size_t candidates = 0; ///< The number of tests seen, including excluded ones and duplicates.
 };
 
 } // namespace

@@ -15,7 +15,7 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-/// In the order of TestCase::Status.
+/// The name of each TestCase::Status.
 static constexpr StringRef StatusNames[] = {"passed", "failed", "error", "undecided", "skipped", "unchecked"};
 
 static StringRef nameOf(TestCase::Status status) {
@@ -94,7 +94,7 @@ static std::string xmlText(StringRef text, bool isAttribute = false) {
   std::string escaped;
   raw_string_ostream os(escaped);
   printHTMLEscaped(printable(text, "\t\n\r"), os);
-  // A reader would turn white space in an attribute into blanks, and a carriage return into a line feed.
+  // Escape the white space that XML parsers normalize: any in an attribute, and a carriage return anywhere.
   for (char c : StringRef(isAttribute ? "\r\t\n" : "\r"))
     escaped = join(split(escaped, c), "&#" + std::to_string(c) + ";");
   return escaped;
@@ -104,7 +104,8 @@ static std::string xmlAttribute(StringRef name, StringRef value) {
   return (" " + name + "=\"" + xmlText(value, /*isAttribute=*/true) + "\"").str();
 }
 
-/// Readers group the cases by their class, and take dots in it for the levels of a package.
+/// Returns the JUnit class name for a path's folder. JUnit tools group cases by class, and treat dots as package
+/// separators.
 static std::string classOfTest(StringRef path) {
   std::string name = "tenon";
   for (StringRef folder : split(sys::path::parent_path(path), '/'))
@@ -115,7 +116,7 @@ static std::string classOfTest(StringRef path) {
 
 static void writeJUnitCase(const TestCase &test, raw_ostream &os) {
   constexpr size_t MaxDetails = size_t(1) << 20; // libxml2 refuses texts of ten megabytes.
-  // In the order of TestCase::Status. What is undecided must not look like a pass.
+  // The XML element for each TestCase::Status. An undecided test is an error, so that it cannot look like a pass.
   constexpr StringRef Elements[] = {"", "failure", "error", "error", "skipped", "skipped"};
   StringRef element = Elements[static_cast<size_t>(test.status)];
   os << "    <testcase" << xmlAttribute("classname", classOfTest(test.path)) << xmlAttribute("name", test.path)
@@ -131,7 +132,7 @@ static void writeJUnitCase(const TestCase &test, raw_ostream &os) {
   os << ">\n      <" << element << xmlAttribute("message", test.summary);
   if (element != "skipped")
     os << xmlAttribute("type", nameOf(test.status));
-  // Some readers show only the text, and not the message.
+  // Always give the element a text, since some JUnit tools do not show its message.
   StringRef text = test.details.empty() ? test.summary : test.details;
   os << '>' << xmlText(text.take_front(MaxDetails))
      << (text.size() > MaxDetails ? "\n(The rest is cut off; `tenon check` prints all of it.)" : "") << "</" << element

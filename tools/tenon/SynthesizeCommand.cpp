@@ -9,7 +9,8 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-/// The one that is named; otherwise all controllers, or all questions of compatibility if there is no controller.
+/// Returns the named controller. Without a name, returns all controllers, or all compatibility checks if there is no
+/// controller.
 static Expected<std::vector<const CompositeModel *>> wantedControllers(const Model &model,
                                                                        ArrayRef<std::string> names) {
   bool hasController = any_of(model.composites, [](const CompositeModel &one) { return one.isController(); });
@@ -57,7 +58,7 @@ ExitCode runSynthesize(Session &session) {
   lowering.warnOfDeferred();
   if (session.printDiagnostics(*workspace) || file.results.size() != wanted->size())
     return ExitCode::BadInput;
-  // The file may hold an earlier controller, which a report of failure must not replace.
+  // Print a failure to standard output, so that it does not overwrite an earlier controller in the file of -o.
   if (!hasSource && !options.json && options.output != "-") {
     writeText(file, session.outcome().style(), session.seconds(), outs());
     outs().flush();

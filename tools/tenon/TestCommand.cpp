@@ -22,7 +22,7 @@ namespace tenon::driver {
 // In a worker
 //===----------------------------------------------------------------------===//
 
-/// Reads the files that this one includes, so that the result names them. A pipe or a device is left to the check.
+/// Parses a test file, so that the worker's result lists the files that it includes. Pipes and devices are not read.
 static void readIncludes(Session &session, TestCase &test) {
   if (isCFile(test.path)) {
     CFrontend(session.options().definitions, session.options().headerFolders).parse(test.path);
@@ -33,7 +33,7 @@ static void readIncludes(Session &session, TestCase &test) {
   frontend.parse(test.path);
 }
 
-/// Whether a file that another includes also asks something by itself: it is complete, and has goals or `main`.
+/// Returns true if an included file is also a test by itself: it compiles alone, and has goals or defines `main`.
 static bool standsAlone(const Session &session, const std::string &path) {
   if (!isCFile(path)) {
     Workspace workspace(session.workspaceOptions(), session.budget());
@@ -77,11 +77,11 @@ static void checkTest(Session &session, TestCase &test) {
   ArrayRef<Answer> results = reports.front().results;
   test.summary =
       errors.empty() ? summaryLine(reports, {.warnings = session.outcome().warningCount()}) : errors.front()->message;
-  // A quiet report leaves out a verdict that is as expected, even if its certificate is wrong.
+  // Write the full report if a certificate is wrong, since a quiet one would omit a verdict that is as expected.
   bool isWhole = session.options().verbose || any_of(results, [](const Answer &one) { return one.certified == false; });
   if (!results.empty())
     test.details += reportText(session, reports, !isWhole, session.options().verbose);
-  // The summary says all about a single error in the input that has no place.
+  // Drop the details if they only repeat the summary, which is a single input error without a location.
   if (results.empty() && diagnostics.size() == 1 && !errors.empty() && errors.front()->file.empty() &&
       errors.front()->notes.empty() && !session.outcome().hasFailures())
     test.details.clear();
@@ -95,8 +95,8 @@ static void checkTest(Session &session, TestCase &test) {
 // Outputs
 //===----------------------------------------------------------------------===//
 
-/// Protects a file that a worker reads from the outputs. Noting all of them would have each later worker send them
-/// back.
+/// Marks a file that a worker has read as an input, if an output would overwrite it. Other files are not marked, since
+/// each later worker would send them all back.
 static void protectFromOutputs(const Options &options, const std::string &input) {
   for (const std::string *output : {&options.output, &options.junit})
     if (*output != "-" && !output->empty() && sys::fs::equivalent(input, *output))
@@ -107,8 +107,8 @@ static void protectFromOutputs(const Options &options, const std::string &input)
 // The suite
 //===----------------------------------------------------------------------===//
 
-/// The parsers build their tables at their first use, which takes longer than the check of a small model. Workers
-/// inherit what is built here.
+/// Warms up the parsers, so that forked workers inherit their tables. Building these takes longer than checking a small
+/// model.
 static void prepareParsers(ArrayRef<TestCase> tests) {
   Frontend().parseText(
       "const N = 2 range R = 1..N P = Q[0], Q[i:0..N] = (when (i < N) a[i] -> b -> Q[i + 1] | c -> P) + {d, e}. "
@@ -119,24 +119,25 @@ static void prepareParsers(ArrayRef<TestCase> tests) {
     CFrontend().parseText("int main(void) { int x = 1; assert(x > 0); return 0; }", "<sample>");
 }
 
-/// A pipe can be read only once, so it is left to its check.
+/// Returns true if the test is a regular file that contains the word "include". A pipe is not examined, since it can be
+/// read only once.
 static bool mayInclude(const TestCase &test) {
   if (test.status != TestCase::Status::Unchecked || !sys::fs::is_regular_file(test.path))
     return false;
-  // readInput() would note the file, and each worker would then report it among the files that it has included.
+  // Avoid readInput(), which would record the file, so that each worker would report it among its includes.
   ErrorOr<std::unique_ptr<MemoryBuffer>> saved = MemoryBuffer::getFile(test.path);
   ErrorOr<DecodedText> decoded = saved ? decodedText((*saved)->getBuffer()) : saved.getError();
   return decoded && decoded->text.contains("include");
 }
 
-/// Only a file that nothing includes counts as an includer, since it is sure to be checked. So files that include each
-/// other cannot all be skipped.
+/// Sets TestCase::includer for each test that another includes. Only a file that is not included itself counts as an
+/// includer, so that files that include each other are not all skipped.
 static void findIncluders(const Session &session, MutableArrayRef<TestCase> tests) {
   std::vector<size_t> numbers;
   for (size_t number = 0; number < tests.size(); ++number)
     if (mayInclude(tests[number]))
       numbers.push_back(number);
-  std::map<std::string, std::set<size_t>> includers; // By the real path of the included file.
+  std::map<std::string, std::set<size_t>> includers; // The tests that include each file, by its real path.
   runWorkers(session, tests, numbers, readIncludes, "reading", [&](size_t number, const TestResult &result) {
     std::string own = realPathOf(tests[number].path);
     for (const std::string &input : result.inputs) {
@@ -158,8 +159,8 @@ static void writeTestLines(const Options &options, ArrayRef<TestCase> tests, raw
       writeTestText(test, options.verbose, os);
 }
 
-/// Checks the files. Text on standard output appears as soon as all earlier files are done; the result is the number of
-/// files that are shown in this way.
+/// Checks the files, and prints each result to standard output as soon as all earlier files are done. Returns the
+/// number of results printed this way.
 static size_t checkTests(Session &session, MutableArrayRef<TestCase> tests) {
   const Options &options = session.options();
   std::vector<size_t> numbers;
@@ -177,7 +178,7 @@ static size_t checkTests(Session &session, MutableArrayRef<TestCase> tests) {
         [](const TestCase &test) { return test.status != TestCase::Status::Unchecked; });
     if (!done.empty())
       session.clearProgressLine();
-    // If this fails, so does the writing of the rest, which reports it.
+    // Ignore a write error here, since it recurs and is reported when the rest is written.
     if (!errorToBool(session.outcome().print([&](raw_ostream &os) { writeTestLines(options, done, os); })))
       shown += done.size();
   });
@@ -219,7 +220,7 @@ ExitCode runTest(Session &session) {
                                         return Error::success();
                                       }),
                           code);
-  if (isInput(options.output) && !session.checkOutputs()) // A model has imported it.
+  if (isInput(options.output) && !session.checkOutputs()) // A model may have imported the output file.
     code = ExitCode::BadInput;
   Error written = session.outcome().print([&](raw_ostream &os) {
     if (options.json)

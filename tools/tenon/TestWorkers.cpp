@@ -21,7 +21,7 @@ namespace tenon::driver {
 
 namespace {
 
-/// The check of one file. Its thread may be abandoned, so the thread shares all that it uses.
+/// The state of one file's check. The checking thread shares ownership of it, since that thread may be abandoned.
 struct FileRun {
   FileRun(const Options &ofSuite, const TestCase &start) : options(optionsFor(ofSuite, start.path)), test(start) {}
 
@@ -30,7 +30,7 @@ struct FileRun {
     options.arguments = {path};
     options.output = "-";
     options.strict = true;
-    options.jobs = 1; // The jobs are for the files.
+    options.jobs = 1; // --jobs applies across files, not within one.
     options.timeout = options.secondsEach;
     options.maxMemory = options.memoryEach;
     return options;
@@ -49,7 +49,8 @@ static TestCase undecidedTest(const TestCase &test, const std::string &reason) {
   return {test.path, TestCase::Status::Undecided, reason};
 }
 
-/// The check still runs, but may have found a violation.
+/// Returns the result of a check that is abandoned at a limit: Failed if it has already found a violation, and
+/// otherwise Undecided.
 static TestCase abandonedTest(const TestCase &test, const Session &session, Budget::Limit limit) {
   std::string reason = session.budget().describe(limit);
   if (!session.outcome().abandon(reason))
@@ -57,8 +58,8 @@ static TestCase abandonedTest(const TestCase &test, const Session &session, Budg
   return {test.path, TestCase::Status::Failed, "a goal is violated; " + remarkOnMissingRun(reason)};
 }
 
-/// A check that asks its budget ends by itself, with the goals that it has decided. This ends the others a little
-/// later.
+/// Runs `work` in a thread. A check that polls its budget stops by itself at a limit, and keeps its verdicts. Any other
+/// is abandoned once it exceeds a limit by a margin.
 static TestCase workWithinLimits(const Options &options, const TestCase &test, TestWork work) {
   constexpr double BytesInGiB = 1 << 30, SpareBytes = 64 << 20;
   auto run = std::make_shared<FileRun>(options, test);
@@ -95,7 +96,8 @@ void runWorkers(const Session &session, ArrayRef<TestCase> tests, ArrayRef<size_
     return packParcel(std::move(result));
   };
   BitVector left(numbers.size(), true);
-  // The pool asks this many times in a second. Jobs start in their order, so the first that is left has run longest.
+  // The pool polls this often, so it also reports progress. Jobs start in order, so the first unfinished one has run
+  // longest.
   auto isCancelled = [&] {
     if (int oldest = left.find_first(); oldest >= 0 && session.budget().onProgress)
       session.budget().progress(

@@ -14,7 +14,8 @@ struct TestResult {
   std::vector<std::string> inputs = {}; ///< The files that the worker has read, as inputPaths() names them.
 };
 
-/// Fills in a test. It runs in a worker, with a session like that of `tenon check --strict` for this one file.
+/// A function that fills in a test's result. It runs in a worker, with a session like that of `tenon check --strict`
+/// for this one file.
 using TestWork = void (*)(Session &session, TestCase &test);
 
 /// Runs `work` on the tests at the indices `numbers`, up to --jobs at a time, and passes each result to `onResult` as

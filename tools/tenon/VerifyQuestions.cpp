@@ -25,7 +25,7 @@ static Error checkPropertyName(const Model &model, const Options &options) {
   if (goalKindNamed(options.property) || model.findObserver(options.property))
     return Error::success();
   if (model.findDefinition(options.property) && options.uses(Rule::Simulation))
-    return Error::success(); // Any process specifies what may be done.
+    return Error::success(); // For simulation, any process can serve as the specification.
   if (const AssertionModel *formula = model.findAssertion(options.property);
       formula && formula->property && !options.usesRule())
     return Error::success();
@@ -50,7 +50,8 @@ Question namedQuestion(const Workspace &workspace, StringRef system, StringRef p
   if (expectsVacuous(workspace.model(), system, property))
     question.expectation = Expectation::Vacuous;
   question.replacesGoals = true;
-  // A formula means what its goal says. A goal that expects a violation gives way to the others.
+  // Take the semantics, such as fairness, from a goal with this property, preferably one that does not expect a
+  // violation.
   ArrayRef<const Goal *> goals = workspace.model().goalsAbout(system, property);
   const auto *toHold =
       find_if(goals, [](const Goal *goal) { return goal->expectation != Goal::Expectation::Violated; });
@@ -68,7 +69,7 @@ static bool hasProofByParts(const Goal &goal, const Model &model, const Options 
          (formula && formula->property && !options.usesRule());
 }
 
-/// A goal without a proof by parts is checked as `tenon check` does it.
+/// Adds the questions for a goal. A goal that has no compositional proof is checked as by `tenon check`.
 static void addGoal(std::vector<Question> &questions, const Goal &goal, const Workspace &workspace,
                     const Options &options) {
   Question question = workspace.question(goal);
@@ -80,7 +81,8 @@ static void addGoal(std::vector<Question> &questions, const Goal &goal, const Wo
       hasProofByParts(goal, workspace.model(), options) && !hasSinglePart(question.system, workspace.model());
   if (!isDivided && goal.method.text.empty())
     question.method = {};
-  // A goal that is meant to fail has no proof, and a proof by parts covers only one size.
+  // Also ask the goal as written if it expects a violation or covers every N, since a compositional proof shows
+  // neither.
   bool isProved = isDivided && question.expectation != Expectation::Violated;
   if (!isProved || goal.every)
     questions.push_back(question);

@@ -22,7 +22,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Each call has its own threads, so it sees no refusal of another call, and the limits as they are at its start.
+/// These are thread-local and each API call has its own threads, so a call never sees another call's shortage, and
+/// reads the system's limits afresh.
 static thread_local Shortage shortageOfThread = Shortage::Unknown;
 static thread_local std::optional<SystemLimits> limitsOfThread;
 
@@ -44,7 +45,7 @@ void Worker::setPaused(bool) const {}
 double Worker::processorSeconds() const { return 0; }
 std::optional<size_t> Worker::waitForAny(ArrayRef<Worker *>, int) { return std::nullopt; }
 
-// Standard error belongs to the owner of the process.
+// The library logs nothing, since standard error belongs to the embedding program.
 bool isLogged(LogTopic) { return false; }
 void writeLog(LogTopic, const Twine &) {}
 // clang-format on
@@ -57,13 +58,14 @@ bool runGuarded(function_ref<void()> work) {
     noteShortage(Shortage::Threads);
   } catch (const std::bad_alloc &) {
     noteShortage(Shortage::Allocation);
-  } catch (...) { // Z3 and MiniSat have their own types for a lack of memory.
+  } catch (...) { // Z3 and MiniSat throw their own types when memory runs out.
     noteShortage(errno == ENOMEM ? Shortage::Allocation : Shortage::Unknown);
   }
   return false;
 }
 
-/// The signals of the process are for the threads of its owner, except those of a crash, which cannot go elsewhere.
+/// Blocks signals in this thread, so that the embedding program's threads receive them. Crash signals stay unblocked,
+/// since they cannot be delivered elsewhere.
 static void leaveSignalsToOwner() {
   sigset_t signals;
   sigfillset(&signals);
@@ -72,8 +74,8 @@ static void leaveSignalsToOwner() {
   pthread_sigmask(SIG_BLOCK, &signals, nullptr);
 }
 
-/// LLVM would print and abort. The library has its own hidden copy of LLVM, so the owner of the process keeps its
-/// handlers.
+/// Makes LLVM throw on a fatal error, instead of printing and aborting. The library has its own hidden copy of LLVM, so
+/// the embedding program's handlers are not affected.
 static void throwWhereLlvmFails() {
   static std::once_flag once;
   std::call_once(once, [] {
@@ -82,7 +84,7 @@ static void throwWhereLlvmFails() {
   });
 }
 
-/// The linker puts this in the place of exit(), which LLVM would call if a handler returned.
+/// The linker substitutes this for exit(), which LLVM calls if an error handler returns.
 extern "C" [[noreturn]] void __wrap_exit(int) { // NOLINT(readability-identifier-naming)
   throw std::runtime_error("exit");
 }
@@ -99,7 +101,7 @@ std::optional<Shortage> runAsGuest(function_ref<void()> work, Budget &budget,
   bool hasEnded = false;
   auto run = [&] {
     leaveSignalsToOwner();
-    // Numbers are read and written as the command does it, whatever the locale of the process is.
+    // Parse and print numbers in the C locale, as the command does, whatever the process's locale is.
     static const locale_t PlainLocale = newlocale(LC_ALL_MASK, "C", nullptr);
     uselocale(PlainLocale);
     if (!runGuarded(work))

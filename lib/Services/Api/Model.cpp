@@ -21,18 +21,18 @@ using namespace llvm;
 
 namespace tenon {
 
-/// What a model is loaded from.
+/// The input from which a model is loaded.
 struct GivenModel {
   std::string path;
-  std::optional<std::string> text; ///< There is none if the file could not be read.
+  std::optional<std::string> text; ///< The file's content, or nullopt if it could not be read.
   api::Values constants;
-  std::error_code flaw = {}; ///< Why the text could not be decoded.
+  std::error_code flaw = {}; ///< The error from decoding the text, if any.
   FileEncoding encoding = FileEncoding::Bytes;
 };
 
 namespace {
 
-/// One call. It has a workspace of its own, so a call that meets a limit leaves nothing behind for the next one.
+/// One call of the API. Each call has its own workspace, so one that hits a limit does not affect the next.
 class ApiCall {
 public:
   ApiCall(const GivenModel &given, const api::Options &wanted, Budget &limits)
@@ -65,7 +65,7 @@ private:
 };
 
 Error ApiCall::setLimits() {
-  constexpr double Greatest = 1e9; // More would overflow the clock, or a count of bytes.
+  constexpr double Greatest = 1e9; // A greater limit would overflow the clock or a byte count.
   if (!(options.timeout >= 0 && options.maxMemory >= 0))
     return problem("timeout and maxMemory are positive numbers, or 0");
   if (options.timeout > 0)
@@ -77,7 +77,7 @@ Error ApiCall::setLimits() {
   return Error::success();
 }
 
-/// Returns false after an error, which the reporter then has.
+/// Sets the limits and loads the model into a new workspace. On error, passes it to the reporter and returns false.
 bool ApiCall::open(bool takesHoles) {
   if (Error error = isCFile(model.path) ? problem("'" + model.path + "' is a C program, which only the command reads")
                                         : setLimits()) {
@@ -102,7 +102,8 @@ bool ApiCall::open(bool takesHoles) {
   return false;
 }
 
-/// A mistake in the model explains an error that has followed from it.
+/// Passes the workspace's diagnostics and `error` to the reporter. If the model has errors, `error` is dropped as a
+/// mere consequence of them.
 Reporter &ApiCall::conclude(Error error) {
   reporter.add(workspace->diagnostics());
   if (workspace->diagnostics().hasErrors())
@@ -154,7 +155,7 @@ api::Report ApiCall::checkGoalsAbout(StringRef system) {
 api::Report ApiCall::withRepair(api::Report report, StringRef repaired) const {
   if (repaired == workspace->text())
     return report;
-  // The text of a benchmark is its translation, whose line ends nobody has saved.
+  // A benchmark is repaired in its translation, so the file's line ends and encoding do not apply.
   bool isAsGiven = model.text && workspace->frontend().format() == InputFormat::Source;
   StringRef before = isAsGiven ? StringRef(*model.text) : workspace->text();
   std::string after = withLineEndsOf(before, repaired);
@@ -164,10 +165,11 @@ api::Report ApiCall::withRepair(api::Report report, StringRef repaired) const {
   return report;
 }
 
-/// Each task is about the model as it is, so different repairs are not known to be right together.
+/// Repairs the tasks by mutation. Each is repaired in the original model, so differing repairs cannot be combined, and
+/// are an error.
 api::Report ApiCall::mutate(ArrayRef<RepairTask> tasks) {
   MutationSearchOptions search;
-  search.mutations.level = 2; // As the command does without --level.
+  search.mutations.level = 2; // The default of --level.
   std::vector<MutationReport> reports;
   std::vector<std::string> texts;
   for (const RepairTask &task : tasks) {
@@ -244,7 +246,7 @@ api::Report ApiCall::follow(ArrayRef<api::Log> given, const api::LogOptions &how
     return conclude(follower.takeError()).report();
   std::vector<logs::LogSource> sources;
   for (const api::Log &log : given)
-    sources.push_back({log.name == "-" ? "./-" : log.name, log.text}); // Never standard input.
+    sources.push_back({log.name == "-" ? "./-" : log.name, log.text}); // "-" names a file here, not standard input.
   logs::LogReport report;
   report.model = model.path;
   report.logs = (*follower)->followAll(sources);
@@ -254,7 +256,8 @@ api::Report ApiCall::follow(ArrayRef<api::Log> given, const api::LogOptions &how
 
 using ApiWork = function_ref<api::Report(ApiCall &)>;
 
-/// Where there is not even the memory for a reason, the status alone says that the call is undecided.
+/// Runs one API call in its own thread. If memory does not even suffice for an error message, the report has only the
+/// status Undecided.
 api::Report answerCall(const GivenModel &model, const api::Options &options, ApiWork call) {
   api::Report report;
   Budget budget;
@@ -275,16 +278,18 @@ api::Report answerCall(const GivenModel &model, const api::Options &options, Api
 
 } // namespace
 
-/// A model lacks it only if there was no memory for it, or after a move.
+/// A model's input and the report on loading it. A Model has no Source only if memory ran out, or after it was moved
+/// from.
 struct api::Model::Source {
   GivenModel given;
   Report loading;
 
-  /// Without a text, the file is read.
+  /// Loads a model from `text`, or from the file at `path` if there is no text.
   static Model load(std::string_view path, std::optional<std::string_view> text, const Values &constants) {
     Model model;
     runGuarded([&] {
-      GivenModel given{std::string(path == "-" ? "./-" : path), std::nullopt, constants}; // Never standard input.
+      // "-" names a file here, not standard input.
+      GivenModel given{std::string(path == "-" ? "./-" : path), std::nullopt, constants};
       if (text)
         given.text = *text;
       else if (auto file = MemoryBuffer::getFile(given.path, /*IsText=*/false, /*RequiresNullTerminator=*/false,
@@ -348,7 +353,7 @@ api::Report api::Model::tryRepair(std::string_view newText, const Options &optio
 }
 
 api::Report api::Model::repair(const Options &options) const {
-  // A model with holes has failed to load, and yet has a repair.
+  // Bypass Source::answer(), because a model with holes fails to load but can still be repaired.
   return source ? answerCall(source->given, options, std::mem_fn(&ApiCall::repair)) : Report();
 }
 

@@ -12,17 +12,18 @@ using namespace llvm;
 namespace tenon::logs {
 
 static constexpr StringRef Delimiters = ",;\t|";
-/// So many bytes are searched for a header, and for objects below it.
+/// The number of bytes that are searched for a header, and for objects below it.
 static constexpr size_t LookAhead = 256 << 10;
 
-/// It waits for further lines only while a quote is open, and only up to the `limit`. So a pipe is judged row by row.
+/// Splits the row at `position` without consuming it. Reads further lines only while a quote is open, and only up to
+/// `limit`, so that a pipe can be validated row by row.
 static CsvRow peekRow(LogInput &input, size_t position, char delimiter, size_t limit = SIZE_MAX) {
   size_t end = input.endOfLine(position);
   CsvRow row = splitRow(input.text().slice(position, end), delimiter);
   while (row.mistake == CsvRow::Mistake::OpenQuote && end < limit && input.has(end)) {
     size_t begin = end;
     end = input.endOfLine(begin);
-    // Quotes within a cell come in pairs, so other lines need not be split again.
+    // Quotes within a cell come in pairs, so only a line with an odd number of quotes can close the cell.
     if (input.text().slice(begin, end).count('"') % 2 != 0 || !input.has(end))
       row = splitRow(input.text().slice(position, end), delimiter);
   }
@@ -38,7 +39,7 @@ static StringRef peekLine(LogInput &input, size_t position) {
 // The header
 //===----------------------------------------------------------------------===//
 
-/// Excel takes the delimiter from a first line such as `sep=;`.
+/// Returns the delimiter that a first line such as `sep=;` declares, as in Excel.
 static std::optional<char> declaredDelimiter(StringRef text) {
   text.consume_front("\"");
   if (!text.consume_front_insensitive("sep=") || text.empty() || StringRef("\"\r\n").contains(text.front()))
@@ -84,15 +85,16 @@ bool CsvReader::hasAction(const CsvRow &row) const {
   return any_of(actionCells, [&](size_t cell) { return cell < row.cells.size() && wanted.isAction(row.cells[cell]); });
 }
 
-/// Files that have been joined may have their columns in different orders.
+/// Returns true if the row has the header's cells in any order, as happens in concatenated files.
 bool CsvReader::repeatsHeader(const CsvRow &row) const {
   return header.size() > 1 && std::ranges::is_permutation(row.cells, header, [](StringRef cell, StringRef name) {
            return cell.equals_insensitive(name);
          });
 }
 
-/// A row settles that there are none if a log of objects could not have it. Those that it would skip, such as the
-/// comments of EDN, do so only when several of them have been events.
+/// Returns true if a line below the header begins like a JSON or EDN object. The search stops at the first row that
+/// would be an error in a log of objects. Rows that such a log would skip, such as EDN comments, stop it only after ten
+/// of them have held events.
 bool CsvReader::hasObjectsBelow(bool skipsOthers) const {
   constexpr size_t EnoughEvents = 10;
   for (size_t events = 0, position = firstRow; events < EnoughEvents && position < LookAhead && input.has(position);) {
@@ -107,7 +109,8 @@ bool CsvReader::hasObjectsBelow(bool skipsOthers) const {
   return false;
 }
 
-/// All delimiters are tried on one row before the next, so that a wrong one does not wait for rows behind the header.
+/// Tries all delimiters on one row before reading the next, so that a wrong delimiter does not block on rows after the
+/// header.
 std::optional<CsvReader> CsvReader::recognize(LogInput &input, const CsvColumns &columns, bool skipsOthers) {
   constexpr size_t LongestTitle = 20;
   std::optional<char> declared = declaredDelimiter(peekLine(input, 0));
@@ -142,7 +145,8 @@ static bool mayHaveInnerFields(StringRef name) {
   return is_contained({"state", "values", "result", "clock"}, name);
 }
 
-/// People write `Action`, `Job ID` or `State.Count` above a column. An exact name goes first.
+/// Returns the field name that a header cell such as `Action`, `Job ID` or `State.Count` stands for. An exact match
+/// takes precedence.
 static std::string fieldOfColumn(const std::string &cell, const StringSet<> &header, const CsvColumns &columns) {
   if (cell.empty() || columns.read.contains(cell))
     return cell;
@@ -180,7 +184,7 @@ void CsvReader::readHeader(const CsvRow &row, Record &record) {
   }
   for (const std::string &name : wanted.read) {
     auto alike = find_if(columns, [&](const Column &column) { return looseName(column.name) == looseName(name); });
-    // Actions often stand under a title such as `State` or `Result`, which then means nothing else.
+    // The action column often has a title such as `State` or `Result`. It is then not read as that field too.
     if (alike == columns.end() || is_contained(wanted.actions, std::vector{alike->name}))
       continue;
     if (names.insert(name).second)
@@ -210,8 +214,8 @@ void CsvReader::findInnerFields(const CsvRow &row, Record &record, const StringS
 // The rows
 //===----------------------------------------------------------------------===//
 
-/// The number of zeros behind the point of an integer. A column of integers with gaps is often saved with one or two.
-/// Three may be thousands, so such a cell is no integer.
+/// Returns the number of zeros after the decimal point if the cell is an integer, such as `7`, `7.0` or `7.00`.
+/// Spreadsheets often write these in a column with gaps. `7.000` may mean 7000, so it is not taken as an integer.
 static std::optional<size_t> decimalsOfInteger(StringRef cell) {
   auto [whole, decimals] = cell.split('.');
   int64_t number = 0;
@@ -231,7 +235,7 @@ void CsvReader::compareDecimals(const CsvRow &row, Record &record) {
       record.hasOtherDecimals |= std::exchange(column.decimals, decimals).value_or(*decimals) != *decimals;
 }
 
-/// Among the columns `values.0`, `values.1` and so on, an empty cell before a full one keeps its place.
+/// Inserts null for each empty cell among the columns `values.0`, `values.1`, ... that precedes a filled one.
 static void fillGaps(json::Object &values, size_t width) {
   size_t last = 0;
   for (const auto &member : values)
@@ -250,7 +254,7 @@ void CsvReader::readCells(const CsvRow &row, Record &record) const {
   record.isShort = any_of(ArrayRef(header).drop_front(std::min(row.cells.size(), header.size())),
                           [](StringRef cell) { return !cell.empty(); });
   json::Object fields;
-  json::Array values; // Several columns `values` are one list, in which an empty cell keeps its place.
+  json::Array values; // Several columns named `values` form one list, in which an empty cell keeps its position.
   size_t filled = 0;
   PartReader parts;
   auto countColumns = [&](StringRef name) {

@@ -18,7 +18,8 @@ namespace tenon::logs {
 /// The columns that the options and the model ask for.
 struct CsvColumns {
   std::vector<std::vector<std::string>> actions; ///< A row is a header if it has all names of one of these lists.
-  std::set<std::string> read; ///< The columns to read. The header may spell them loosely, and has each at most once.
+  /// The columns to read. The header may vary their case and separators, and may have each only once.
+  std::set<std::string> read;
   std::set<std::string> ofHistories; ///< The columns of a Jepsen history, read instead if none is called `action`.
   std::set<std::string> lists = {"values"};               ///< The columns whose cells are comma-separated lists.
   std::set<std::string> keys;                             ///< The columns that name sessions.
@@ -31,7 +32,7 @@ bool beginsLikeObject(llvm::StringRef line);
 /// Splits a line at the delimiter that gives the most cells.
 std::vector<std::string> likelyCells(llvm::StringRef line);
 
-/// Reads CSV as spreadsheets save it. The header names the fields, and an empty cell is a field that is missing.
+/// Reads CSV as spreadsheets save it. The header names the fields, and an empty cell counts as a missing field.
 class CsvReader {
 public:
   /// Looks for a header and its delimiter, without consuming input. Returns nullopt if one of the first rows begins

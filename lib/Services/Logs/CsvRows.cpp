@@ -12,7 +12,7 @@ bool CsvRow::isEmpty() const {
   return mistake == Mistake::None && all_of(cells, std::mem_fn(&std::string::empty));
 }
 
-/// Takes a quoted cell off the text. There is none if its quote is not closed.
+/// Consumes a quoted cell from the text and returns its content, or nullopt if the quote is not closed.
 static std::optional<std::string> takeQuotedCell(StringRef &text) {
   std::string cell;
   for (text = text.drop_front(); text.contains('"'); cell += '"') {

@@ -33,7 +33,8 @@ public:
 private:
   TestRun begin() { return {subject, inputs, adapter}; }
   LogResult judge(const TestRun &trial) {
-    SaveAndRestore tally(subject.parser.tally); // It is about the replies of all tests.
+    // The tally covers the replies of all tests, so this log must not reset it.
+    SaveAndRestore tally(subject.parser.tally);
     return follower.follow(LogSource{options.testName, trial.log});
   }
   void finish(TestRun trial);
@@ -55,14 +56,14 @@ private:
   std::mt19937_64 random;
   DriveResult result;
   std::optional<TestRun> failure;
-  std::optional<TestRun> last; ///< The last test that this process of the program has passed.
-  std::deque<Test> passed;     ///< The latest tests, among which the cause of a bad exit is sought.
-  bool isSound = false;        ///< The program still replies, so that a reset is enough.
+  std::optional<TestRun> last; ///< The last test that passed since the program was started.
+  std::deque<Test> passed; ///< The most recent passed tests, which are searched for the cause of a bad exit code.
+  bool isSound = false; ///< True if the program still replies, so that it needs only a reset and no restart.
 };
 
 } // namespace
 
-/// A difference counts only if the search of the whole log confirms it.
+/// Records a completed test as passed or failed. A mismatch counts only if validating the test's whole log confirms it.
 void Campaign::finish(TestRun trial) {
   constexpr size_t MaxPassed = 1 << 16;
   ++result.tests;
@@ -82,7 +83,8 @@ void Campaign::finish(TestRun trial) {
   }
 }
 
-/// Each round gives each transition one more identifier, so that all get some if the calls run out.
+/// Tests each transition, followed by the sequences that identify its target. Each pass tries one more sequence per
+/// transition, so that all transitions are tested even if the calls run out.
 void Campaign::testTransitions() {
   constexpr uint64_t MaxTransitions = 1'000'000, CallsOfShortTest = 4;
   uint64_t share = options.calls / 2;
@@ -108,7 +110,8 @@ void Campaign::testTransitions() {
     }
 }
 
-/// Each run has its own length, and its own liking for actions and values. So some fill a queue, and some use one key.
+/// Runs one random test. Each test draws its own length and its own weights for actions and values, so that some tests
+/// fill a queue, and others keep using one key.
 void Campaign::testRandomly() {
   constexpr uint64_t ShortestRun = 8, Doublings = 8, LikedArguments = 4;
   std::map<const NamedAction *, double> ofAction;
@@ -173,7 +176,8 @@ Error Campaign::repeatAll() {
   Expected<std::vector<SavedTest>> tests = readSavedTests(options.repeat, subject, inputs);
   if (!tests)
     return tests.takeError();
-  subject.parser.tally = {}; // Only the inputs of these tests count, so their other fields hide nothing.
+  // Only the inputs of the saved tests are used, so their unread fields are no reason for doubt.
+  subject.parser.tally = {};
   for (const SavedTest &test : *tests)
     if (Error error = failure ? Error::success() : repeat(test))
       return error;
@@ -190,7 +194,7 @@ bool Campaign::failsAgain(const Test &test) {
     trial.reset();
   if (failure->endsInExit)
     trial.awaitExit();
-  // After a reset that has gone wrong, the next test could not trust its own.
+  // After a failed reset, the next test cannot rely on a reset either, and needs a restart.
   isSound =
       !trial.endsInExit && (trial.passes() || (trial.answer == DriveResult::Answer::Differs && !trial.endsInReset));
   if (trial.answer != failure->answer)
@@ -199,11 +203,12 @@ bool Campaign::failsAgain(const Test &test) {
   return true;
 }
 
-/// Leaves out ever smaller pieces. Each hang takes a whole time limit, so only a few are waited for.
+/// Shrinks the failing test by removing ever smaller chunks of inputs. Each hang costs a whole timeout, so shrinking
+/// stops after a few hangs.
 void Campaign::shorten() {
   constexpr unsigned MaxHangs = 3;
   constexpr uint64_t FewCalls = 10'000;
-  // If the last input has failed, it stays.
+  // The last input cannot be removed if it is the one that failed.
   auto removable = [&] {
     return failure->sent.size() - !(failure->sent.empty() || failure->endsInReset || failure->endsInExit);
   };
@@ -224,7 +229,7 @@ void Campaign::shorten() {
       }
 }
 
-/// Any test may have caused a bad exit code, as by a leak. Halving the tests finds one if it does so by itself.
+/// Bisects the passed tests for one that causes the bad exit code on its own, for example by a memory leak.
 void Campaign::findCauseOfExit() {
   auto exitsBadly = [&](size_t first, size_t end) {
     if (errorToBool(adapter.restart()))
@@ -259,7 +264,7 @@ void Campaign::findCauseOfExit() {
   result.notes.emplace_back("no single test was found that causes this");
 }
 
-/// What is saved has to fail in a new process.
+/// Reproduces the failure in a new process and shrinks it, since a saved test must fail on its own.
 void Campaign::isolate() {
   auto failsAlone = [&] {
     isSound = false;

@@ -14,7 +14,7 @@ namespace tenon::logs {
 
 namespace {
 
-/// After the first mistake, each function returns at once with some value.
+/// A recursive descent parser for EDN. After the first error, each function returns at once with a dummy value.
 class EdnParser {
 public:
   explicit EdnParser(StringRef text) : rest(text) {}
@@ -74,7 +74,7 @@ json::Value EdnParser::map(unsigned depth) {
   return object;
 }
 
-/// The escapes are those of JSON, but line breaks and tabs may also stand for themselves.
+/// Parses a string. The escapes are those of JSON, but line breaks and tabs may also appear unescaped.
 json::Value EdnParser::string() {
   std::string quoted = "\"";
   size_t end = 1;
@@ -105,7 +105,7 @@ json::Value EdnParser::atom() {
     return word == "true";
   if (int64_t number = 0; to_integer(word.ltrim('+').rtrim('N'), number, 10))
     return number;
-  // Other numbers keep all their digits as strings.
+  // Other numbers become strings, so that they keep all their digits.
   return word.drop_front(word.front() == ':' || word.front() == '\\' ? 1 : 0).str();
 }
 

@@ -40,7 +40,7 @@ static void collectElements(ArrayRef<std::string> path, const json::Value &value
       return found.push_back(std::move(outer));
     return collectElements(path.drop_front(), *named, outlineOfPart(value, outline, *named, step), outer, found);
   }
-  // A field that is itself called `*` is still read by that name.
+  // If the object has a field literally named `*`, the star selects that field.
   ArrayRef<json::Value> elements = named ? ArrayRef(*named) : elementsOf(value);
   if (elements.empty()) {
     outer.isEmptyArray = true;

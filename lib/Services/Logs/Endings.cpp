@@ -16,7 +16,8 @@ namespace tenon::logs {
 
 static constexpr size_t MostStatesAroundEnd = 20'000;
 
-/// The flags that start and join threads say no more than the locations of these do.
+/// Returns the live local and shared variables at each location of a component. The flags that start and join other
+/// threads are excluded, since those threads' locations already determine them.
 static std::vector<BitVector> liveDataOf(const ProgramSystem &system, uint32_t component) {
   std::vector<BitVector> live = liveVariables(system, component);
   for (auto [id, variable] : enumerate(system.variables))
@@ -48,15 +49,15 @@ Numbers Endings::localState(uint32_t component, const Row &row) const {
   return state;
 }
 
-/// The number of transitions from a location, apart from those that fail or crash.
+/// Returns the number of transitions from a location, not counting those that fail or crash.
 static size_t waysFrom(const Program &program, Location location) {
   return count_if(program.from(location), [&](const ProgramTransition &transition) {
     return transition.to != ErrorLocation && !transition.isBystander && !isCrash(program, transition);
   });
 }
 
-/// The state after the silent step that a component has to take next. There is none if it waits, if its next step is an
-/// action, or if anything but its own variables chooses between steps.
+/// Returns the state after the silent step that a component must take next. Returns nullopt if the component is
+/// blocked, if its next step is an action, or if anything but its own variables chooses between steps.
 std::optional<Row> Endings::afterForcedStep(uint32_t component, const Row &row) {
   const Rules::AtLocation &at = subject.rules.components[component].at[row[component]];
   auto chooses = [&](uint32_t partner) {
@@ -104,7 +105,7 @@ void Endings::findStarts() {
   knowsAllStarts = pending.empty();
 }
 
-/// A variable without an initializer may start with any value.
+/// Returns true if the component's local state is one of its starts. An uninitialized variable matches any value.
 bool Endings::isAtStart(uint32_t component, const Row &row) const {
   const Numbers now = localState(component, row);
   const std::set<Numbers> &starts = components[component].starts;
@@ -115,7 +116,7 @@ bool Endings::isAtStart(uint32_t component, const Row &row) const {
          });
 }
 
-/// Whether the system has no step at all, not even one that fails.
+/// Returns true if the system has no step at all, not even a failing one.
 bool Endings::hasHalted(const Row &row, bool isStable) {
   for (const StepRule *rule : rulesAt(subject.rules, row))
     if (isStable && !rule->action)
@@ -123,7 +124,8 @@ bool Endings::hasHalted(const Row &row, bool isStable) {
   return isStable && !mayEventHappen(subject, row);
 }
 
-/// Messages may be left over in a system that has halted, since nobody can take them.
+/// Returns true if every component rests. If the system has halted, buffers may still hold messages, since no component
+/// can receive them.
 bool Endings::rests(const Row &row, bool isHalted) const {
   return all_of(llvm::seq<uint32_t>(components.size()), [&](uint32_t number) {
     const Program &program = subject.programs.components[number];

@@ -1,4 +1,4 @@
-//===- Endings.h - Whether a session has come to an end -------------------===//
+//===- Endings.h - Whether a session has finished -------------------------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_ENDINGS_H
 #define TENON_LIB_SERVICES_LOGS_ENDINGS_H

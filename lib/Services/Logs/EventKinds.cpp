@@ -71,7 +71,7 @@ Error EventKinds::unknownAction(StringRef name, StringRef advice) const {
                  (meant.empty() ? advice : StringRef(meant)));
 }
 
-/// Whether `who` is the name of a component in traces, however its indices are written.
+/// Returns true if `who` is the name that traces show for the component, in any notation of its indices.
 static bool isNameInTraces(std::string who, const Program &component) {
   std::string shown = component.shownName.empty() ? component.name : component.shownName;
   std::ranges::replace(who, ':', '.');
@@ -79,7 +79,8 @@ static bool isNameInTraces(std::string who, const Program &component) {
   return partsOf(who) == partsOf(shown);
 }
 
-/// `who` is the whole prefix, or else its end, or else a component that takes part.
+/// Finds the actions that an event's names can mean. `who` is tried as the whole label prefix, then as a suffix of that
+/// prefix, and then as the name of a participating component.
 Error EventKinds::resolve(EventKind &kind) const {
   NameParts who = partsOf(kind.who), name = partsOf(kind.action);
   std::array<std::vector<ActionReading>, 3> found;
@@ -214,7 +215,7 @@ Expected<const EventKind *> EventKinds::find(StringRef who, StringRef action) {
   return &kind;
 }
 
-/// The family is that of the action's prefix, or else that of a component which takes part.
+/// Takes the family from the action's label prefix, or else from the name of a participating component.
 const std::optional<NumberRange> &EventKinds::familyOf(StringRef action) {
   auto [known, isNew] = families.try_emplace(action);
   std::optional<NumberRange> &range = known->second;

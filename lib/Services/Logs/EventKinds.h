@@ -15,7 +15,8 @@ namespace tenon::logs {
 /// One interpretation of an event's names as an action of the model.
 struct ActionReading {
   const NamedAction *action = nullptr;
-  llvm::ArrayRef<std::string> indices; ///< The end of the action's label, which the event's first values must match.
+  /// The trailing parts of the action's label, which the event's first values must match.
+  llvm::ArrayRef<std::string> indices;
   std::vector<uint32_t> rules;
   size_t fewestValues = 0;                      ///< With fewer values than this, the event means a shorter label.
   std::shared_ptr<const MessageType> type = {}; ///< The action's message type, with the range of a channel of numbers.
@@ -28,10 +29,11 @@ struct EventKind {
   std::string prefix; ///< The label prefix before the action, if all readings have the same.
   std::string owner;  ///< The component in which an unqualified name in `state` is looked up first.
   bool isIgnored = false;
-  bool hasSeveralOwners = false; ///< True if `who` is ambiguous, so that a more specific one would say more.
+  /// True if the event fits several components or prefixes, so that a more specific `who` would narrow it.
+  bool hasSeveralOwners = false;
   std::vector<uint32_t> leaders; ///< The leading components of the kind's rules (StepRule::leader).
-  /// Set if there is one leader: the source locations of the rules, and the locations from which unlogged steps lead
-  /// there.
+  /// The source locations of the rules, and the locations from which unlogged steps reach them. Set only if there is
+  /// exactly one leader.
   llvm::BitVector sources, approaches;
 
   std::vector<std::optional<NumberRange>> indexRanges; ///< The range of each index, or nullopt if it is never a number.

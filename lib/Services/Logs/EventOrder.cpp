@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// The positions of the keys, in their order.
+/// Returns the indices of the keys, sorted by key.
 static std::vector<size_t> sortedBy(ArrayRef<long double> keys) {
   std::vector<size_t> positions(keys.size());
   std::iota(positions.begin(), positions.end(), 0);
@@ -17,7 +17,7 @@ static std::vector<size_t> sortedBy(ArrayRef<long double> keys) {
 }
 
 EventOrder::EventOrder(LogReader &log, LogTime skew) : chains(1) {
-  constexpr uint64_t Preview = 1024; // These events show which variables the log looks at.
+  constexpr uint64_t Preview = 1024; // The number of events read ahead to learn which variables the log mentions.
   std::vector<Event> events;
   while (std::optional<Event> event = log.next()) {
     if (log.sources.size() == 1 && !event->clock) {
@@ -64,8 +64,9 @@ void EventOrder::arrange(std::vector<Event> events, const Timeline &timeline, Lo
     append(homes[position], std::move(files[homes[position]][chains[homes[position]].size()]));
 }
 
-/// The times within a file may go back. An event then lies somewhere between the least time from its line on and the
-/// greatest up to its line, so that the times never contradict the lines.
+/// Makes each file a chain, and orders the chains by timestamps. Timestamps may decrease within a file. So an event's
+/// time is taken as the interval from the minimum of its own and all later lines to the maximum of its own and all
+/// earlier lines, which never contradicts the line order.
 void EventOrder::orderByTimes(std::vector<std::vector<Event>> files, LogTime skew) {
   std::vector<std::vector<LogTime>> latest(files.size());
   std::vector<std::pair<LogTime, size_t>> sequence;
@@ -123,7 +124,8 @@ static bool happensBefore(const Event &a, const Event &b) {
   return a.clock != b.clock && std::equal(a.clock->begin(), a.clock->end(), b.clock->begin(), std::less_equal<>());
 }
 
-/// Any division into chains is right. The search does best if each has the events of one component.
+/// Partitions the events into chains that their vector clocks order totally. Any such partition is correct, but the
+/// search is fastest if each chain holds the events of one component.
 void EventOrder::orderByClocks(std::vector<Event> events) {
   size_t nodes = 0;
   std::vector<long double> sums;

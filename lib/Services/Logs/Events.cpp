@@ -21,7 +21,7 @@ std::string Event::text() const {
          legend;
 }
 
-/// The value of `--null` is a constant of the model, JSON, or a word.
+/// Parses the argument of `--null`, which is a constant of the model, a JSON value, or a plain word.
 static json::Value valueNamed(StringRef text, const Model &model) {
   if (auto constant = model.source.constants.find(text);
       constant != model.source.constants.end() && constant->second.isNumber())
@@ -119,7 +119,7 @@ bool EventParser::isIgnored(StringRef who, StringRef action) const {
          isListed(action);
 }
 
-/// Removes the control sequences of terminals, such as `ESC[31m`.
+/// Removes terminal escape sequences, such as `ESC[31m`.
 static std::string withoutColors(StringRef text) {
   std::string plain;
   while (!text.empty()) {
@@ -130,7 +130,7 @@ static std::string withoutColors(StringRef text) {
   return plain;
 }
 
-/// The result is the model's name for the action. It is empty if the record is to be ignored.
+/// Returns the model's name for the record's action, or an empty string if the record is to be ignored.
 Expected<std::string> EventParser::readAction(const json::Value &record) {
   std::optional<std::string> name = fields.text(Fields::Action);
   if (!name && fields.one(Fields::Action).value) {
@@ -163,7 +163,7 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
   if (std::string who = ignored.empty() ? "" : fields.text(Fields::Who).value_or("");
       isIgnored(who, *name) || (spelling && spelling != *name && isIgnored(who, *spelling)))
     return "";
-  // Only clients have numbers. Another process, such as the nemesis, says which faults it has caused.
+  // In a Jepsen history, only clients have numeric processes. Others, such as the nemesis, report injected faults.
   if (fields.isHistory() && !integerIn(*record.getAsObject()->get("process"))) {
     if (spelling)
       tally.addDoubt("this event was skipped, because its process is no number");
@@ -193,7 +193,8 @@ bool EventParser::beginsLikeEvent(StringRef text) {
   });
 }
 
-/// Finds `"action": "open"`, `:action :open` and `action=open`, also within a string.
+/// Returns true if the text has an action after its key, as in `"action": "open"`, `:action :open` or `action=open`,
+/// even inside a string.
 bool EventParser::hasKeyedAction(StringRef text) {
   for (StringRef key : actionKeys)
     for (size_t at = text.find_insensitive(key); at != StringRef::npos; at = text.find_insensitive(key, at + 1)) {
@@ -279,7 +280,8 @@ Error EventParser::readKind(StringRef action, Event &event) {
 // Values
 //===----------------------------------------------------------------------===//
 
-/// The members are those of the object, or else those of the record. The indices of the action stay open.
+/// Looks up the arguments by parameter name, in `object` if it is given and otherwise in the record. The action's
+/// indices are left unspecified.
 EventParser::LoggedValues EventParser::valuesByName(const EventKind &kind, LoggedValue object) {
   LoggedValues values(kind.readings.front().indices.size());
   for (const std::string &name : kind.parameters)
@@ -288,7 +290,8 @@ EventParser::LoggedValues EventParser::valuesByName(const EventKind &kind, Logge
   return any_of(values, std::mem_fn(&LoggedValue::value)) ? values : LoggedValues();
 }
 
-/// Whether a value is an object with arguments under the names of their parameters, and no record of the model.
+/// Returns true if the value is an object that maps parameter names to arguments, rather than a record value of the
+/// model.
 static bool hasNamedArguments(const json::Value &value, const EventKind &kind) {
   const MessageType &type = *kind.readings.front().type;
   return value.getAsObject() && type.isOperation && all_of(*value.getAsObject(), [&](const auto &member) {
@@ -301,7 +304,7 @@ EventParser::LoggedValues EventParser::valuesOf(const EventKind &kind, LoggedVal
   LoggedValues values = fields.all(Fields::Values);
   if (values.empty())
     return values;
-  // One member may be an argument of some actions and the result of others.
+  // The same field may hold an argument for some actions and the result for others.
   if (!kind.hasResult && fields.isGiven(Fields::Result) &&
       is_contained(kind.parameters, fields.pathsOf(Fields::Result)))
     if (const json::Value *unused = std::exchange(result.value, nullptr);
@@ -323,7 +326,7 @@ EventParser::LoggedValues EventParser::valuesOf(const EventKind &kind, LoggedVal
     return values;
   }
   LoggedValue all = values.pop_back_val();
-  if (places == 0 && (fields.isHistory() || !all.isKnown())) // A history repeats the arguments with the outcome.
+  if (places == 0 && (fields.isHistory() || !all.isKnown())) // Jepsen repeats the arguments with the outcome.
     return values;
   if (hasNamedArguments(*all.value, kind))
     return valuesByName(kind, all);
@@ -399,7 +402,8 @@ Error EventParser::readValues(Event &event) {
   for (LoggedValue value : values)
     count(value.value);
   bool hasNullValue = tally.nulls != nulls;
-  // A null among the values holds the place of one that is not known. In a reply, the program may have returned it.
+  // A null argument is a placeholder for an unknown value. But a null result may be what the program really returned,
+  // so it raises a doubt.
   if (!fields.isHistory() || StringRef(kind.action).split('.').first != "ok")
     nulls = tally.nulls;
   if (kind.hasResult)
@@ -485,7 +489,7 @@ StrayFields::Fit EventParser::fitOf(const UnreadField &field, StrayFields::Part 
   return !fields.isGiven(("state." + name).str()) && (isState(name) || isState("")) ? ByValue : No;
 }
 
-/// What an event lacks may also lie deeper in an unread object.
+/// Searches the nested fields of an unread object for the parts that the event lacks.
 void EventParser::noteMembers(const UnreadField &outer, StrayFields::Lacks lacks, const EventKind &kind) {
   lacks[StrayFields::State] = false;
   if (const json::Object *object = outer.value.getAsObject())
@@ -496,7 +500,8 @@ void EventParser::noteMembers(const UnreadField &outer, StrayFields::Lacks lacks
     }
 }
 
-/// A part is not lacking if `--field` has said where it is, or that the log has none.
+/// Records the event's unread fields, and which missing parts they might hold. A part does not count as missing if
+/// `--field` gives its path or says that the log has none.
 void EventParser::noteUnread(const EventKind &kind) {
   bool isParameterGiven = lacksValues && any_of(kind.parameters, [&](StringRef name) { return fields.isGiven(name); });
   StrayFields::Lacks lacks{kind.who.empty() && kind.hasSeveralOwners && !fields.isGiven(Fields::Who),
@@ -512,7 +517,7 @@ void EventParser::noteUnread(const EventKind &kind) {
 }
 
 //===----------------------------------------------------------------------===//
-// Order
+// Timestamps and clocks
 //===----------------------------------------------------------------------===//
 
 Error EventParser::readTimeOf(Event &event) {

@@ -43,10 +43,10 @@ struct LogTally {
   NameSample unread, otherActions;
   StrayFields strays;
 
-  /// The first place that may have been misread, which keeps the log from being accepted.
+  /// The first place in the log that may have been misread. It turns the answer "accepted" into "unknown".
   struct Doubt {
     std::string reason;
-    std::optional<std::string> file = {}; ///< The LogReader fills in the place.
+    std::optional<std::string> file = {}; ///< The file and line, which the LogReader fills in.
     uint64_t line = 0;
   };
   std::optional<Doubt> doubt;
@@ -124,7 +124,8 @@ private:
   std::vector<std::string> ignoredLists;
   std::vector<std::string> actionKeys;
   std::vector<LinePattern> beginnings;           ///< The patterns, cut off after their action groups.
-  bool lacksValues = false, lacksResult = false; ///< Both describe the event that was read last.
+  /// True if the event that was read last lacks some values, or its result.
+  bool lacksValues = false, lacksResult = false;
   bool isNumbering = false;
   ValuesByRange special;
   llvm::StringMap<SessionMemory> sessions;

@@ -21,7 +21,8 @@ static std::string significantDigits(StringRef number) {
   return digits;
 }
 
-/// A double stands for the shortest decimal that rounds to it, which is the one that most programs write.
+/// Returns true if parsing the number would lose digits. A decimal survives if it is the shortest one that rounds to
+/// its double, which is the form that most programs write.
 static bool losesDigits(StringRef number) {
   auto isWhole = [&](std::from_chars_result read) { return read.ptr == number.end() && read.ec == std::errc(); };
   if (StringRef digits = number.drop_front(number.starts_with('-') ? 1 : 0);
@@ -39,7 +40,7 @@ static bool losesDigits(StringRef number) {
   return number != shortest && significantDigits(number) != significantDigits(shortest);
 }
 
-/// Says whether a text begins with the escape of one of the 1,024 surrogates from `first` on.
+/// Returns true if the text begins with the `\u` escape of one of the 1,024 surrogates starting at `first`.
 static bool beginsWithSurrogate(StringRef text, unsigned first) {
   unsigned unit = 0;
   return text.consume_front("\\u") && to_integer(text.take_front(4), unit, 16) && unit >= first && unit < first + 1024;
@@ -73,7 +74,7 @@ std::string withExactValues(StringRef json) {
 bool mayLoseInformation(StringRef json) {
   if (json.contains('\\') && json.contains_insensitive("\\ud"))
     return true;
-  // A double keeps DBL_DIG digits, so only a longer number matters, and these steps cannot miss one.
+  // Only a number longer than DBL_DIG characters can lose digits, and probing at this stride hits every such number.
   for (size_t place = DBL_DIG; place < json.size(); place += DBL_DIG + 1) {
     size_t begin = place;
     for (; place < json.size() && isInNumber(json[place]); ++place)

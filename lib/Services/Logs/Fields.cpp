@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// The least names stay, so that the order of a record's hash table does not matter.
+/// Keeps the alphabetically first names, so that the sample does not depend on hash order.
 void NameSample::add(StringRef name) {
   constexpr size_t Few = 16;
   if (names.contains(std::string_view(name)))
@@ -72,7 +72,7 @@ Error Fields::findElements() {
 
 void Fields::findUnnamedIndices() {
   std::vector<Path *> paths = allPaths();
-  // A path reads all that lies behind its end.
+  // An element is read if a path leads into it, or ends at a value that contains it.
   auto isRead = [&](ArrayRef<std::string> element) {
     return any_of(paths, [&](const Path *other) {
       return element.take_front(other->steps.size()) == ArrayRef(other->steps).take_front(element.size());
@@ -96,7 +96,8 @@ Error Fields::configure(const FollowOptions &options, const std::set<std::string
     usual[name] = fieldOf(FieldNames[name], FieldNames[name]);
     usual[name].paths.front().isUsual = true;
   }
-  // Many logs have a field `time` in some form, so it is read only on request. A pattern's group is one.
+  // Many logs have a field `time` in an arbitrary format, so it is read only on request. A group `<time>` in a pattern
+  // counts as a request.
   if (any_of(options.patterns, [](StringRef pattern) { return pattern.contains("<time>"); }) && options.merge)
     usual[Time] = fieldOf("time", "time");
   usual[Session] = fieldOf("", options.by);
@@ -144,7 +145,8 @@ void Fields::begin(const json::Value &next, const Element &element) {
   const json::Object *object = next.getAsObject();
   hasHistoryForm = object && !isGiven(Action) && !object->get("action") && object->get("process") && object->get("f") &&
                    is_contained({"invoke", "ok", "fail", "info"}, object->getString("type").value_or(""));
-  // A field that only ignored events have is no sign of a misspelt name.
+  // Look up the given paths in every record, so that a field that only ignored events have is not reported as
+  // misspelled.
   for (Field *field : given)
     for (Path &path : field->paths)
       if (!path.isInLog)
@@ -210,7 +212,7 @@ const json::Value *Fields::lookUpFrom(const json::Value &start, const Path &path
 const json::Value *Fields::lookUp(const Path &path) {
   if (!slot.getAsNull() && path.text == "slot")
     return &slot;
-  // Some loggers write a path as one name with dots.
+  // Some loggers flatten a nested path into one key with dots, such as `"event.name"`.
   if (const json::Object *object = path.text != path.steps.front() ? record->getAsObject() : nullptr)
     if (const json::Value *flat = object->get(path.text))
       return flat;
@@ -239,7 +241,7 @@ SmallVector<LoggedValue, 4> Fields::all(Name name) {
   SmallVector<LoggedValue, 4> found;
   for (Path &path : field.paths)
     found.push_back(read(path));
-  // A model that describes the logs of some program still takes those in the usual form.
+  // If the record has none of the fields that the model's comments name, fall back to the default field.
   if (field.isOfModel && !found.empty() && none_of(found, std::mem_fn(&LoggedValue::value)))
     for (Path &path : usual[name].paths)
       if (LoggedValue instead = read(path); instead.value) {
@@ -307,11 +309,11 @@ void Fields::visitUnreadIn(const json::Value &outer, const std::string &prefix, 
       if (isEntered && !taken.contains(&element))
         visitUnreadIn(element, prefix + std::to_string(index) + ".", /*isBehindIndex=*/true, visit);
     }
-    if (!isUsed) // A path has led here, and has found no part of that name.
+    if (!isUsed) // A path led into this value, but found no part with the name it asked for.
       visit({StringRef(prefix).drop_back().str(), outer, isBehindIndex});
     return;
   }
-  // Going through an object takes long, since its table has at least 64 buckets.
+  // Skip the iteration if all fields were read. It is slow, since an object's hash table has at least 64 buckets.
   if (entered.empty() && elements.empty() && taken.size() == object->size() && slot.getAsNull())
     return;
   for (const auto &[name, value] : *object) {
@@ -364,7 +366,7 @@ CsvColumns Fields::columns() {
   CsvColumns wanted;
   for (const Path *path : allPaths())
     wanted.read.insert({path->text, path->steps.front()});
-  // A cell may hold JSON, so the column is named like the whole path or like its first step.
+  // A cell may hold JSON, so the column may be named after the whole path or after its first step.
   for (const Path &path : parts[Action].paths)
     wanted.actions.insert(wanted.actions.end(), {{path.text}, {path.steps.front()}});
   if (parts[Action].isOfModel)

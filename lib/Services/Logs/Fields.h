@@ -1,4 +1,4 @@
-//===- Fields.h - Which field of a record says what -----------------------===//
+//===- Fields.h - Mapping the fields of a record to the parts of an event -===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_FIELDS_H
 #define TENON_LIB_SERVICES_LOGS_FIELDS_H

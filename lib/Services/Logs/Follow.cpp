@@ -43,7 +43,7 @@ static std::string defaultSystemOf(const Model &model) {
     if (!model.library.contains(name) && !model.spawned.contains(name) && errorToBool(checkIsProperty(model, name)))
       names.push_back(name);
   }
-  // DEFAULT also has the properties of a file without goals.
+  // In a file without goals, choose DEFAULT if there are properties, because DEFAULT includes them.
   return names.size() == 1 && (model.definitions.size() == 1 || !model.goals.empty()) ? names.front().str()
                                                                                       : defaultSystemName(model).str();
 }
@@ -67,13 +67,13 @@ Expected<std::unique_ptr<Follower>> Follower::create(Lowering &lowering, FollowO
   return std::unique_ptr<Follower>(new Follower(std::move(subject)));
 }
 
-/// A component that only offers operations is such a one.
+/// Returns true if every location is final or idle, as in a component that only offers operations.
 static bool alwaysRests(const Program &program) {
   return !program.isBuffer &&
          all_of(program.locations, [](const ProgramLocation &location) { return location.end || location.idle; });
 }
 
-/// A log may be accepted only because something was not looked at.
+/// Adds notes on checks that did not take place, since they may be the only reason why the log was accepted.
 static void noteUnwatched(const Subject &subject, LogResult &result) {
   if (subject.options.requiresEnd && all_of(subject.programs.components, alwaysRests))
     result.notes.push_back("--require-end checked nothing, since " + subject.options.system + " is always idle");
@@ -98,7 +98,8 @@ static void noteUnread(const LogTally &tally, LogResult &result) {
                            tally.firstUncovered + "'");
 }
 
-/// What was skipped can also be the reason for a rejection, so these notes go with each answer.
+/// Adds notes on skipped actions and array elements. These accompany every answer, since skipping can also cause a
+/// rejection.
 static void noteSkipped(const EventParser &parser, LogResult &result) {
   const LogTally &tally = parser.tally;
   if (!tally.otherActions.names.empty())
@@ -127,7 +128,7 @@ static void refuseMissedFields(ArrayRef<std::string> paths, LogResult &result) {
                                    "', which --field names, so nothing was checked against it");
 }
 
-/// A log is accepted only if all its events were read, and all goals were watched.
+/// Turns "accepted" into "unknown" unless all events were read and all goals were monitored.
 static void refusePartialCheck(const Subject &subject, LogResult &result) {
   if (const auto &doubt = subject.parser.tally.doubt; doubt && result.exitCode() == ExitCode::Success) {
     withdrawAcceptance(result, doubt->reason);
@@ -141,7 +142,8 @@ static void refusePartialCheck(const Subject &subject, LogResult &result) {
     withdrawAcceptance(result, std::move(reason));
 }
 
-/// Reads the log once without a search, so that no name gets a number which the log itself has later.
+/// Reads the whole log once without searching, so that `--number` assigns no number that appears literally later in the
+/// log.
 static void surveyLiterals(Subject &subject, LogReader &reader) {
   subject.parser.numberingOf("").beginSurvey();
   while (!reader.isAtEnd())
@@ -150,7 +152,7 @@ static void surveyLiterals(Subject &subject, LogReader &reader) {
   reader.rewind();
 }
 
-/// It returns false, with the reader rewound, if the log has to be followed again.
+/// Validates a log without sessions. Returns false, with the reader rewound, if the log must be validated again.
 static bool followAsOneRun(Subject &subject, LogReader &reader, LogResult &result) {
   EventOrder order(reader, subject.parser.skew.time);
   if (judge(subject, order, {}, reader.sources, result).needsSecondSearch && reader.rewind())

@@ -13,7 +13,8 @@ void GoalMonitors::begin(Row &row) {
     settle(i, {watchers[i].programs->monitor->program.initial}, row);
 }
 
-/// Takes the constraints that hold. They are urgent, except at the initial location.
+/// Follows a watcher's enabled constraint transitions from `locations`, and stores the resulting set, or a violation,
+/// in the row. Constraints are urgent: the watcher cannot stay where one is enabled, except at its initial location.
 void GoalMonitors::settle(size_t watcher, Place locations, Row &row) {
   const ProgramSystem &system = *watchers[watcher].programs;
   const Program &monitor = system.monitor->program;

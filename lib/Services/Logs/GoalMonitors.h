@@ -7,8 +7,8 @@
 
 namespace tenon::logs {
 
-/// Runs the monitors of the goals on rows, as Watcher does on concrete states. A watcher's slot holds the ID of the set
-/// of locations that it can be in. Once watcher `i` is violated, all their slots hold `~i`.
+/// Runs the monitors of the goals (the watchers) on state rows. Each watcher has a slot in the row, which holds the ID
+/// of the set of locations that it can be in. Once watcher `i` is violated, all watchers' slots hold `~i`.
 class GoalMonitors {
 public:
   GoalMonitors(Stepper &machine, llvm::ArrayRef<Watcher> all)

@@ -16,13 +16,14 @@ namespace {
 
 struct GraphStep {
   StateId from, to;
-  const StepRule *rule; ///< It is null for a step from state 0 to an initial state.
+  const StepRule *rule; ///< Null for a step from the artificial root, state 0, to an initial state.
   Numbers message;
 };
 
 } // namespace
 
-/// There are none if they are too many, or if some values were left out.
+/// Returns all transitions of the system's state graph. Returns none if there are too many, or if some values were not
+/// enumerated.
 static std::vector<GraphStep> allStepsOf(Subject &subject) {
   constexpr size_t MaxSteps = 50'000;
   std::vector<GraphStep> steps;
@@ -62,7 +63,8 @@ bool isSymmetricIn(Subject &subject, const NumberRange &family) {
   std::vector<GraphStep> steps = allStepsOf(subject);
   NameParts prefix = partsOf(family.family);
   auto labels = std::make_shared<LabelTable>();
-  // A label has all that an event can say: the action, its message, and the members of the family that take part.
+  // Builds the LTS with permuted indices. A label holds all that an event can show: the action, its message, and the
+  // participating members of the family.
   auto permuted = [&](function_ref<int64_t(int64_t)> permutation) {
     auto renumber = [&](NameParts &name) {
       int64_t index = 0;

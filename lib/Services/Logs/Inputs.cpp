@@ -14,7 +14,8 @@ namespace tenon::logs {
 
 static constexpr uint64_t MaxMessages = 256;
 
-/// The numbers of the model, the bounds of its inputs, and a few between those.
+/// Returns the numbers that tests sample from: the model's constants, the bounds of each input, and a random value for
+/// each input.
 static std::vector<Rational> numbersToSend(const Subject &subject, uint64_t seed) {
   std::vector<Rational> numbers = subject.numbers;
   std::mt19937_64 random(seed);
@@ -59,7 +60,8 @@ Input Inputs::numberOf(const NamedAction &action, ArrayRef<int64_t> message) {
   return entry->second;
 }
 
-/// How many parts at the end of a label name its action. That is the last, or all of `c[1].out` for a buffer.
+/// Returns how many trailing parts of a label name the action. This is 1, except for a buffer's channel such as
+/// `c[1].out`.
 static size_t lengthOfName(ArrayRef<std::string> parts, const Model &model) {
   for (size_t length = parts.size(); length > 1; --length) {
     LabelId label = 0;
@@ -71,7 +73,7 @@ static size_t lengthOfName(ArrayRef<std::string> parts, const Model &model) {
   return 1;
 }
 
-/// Indices behind the name of the action come first among the values.
+/// Returns the JSON request for an input. Indices after the action's name become its first values.
 json::Object Inputs::lineOf(Input input) const {
   ArrayRef<std::string> parts = actionOf(input).parts;
   json::Array values;
@@ -114,9 +116,9 @@ Inputs::Abilities Inputs::abilitiesIn(const Row &row, std::string &output) {
   return own;
 }
 
-/// An input has to be taken wherever silent steps end, which is in a stable state or on a final cycle. If no such place
-/// waits for inputs, whatever some state takes may be sent. A crash that no reply shows may always have happened, so it
-/// must not forbid every input.
+/// Computes the inputs that are accepted wherever silent steps can end, which is in a stable state or on a terminal
+/// cycle. If none of these waits for input, any input that some state accepts may be sent. Crashed states without
+/// inputs are ignored, since an unobserved crash is always possible and would forbid every input.
 Inputs::Offers Inputs::findOffers(ArrayRef<NodeRef> states) {
   constexpr size_t MaxStates = 4096;
   std::optional<std::vector<Input>> common;

@@ -40,7 +40,8 @@ private:
   struct Abilities {
     std::vector<Input> inputs;
     bool speaks = false;
-    bool acts = false; ///< True if there is an output or an unlogged action, or a step other than an input fails.
+    /// True if the state has an output or an unlogged action, or a failing step other than an input.
+    bool acts = false;
     bool movesSilently = false, hasCrashed = false;
 
     void add(const Abilities &other);

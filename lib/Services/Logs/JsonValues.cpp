@@ -33,7 +33,7 @@ Expected<json::Value> parseLine(StringRef line, size_t &column) {
   Expected<json::Value> value = json::parse(line);
   if (value && !mayLoseInformation(line))
     return value;
-  // The position of an error has to be that in the line as it was written.
+  // Keep the error of the original line, since rewriting the line shifts the positions.
   std::string message = toString(value.takeError());
   if (std::optional<json::Value> exact = expectedToOptional(json::parse(withExactValues(line))))
     return std::move(*exact);
@@ -119,7 +119,8 @@ static Error noMember(DataType type, StringRef name) {
                  suggestion(name, SmallVector<StringRef>(type.members().begin(), type.members().end())));
 }
 
-/// Numbering is right for IDs, but would silently replace an amount such as `1,200`, `(3.50)` or `12 %` by 1, 2 or 3.
+/// Returns the hint for a string where an integer is expected. `--number` suits IDs, but is not suggested for an amount
+/// such as `1,200`, `(3.50)` or `12 %`, which it would silently replace by 1, 2 or 3.
 static StringRef adviceOnString(StringRef text) {
   static const RE2 amount(
       R"([-+\x{2212}(\p{Sc}\p{Zs}]*(\d+([,.'_\x{2019}\p{Zs}]\d\d)*([,.'_\x{2019}\p{Zs}]\d{3})+|\d*))"
@@ -177,7 +178,8 @@ Error ValueReader::readSet(DataType set, const json::Value &value, Numbers &numb
   return Error::success();
 }
 
-/// Reads the slots that a list, a sorted set, an option or a union has in use, as jsonOf() writes them.
+/// Reads a list, a sorted set, an option or a union, in the form that jsonOf() writes. Unused slots get their least
+/// value.
 Error ValueReader::readVariant(const DataType &type, const json::Value &value, Numbers &numbers) {
   Numbers all;
   for (const Rational &scalar : type.leastValue())
@@ -214,7 +216,7 @@ Error ValueReader::readVariant(const DataType &type, const json::Value &value, N
   return Error::success();
 }
 
-/// The keys are the indices as the model writes them. An element whose key is missing matches anything.
+/// Reads an array from an object whose keys are its indices. An element whose key is missing matches anything.
 Error ValueReader::readIndexMap(const DataType &array, const json::Object &map, Numbers &numbers) {
   std::vector<const json::Value *> elements(array.size());
   for (const auto *entry : json::sortedElements(map)) {
@@ -306,7 +308,8 @@ static bool beginsWithSingleValue(ArrayRef<LoggedValue> values) {
   return !values.empty() && values.front().value && values.front().value->kind() < json::Value::Array;
 }
 
-/// Takes a value off a list, in which the parts of a record or an array may stand one after the other.
+/// Consumes one value of the type from `values`. With `isSpread`, a record or an array is flattened, so that each of
+/// its parts is a separate entry.
 Error ValueReader::readSpread(const DataType &type, bool isSpread, ArrayRef<LoggedValue> &values, Numbers &numbers) {
   if (values.empty())
     return read(type, {}, numbers);
@@ -396,7 +399,8 @@ std::string describeCall(const NamedAction &action, ArrayRef<int64_t> numbers) {
 // States
 //===----------------------------------------------------------------------===//
 
-/// Traces tell the copies of a component apart by their arguments, so they say `A(2).x` for `A#2.x`.
+/// Returns a variable's name as traces show it. They distinguish the instances of a component by their arguments, so
+/// `A#2.x` may appear as `A(2).x`.
 static std::string nameInTraces(const ProgramVariable &variable, const ProgramSystem &system) {
   const Program &component = programAt(system, variable.component);
   return component.shownName.empty() || !variable.name.starts_with(component.name + ".")
@@ -404,12 +408,14 @@ static std::string nameInTraces(const ProgramVariable &variable, const ProgramSy
              : component.shownName + variable.name.substr(component.name.size());
 }
 
-/// A variable with a list, a sorted set, an option or a union in it is read as a whole, by its type.
+/// Returns true if the column belongs to a variable that contains a list, a sorted set, an option or a union. Such a
+/// variable is read as a whole, according to its type.
 static bool isReadWhole(const ProgramVariable &column) {
   return column.written && column.written->type.isPadded();
 }
 
-/// The first column of such a variable stands for all, under the name of the variable.
+/// Returns a column as a log names it. Of a variable that is read as a whole, only the first column is visible, under
+/// the variable's name.
 static ProgramVariable asLogged(ProgramVariable column) {
   if (!isReadWhole(column))
     return column;
@@ -438,7 +444,8 @@ ArrayRef<VariableId> StateReader::find(const std::string &name) {
   return known->second = !own.empty() ? own : !exact.empty() ? exact : others;
 }
 
-/// A variable with records in it has no column of its own name, so it is found by its first column.
+/// Returns the compound variable with this name, or null. A variable that contains records is split into one column per
+/// field, so it is looked up by the name of its first column.
 const DeclaredVariable *StateReader::findDeclared(const std::string &name) {
   for (const DeclaredVariable &variable : declared.all()) {
     if (variable.type.isScalar() || variable.columns.empty())
@@ -457,8 +464,8 @@ static bool hasObject(const json::Value &value) {
   return value.getAsObject() || (value.getAsArray() && any_of(*value.getAsArray(), hasObject));
 }
 
-/// Whether a map stands somewhere for an array. One with the fields of the array's records does not count, since it
-/// gives an array for each field.
+/// Returns true if the value has an object in some place where the type has an array. An object whose keys are fields
+/// of the array's records does not count, since it gives one array per field.
 static bool hasIndexMap(const DataType &type, const json::Value &value) {
   const json::Object *object = value.getAsObject();
   if (type.isArray() && object) {

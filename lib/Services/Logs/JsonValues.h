@@ -42,7 +42,7 @@ llvm::Expected<llvm::StringRef> nameForNull(llvm::function_ref<bool(llvm::String
 
 struct LoggedValue {
   const llvm::json::Value *value = nullptr; ///< Null if the log omits the value.
-  bool isNumbered = false;                  ///< True if `--number` names the value's member.
+  bool isNumbered = false; ///< True if `--number` names the value's field.
 
   bool isKnown() const { return value && !value->getAsNull(); }
 };
@@ -83,7 +83,7 @@ llvm::json::Value takeJson(const DataType &type, llvm::ArrayRef<int64_t> &number
 /// Formats a call, such as `c[3].swap(0, _) = true`, where `_` stands for `Unspecified`.
 std::string describeCall(const NamedAction &action, llvm::ArrayRef<int64_t> numbers);
 
-/// Reads the member `state` of events.
+/// Reads the field `state` of events.
 class StateReader {
 public:
   explicit StateReader(const Rules &table) : rules(table), declared(table.system) {}

@@ -67,7 +67,8 @@ void concludeFromError(LogResult &result) {
   }
 }
 
-/// Of a broken line and an event that no run explains, the earlier one counts.
+/// Sets the answer and its explanation from a finished search. If the log has both a malformed line and an unexplained
+/// event, the earlier one is reported.
 static void conclude(Subject &subject, LogSearch &search, const LogSegment &stretch, ArrayRef<LogSource> sources,
                      LogResult &result) {
   using enum LogResult::Answer;

@@ -1,4 +1,4 @@
-//===- Judge.h - From a search to an answer -------------------------------===//
+//===- Judge.h - Turning the search of a log into an answer ---------------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_JUDGE_H
 #define TENON_LIB_SERVICES_LOGS_JUDGE_H
@@ -16,7 +16,8 @@ struct LogSegment {
   const char *doubt = nullptr; ///< The reason why `from` may lack some states, or null.
   bool needsExplanation = true;
   bool mayShowRun = true;
-  bool isLogOver = true; ///< If true and not `goesOn`, the steps due after the segment must end well (PendingSteps.h).
+  /// If true and not `goesOn`, the silent steps that must follow the segment are checked too (PendingSteps.h).
+  bool isLogOver = true;
   /// If true, only a failure counts, because the events will be judged again with later ones.
   bool isTentative = false;
 };

@@ -12,7 +12,7 @@ namespace tenon::logs {
 static constexpr char LongNumber = static_cast<char>(INT8_MIN), Zeros = static_cast<char>(INT8_MIN + 1);
 static constexpr size_t NumberBytes = 1 + sizeof(int64_t);
 
-/// A small number takes one byte.
+/// Writes a number to `out`, and returns the end. A small number takes one byte, and any other takes nine.
 static inline char *packNumber(int64_t number, char *out) {
   if (number > INT8_MIN + 1 && number <= INT8_MAX) {
     *out = static_cast<char>(number);
@@ -41,7 +41,8 @@ StateKeyBuilder::StateKeyBuilder(const Rules &table, const BitVector &kept, bool
   }
 }
 
-/// The bytes of a retired component begin with their number, which is 0 if it has ended.
+/// Packs the active components first, and the retired ones after them. Each retired component is prefixed by its length
+/// in bytes, which is 0 if it has ended.
 void StateKeyBuilder::make(const Row &row, StateKey &key) {
   head.resize(row.size() * NumberBytes);
   tail.resize(row.size() * (NumberBytes + sizeof(uint16_t)));
@@ -71,7 +72,7 @@ void StateKeyBuilder::make(const Row &row, StateKey &key) {
   key.bytes.append(tail.data(), retired);
 }
 
-/// A run of zeros, such as the unused part of a list, takes two bytes.
+/// Stores the row in packed form. A run of zeros, such as the unused part of a list, takes two bytes.
 Node::Node(const Row &row) : width(row.size()) {
   char bytes[4096], *out = bytes;
   for (const int64_t *next = row.data(), *end = next + row.size(); next != end;) {
@@ -88,7 +89,7 @@ Node::Node(const Row &row) : width(row.size()) {
   }
 }
 
-/// A long run would overflow the stack if each node released the one before it.
+/// Releases the ancestors iteratively, since recursion would overflow the stack on a long run.
 Node::~Node() {
   while (parent && parent->UseCount() == 1)
     parent = NodeRef(std::move(parent->parent));
@@ -110,7 +111,7 @@ void Node::unpack(Row &row) const {
     }
 }
 
-/// Copies the last steps to a state, so that they stay when the past is forgotten.
+/// Copies a node and up to `length` of its ancestors, so that they survive when the search discards old nodes.
 static NodeRef copyOfPast(const Node &node, unsigned length) {
   auto copy = makeIntrusiveRefCnt<Node>(node);
   if (node.parent)
@@ -158,7 +159,7 @@ void Layer::add(NodeRef node) {
 
 uint32_t Layer::countAlike(ArrayRef<int64_t> locations) {
   ArrayRef bytes(reinterpret_cast<const uint8_t *>(locations.data()), locations.size() * sizeof(int64_t));
-  return alike[xxh3_64bits(bytes) >> 1]++; // The map reserves its greatest keys.
+  return alike[xxh3_64bits(bytes) >> 1]++; // The shift avoids the two greatest keys, which DenseMap reserves.
 }
 
 Node &Layer::takeNext() {

@@ -57,26 +57,26 @@ struct Node : llvm::RefCountedBase<Node> {
   Numbers message;
   uint64_t line = 0; ///< The line of the event that the step explains, if any.
   uint32_t column = 0, source = 0, width;
-  uint64_t deadline = NoRank; ///< The rank of an event that no run from this state explains.
+  uint64_t deadline = NoRank; ///< The rank of an event that no run from this state explains, if one is known.
   uint32_t delay = 0;         ///< The node's priority in the queue of its Layer, the least first.
-  bool hasDeadlines = false;  ///< True if `Lookahead` has computed the deadlines of all components.
+  bool hasDeadlines = false; ///< True if `deadline` includes the lookahead of all components.
   bool isBeforeLog = false;
-  bool isPutOff = false; ///< True if only the steps for an event after the node's first were tried.
+  bool isPutOff = false; ///< True if the node was expanded only for an event other than its first unexplained one.
   StateKey key;
   llvm::SmallString<32> packed;
 };
 
 /// The states at one log position, with a queue of those that have not been expanded.
 ///
-/// A component that has ended can do nothing that it could not do elsewhere. So a state is *covered* (subsumed) by one
-/// that differs only in components that have ended in the first: any run from it is also possible from the other. Thus
-/// an effect that is still pending is better than one that has been overwritten unobserved.
+/// A component that has ended can do nothing that it could not do elsewhere. So a state is *subsumed* by one that
+/// differs only in components that have ended in the first: any run from it is also possible from the other. Thus an
+/// effect that is still pending is better than one that has been overwritten unobserved.
 class Layer {
 public:
   bool covers(const StateKey &key) const {
     return keys.contains(llvm::CachedHashStringRef(key.bytes)) || hasBetter(key);
   }
-  /// Returns true if another state covers `key`. Examines only a bounded number of states.
+  /// Returns true if another state subsumes `key`. Examines only a bounded number of states.
   bool hasBetter(const StateKey &key) const;
   /// Adds a node. Those with the least `delay` leave the queue first, in the order of their arrival.
   void add(NodeRef node);

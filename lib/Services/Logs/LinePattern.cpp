@@ -17,7 +17,7 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// The length of the escape, the class or the character that an expression begins with.
+/// Returns the length of the escape, character class or single character at the start of a regular expression.
 static size_t lengthOfAtom(StringRef text) {
   if (text.starts_with("\\Q"))
     return std::min(text.find("\\E"), text.size()) + 2;
@@ -32,11 +32,11 @@ static size_t lengthOfAtom(StringRef text) {
   return end + 1;
 }
 
-/// Versions of RE2 differ in whether they take `(?<name>`, and a name twice. So RE2 gets to see no names, and only the
-/// groups that had one capture.
+/// Returns the expression with its group names removed and its unnamed groups made non-capturing, and records the
+/// names. This is needed because versions of RE2 differ in whether they accept `(?<name>` and duplicate names.
 std::string LinePattern::withoutNames(StringRef text) {
   std::string plain;
-  std::vector<size_t> namesBefore; // For each group that is open, how many names stand before it.
+  std::vector<size_t> namesBefore; // The number of named groups that precede each open group.
   for (StringRef whole = text; !text.empty();) {
     StringRef atom = text.take_front(lengthOfAtom(text));
     text = text.substr(atom.size());
@@ -138,7 +138,7 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
     else
       record[name] = name == "values" && found.contains(',') ? parts.valuesOfList(found) : parts.valueOf(found);
   }
-  // Groups of one name may also stand in alternatives.
+  // Groups with the same name may be alternatives. If only one of them matched, unwrap its value from the array.
   for (auto &[name, value] : record)
     if (json::Array *all = value.getAsArray(); all && all->size() == 1 && count(names, name.str()) > 1)
       if (json::Value only = all->front(); !only.getAsArray() || name != "values")

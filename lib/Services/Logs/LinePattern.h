@@ -53,7 +53,7 @@ public:
   /// Converts a text to a value, parsing it as JSON or EDN if it begins with one of the `openers`. Numbers stay
   /// strings, which count as numbers wherever the model has one.
   llvm::json::Value valueOf(llvm::StringRef text, llvm::StringRef openers = "[{(\"#");
-  /// Reads a part `values` that has all arguments of a call, as in `put(0, 3)`.
+  /// Parses a comma-separated argument list, such as the `0, 3` of `put(0, 3)`.
   llvm::json::Value valuesOfList(llvm::StringRef text);
 
   std::vector<std::string> repeatedKeys; ///< See Record::repeatedKeys.

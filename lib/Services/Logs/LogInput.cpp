@@ -12,8 +12,8 @@ namespace tenon::logs {
 
 static constexpr size_t InputBlock = size_t(1) << 16;
 
-/// libarchive cannot take the place of zlib here. It checks neither the checksum of gzip nor what follows the last
-/// member, and it waits for 64 KiB of a pipe.
+/// The state of gzip decompression. libarchive cannot replace zlib here: it checks neither the checksum nor the bytes
+/// after the last member, and it blocks until a pipe has delivered 64 KiB.
 struct LogInput::Gzip {
   Gzip() {
     constexpr int WithGzipHeader = 16;
@@ -23,12 +23,12 @@ struct LogInput::Gzip {
   ~Gzip() { inflateEnd(&stream); }
 
   z_stream stream{};
-  bool isBetweenMembers = true; ///< Several may follow each other, as after `cat a.gz b.gz`.
+  bool isBetweenMembers = true; ///< A file may have several gzip members, as after `cat a.gz b.gz`.
   bool mayHaveMore = false;
-  bool isPadded = false; ///< Zeros have followed a member, as tapes and `dd` leave them. Only zeros may follow now.
+  bool isPadded = false; ///< True if zeros followed a member, as tapes and `dd` add them. Only zeros may follow then.
 };
 
-/// The first versions of gzip wrote another second byte.
+/// The magic bytes of gzip. Its earliest versions wrote a different second byte.
 static constexpr StringRef GzipMark = "\x1f\x8b", OldGzipMark = "\x1f\x9e";
 
 static bool beginsLikeGzip(StringRef bytes) {
@@ -109,7 +109,7 @@ bool LogInput::recognizePacking() {
   return !failure;
 }
 
-/// Takes what stands between two members of a gzip file, and says whether another member begins.
+/// Consumes any padding after a gzip member, and returns true if another member begins.
 bool LogInput::beginMember() {
   gzip->isPadded |= saved.front() == '\0';
   if (gzip->isPadded && saved.find_first_not_of('\0') == std::string::npos) {
@@ -156,7 +156,7 @@ void LogInput::readUnpacked() {
     fail("it is packed with gzip, and is damaged");
 }
 
-/// Serial consoles may end their lines with a carriage return alone.
+/// Converts CR to LF in the new text if the log's lines end in CR alone, as on some serial consoles.
 void LogInput::unifyLineEnds(size_t from) {
   if (lineEnd == 0) {
     from -= from != 0 ? 1 : 0;

@@ -14,7 +14,7 @@ namespace tenon::logs {
 /// Reads a file, a pipe or a string incrementally. Decompresses gzip, and always yields valid UTF-8.
 class LogInput {
 public:
-  /// `limits` may be null. Otherwise it ends both reading and waiting for a pipe.
+  /// `limits` may be null. Otherwise, exceeding it stops both reading and waiting for a pipe.
   LogInput(const LogSource &log, const Budget *limits);
   ~LogInput();
   LogInput(const LogInput &) = delete;
@@ -60,7 +60,7 @@ private:
   const Budget *budget;
   llvm::sys::fs::file_t file = llvm::sys::fs::kInvalidFile;
   uint64_t bytesRead = 0;
-  std::string saved, unpacked, buffer; ///< The stages that the bytes pass through, in order.
+  std::string saved, unpacked, buffer; ///< The buffers for the raw, the decompressed and the decoded bytes.
   size_t start = 0;
   std::unique_ptr<Gzip> gzip;
   TextDecoder decoder{Decoding::Lenient};

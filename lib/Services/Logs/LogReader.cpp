@@ -39,7 +39,8 @@ void LogReader::note(const Twine &text) {
   result.notes.push_back((sources[current].name + ":" + Twine(position.line) + ": " + text).str());
 }
 
-/// Most such text is a time or a level. But threads that write at once can also leave two events in one line.
+/// Counts the text that the pattern did not match, and raises a doubt if it holds an event. Such text is usually a
+/// timestamp or a log level, but concurrent threads can also write two events into one line.
 void LogReader::noteUncovered() {
   if (!record.uncovered.empty() && parser.tally.uncovered++ == 0)
     parser.tally.firstUncovered = shortened(record.uncovered.back());
@@ -48,7 +49,8 @@ void LogReader::noteUncovered() {
       parser.tally.addDoubt("a second event in this record was not read: '" + shortened(text) + "'");
 }
 
-/// It fails if the event that was just parsed may depend on which of two values counts.
+/// Notes duplicate keys in the record. Reports an error and returns false if the event just parsed may have read such a
+/// key.
 bool LogReader::checkRepeatedKeys() {
   constexpr size_t FewKeys = 20;
   for (const std::string &key : record.repeatedKeys) {
@@ -120,7 +122,7 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   return std::nullopt;
 }
 
-/// It returns false at the end of a source, and after a failure.
+/// Reads the next record, and splits it into elements. Returns false at the end of a source, or after an error.
 bool LogReader::readRecord() {
   LogInput &input = inputs[current];
   if (!records) {

@@ -14,7 +14,8 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// These are in the order of the two enumerations. JSON keeps the words that programs already test for.
+/// The names of the values of LogResult::Answer and DriveResult::Answer, in order. JSON has its own names, on which
+/// scripts depend.
 static constexpr StringRef LogAnswers[] = {"accepted", "rejected", "violating", "unknown", "unreadable"};
 static constexpr StringRef LogAnswersInJson[] = {"run", "no run", "violating", "unknown", "unreadable"};
 static constexpr StringRef TestAnswers[] = {"passed", "differs", "hangs", "dies", "nonsense", "unknown"};
@@ -57,7 +58,7 @@ Answer answerOf(const LogResult &result) {
   return answer;
 }
 
-/// Writes so many of the last steps, each behind the place of its event.
+/// Writes the last `most` steps of a run, with the log position of each step's event in the margin.
 static void writeBesideEvents(const LoggedRun &shown, size_t most, ArrayRef<std::string> files,
                               const ReportOptions &options, raw_ostream &os) {
   std::vector<std::string> margins;

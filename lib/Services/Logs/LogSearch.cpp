@@ -11,9 +11,9 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// A layer with more states is crowded.
+/// A layer with more states than this is crowded, which makes the search guided.
 static constexpr size_t Crowd = 64;
-/// The delay of a state that has a deadline.
+/// The delay of a state that is known to fail at some later event (Node::deadline).
 static constexpr uint32_t Doomed = UINT32_MAX;
 
 uint64_t LogSearch::explainedIn(const Row &state) const {
@@ -45,8 +45,9 @@ NodeRef LogSearch::nodeIfNew(const Row &state, uint64_t rank) {
   return node;
 }
 
-/// A state that has come early in its layer must not lose that by going on to one that is full of failures. So an event
-/// adds no delay, and another step only a factor.
+/// Returns a node's delay: the number of earlier states in its layer with the same locations. The parent's delay caps
+/// it, so that a promising state keeps its priority in a layer full of failed states. An event's step cannot increase
+/// the delay, and an unlogged step can only multiply it by a constant.
 uint32_t LogSearch::delayOf(const Node &node, const Row &state, Layer &layer) const {
   constexpr uint64_t Growth = 4;
   if (node.deadline != NoRank)
@@ -84,7 +85,7 @@ void LogSearch::insert(NodeRef node, const Row &state, uint64_t rank) {
   }
 }
 
-/// The new node takes the place of `origin` in its run.
+/// Adds a start state. If `origin` is given, the new node inherits its step and its predecessors.
 void LogSearch::addStart(Row state, const Node *origin) {
   state.resize(steps.comparing);
   state.resize(steps.comparing + 1 + order.chains.size());
@@ -105,8 +106,9 @@ void LogSearch::addStart(Row state, const Node *origin) {
   insert(std::move(node), state, rank);
 }
 
-/// There is none if the step is of no use, because it dooms its leader and changes nothing for the others. Each run
-/// after it gets as far without it. A few such steps stay if the log may be refused there, since they tell why.
+/// Returns the rank of an event that cannot be explained after this step, or `NoRank`. Returns nullopt if the step can
+/// be pruned, because it dooms its leading component and affects no other, so that runs get as far without it. A few
+/// such steps are kept where the log may be rejected, since they help to explain why.
 std::optional<uint64_t> LogSearch::deadlineAfter(const NeededSteps::Successor &successor, uint64_t rank) {
   if (!foresight || !successor.step || successor.event || row[steps.comparing] != 0)
     return NoRank;
@@ -115,7 +117,7 @@ std::optional<uint64_t> LogSearch::deadlineAfter(const NeededSteps::Successor &s
   if (!outlook.isPrivate || (outlook.deadline == rank && layers[rank - firstRank].nodes.size() < Crowd))
     return outlook.deadline;
   const Rules::OfComponent &leader = subject.rules.components[rule.leader()];
-  if (leader.at[rule.transition->from].isPassage) // The step may have been taken in place of all others.
+  if (leader.at[rule.transition->from].isPassage) // tryPassage() may have made this the state's only step.
     return outlook.deadline;
   for (unsigned slot : rule.access.writes.set_bits())
     if (successor.row[slot] != row[slot] && (!leader.owned[slot] || subject.kept[slot]))
@@ -123,8 +125,9 @@ std::optional<uint64_t> LogSearch::deadlineAfter(const NeededSteps::Successor &s
   return std::nullopt;
 }
 
-/// Only a run that violates nothing is a reason to wait for a pipe. The others go on for a while with what has arrived,
-/// so that a file gets the same report through a pipe.
+/// Returns true if a violating state must be set aside until a pipe delivers more events. The search blocks on a pipe
+/// only for runs without a violation. Violating runs still consume the available events for a while, so that a log gets
+/// the same report through a pipe as from a file.
 bool LogSearch::mustPark(const Row &state) {
   constexpr uint64_t LongLead = 1 << 16;
   if (!order.isLive() || !subject.watch.broken(state) || explainedIn(state) < order.count)
@@ -165,7 +168,7 @@ void LogSearch::add(const NeededSteps::Successor &successor, Node &parent) {
   insert(std::move(node), successor.row, rank);
 }
 
-/// Catches up on a state that was found before the search was guided.
+/// Computes Node::deadline for a state that was found before the search became guided.
 void LogSearch::foresee(Node &node) {
   if (row[steps.comparing] != 0 || std::exchange(node.hasDeadlines, true))
     return;
@@ -180,7 +183,8 @@ void LogSearch::expand(Node &node, bool mayPutOff) {
   if (node.deadline < bestProgress.first)
     return;
   node.isPutOff = steps.expand(row, mayPutOff);
-  // A call that returns sooner has more likely taken effect sooner.
+  // Try first the steps of the component whose next event is earliest, since a call that returns earlier has probably
+  // taken effect earlier.
   SmallVector<std::pair<uint64_t, size_t>, 16> byUrgency;
   for (auto [position, successor] : enumerate(steps.successors())) {
     bool canWait = foresight && successor.step && !successor.event;
@@ -193,7 +197,7 @@ void LogSearch::expand(Node &node, bool mayPutOff) {
     add(steps.successors()[position], node);
 }
 
-/// Expands a state of the layer at this position in `busy`.
+/// Expands the next state of the layer `busy[layer]`.
 void LogSearch::expandIn(size_t layer) {
   Layer &queue = layers[busy[layer] - firstRank];
   Node &node = queue.takeNext();
@@ -205,8 +209,8 @@ void LogSearch::expandIn(size_t layer) {
     expand(node, /*mayPutOff=*/true);
 }
 
-/// The position in `busy` of the layer whose delay, times the square of its distance from the furthest, is least. The
-/// square keeps the work in all earlier layers within a constant factor of that in the furthest.
+/// Returns the index in `busy` of the layer that minimizes its least delay times its squared distance from the furthest
+/// layer. Squaring keeps the total work in earlier layers within a constant factor of that in the furthest.
 size_t LogSearch::mostPromising() const {
   constexpr size_t MaxCandidates = 256;
   size_t chosen = busy.size() - 1;
@@ -223,8 +227,9 @@ size_t LogSearch::mostPromising() const {
   return chosen;
 }
 
-/// The further the first layer lags behind, the more turns it gets. So the lag is bounded unless its states explode. If
-/// they do so in their data alone, they cover nothing, and the layer gets fewer turns.
+/// Expands one state, from either the first layer or the most promising one. The further the first layer lags behind,
+/// the more turns it gets, which bounds the lag unless its states explode. If many of its states differ only in data,
+/// they subsume no others, and the layer gets fewer turns.
 void LogSearch::takeTurn() {
   constexpr int64_t LagForTurn = 256, MostTurns = 64, PriceOfCrowd = 8;
   if (credit <= 0 && !busy.empty()) {
@@ -271,7 +276,7 @@ void LogSearch::search() {
   for (uint64_t turns = 0, nextPoll = stride; limit == Budget::Limit::None && (!end || aim == Aim::AllStates);) {
     if (!busy.empty() || reachable)
       takeTurn();
-    else if (best && best->isPutOff) // The answer is known, but its first event may not be to blame.
+    else if (best && best->isPutOff) // No run exists, but try the first unexplained event to see if it is to blame.
       expand(*best, /*mayPutOff=*/false);
     else
       break;

@@ -1,4 +1,4 @@
-//===- LogSearch.h - The search over positions and states -----------------===//
+//===- LogSearch.h - The search for a run that explains a log -------------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_LOGSEARCH_H
 #define TENON_LIB_SERVICES_LOGS_LOGSEARCH_H
@@ -11,7 +11,7 @@ namespace tenon::logs {
 
 /// Searches for a run that explains a log. A state belongs to the Layer of its first unexplained event. The search
 /// alternates between a late layer, which finds a run soon, and the first, which lets it discard the past and finds the
-/// states that cover others.
+/// states that subsume others.
 ///
 /// Once a layer is crowded, the search becomes guided. It drops or delays the states that `Lookahead` finds doomed. It
 /// also delays a state by the number of those in its layer that have the same locations, and returns to earlier layers
@@ -47,11 +47,11 @@ public:
   bool isLogOver =
       false;           ///< True if no event follows, so a state is an `end` only if endsWellRoundRobin() holds for it.
   NodeRef doubtfulEnd; ///< The first state for which endsWellRoundRobin() failed.
-  NodeRef best;        ///< The first of the furthest states with the most events.
+  NodeRef best; ///< The first state found among those that explain the longest part of the log.
   Budget::Limit limit = Budget::Limit::None;
   uint64_t states = 0;
   uint64_t mostStates = UINT64_MAX; ///< The state limit, beyond which the search ends with Limit::States.
-  bool hasDropped = false;          ///< True if some states were pruned, which get no further than the others.
+  bool hasDropped = false; ///< True if useless steps were pruned. They lead no further in the log than the others.
   /// True if the log first named a variable late, so that states that differ in it may have been merged.
   bool needsSecondSearch = false;
   bool hasLeftPipe = false; ///< True if the search stopped waiting for a pipe, since all runs violate something.

@@ -37,7 +37,7 @@ static bool takeOneOf(StringRef &text, StringRef characters) {
   return isThere;
 }
 
-/// Takes the point and the digits of a fraction, if there is one, and returns it in billionths.
+/// Consumes an optional decimal point and the digits after it, and returns that fraction in billionths.
 static int64_t takeFraction(StringRef &text, StringRef points) {
   int64_t billionths = 0;
   if (takeOneOf(text, points))
@@ -53,7 +53,7 @@ static bool takeDecimal(StringRef &text, LogTime &time) {
   return true;
 }
 
-/// Takes `hh`, `hh:mm` or `hh:mm:ss`, with or without the colons. The last part may have a fraction.
+/// Consumes `hh`, `hh:mm` or `hh:mm:ss`, with or without the colons. The last part may have a fraction.
 static std::optional<LogTime> takeClockTime(StringRef &text) {
   int64_t parts[3] = {}, count = 0;
   do {
@@ -82,11 +82,11 @@ static std::optional<LogTime> readTimeOfDay(StringRef text) {
   } else if (!takeOneOf(text, "Zz")) {
     return is_contained({"", "UTC", "GMT"}, text) ? time : std::nullopt;
   }
-  // Beside an offset, the name of the zone adds nothing. Java writes `+01:00[Europe/Paris]`, and Go `+0100 CET`.
+  // Ignore a zone name after the offset, as in Java's `+01:00[Europe/Paris]` and Go's `+0100 CET`.
   return all_of(text.ltrim(), isUpper) || (text.starts_with("[") && text.ends_with("]")) ? time : std::nullopt;
 }
 
-/// Takes `2026-03-01`, `2026-060` or `2026-W09-7`, with hyphens, with slashes or with neither.
+/// Consumes a date such as `2026-03-01`, `2026-060` or `2026-W09-7`, with hyphens, slashes or no separators.
 static std::optional<std::chrono::sys_days> takeDate(StringRef &text) {
   using namespace std::chrono;
   int64_t yearNumber = 0, first = 0, second = 0;
@@ -108,13 +108,13 @@ static std::optional<std::chrono::sys_days> takeDate(StringRef &text) {
     year_month_day date = theYear / static_cast<int>(first) / static_cast<int>(second);
     return date.ok() ? std::optional(sys_days(date)) : std::nullopt;
   }
-  // A week begins on Monday, and belongs to the year of its Thursday.
+  // An ISO week begins on Monday, and belongs to the year of its Thursday.
   sys_days thursday = sys_days(theYear / January / Thursday[1]) + weeks(first - 1);
   bool exists = second >= 1 && second <= 7 && year_month_day(thursday).year() == theYear;
   return exists ? std::optional(thursday + days(second - 4)) : std::nullopt;
 }
 
-/// A date without a time stands for the beginning of its day.
+/// Parses a date with an optional time, which defaults to the beginning of the day.
 static std::optional<LogTime> readDate(StringRef text) {
   std::optional<std::chrono::sys_days> date = takeDate(text);
   if (!date || (!text.empty() && !takeOneOf(text, "Tt ")))
@@ -138,7 +138,7 @@ std::optional<WrittenTime> readTime(const json::Value &value) {
   double number = value.getAsNumber().value_or(0);
   if (value.getAsString() ? (text.contains('e') || text.contains('E')) && to_float(text, number)
                           : value.getAsNumber() && !value.getAsInteger()) {
-    char digits[64]; // The shortest digits are those that the log had.
+    char digits[64]; // The shortest representation of the double restores the log's digits.
     auto [end, error] = std::to_chars(digits, std::end(digits), number, std::chars_format::fixed);
     text.assign(digits, error == std::errc() ? end : digits);
   }
@@ -146,7 +146,8 @@ std::optional<WrittenTime> readTime(const json::Value &value) {
     return WrittenTime{*time};
   if (std::optional<LogTime> time = readDate(text))
     return WrittenTime{*time, WrittenTime::Form::Date};
-  // Without a date, only a T or the colons show that digits are a time of day. `12:30.5` may count minutes and seconds.
+  // A time of day without a date needs a leading T or colons. `12:30.5` is refused, since it may mean minutes and
+  // seconds.
   StringRef rest = text, digits = rest.take_while([](char c) { return isDigit(c) || c == ':'; });
   bool hasFraction = rest.substr(digits.size(), 1).find_first_of(".,") == 0;
   if (takeOneOf(rest, "Tt") || digits.count(':') > (hasFraction ? 1 : 0))

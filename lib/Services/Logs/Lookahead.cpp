@@ -42,7 +42,8 @@ bool Lookahead::mayGive(const StepRule &rule, const Event::ActionMatch &way, con
   return isPossible;
 }
 
-/// A step that depends on others counts as possible, and what it writes becomes `Unspecified`.
+/// Returns true if the component may reach its next event by taking this rule first. A step that depends on other
+/// components is assumed to be enabled, and the slots that it writes become `Unspecified`.
 bool Lookahead::mayArriveBy(const StepRule &rule, Walk &walk, const Row &state) {
   Location target = rule.transition->to;
   if (target == ErrorLocation || !walk.event.kind->approaches[target]) {
@@ -91,7 +92,8 @@ Lookahead::LookaheadResult Lookahead::lookAhead(uint32_t component, const Row &s
   if (!event || event->kind->leaders.size() != 1 || event->kind->leaders.front() != component)
     return {};
   Walk walk{component, *event, MaxSteps};
-  // A step that is left out here casts doubt on this walk, but not on the search.
+  // A step that the stepper omits here invalidates only this lookahead, so restore the search's own `omission`
+  // afterwards.
   const char *earlier = std::exchange(subject.stepper.omission, nullptr);
   bool isPossible = mayArrive(walk, state) || subject.stepper.omission;
   subject.stepper.omission = earlier;

@@ -15,7 +15,7 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// Quotes work as in a shell. A backslash stands for itself, because patterns are full of them.
+/// Splits a comment into words, with quotes as in a shell. A backslash is literal, because patterns are full of them.
 static Expected<std::vector<std::string>> wordsOfComment(StringRef text) {
   std::vector<std::string> words;
   for (text = text.ltrim(); !text.empty(); text = text.ltrim()) {

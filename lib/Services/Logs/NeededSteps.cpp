@@ -67,7 +67,8 @@ NeededSteps::Successor &NeededSteps::add(const Row &state) {
   return successor;
 }
 
-/// If the log leaves a choice, steps that change the state come first, since a program seldom logs for nothing.
+/// Adds a rule's steps to the stubborn set. If several steps fit the event, those that change the state come first,
+/// since a program rarely logs a step without effect.
 void NeededSteps::addRule(const StepRule &rule, const Event *event, size_t chain, ArrayRef<int64_t> wanted) {
   if (!undecided)
     undecided = Stepper::firstUnspecified(rule.access.reads, *row);
@@ -100,7 +101,8 @@ void NeededSteps::addRule(const StepRule &rule, const Event *event, size_t chain
     touched.writes |= rule.access.writes;
 }
 
-/// The event that a component has to lead before any other event moves it, if it can get there.
+/// Returns the kind of the next event that moves this component, if the component leads that event and can reach it by
+/// unlogged steps. Otherwise returns null.
 const EventKind *NeededSteps::aimOf(uint32_t component) {
   const Event *event = chainOf[component] < 0 || (*row)[comparing] != 0 ? nullptr : nextOf(*row, chainOf[component]);
   const EventKind *kind = event ? event->kind : nullptr;
@@ -140,13 +142,15 @@ void NeededSteps::holdChain(size_t chain) {
     holdComponent(leader);
 }
 
-/// No other event may come between an event and its state, so a log with states has no independent events.
+/// Returns true if a chain outside the stubborn set may conflict with it. If the log gives states, all events conflict,
+/// since no other event may come between an event's step and the comparison of its state.
 bool NeededSteps::mayInterfere(size_t chain) {
   return !heldChains[chain] && nextOf(*row, chain) &&
          (order.observedCount != 0 || reachOfChain[chain].conflictsWith(touched));
 }
 
-/// Holds all who have to be held. It returns false if there are some although the set may not grow.
+/// Adds all conflicting components and chains to the stubborn set, up to a fixpoint. Without `mayGrow`, returns false
+/// if there is one to add.
 bool NeededSteps::close(bool mayGrow) {
   for (bool hasGrown = true; std::exchange(hasGrown, false) && !undecided;) {
     for (uint32_t component = 0; component < chainOf.size(); ++component)
@@ -168,7 +172,8 @@ bool NeededSteps::close(bool mayGrow) {
   return true;
 }
 
-/// Tries the set that begins with the next event of a chain, or with the steps that its leader has to take first.
+/// Tries to seed the stubborn set with a chain's next event, or with the steps that its leader must take first.
+/// Succeeds only if no other component conflicts with that set.
 bool NeededSteps::tryAlone(size_t chain) {
   const Event *event = nextOf(*row, chain);
   if (!event || event->kind->leaders.size() != 1)
@@ -186,8 +191,9 @@ bool NeededSteps::tryAlone(size_t chain) {
   return false;
 }
 
-/// A run either begins with one of these steps, up to their order, or has no use for the component. A retired component
-/// stays, since a Layer lets that state stand for the one in which it has ended.
+/// Tries to make one component's only private step the whole stubborn set. That is sound because every run either can
+/// be reordered to begin with the step, or does not need the component. A retired component is not advanced, since its
+/// state already subsumes the one in which it has ended (see Layer).
 bool NeededSteps::tryPassage() {
   auto isNoticed = [&](uint32_t rule) { return rules.all[rule].access.writes.anyCommon(subject.kept); };
   for (auto [number, component] : enumerate(rules.components)) {
@@ -197,7 +203,7 @@ bool NeededSteps::tryPassage() {
     const char *omission = subject.stepper.omission;
     for (uint32_t rule : at.led)
       addRule(rules.all[rule]);
-    if (found == 1 && !undecided && subject.stepper.omission == omission) // A choice is best made late.
+    if (found == 1 && !undecided && subject.stepper.omission == omission) // Postpone choices between steps.
       return true;
     subject.stepper.omission = omission;
     clear();
@@ -217,7 +223,7 @@ void NeededSteps::compare(size_t chain) {
   ++next[comparing + 1 + chain];
   found = fits;
   heldChains.set();
-  // Whatever is unseen can as well happen after a comparison that chooses nothing.
+  // If the comparison succeeded without fixing an unspecified value, all unlogged steps can wait until after it.
   if (!fits || Stepper::firstUnspecified(touched.reads, *row))
     close(/*mayGrow=*/true);
 }

@@ -28,8 +28,8 @@ public:
     Numbers message;
     const Event *event = nullptr;
   };
-  /// Computes the successors of a state that has events left. With `mayPutOff`, it may work on a later event than the
-  /// first, if that affects no other component. Returns true if it did so.
+  /// Computes the successors of a state that has events left. With `mayPutOff`, the stubborn set may be seeded with a
+  /// later event than the first, if that affects no other component. Returns true in that case.
   bool expand(const Row &state, bool mayPutOff);
   llvm::ArrayRef<Successor> successors() const { return llvm::ArrayRef(pool).take_front(found); }
 
@@ -64,7 +64,7 @@ private:
   Subject &subject;
   const Rules &rules;
   EventOrder &order;
-  /// The slots that each chain's events access, or unlogged steps of their components.
+  /// The slots that each chain's events access, including the unlogged steps of their components.
   std::vector<StepAccess> reachOfChain;
   std::vector<int> chainOf; ///< The chain whose events move each component.
 

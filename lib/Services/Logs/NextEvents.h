@@ -10,7 +10,7 @@
 namespace tenon::logs {
 
 /// Detects the sets of states that need not be stored, because the events that can follow them are known anyway.
-/// Endings decides whether a session is finished.
+/// `Endings` decides whether a session is finished.
 class NextEvents {
 public:
   enum Kind {

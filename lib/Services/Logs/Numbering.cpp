@@ -49,7 +49,7 @@ private:
 
 } // namespace
 
-/// Adds the constants that a term can pass on unchanged.
+/// Records as special the constants that a term can evaluate to, through conditionals and array operations.
 void SpecialValueFinder::addOutcomes(Term value, const NumberRange &range) {
   DenseSet<Term> seen;
   for (SmallVector<Term> pending{value}; !pending.empty();) {
@@ -67,7 +67,8 @@ void SpecialValueFinder::addOutcomes(Term value, const NumberRange &range) {
   }
 }
 
-/// The constants in the unused slots of a list or an option mean nothing.
+/// Records as special the constants stored in a variable. Buffers, lists and options are skipped, since the constants
+/// in their unused slots mean nothing.
 void SpecialValueFinder::addStored(Term value, const ProgramVariable &variable) {
   if (!variable.isScratch && !variable.item.isEnum() && !programAt(system, variable.component).isBuffer &&
       !(variable.written && variable.written->type.isPadded()))
@@ -117,7 +118,7 @@ ValuesByRange specialValuesOf(const ProgramSystem &system) {
       if (variable.component == number && variable.initial && live[id])
         finder.addStored(variable.initial, variable);
   }
-  // A model that names every value of a range only goes through them.
+  // If the model mentions every value of a range, it merely enumerates them, so none is special.
   std::erase_if(finder.found, [](const auto &entry) {
     uint64_t named = count_if(entry.second, [&](int64_t value) { return entry.first.contains(value); });
     return named > static_cast<uint64_t>(entry.first.high) - static_cast<uint64_t>(entry.first.low);
@@ -139,8 +140,9 @@ NumberRange Numbering::withoutSpecialEnds(const NumberRange &range) const {
   return inner;
 }
 
-/// The model may pass a value from one range to another. So the best number means nothing in any other range, the next
-/// best nothing in one with the same bounds, and the last resort nothing in its own. Negative numbers come last.
+/// Picks a free number for a name. The model may pass values between ranges, so three passes try numbers that are
+/// unused in all ranges, then in the ranges with the same bounds, and then only in this range. Negative numbers come
+/// last.
 std::optional<int64_t> Numbering::freeValue(StringRef name, const NumberRange &range) {
   NumberRange inner = withoutSpecialEnds(range);
   Table &own = tables[inner];
@@ -184,7 +186,7 @@ static std::string rangeText(const NumberRange &range) {
 Expected<std::optional<int64_t>> Numbering::numberOf(const json::Value &value, const NumberRange &range,
                                                      bool isWanted) {
   constexpr size_t FewOriginals = 6;
-  constexpr int64_t MostNames = 1 << 20; // Larger integers are out of the way, and would only fill the memory.
+  constexpr int64_t MostNames = 1 << 20; // No name gets a number this large, so larger literals need not be stored.
   Table &table = tables[withoutSpecialEnds(range)];
   std::optional<int64_t> integer = integerIn(value);
   bool isLiteral = integer && range.contains(*integer);

@@ -17,7 +17,7 @@ namespace tenon::logs {
 /// The range of values that one field of an event can take.
 struct NumberRange {
   int64_t low = INT64_MIN + 1, high = INT64_MAX;
-  std::string family = {}; ///< The rest of the prefix, if this is the range of a prefix's index.
+  std::string family = {}; ///< The name of the family, such as `c` for `c[1..3]`, if this is the range of its indices.
 
   static NumberRange of(DataType scalar);
   static NumberRange of(const ProgramVariable &variable);

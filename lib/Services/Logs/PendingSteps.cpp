@@ -24,8 +24,8 @@ static bool hasStep(Subject &subject, const StepRule &rule, const Row &row) {
   return isEnabled;
 }
 
-/// Returns the rules that have a due step, in the order of their leaders. No silent step may read an `Unspecified`
-/// slot.
+/// Returns the rules that have a due step (see PendingSteps.h), ordered by leader. Requires that no silent step reads
+/// an `Unspecified` slot.
 static std::vector<const StepRule *> dueRules(Subject &subject, const Row &row) {
   std::vector<const StepRule *> rules = rulesAt(subject.rules, row), due;
   for (const StepRule *rule : rules)
@@ -54,7 +54,7 @@ static bool isForbiddenDeadlock(Subject &subject, const Row &row) {
       [&](size_t leaf) { return rest.standing(leaf, *subject.network->components[leaf].lts, row[leaf]); });
 }
 
-/// Gives some value to each `Unspecified` slot that a silent step reads.
+/// Assigns its first possible value to each `Unspecified` slot that a silent step reads.
 static void fillOpenSlots(Subject &subject, Row &row) {
   for (const StepRule *rule : rulesAt(subject.rules, row))
     while (std::optional<unsigned> slot =

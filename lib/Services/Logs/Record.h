@@ -21,8 +21,9 @@ struct Record {
   bool isComment = false; ///< True for an EDN comment in a log of another format, where it may not be meant as one.
   bool isTitle = false;   ///< True for a line above a CSV header.
   bool isShort = false;   ///< True for a CSV row that ends before the header's last named column.
-  bool hasOtherDecimals = false; ///< True if the row's key is an integer with other decimals than in an earlier row.
-  bool isRest = false; ///< True for a line in which the previous record's match ended, before any of the line's text.
+  /// True if the row's session key has other decimals than an earlier one, as `1.0` after `1`.
+  bool hasOtherDecimals = false;
+  bool isRest = false; ///< True for a line of which the previous record's match covered only leading blanks.
   llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of the record's lines that its pattern did not match.
   std::vector<std::string> repeatedKeys = {}; ///< The keys that occur more than once in one of the record's objects.
   RecordPositions outline = {};               ///< May be empty unless RecordForms::needPositions is set.

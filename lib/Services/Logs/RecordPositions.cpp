@@ -27,7 +27,7 @@ void RecordPositions::findRepeatedKeys(std::vector<std::string> &keys) const {
 
 namespace {
 
-/// The text is known to be well-formed, so this only has to find the bounds of its values.
+/// Finds the positions of the values in a JSON or EDN text, which is known to be well-formed.
 struct OutlineScanner {
   StringRef take(size_t count);
   StringRef takeToken();
@@ -51,7 +51,7 @@ StringRef OutlineScanner::take(size_t count) {
   return taken;
 }
 
-/// Takes a string or a word.
+/// Consumes a string or a word.
 StringRef OutlineScanner::takeToken() {
   if (!rest.starts_with("\""))
     return take(rest.find_first_of(" \t\r\n,;\"()[]{}", rest.starts_with("\\") ? 2 : 1));
@@ -61,7 +61,7 @@ StringRef OutlineScanner::takeToken() {
   return take(end + 1);
 }
 
-/// The comments, tags and discarded values of EDN count as blanks.
+/// Skips white space and separators, and also the comments, tags and discarded values of EDN.
 void OutlineScanner::skipBlanks() {
   while (true) {
     take(rest.find_first_not_of(isEdn ? " \t\r\n," : " \t\r\n,:"));
@@ -127,7 +127,8 @@ static size_t countFields(const json::Value &value, size_t enough) {
 
 void findRepeatedKeys(const json::Value &value, StringRef text, bool isEdn, size_t colons,
                       std::vector<std::string> &keys) {
-  // JSON has one colon for each field, so most texts need no second reading.
+  // JSON has one colon per field. If the parsed value has that many fields, no key was repeated, and the scan is
+  // skipped.
   if (isEdn || countFields(value, colons) < colons)
     recordPositionsOf(text, isEdn, 1, 1).findRepeatedKeys(keys);
 }

@@ -17,7 +17,7 @@ size_t RecordReader::skipBlanks(size_t position) {
   return position;
 }
 
-/// Clojure writes the name of a record before its map, as in `#jepsen.history.Op{:f :read}`.
+/// Returns the position after a tag that Clojure writes before a record's map, as in `#jepsen.history.Op{:f :read}`.
 size_t RecordReader::skipTag(size_t position) {
   if (at(position) != '#' || !isAlpha(at(position + 1)))
     return position;
@@ -51,7 +51,7 @@ bool RecordReader::matchPattern(Record &record) {
   record.repeatedKeys = std::move(match->repeatedKeys);
   size_t length = input.endOfLine(0);
   if (StringRef line = input.text().take_front(length);
-      line.contains('\x1b')) // A group may have taken part of a color.
+      line.contains('\x1b')) // A group may have captured part of a color code.
     record.skipped = line;
   lastReachedLine = input.line + match->reachedLines - 1;
   for (unsigned line = 0; line < match->lines; ++line)
@@ -59,7 +59,8 @@ bool RecordReader::matchPattern(Record &record) {
   return true;
 }
 
-/// A match that ends in blanks may reach into another line. That line belongs to it, unless it is a record by itself.
+/// Skips a line whose leading blanks the previous match covered, unless the line is a record itself. Returns true if it
+/// did.
 bool RecordReader::skipRestOfMatch(Record &record) {
   if (input.line > lastReachedLine)
     return false;
@@ -74,9 +75,10 @@ bool RecordReader::skipRestOfMatch(Record &record) {
   return true;
 }
 
-/// Drops something that may stand between objects, and says whether there was any.
+/// Drops one separator between objects, such as a blank, a comma, a bracket or a comment. Returns false if there is
+/// none.
 bool RecordReader::skipSeparator() {
-  constexpr char RecordSeparator = '\x1e'; // It begins each text in a sequence of RFC 7464.
+  constexpr char RecordSeparator = '\x1e'; // Begins each JSON text in a sequence of RFC 7464.
   char first = at(0);
   if (first == ';') {
     input.drop(input.endOfLine(0));
@@ -93,13 +95,13 @@ bool RecordReader::skipSeparator() {
   return true;
 }
 
-/// The search also ends where an object is plainly broken, so that a torn line does not swallow those behind it. It
-/// counts the colons outside of strings.
+/// Returns the end of the object at the start of the input, and counts its colons outside strings. Stops early where
+/// the object is clearly malformed, so that a truncated line does not swallow the following ones.
 size_t RecordReader::endOfObject(bool isEdn, bool &isOpen, size_t &colons) {
   size_t depth = 0, end = 0;
   bool isQuoted = false;
   for (char last = 0; input.has(end); ++end) {
-    // Most characters are those of words, which change nothing here.
+    // Fast path: skip lowercase letters, which are most of the text and do not affect nesting.
     StringRef text = input.text();
     const char *next = text.data() + end;
     for (const char *stop = text.end() - 1; next != stop && *next >= 'a' && *next <= 'z'; ++next, ++end)
@@ -150,7 +152,8 @@ void RecordReader::readObject(Record &record) {
   record.isCutOff = isOpen && !text.ends_with("\n") && text.substr(column).find_first_of(",:]}") == StringRef::npos;
   if (record.isCutOff)
     return input.drop(end);
-  // An object that opens with a line of its own goes on below. Any other was meant to end with its line.
+  // If the opening brace has its own line, the object spans lines. Otherwise, report a JSON error within the first
+  // line.
   StringRef first = text.split('\n').first, before = text.take_front(column - 1);
   if (first.rtrim() != "{" && !isEdn)
     before = before.take_front(first.size());

@@ -16,12 +16,12 @@ namespace tenon::logs {
 
 namespace {
 
-/// Keeps the most telling of the statements that are in the way, and writes it into a result.
+/// Finds the statement that best explains why the model is blocked, and records it in a LogResult.
 class ObstacleFinder {
 public:
   ObstacleFinder(Subject &system, LogResult &outcome) : subject(system), programs(system.programs), result(outcome) {}
 
-  /// Notes the steps that fail in this state.
+  /// Records the steps from this state that lead to ERROR.
   void visitFailures(const NodeRef &state, const Row &values);
 
   NodeRef nearest;
@@ -41,7 +41,7 @@ protected:
   Nearness nearness = Nearness::None;
 };
 
-/// Looks for the state in which the model comes nearest to an event.
+/// Finds the state in which the model comes closest to taking a rejected event.
 class RefusalFinder : public ObstacleFinder {
 public:
   RefusalFinder(Subject &system, const Event &refused, LogResult &outcome)
@@ -102,7 +102,7 @@ std::string RefusalFinder::valueText(unsigned slot, int64_t value) const {
          printValue({isArray ? variable.sort.elementSort() : variable.sort, {DynamicAPInt(value)}}, named);
 }
 
-/// Cuts the rows of each buffer down to the messages that it holds.
+/// Truncates the arrays of each buffer to the messages that it currently holds.
 static void dropUnusedSlots(const Rules &rules, ConcreteState &state) {
   auto count = [](const Rational &number) { return static_cast<size_t>(static_cast<int64_t>(number.numerator)); };
   for (auto [program, own] : zip(rules.system.components, rules.components))
@@ -151,7 +151,7 @@ void ObstacleFinder::visitFailures(const NodeRef &state, const Row &values) {
     });
 }
 
-/// The last step before a state that may have stored into the slot, or else its last step of all.
+/// Returns the rule of the last step before a state that may have written the slot, or else of its last step.
 static const StepRule &lastRuleFor(unsigned slot, const Node &state, const Rules &rules) {
   const Node *last = &state;
   while (!last->step)
@@ -167,7 +167,7 @@ void RefusalFinder::compareState() {
     if (int64_t own = (*row)[given.first];
         own != given.second && (own != Unspecified || !subject.stepper.admits(given.first, given.second))) {
       const StepRule &rule = lastRuleFor(given.first, *node, subject.rules);
-      nearness = Nearness::None; // A later state has done more of what follows the event.
+      nearness = Nearness::None; // Prefer a later state, which has taken more of the steps after the event.
       return note(Nearness::OtherState, rule.leader(), rule.transition->range, [&] {
         return "leaves " + (own == Unspecified ? "another value" : valueText(given.first, own)) + ", but the log has " +
                valueText(given.first, given.second);
@@ -195,7 +195,8 @@ void RefusalFinder::blameGuard(const StepRule &rule) {
   note(Nearness::Guard, culprit.first, culprit.second->range, [&] { return "refuses it" + valuesRead(rule); });
 }
 
-/// The environment gives what the event has, and the model gives what it will.
+/// Records why a rule does not produce the event. Only the arguments of an input are fixed to the logged values, so
+/// that the report can show which values the model would give instead.
 void RefusalFinder::tryRule(const StepRule &rule, const Event::ActionMatch &way) {
   ArrayRef<int64_t> given = ArrayRef(way.message).take_front(rule.isInput ? rule.action->type->argumentScalars : 0);
   subject.stepper.take(rule, *row, given, [&](const Move &move) {
@@ -257,10 +258,11 @@ void RefusalFinder::visit(const NodeRef &state, const Row &values) {
       note(Nearness::Elsewhere, leader, {}, [] { return "has ended"; });
 }
 
-/// An action with many messages is listed once, without its values.
+/// Returns the calls that the model allows instead of the event. An action with many messages is listed once, without
+/// values.
 std::vector<std::string> RefusalFinder::allowed() const {
   constexpr size_t Few = 6;
-  if (nearness == Nearness::OtherState) // The action itself is allowed.
+  if (nearness == Nearness::OtherState) // The action is allowed, and only the state differs.
     return {};
   std::vector<std::string> texts;
   for (const auto &[action, messages] : offers)
@@ -272,7 +274,7 @@ std::vector<std::string> RefusalFinder::allowed() const {
   return texts;
 }
 
-/// Whether the event is an operation that has no steps, because nobody in the composition calls it.
+/// Returns true if the event is an operation that has no steps, because no component of the composition calls it.
 static bool lacksCaller(const EventKind &kind, Subject &subject) {
   if (subject.isOpen || !kind.leaders.empty())
     return false;

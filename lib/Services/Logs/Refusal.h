@@ -1,4 +1,4 @@
-//===- Refusal.h - Why the model cannot do an event -----------------------===//
+//===- Refusal.h - Explaining why the model cannot take an event ----------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_REFUSAL_H
 #define TENON_LIB_SERVICES_LOGS_REFUSAL_H

@@ -66,7 +66,7 @@ Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef
   for (const Program &program : system.components)
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       labels.insert(label);
-  for (LabelId label : labels) // An action that never happens is still one of the model.
+  for (LabelId label : labels) // Register the actions without steps too, since a log may name them.
     if (!led.contains(label))
       actionOf(label, {});
   for (auto [id, variable] : enumerate(system.variables)) {
@@ -99,7 +99,7 @@ NamedAction *Rules::actionOf(LabelId label, const ProgramAction &action) {
     return nullptr;
   std::string name = system.labels->plainText(seen).str();
   NamedAction named{partsOfPath(system.labels->path(seen)), messageTypeOf(action)};
-  for (const DataType &scalar : named.type->scalars) // Relabelling can give one name to several types.
+  for (const DataType &scalar : named.type->scalars) // Relabeling can give one name to actions of different types.
     name += " " + toString(scalar);
   return &actions.try_emplace(name, std::move(named)).first->second;
 }

@@ -56,8 +56,8 @@ public:
     bool isRetired = true; ///< True if the component will take part in no more events.
     bool hasEnded = false; ///< True if the location has no transitions.
     bool mayBeLed = false; ///< True if the component may take part in an unlogged step that another one leads.
-    /// True if all transitions are unlogged and private, and go to later locations, so that such locations form no
-    /// cycle.
+    /// True if all transitions from here are silent and private, and go to higher-numbered locations, which rules out
+    /// cycles.
     bool isPassage = false;
   };
   struct OfComponent {

@@ -37,7 +37,7 @@ static Expected<SavedTest> testOfLog(const std::string &path, StringRef text, Su
   return problem(path + ":" + Twine(read.error->begin.line) + ": " + read.error->message + advice);
 }
 
-/// Takes values off a text in which textOf() has written them, with commas between them.
+/// Consumes comma-separated values, in the notation of textOf(), from the start of the text.
 static json::Array takeWrittenValues(StringRef &text, unsigned depth = 0) {
   constexpr unsigned MaxDepth = 100;
   json::Array values;
@@ -65,7 +65,7 @@ static json::Array takeWrittenValues(StringRef &text, unsigned depth = 0) {
 
 namespace {
 
-/// Finds the inputs among the steps of one result of a report.
+/// Extracts the inputs from the counterexample of one result in a JSON report.
 class ReportedRun {
 public:
   ReportedRun(const json::Object &result, Subject &subject, Inputs &table)
@@ -78,13 +78,13 @@ public:
       known.push_back(&named.second);
   }
 
-  /// A cycle is gone through once.
+  /// Returns the counterexample's inputs as a test. A lasso's cycle is included once.
   Expected<SavedTest> read(const std::string &path);
 
-  const bool isOwn; ///< It is a run of the system that is tested.
+  const bool isOwn; ///< True if this is a run of the system under test.
 
 private:
-  /// An action, and the text of what it passes.
+  /// An action that a step names, and the text of its arguments.
   struct Mention {
     const NamedAction *action = nullptr;
     std::string values;
@@ -115,13 +115,14 @@ StringRef ReportedRun::textAt(StringRef list, size_t position) const {
   return text ? text->getAsString().value_or("") : "";
 }
 
-/// A step is `put(1, 2) = 3`, `ask?2`, `ask!2` or `ask.2`, perhaps within `tau (...)`. The longest name counts.
+/// Finds the action with the longest name in a step such as `put(1, 2) = 3`, `ask?2`, `ask!2` or `ask.2`, which may be
+/// wrapped in `tau (...)`.
 ReportedRun::Mention ReportedRun::mentionIn(StringRef step) const {
   step.consume_front("tau (");
   StringRef name = step.take_until([](char c) { return StringRef("(?!) ").contains(c); });
   StringRef rest = step.drop_front(name.size());
   Mention found;
-  if (rest.starts_with(" ") && !rest.starts_with(" (")) // It is a statement.
+  if (rest.starts_with(" ") && !rest.starts_with(" (")) // The step is a statement, not an action.
     return found;
   bool hasValues = rest.find_first_of("(?!") == 0;
   NameParts parts = partsOf(name);
@@ -154,7 +155,7 @@ std::optional<Input> ReportedRun::inputOf(const NamedAction &action, StringRef w
   return isExpression ? std::nullopt : inputWith(action, values);
 }
 
-/// A step such as `ask?x` shows its message only in what it stores: a whole variable, or else one element.
+/// Recovers the input of a step such as `ask?x` from the value that it stores, in a whole variable or in one element.
 std::optional<Input> ReportedRun::inputStoredBy(const NamedAction &action, size_t step) {
   size_t stem = run.getArray("trace") ? run.getArray("trace")->size() : 0;
   const json::Value *stored = step < stem ? entry("values", step) : entry("cycle_values", step - stem);
@@ -220,7 +221,7 @@ static Expected<std::vector<SavedTest>> testsOfReport(const std::string &path, c
 Expected<std::vector<SavedTest>> readSavedTests(const std::string &path, Subject &subject, Inputs &inputs) {
   LogSource source{path};
   LogInput file(source, nullptr);
-  file.has(SIZE_MAX / 2); // This reads all of it.
+  file.has(SIZE_MAX / 2); // Read the whole file.
   if (file.failure)
     return problem(file.failure->message);
   size_t column = 0;

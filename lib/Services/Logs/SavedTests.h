@@ -17,9 +17,9 @@ struct SavedTest {
   bool isCounterexample = false; ///< True if the test is a counterexample, so an input may lead to ERROR.
 };
 
-/// Reads the inputs of a log, or those of each run in a JSON report of `check`. If a report has no run of the system
-/// itself, those of other systems count, in which a caller's prefix may stand before an input. It fails if the file is
-/// neither, or if an input lacks a value.
+/// Reads the inputs of a log, or those of each counterexample in a JSON report of `check`. If a report has no run of
+/// the tested system, the runs of other systems are used, where an input may have a caller's prefix. Fails if the file
+/// is neither a log nor a report, or if an input lacks a value.
 llvm::Expected<std::vector<SavedTest>> readSavedTests(const std::string &path, Subject &subject, Inputs &inputs);
 
 } // namespace tenon::logs

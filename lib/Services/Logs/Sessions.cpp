@@ -20,14 +20,15 @@ namespace tenon::logs {
 
 namespace {
 
-/// Remembers the hashes of the sessions that were dropped.
+/// Remembers the dropped sessions, by the hashes of their names.
 class ClosedSessions {
 public:
   void add(StringRef name, bool hasEnded) { entries.insert(entryOf(name, hasEnded)); }
   bool contains(StringRef name, bool hasEnded) const { return entries.contains(entryOf(name, hasEnded)); }
 
 private:
-  /// The highest bit stays clear, because a DenseSet reserves its greatest keys.
+  /// Packs the name's hash and the flag into a key. The top bit stays clear, because DenseSet reserves its greatest
+  /// keys.
   static uint64_t entryOf(StringRef name, bool hasEnded) { return xxh3_64bits(name) / 4 * 2 + hasEnded; }
 
   DenseSet<uint64_t> entries;
@@ -44,16 +45,16 @@ private:
   struct Session {
     uint64_t number = 0;
     std::vector<NodeRef> states;
-    std::vector<Event> waiting; ///< These events come behind the states, and have not been searched.
+    std::vector<Event> waiting; ///< The events that follow `states` and have not been searched yet.
     const char *doubt = nullptr;
-    uint64_t line = 0; ///< These three say where its last event is.
+    uint64_t line = 0; ///< With `column` and `source`, the position of the session's last event.
     uint32_t column = 0, source = 0;
-    bool isOver = false; ///< It has an answer that no later event changes.
+    bool isOver = false; ///< True if the session has an answer that no later event can change.
     bool isQueued = false;
   };
   using Entry = StringMapEntry<Session>;
   struct Failure {
-    std::optional<std::string> session; ///< A rejection has one.
+    std::optional<std::string> session; ///< The session's name, which is always set for a rejection.
     LogResult result;
   };
 
@@ -93,25 +94,28 @@ private:
   LogResult &result;
   std::optional<NextEvents> prospects;
   StringMap<Session> open;
-  std::deque<Entry *> queue; ///< These have waiting events from a pipe that no search has seen. They stay in `open`.
+  std::deque<Entry *> queue; ///< The entries of `open` that have unsearched events from a pipe.
   ClosedSessions closed;
   LogResult::Sessions counts;
   std::vector<Failure> refused;
   std::optional<Failure> undecided;
   std::optional<Endings> knownEndings;
-  /// The first few, by whether an event may follow, and then by their numbers and names.
+  /// The first few unfinished sessions. Those that no event can follow come first, and ties go by number and name.
   std::map<std::tuple<bool, uint64_t, std::string>, Session> unfinished;
-  uint64_t deadEnds = 0; ///< So many sessions were found unfinished while the log was read, and could not go on.
+  uint64_t deadEnds = 0; ///< The number of sessions that were found stuck and unfinished while the log was being read.
   uint64_t unknownEndings = 0;
   bool hasDroppedAtStart = false;
-  bool hasDroppedVariables = false; ///< A session was dropped at its start before an event named one of its variables.
-  bool mayHaveReturned = false;     ///< A session that was dropped at its start may have had another event.
+  /// True if an event first named a variable after a session was dropped at its start.
+  bool hasDroppedVariables = false;
+  bool mayHaveReturned = false; ///< True if a session that was dropped at its start may have had another event.
   std::map<NumberRange, bool> areIndicesAlike;
 };
 
 } // namespace
 
-/// States that differ in a variable have been merged as long as no event had named it.
+/// Adds the variables that the event names to the state keys. Earlier searches have merged states that differ only in
+/// them, so the log must be read again, and false is returned. If it cannot be rewound, the open sessions get a doubt
+/// instead.
 bool SessionFollower::keepVariablesOf(const Event &event) {
   if (event.state.empty())
     return true;
@@ -181,7 +185,8 @@ void SessionFollower::advance(Entry &entry) {
     dropIfKnown(entry);
 }
 
-/// A session that is back at its start may give its numbers to other names, if the model cannot tell them apart.
+/// Returns true if a session that is back at its start can discard the numbers of `--number`. That requires the model
+/// to be symmetric in them.
 bool SessionFollower::mayForgetNumbers(StringRef session) {
   return subject.options.numbered.empty() ||
          all_of(subject.parser.numberingOf(session).rangesInUse(), [&](const NumberRange &range) {
@@ -192,8 +197,8 @@ bool SessionFollower::mayForgetNumbers(StringRef session) {
          });
 }
 
-/// A session at a dead end stays, so that the report can say what is in its way. Of very many, the later ones are only
-/// counted.
+/// Drops a session that has ended or is back at its start. A stuck session is kept, so that the report can say what
+/// blocks it. Beyond `KeptDeadEnds` of these, the rest are only counted.
 void SessionFollower::dropIfKnown(Entry &entry) {
   NextEvents::Kind prospect = prospects->of(entry.second.states);
   if (prospect == NextEvents::Unknown)
@@ -225,8 +230,9 @@ LogResult SessionFollower::resultAt(const Event &event, LogResult::Answer answer
   return own;
 }
 
-/// A session that comes back has the initial value in each variable that no event had named when it was dropped. Once
-/// such a variable is named, and the log cannot be read again, no later event can be judged.
+/// Returns true, and records an undecided result, if the event may depend on values that were lost. A dropped session
+/// resumes with the initial values of the variables that no event had named yet. That is unsound once an event names
+/// such a variable and the log cannot be read again.
 bool SessionFollower::lacksDroppedValues(const Event &event) {
   if (!hasDroppedVariables || !(mayHaveReturned || closed.contains(event.session, /*hasEnded=*/false)))
     return false;
@@ -235,7 +241,7 @@ bool SessionFollower::lacksDroppedValues(const Event &event) {
   return true;
 }
 
-/// A session that is not open is new, or has been dropped. The event is the first since then.
+/// Opens a session that is new or was dropped. Rejects the event if the session had already ended.
 void SessionFollower::begin(Entry &entry, const Event &event) {
   if (closed.contains(event.session, /*hasEnded=*/true)) {
     LogResult own = resultAt(event, LogResult::Answer::NoRun, "no run explains " + event.text());
@@ -268,7 +274,8 @@ void SessionFollower::take(Event event) {
   postpone(*entry);
 }
 
-/// Waiting events are searched at the end of the log. But a pipe may never end, and not even pause.
+/// Defers the search of a session's waiting events to the end of the log. A pipe may never end or even pause, so its
+/// sessions are queued for the next pause, and are also searched whenever their waiting events double.
 void SessionFollower::postpone(Entry &entry) {
   if (!reader.hasPipe())
     return;
@@ -285,7 +292,8 @@ void SessionFollower::seekFailure(Entry &entry, uint64_t mostStates) {
     settle(entry, std::move(own));
 }
 
-/// The pauses of a pipe go to the waiting events. There is no next event if one of these is refused.
+/// Returns the next event, and searches the queued sessions while a pipe has none. Returns nullopt at the end, or if
+/// such a search rejects a session.
 std::optional<Event> SessionFollower::nextEvent() {
   for (; !queue.empty(); queue.pop_front()) {
     if (std::optional<Event> event = reader.next(/*mayWait=*/false); event || reader.isAtEnd())
@@ -303,8 +311,8 @@ Endings &SessionFollower::endings() {
   return knownEndings ? *knownEndings : knownEndings.emplace(subject);
 }
 
-/// The states are all that fit the events of the session, unless there is a doubt. There are none if they were too
-/// many.
+/// Counts a session that is unfinished, or whose ending is unknown. `states` are all states that fit its events, unless
+/// `doubt` is set. They are empty if there were too many.
 void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt) {
   Ending ending = states.empty() ? Ending::Unknown : endings().of(states);
   if (ending == Ending::Finished)
@@ -321,8 +329,8 @@ void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, c
     unfinished.erase(std::prev(unfinished.end()));
 }
 
-/// The run that was found may stop short where another one ends. Seeking that takes about as long as the first search,
-/// unless the verdict depends on it.
+/// Classifies the ending of a session for which one run was found. If that run is unfinished, another may be finished,
+/// so all runs are searched. The search is limited to about twice the `searched` states, except with `--require-end`.
 void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched) {
   if (reader.hasFailed() || !reader.isAtEnd() || endings().of(end) == Ending::Finished)
     return;
@@ -332,7 +340,8 @@ void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t
   noteEnding(entry, all.states, all.doubt);
 }
 
-/// No event of the session is waiting, and none will follow. `--require-end` rejects such failures by itself.
+/// Checks the silent steps that must follow a session's last event. Skipped with `--require-end`, which rejects such
+/// failures anyway.
 void SessionFollower::checkLastSteps(Entry &entry) {
   const Session &session = entry.second;
   if (LogResult own = resultAtLastEvent(session);
@@ -340,7 +349,7 @@ void SessionFollower::checkLastSteps(Entry &entry) {
     settle(entry, std::move(own));
 }
 
-/// These sessions have no waiting events.
+/// At the end of the log, checks the last steps and the ending of each open session that has no waiting events.
 void SessionFollower::noteOpenEndings() {
   const Budget &budget = subject.lowering.theBudget();
   constexpr size_t SessionsBetweenPolls = 64;
@@ -366,7 +375,8 @@ void SessionFollower::noteOpenEndings() {
   }
 }
 
-/// One refusal decides the log. So the sessions get more and more states in rounds, and a hard one holds up no other.
+/// Searches the sessions that have waiting events. One rejection decides the log, so each iteration gives all sessions
+/// a larger state limit, and a hard session does not hold up the others.
 void SessionFollower::searchWaiting() {
   constexpr uint64_t Growth = 8;
   std::vector<Entry *> left;
@@ -487,7 +497,7 @@ bool SessionFollower::run() {
   }
   if (reader.isAtEnd() && !reader.hasFailed())
     noteOpenEndings();
-  if (!result.error || isInOrder) // Otherwise an event that was not read may come before those that were.
+  if (!result.error || isInOrder) // In a partial order, an unread event may precede the read ones.
     searchWaiting();
   conclude();
   return true;

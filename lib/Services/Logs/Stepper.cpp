@@ -39,7 +39,8 @@ std::vector<DataValue> valuesOf(ArrayRef<Term> sorts, ArrayRef<int64_t> numbers)
   return values;
 }
 
-/// It is empty if the system begins in ERROR, or with a number that is too long.
+/// Returns the state that the initializers define. It is empty if the system begins in ERROR, or if a number exceeds 64
+/// bits.
 Row Stepper::rowOfInitializers() {
   Row row;
   append_range(row, initialPlace(rules.system));

@@ -27,11 +27,11 @@ struct Move {
 /// Executes the steps of a rule with the values that a log gives, and enumerates the values that it omits.
 class Stepper {
 public:
-  /// Where the environment has more than `maxWhole` messages, only values near the `numbers` are tried.
+  /// If an input has more than `maxWhole` possible messages, only values near the `numbers` are tried.
   Stepper(const Rules &table, llvm::ArrayRef<Rational> numbers, uint64_t maxWhole);
 
   /// Returns the initial states. There are several only if the system has `initially`, and none if it begins in ERROR
-  /// or with too long a number.
+  /// or with a number that exceeds 64 bits.
   std::vector<Row> initialRows();
   /// Visits the steps of a rule whose messages match `wanted`, which may be a prefix. The leader must be at the rule's
   /// location, and the rule must read no `Unspecified` slot. `visit` must not take steps.

@@ -26,7 +26,7 @@ bool StrayFields::note(const UnreadField &field, const Lacks &lacks, function_re
   if (byPath.size() == MaxFields && !byPath.contains(field.path))
     return true;
   auto [entry, isNew] = byPath.try_emplace(field.path);
-  // A null says nothing, unless it is a value of the model.
+  // Ignore a null, unless it fits as a missing value or result.
   auto isValueOf = [&](Part part) { return lacks[part] && fitAs(part) != Fit::No; };
   if (field.isBehindIndex || (field.value.getAsNull() && !isValueOf(Values) && !isValueOf(Result)))
     return isNew;

@@ -22,7 +22,7 @@ static Error translateProcesses(StringRef system, Lowering &lowering, Translatio
   Lowered<Network> network = lowering.networkNamed(system);
   if (!network)
     return errorOf(network.failure(), lowering);
-  if (network->priority) { // Programs have none, so the system is composed first.
+  if (network->priority) { // Programs cannot express priority, so compose the system first.
     LoweredLts whole = lowering.ltsNamed(system);
     if (!whole)
       return errorOf(whole.failure(), lowering);
@@ -73,7 +73,8 @@ static bool passesReals(const ProgramAction &action) {
          any_of(action.inputs, [](const StepInput &input) { return hasReals(input.name->sort()); });
 }
 
-/// Says in the names of the source where a system keeps or passes a real. It is empty if the system does not.
+/// Describes where the system stores or passes a real, using the source's names. Returns an empty string if it never
+/// does.
 static std::string useOfReals(const ProgramSystem &system) {
   for (const ProgramVariable &variable : system.variables)
     if (hasReals(variable.sort) && !variable.isScratch)
@@ -88,7 +89,8 @@ static std::string useOfReals(const ProgramSystem &system) {
   return "";
 }
 
-/// An invariant that fits another composition, or the system of a goal, is taken to be meant for that one.
+/// Returns a note for each invariant that fits the variables of no system. An invariant that fits another composition,
+/// or the system of some goal, is assumed to be meant for that one.
 static std::vector<std::string> noteStrayInvariants(StringRef system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::vector<StringRef> systems{system};
@@ -105,7 +107,8 @@ static std::vector<std::string> noteStrayInvariants(StringRef system, Lowering &
   return notes;
 }
 
-/// Describes a goal that a finite log of the system can violate, but for which there are no watchers.
+/// Returns the description of a goal that a finite log of the system can violate but that has no monitor, or else
+/// nullopt.
 static std::optional<std::string> goalWithoutWatcher(const Goal &goal, StringRef system) {
   if (goal.expectation == Goal::Expectation::Violated)
     return std::nullopt;
@@ -161,7 +164,7 @@ Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpe
                      "initializers or small ranges");
     result.programs = std::move(*programs);
     result.programs.cuts = CutSteps::Vanish;
-    for (const Program &program : result.programs.components) // A log can have the arguments of any step.
+    for (const Program &program : result.programs.components) // A log may give any step's arguments, so keep them live.
       for (const ProgramTransition &transition : program.transitions)
         for (Term argument : transition.action.arguments)
           append_range(result.programs.observed, variablesOf(argument));

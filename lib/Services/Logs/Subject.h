@@ -44,7 +44,7 @@ struct Follower::Subject : Translation {
   llvm::BitVector kept = rules.watched;
   StateKeyBuilder keys{rules, kept, options.requiresEnd};
   LogProgress progress{lowering.theBudget()};
-  bool hasCovered = false; ///< True if a search may have dropped a state because another one in its Layer covered it.
+  bool hasCovered = false; ///< True if a search may have dropped a state because another one in its Layer subsumed it.
   std::vector<RawRun> accepted; ///< The runs of the accepted logs, kept for coverage.
 };
 using Subject = Follower::Subject;

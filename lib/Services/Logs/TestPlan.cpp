@@ -42,7 +42,8 @@ TestPlan::TestPlan(Subject &system, Inputs &table, size_t maxTransitions) : subj
   }
 }
 
-/// Takes the steps that need no input, and numbers the state that they end in.
+/// Takes steps that need no input for as long as possible, appends their outputs to `output`, and returns the index of
+/// the resulting state.
 uint32_t TestPlan::settle(Row row, std::string &output) {
   constexpr size_t MaxSteps = 256;
   StateKey key;
@@ -83,7 +84,7 @@ const TestPlan::Edge *TestPlan::edgeOf(uint32_t state, Input input) const {
   return found == states[state].edges.end() ? nullptr : &edges[found->second];
 }
 
-/// A shortest sequence that both states take with different outputs. It is empty if none was found.
+/// Returns a shortest input sequence that both states accept with different outputs, or an empty one if none was found.
 Test TestPlan::separator(uint32_t first, uint32_t second) const {
   constexpr size_t MaxPairs = 256;
   std::vector<std::tuple<uint32_t, uint32_t, Test>> pairs{{first, second, {}}};

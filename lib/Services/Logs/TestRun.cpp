@@ -86,14 +86,15 @@ void TestRun::failWith(Error silence, const std::string &occasion) {
   });
 }
 
-/// Many adapters always write the member, and leave it empty if all is well.
+/// Returns true if the reply has a non-empty field `error`. Many adapters always write this field, and leave it empty
+/// on success.
 static bool reportsError(const json::Object &reply) {
   const json::Value *error = reply.get("error");
   return error && !is_contained({"null", "false", "0", R"("")", "[]", "{}"}, jsonText(*error));
 }
 
-/// Whether an object of a reply is an event of its own, and does not just repeat the input. Channels of one name can
-/// differ in their prefixes and in their indices, which lead the values.
+/// Returns true if an object in a reply is a separate output event, rather than an echo of the input. Two channels with
+/// the same name can still differ in their prefixes (`who`) and in their indices (the first `values`).
 static bool isOutput(const json::Object &object, const json::Object &input, const NamedAction *action) {
   auto differsIn = [&](StringRef member) {
     return object.get(member) && (!input.get(member) || *object.get(member) != *input.get(member));
@@ -103,8 +104,8 @@ static bool isOutput(const json::Object &object, const json::Object &input, cons
   return action && !action->type->isOperation && (differsIn("who") || differsIn("values"));
 }
 
-/// An object that is no output has the result and the state of the input. A reply that makes sense, but reports an
-/// error, sets the answer and fails.
+/// Parses a reply into events, and appends them to `log`. An object that is not an output supplies the input's result
+/// and state. Fails for a malformed reply, and also for one that reports an error, which sets the answer to Differs.
 Error TestRun::readReply(StringRef reply, json::Object line, const NamedAction *action, std::vector<Event> &events) {
   size_t column = 0;
   Expected<json::Value> value = parseLine(reply, column);
@@ -176,7 +177,8 @@ void TestRun::exchange(json::Object line, const NamedAction *action) {
     log += request + "\n";
 }
 
-/// Whether these slots are all that matters in a state.
+/// Returns true if the `given` slots determine the state: each component has one location, and all its live variables
+/// are given.
 static bool areAllLive(const BitVector &given, const Rules &rules) {
   return all_of(rules.components, [&](const Rules::OfComponent &component) {
     return component.at.size() == 1 && all_of(component.at.front().live.set_bits(), [&](unsigned variable) {

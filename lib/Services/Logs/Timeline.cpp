@@ -1,8 +1,8 @@
 //===- Timeline.cpp - One scale for the times of merged logs --------------===//
 //
-// Times of day have two readings: all belong to one day, or the logs begin after their longest pause and pass midnight.
-// The lines of each file decide between these, because times do not go back by much. If the lines fit both readings,
-// and the second is the shorter one, the logs are refused.
+// Times of day can be interpreted in two ways: all belong to one day, or the logs begin after their longest pause and
+// pass midnight. The line order of each file decides, because timestamps never decrease by much. If the lines fit both
+// interpretations, and the second gives the shorter span, the logs are refused as ambiguous.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,7 +16,7 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// Two times of day that are at most this far apart are not taken to be most of a day apart in the other direction.
+/// The greatest decrease between consecutive times of day that is not taken as passing midnight.
 static constexpr int64_t NearSeconds = LogTime::SecondsInDay / 4;
 
 bool Timeline::seemsToPassMidnight(LogTime before, const WrittenTime &after) {
@@ -48,7 +48,7 @@ int64_t Timeline::longestStepBack() const {
 }
 
 Error Timeline::finish() {
-  std::set<int64_t> written, onClock; // They differ where an offset has moved a time into another day.
+  std::set<int64_t> written, onClock; // `onClock` has the times modulo one day, since a zone offset can cross midnight.
   for (const std::vector<int64_t> &seconds : make_second_range(secondsOfDay))
     for (int64_t second : seconds) {
       written.insert(second);

@@ -23,7 +23,7 @@ bool mayHappen(Subject &subject, const StepRule &rule, const Row &row) {
   const ProgramAction &action = rule.transition->action;
   if (Stepper::firstUnspecified(rule.access.reads, row))
     return true;
-  if (!action.inputs.empty() && !rule.reader) // The environment has too many values to try them for this.
+  if (!action.inputs.empty() && !rule.reader) // Check only the guard, since enumerating inputs costs too much.
     return !action.guard || !action.choices.empty() || mentionsInputs(action.guard) ||
            subject.stepper.evaluator.holds(action.guard, subject.stepper.valuesIn(row));
   bool isPossible = false;

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// The first of them only gives the state to begin in.
+/// Returns the nodes of the last `most` steps to `end`, preceded by the node in which they begin.
 static std::vector<const Node *> pathTo(const Node &end, size_t most = SIZE_MAX) {
   std::vector<const Node *> path;
   for (const Node *node = &end; node && path.size() <= most; node = node->parent.get())
@@ -15,7 +15,7 @@ static std::vector<const Node *> pathTo(const Node &end, size_t most = SIZE_MAX)
   return path;
 }
 
-/// A value that is chosen on the way has been there from the start.
+/// Returns the first state of a path. Each unspecified slot gets the first value that it has later on the path.
 static ConcreteState startOf(ArrayRef<const Node *> path, const Subject &subject) {
   Row first, later;
   path.front()->unpack(first);
@@ -95,7 +95,7 @@ LoggedRun shownRunTo(const Node &end, Subject &subject, size_t most) {
       for (auto [program, location] : zip(subject.programs.components, start))
         std::swap(program.initial, location);
     };
-    exchangeStart(); // The run gets a copy of the system that begins where it does.
+    exchangeStart(); // Temporarily make the run's first state the initial one, since runOf() copies the system.
     run = runOf(subject.programs, found);
     exchangeStart();
   }
@@ -104,7 +104,7 @@ LoggedRun shownRunTo(const Node &end, Subject &subject, size_t most) {
   return shown;
 }
 
-/// Whether a move from a state has the name and the values of an event.
+/// Returns true if a move from the state `before` has the action and the values of the event.
 static bool isStepOf(const Event &event, const Node &node, const ConcreteMove &move, const ConcreteState &before,
                      const Rules &rules) {
   std::vector<Rational> message;

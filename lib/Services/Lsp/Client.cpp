@@ -44,7 +44,7 @@ Client::Client(const json::Object *capabilities) {
   takesMarkdownInHovers = lists(capabilities, {"textDocument", "hover", "contentFormat"}, "markdown");
   takesMarkdownInCompletions =
       lists(capabilities, {"textDocument", "completion", "completionItem", "documentationFormat"}, "markdown");
-  // A client that lists its kinds also promises to cope with others.
+  // By the protocol, a client that lists the kinds it knows also tolerates unknown ones.
   takesAllSymbolKinds = memberAt(capabilities, {"textDocument", "documentSymbol", "symbolKind", "valueSet"}) != nullptr;
   takesAllCompletionKinds =
       memberAt(capabilities, {"textDocument", "completion", "completionItemKind", "valueSet"}) != nullptr;
@@ -77,8 +77,8 @@ json::Object Client::serverCapabilities() const {
   };
 }
 
-/// The server's Markdown has only a bold word at the start, blocks of code, and backticks, which plain messages use
-/// too.
+/// Converts the server's Markdown to plain text, by removing the bold markup at its start and the code fences. The only
+/// other markup is backticks, which plain messages use too.
 static std::string plainTextOf(const json::Value &markup) {
   StringRef markdown = *markup.getAsObject()->getString("value");
   std::string text;
@@ -94,7 +94,7 @@ static std::string plainTextOf(const json::Value &markup) {
   return text;
 }
 
-/// Every client knows the first 18 kinds of symbols and of completions.
+/// Replaces a symbol or completion kind beyond the first 18, which are the ones that every client knows.
 static void fitKind(json::Object &item, int64_t substitute) {
   constexpr int64_t LastBasicKind = 18;
   if (item.getInteger("kind") > LastBasicKind)

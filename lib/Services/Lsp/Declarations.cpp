@@ -39,10 +39,10 @@ private:
   using Kind = Declared::Kind;
   using TypeKind = ApproximateType::Kind;
 
-  /// Nothing that a person writes comes near these. They keep the time linear and the stack small for any text.
+  /// Limits that keep the time linear and the stack small for any text. Realistic code stays far below them.
   static constexpr size_t MostWordsOfPart = 200, MostNestedTypes = 16;
 
-  /// What a pair of braces is the body of.
+  /// The definition whose body a pair of braces encloses.
   struct Body {
     Kind kind;
     StringRef owner, tag = {};
@@ -50,7 +50,7 @@ private:
 
   StringRef text(size_t at) const { return words.text(at); }
   size_t behind(size_t at) const { return words.behind(at); }
-  /// The first of these words that is not within further brackets.
+  /// Returns the index of the first `wanted` token from `at` on, skipping nested brackets.
   size_t findOutside(size_t at, std::initializer_list<StringRef> wanted) const {
     for (size_t steps = 0; steps < MostWordsOfPart && at < words.size() && !is_contained(wanted, text(at)); ++steps)
       at = behind(at);
@@ -136,7 +136,7 @@ private:
     return type;
   }
 
-  /// Moves behind a range such as `-1..N-1`, if one begins here.
+  /// Advances `at` past a range such as `-1..N-1`. Returns false if none begins there.
   bool skipRange(size_t &at) const {
     bool hasDots = false, needsOperand = true;
     size_t next = at;
@@ -186,14 +186,15 @@ private:
   //===--- Variables, members and functions -------------------------------===//
 
   bool mayBeginDeclaration(size_t at) const {
-    if (text(at - 1) == ":") // That of a `case` counts, and that of a channel does not.
+    if (text(at - 1) == ":") // Accept the colon of a `case`, but not that of a channel declaration.
       return words[at].block.has_value();
     return words[at].beginsLine ||
            is_contained({";", "{", "}", "(", ",", "or", "shared", "const", "durable", "operation", "idle"},
                         text(at - 1));
   }
 
-  /// The end of the statement that goes on here, with all of its `else` branches and the `while` of each `do`.
+  /// Returns the last token of the statement that contains `at`, including its `else` branches and the `while` of each
+  /// `do`.
   size_t endOfStatement(size_t at) const {
     auto nextEnd = [&](size_t from) { return findOutside(from, {";", "{", "}", "do"}); };
     size_t end = nextEnd(at), openLoops = 0;
@@ -211,7 +212,8 @@ private:
     return std::min(end, words.endOfBlock(at));
   }
 
-  /// The states of an automaton follow the braces of its component, and use its variables.
+  /// Returns the end of the scope of a component's variables. In an automaton, the scope includes the states after the
+  /// braces.
   size_t endOfComponent(size_t open) const {
     size_t end = *words[open].partner;
     if (text(end + 1) == "=")
@@ -227,7 +229,7 @@ private:
     if (isParameter) {
       home = findOutside(variable.position, {"{", ";"});
       variable.scopeEnd = behind(*home) - 1;
-    } else if (text(start - 1) == "(") { // It belongs to a `for`.
+    } else if (text(start - 1) == "(") { // The variable is declared in a `for` header.
       variable.scopeEnd = words[start - 1].partner ? endOfStatement(behind(start - 1)) : variable.scopeEnd;
       return;
     } else if (!home) {
@@ -269,7 +271,7 @@ private:
     size_t before = text(start - 1) == "const" ? start - 2 : start - 1;
     bool isParameter = text(before) == "," || (text(before) == "(" && text(before - 1) != "for");
     std::string written = (text(before) == "shared" ? "shared " : "") + words.spelling(start, at);
-    // A name in the next line belongs to another statement, behind a type that has just been typed.
+    // Stop at a name on the next line: the user has typed only the type so far, and that name begins another statement.
     while (words.isName(at) && (!words[at].beginsLine || text(at - 1) == ",")) {
       size_t name = at++;
       if (text(at) == "(")
@@ -304,14 +306,15 @@ private:
     return is_contained({"forall", "exists", "count", "sum", "min", "max", "set", "first"}, word);
   }
 
-  /// The quantifier that has the index with this bracket, or an empty word.
+  /// Returns the quantifier that binds the index in the bracket at `open`, or an empty string.
   StringRef quantifierOf(size_t open) const {
     for (size_t steps = 0; steps < MostWordsOfPart && text(open - 1) == "]" && words[open - 1].partner; ++steps)
       open = *words[open - 1].partner;
     return isQuantifier(text(open - 1)) && words[open - 1].kind == TextToken::Kind::Keyword ? text(open - 1) : "";
   }
 
-  /// The last word of a quantifier whose operand is a path or in parentheses. `at` is behind one of its indices.
+  /// Returns the last token of a quantified expression, if its operand is a path or is parenthesized. `at` is just
+  /// after one of its indices.
   std::optional<size_t> endOfQuantifier(StringRef quantifier, size_t at) const {
     size_t limit = at + MostWordsOfPart;
     auto skipWhile = [&](auto isSkipped) {
@@ -328,13 +331,13 @@ private:
       return std::nullopt;
     ++at;
     skipWhile([&](StringRef word) { return is_contained({".", "[", "("}, word) || text(at - 1) == "."; });
-    // In a composition, the path is only the prefix of the operand.
+    // In a composition such as `forall [i:R] p[i]:P`, the path is only the operand's prefix.
     bool goesOn = text(at).starts_with(':') || is_contained({"[", "("}, text(at - 1));
     return goesOn ? std::nullopt : std::optional(at - 1);
   }
 
-  /// An index ends with its quantifier, the brackets around it, and its statement or definition. `last` is the word
-  /// behind its domain.
+  /// Returns the end of an index variable's scope: the nearest end of its quantifier, its enclosing brackets, or its
+  /// statement or definition. `last` is the token after its domain.
   size_t endOfIndex(size_t open, size_t last) const {
     size_t end = words[open].block ? endOfStatement(last) : words[open].nextDefinition;
     if (!words[open].partner)
@@ -345,7 +348,7 @@ private:
     return quantifier.empty() ? end : std::min(end, endOfQuantifier(quantifier, behind(open)).value_or(end));
   }
 
-  /// `[m:net]` or `[get m:net if c]`
+  /// Reads an index declaration such as `[m:net]` or `[get m:net if c]`.
   void readIndex(size_t open) {
     size_t name = text(open + 2) == ":" ? open + 1 : open + 2;
     if (text(name + 1) != ":" || !words.isName(open + 1) || !words.isName(name))
@@ -358,7 +361,7 @@ private:
     index.scopeEnd = endOfIndex(open, end);
   }
 
-  /// `n[i:Id]:Node` or `{left, right}:Node`
+  /// Reads the prefixes of a component in a composition, such as `n[i:Id]:Node` or `{left, right}:Node`.
   void readPrefixes(size_t colon) {
     size_t last = colon - 1;
     while (text(last) == "]" && words[last].partner)
@@ -372,7 +375,7 @@ private:
   const Words &words;
   std::vector<Declared> found;
   StringSet<> types, components;
-  std::map<size_t, Body> bodies; ///< By the opening brace.
+  std::map<size_t, Body> bodies; ///< Indexed by the position of the opening brace.
 };
 
 } // namespace

@@ -1,4 +1,4 @@
-//===- Declarations.h - What a text declares while it is typed ------------===//
+//===- Declarations.h - Recovering declarations from a text with syntax errors -===//
 //
 // The parser drops a definition with a syntax error, and the one that is being typed nearly always has one. So the
 // declarations of data are recovered from the tokens (Words.h), wherever these make sense. Their types are known only

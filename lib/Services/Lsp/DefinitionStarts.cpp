@@ -9,7 +9,8 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-/// Words that a definition begins with, wherever they stand.
+/// Returns true if the token is a word that begins a definition. `check` and similar words count only at the start of
+/// the text, or after `.`, `;` or `}`.
 static bool startsDefinition(const TextToken &token, const TextToken *previous) {
   static const StringSet<> Always = {"const",   "range",      "set",     "progress",    "menu",     "animation",
                                      "fluent",  "assert",     "import",  "include",     "property", "deterministic",
@@ -36,8 +37,8 @@ StringRef functionNameAt(ArrayRef<TextToken> tokens) {
 
 namespace {
 
-/// Finds where definitions begin: behind a full stop that ends one, behind a goal's semicolon, at their keywords, and
-/// at a name with `=` or `(` behind it on a new line.
+/// Finds where definitions begin: after the period or semicolon that ends the previous one, at their keywords, and at a
+/// name that begins a line and is followed by `=` or `(`.
 class DefinitionStarts {
 public:
   DefinitionStarts(StringRef source, ArrayRef<TextToken> all) : text(source), tokens(all) {}
@@ -100,7 +101,8 @@ private:
       return inComponent && depth == 0 && (isLast || tokens[i + 1].text != "=");
     if (token.text != "." || (!isLast && tokens[i + 1].text.begin() == token.text.end()))
       return false;
-    // A definition that was never closed does not swallow the rest of the file.
+    // A period at the end of a line ends the definition even inside brackets, so that an unclosed one does not swallow
+    // the rest of the file.
     return depth == 0 || (!isLast && isNewLine(token, tokens[i + 1]));
   }
 

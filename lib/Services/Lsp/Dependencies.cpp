@@ -25,7 +25,7 @@ bool Dependencies::haveChanged() const {
   return any_of(stamps, [](const auto &file) { return file.second && *file.second != fileStamp(file.first); });
 }
 
-/// The paths are in hexadecimal, because JSON would change one that is not UTF-8.
+/// Encodes the paths in hexadecimal, because JSON would corrupt one that is not UTF-8.
 json::Array Dependencies::toJson() const {
   json::Array files;
   for (const auto &[path, stamp] : stamps) {

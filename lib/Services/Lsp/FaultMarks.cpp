@@ -35,17 +35,18 @@ Mark markFrom(const json::Value &value) {
 // Making marks
 //===----------------------------------------------------------------------===//
 
-/// A line that counts from 1, without the blanks at its ends.
+/// Returns the range of a 1-based line, without its leading and trailing blanks.
 static SMRange rangeOfLine(StringRef text, size_t line) {
   size_t begin = LineIndex(text, PositionEncoding::Utf8).offsetOf({static_cast<int64_t>(line) - 1, 0});
   StringRef words = text.slice(begin, text.find_first_of("\r\n", begin)).trim();
   return {SMLoc::getFromPointer(words.begin()), SMLoc::getFromPointer(words.end())};
 }
 
-/// The steps of a C program have only their lines, and so has a run at another size of a model.
+/// Returns the LSP location of a place. Uses the whole line if the place has no exact range in this snapshot, as for
+/// the steps of a C program or a run at another size of the model.
 static json::Object locationOf(const Snapshot &snapshot, const Alert::Place &place) {
   const SourceMgr &sources = snapshot.parsed.sources();
-  // Clang points at the operator within a statement.
+  // Clang's range covers only an operator within the statement, so it does not count as exact.
   bool isExact = place.range.Start != place.range.End && (!snapshot.parsed.isC() || snapshot.parsed.reader->builtIn());
   if (isExact && sources.FindBufferContainingLoc(place.range.Start))
     return snapshot.locator.location(place.range);
@@ -80,7 +81,7 @@ static json::Object noteAt(json::Object location, StringRef message) {
   return json::Object{{"location", std::move(location)}, {"message", utf8(message)}};
 }
 
-/// The file in which the system of an answer is defined. Two files can have different systems of one name.
+/// Returns the file that defines an answer's system, since two files can have different systems with the same name.
 static std::string homeOfSystem(const Snapshot &snapshot, const Answer &result) {
   const ParsedText &parsed = snapshot.parsed;
   std::optional<SymbolId> system = parsed.isC() ? std::nullopt : parsed.symbols.findGlobal(result.system);
@@ -101,13 +102,14 @@ static std::vector<std::string> keysOf(const Snapshot &snapshot, const Answer &r
   };
   add(alert.place);
   for_each(alert.related, add);
-  // Two races can share one access, so both accesses make one key.
+  // Two races can share one access, so a race's key combines both of its accesses.
   if (!result.counterexample->race.empty())
     return {join(keys, ", ")};
   return {keys.begin(), keys.end()};
 }
 
-/// Editors show the first line of a message beside the code, so that line says what happens there.
+/// Returns the mark on the faulty line. The message begins with what happens there, since editors show its first line
+/// beside the code.
 static Mark markAtFault(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal, const Alert &alert,
                         const std::string &report) {
   std::string headline = alert.place.message;
@@ -120,7 +122,7 @@ static Mark markAtFault(const Snapshot &snapshot, const Answer &result, const Go
   json::Array related;
   for (const Alert::Place &place : alert.related)
     related.push_back(noteAt(locationOf(snapshot, place), place.message));
-  // The goals of a C program are not written anywhere.
+  // The goals of a C program are implicit, and have no location.
   if (!snapshot.parsed.isC())
     related.push_back(noteAt(snapshot.locator.location(goal.range), GoalNote));
   if (!related.empty())
@@ -128,19 +130,21 @@ static Mark markAtFault(const Snapshot &snapshot, const Answer &result, const Go
   return mark;
 }
 
-/// Without this mark, the file that was checked would look as if nothing were wrong.
+/// Returns a mark at the goal that points to a fault in another file. Without it, the checked file would appear to be
+/// correct.
 static Mark markLeadingTo(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal, const Alert &alert) {
   std::string message = formatv("{0} (see {1}:{2})", StringRef(alert.message).split('\n').first,
                                 sys::path::filename(alert.place.file), alert.place.line);
   Mark mark = markAtGoal(snapshot, result, goal, message);
   mark.diagnostic["relatedInformation"] = json::Array{noteAt(locationOf(snapshot, alert.place), alert.place.message)};
-  // One goal can find a fault twice, as a deadlock and as a stuck thread.
+  // Give the mark keys so that duplicates merge, since one goal can find a fault both as a deadlock and as a stuck
+  // thread.
   for (const std::string &key : keysOf(snapshot, result, alert))
     mark.fault.push_back(formatv("{0} {1} leads to {2}", mark.uri, mark.diagnostic["range"], key));
   return mark;
 }
 
-/// Both accesses of a race are equally at fault, and the user looks at the document.
+/// Makes the access in the current document the race's primary place, since both accesses are equally at fault.
 static void preferAccessInDocument(Alert &race, const Document &document) {
   if (!race.related.empty() && identityOfFile(race.place.file) != document.identity &&
       identityOfFile(race.related.front().file) == document.identity)
@@ -149,7 +153,7 @@ static void preferAccessInDocument(Alert &race, const Document &document) {
 
 std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal,
                           const std::string &report) {
-  // The run to a target is what its goal asks for, so it is shown although nothing is wrong.
+  // A reachability goal asks for a run to its target, so that run is shown although nothing is wrong.
   if (result.meetsExpectation() && result.kind == CheckKind::Reachability && result.counterexample)
     return {markAtGoal(snapshot, result, goal, report)};
   if (result.meetsExpectation())
@@ -158,7 +162,7 @@ std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const 
   for (Alert &alert : faultsOf(result)) {
     if (result.kind == CheckKind::Race)
       preferAccessInDocument(alert, snapshot.document);
-    bool hasTrace = marks.empty(); // The report is about the first fault.
+    bool hasTrace = marks.empty(); // The report describes only the first fault.
     if (alert.place.file.empty())
       marks.push_back(markAtGoal(snapshot, result, goal, hasTrace ? report : alert.message));
     else
@@ -186,12 +190,12 @@ bool isMarkOfGoal(const json::Value &diagnostic, std::optional<GoalNumber> goal)
   const json::Object *object = diagnostic.getAsObject();
   if (!object || object->getString("source") != StringRef("tenon check"))
     return false;
-  // Not every editor keeps the data.
+  // Some editors drop the member `data` of a diagnostic.
   const json::Object *data = object->getObject("data");
   return data ? is_contained(itemsOf(data, "goals"), goalJson(goal)) : !goal;
 }
 
-/// A deadlock and the threads that are stuck in it are one fault.
+/// Returns true if one mark's keys include the other's, as for a deadlock and a thread that is stuck in it.
 static bool isSameFault(const Mark &one, const Mark &other) {
   return !one.fault.empty() && !other.fault.empty() &&
          (std::ranges::includes(one.fault, other.fault) || std::ranges::includes(other.fault, one.fault));
@@ -219,7 +223,7 @@ static void absorb(Mark &mark, const Mark &other) {
 }
 
 std::vector<Mark> mergeByFault(std::vector<Mark> marks) {
-  std::vector<std::vector<Mark>> groups; // The first of each has the most parts of the fault.
+  std::vector<std::vector<Mark>> groups; // In each group, the mark with the most keys comes first.
   for (Mark &mark : marks) {
     auto same = find_if(groups, [&](const std::vector<Mark> &group) { return isSameFault(group.front(), mark); });
     std::vector<Mark> &group = same == groups.end() ? groups.emplace_back() : *same;

@@ -14,8 +14,8 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-/// A `%` that begins no escape stands for itself, and so does `%00`, which no path can contain. LLVM's URIForFile is
-/// of no use here: it refuses other schemes, and turns the backslashes of a name into slashes.
+/// Decodes percent escapes. A `%` that begins no escape stays as it is, and so does `%00`, which no path can contain.
+/// LLVM's URIForFile is unsuitable: it rejects other schemes, and turns backslashes in a name into slashes.
 static std::string withoutEscapes(StringRef text) {
   std::string result;
   for (size_t i = 0; i < text.size(); ++i) {
@@ -51,7 +51,8 @@ std::string identityOfFile(StringRef path) {
 }
 
 std::string uriOfPath(StringRef path) {
-  // Links are kept, because the editor knows its folders by them. But behind a link, `..` leads elsewhere.
+  // Keep symbolic links, because the editor knows its folders by them. Resolve them only if removing `..` after a link
+  // would name another file.
   std::string identity = identityOfFile(path), spelled = withoutDots(path);
   return fileUri(identityOfFile(spelled) == identity ? spelled : identity);
 }

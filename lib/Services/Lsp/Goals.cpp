@@ -28,7 +28,7 @@ static void tell(json::Object message) {
   Worker::report(formatv("{0}", json::Value(std::move(message))).str());
 }
 
-/// Gives a budget the limits of the server, and has it tell the editor of its progress a few times in a second.
+/// Applies the server's limits to a budget, and makes it report progress to the editor up to four times a second.
 static void limit(Budget &budget, const ServerOptions &options) {
   budget.onProgress = [watch = Stopwatch()](const SearchProgress &progress) mutable {
     if (watch.seconds() < 0.25)
@@ -83,21 +83,21 @@ static std::optional<GoalNumber> definitionAt(const ParsedText &parsed, SMRange 
   return found - definitions.begin();
 }
 
-/// A goal of another file is shown where that is included.
+/// Returns where a goal's verdict is shown. For a goal of an included file, that is the `include` line.
 static GoalPlace placeOfGoal(const ParsedText &parsed, SMRange range) {
   if (const ast::IncludeDefinition *include = parsed.isMain(range.Start) ? nullptr : parsed.includeOf(range.Start))
     return {std::nullopt, include->file.range};
   return {definitionAt(parsed, range), range};
 }
 
-/// The definition of the system that a default check is about.
+/// Returns where the verdict of a default check is shown: at the definition of its system.
 static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
   ArrayRef<const ast::Definition *> definitions = parsed.definitions();
   for (bool wantsComposite : {true, false})
     for (size_t i = 0; i < definitions.size(); ++i)
       if (definitions[i]->name.name == result.system && isa<ast::CompositeDefinition>(definitions[i]) == wantsComposite)
         return {i, definitions[i]->name.range};
-  // The composition of all processes has no definition, and is complete behind the last one.
+  // The implicit composition of all processes has no definition, so use the last one in the file.
   return {std::nullopt, definitions.empty() ? SMRange() : definitions.back()->range};
 }
 
@@ -143,7 +143,8 @@ static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget)
   return json::Object{{"results", std::move(results)}};
 }
 
-/// Editors dim the text of a hint that has the tag "unnecessary", and do not list it as a problem.
+/// Returns a diagnostic for unreachable code. Editors dim a hint with the tag "unnecessary", and do not list it as a
+/// problem.
 static json::Object neverRunHint(const Snapshot &snapshot, SMRange range) {
   constexpr int Hint = 4, Unnecessary = 1;
   return json::Object{{"range", snapshot.locator.range(range)},
@@ -156,7 +157,7 @@ static json::Object neverRunHint(const Snapshot &snapshot, SMRange range) {
 static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayRef<Answer> answers,
                           json::Array &hints) {
   ModelPageOptions options;
-  // The page is made after each edit, so it leaves out what takes long. The editor has a command for repairs.
+  // The page is rebuilt after each edit, so it omits the expensive parts. Repairs have their own editor command.
   options.maxDrawnStates = 200;
   options.maxPartTransitions = 100'000;
   options.withRepairs = false;
@@ -229,7 +230,7 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
 // Repairs
 //===----------------------------------------------------------------------===//
 
-/// As many as a person looks through.
+/// The most repairs to offer by mutation and by search. A user would not read more.
 static constexpr size_t MaxFixes = 5, ShownAlternatives = 3;
 
 json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
@@ -312,7 +313,7 @@ static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget)
   std::vector<seq::SourceFile> files = {{snapshot.document.path, snapshot.parsed.text()}};
   seq::MutationRepairOptions options = mutationOptions();
   options.checkUndefined = true;
-  // An edit is offered for this document alone.
+  // Do not mutate functions of other files, since the editor applies edits only to this document.
   for (const seq::Function &function : frontend.program().functions)
     if (!seq::lineOf(function.range.Start, files))
       options.mutations.fixedFunctions.push_back(function.name);
@@ -320,16 +321,16 @@ static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget)
   return mutationAnswer(snapshot, reportOf(frontend.program(), result, files, options, budget), "the program");
 }
 
-/// Returns an included or imported file whose text is not that on disk, where a repair reads it. It is empty if there
-/// is none.
+/// Returns the path of an included or imported file with unsaved changes, or an empty string. A repair would read the
+/// stale text from disk.
 static std::string unsavedFile(const ParsedText &parsed) {
   const SourceMgr &sources = parsed.sources();
   for (unsigned id = sources.getMainFileID() + 1; id <= sources.getNumBuffers(); ++id) {
     const MemoryBuffer &buffer = *sources.getMemoryBuffer(id);
     StringRef path = buffer.getBufferIdentifier();
     if (path.starts_with("<"))
-      continue; // It is a part of the library, or a translation.
-    // Editors may send other line ends than they save.
+      continue; // The buffer is a built-in library or a translation, not a file.
+    // Compare by lines, since editors may send other line ends than they save.
     auto linesOf = [](StringRef text) {
       SmallVector<StringRef> lines;
       SplitString(text, lines, "\r\n");
@@ -369,24 +370,26 @@ static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, 
   return repairAnswer(snapshot, *result);
 }
 
-/// All holes are filled for all goals, whichever goal the request is about.
+/// Fills all holes so that all goals hold, whichever goal the request names.
 static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) {
   Workspace workspace(snapshot.options.workspace, budget, snapshot.parsed.model.get());
   RepairSettings settings = workspace.repairSettings();
   settings.alternatives = ShownAlternatives;
   if (std::optional<Answer> result = fillHolesForEverySize(workspace, settings, budget))
     return repairAnswer(snapshot, *result);
-  // The editor does not show these errors, because a text with holes is not analyzed while it is typed.
+  // Put the errors into the message. The editor does not show them, because a text with holes is not analyzed during
+  // typing.
   std::vector<std::string> errors;
   for (const Diagnostic &error : workspace.diagnostics().all())
     if (error.severity == Severity::Error)
       errors.push_back((error.range.isValid() ? snapshot.parsed.describe(error.range.Start) + ": " : "") +
                        error.message);
-  // A notification shows only the first line, so that has to name a cause.
+  // A notification shows only its first line, so the first error goes on that line.
   return failed("the holes cannot be filled: " + join(errors, "\n"));
 }
 
-/// The default checks of a system that do not hold. repairTasks() gives none once an included file has a goal.
+/// Returns a task for each default check of a system that does not hold. repairTasks() omits these if an included file
+/// has a goal.
 static std::vector<RepairTask> openDefaults(Workspace &workspace, StringRef system) {
   std::vector<RepairTask> tasks;
   for (const Answer &answer : workspace.ask(workspace.question(system)))
@@ -395,7 +398,7 @@ static std::vector<RepairTask> openDefaults(Workspace &workspace, StringRef syst
   return tasks;
 }
 
-/// Answers for the first task that has a repair, or else for the first of all.
+/// Returns the answer for the first task that has a repair, or else for the first task.
 static json::Object repairFirst(const Snapshot &snapshot, Workspace &workspace, ArrayRef<RepairTask> tasks,
                                 StringRef withoutTasks) {
   std::optional<json::Object> first;
@@ -420,7 +423,8 @@ static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspac
   return repairFirst(snapshot, workspace, *tasks, "no default check of the file fails there");
 }
 
-/// The goals of included files have no numbers, so a request cannot tell them apart.
+/// Repairs the first failing goal of an included file that has a repair. Such goals have no numbers, so a request
+/// cannot select one.
 static json::Object repairIncludedGoals(const Snapshot &snapshot, Workspace &workspace) {
   std::vector<RepairTask> tasks;
   for (const Goal &goal : workspace.model().goals)
@@ -453,7 +457,7 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
       find_if(goals, [&](const Goal &one) { return definitionAt(snapshot.parsed, one.range) == number; });
   if (goal == goals.end() || goal->kind == Goal::Kind::Interface)
     return failed("there is no goal there that a repair could be for");
-  // Of the goals that `check S;` stands for, the first that fails is meant.
+  // `check S;` expands to several goals. Repair the first one that is violated.
   for (const Goal *part = goal; goal->isPart && part != goals.end() && part->range.Start == goal->range.Start; ++part)
     if (any_of(workspace->ask(workspace->question(*part)),
                [](const Answer &one) { return one.verdict == Verdict::Violated; }))

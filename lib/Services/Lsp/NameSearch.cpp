@@ -1,4 +1,4 @@
-//===- NameSearch.cpp - A name in all files that share it -----------------===//
+//===- NameSearch.cpp - Finding the uses of a name across files -----------===//
 
 #include "NameSearch.h"
 
@@ -23,7 +23,7 @@ NameSearch::NameSearch(const Document &asked, size_t offset, const EditorContext
       addRoot(other->path);
   for (const std::string &folder : surroundings.folders)
     addFolder(folder, /*withSubfolders=*/true);
-  // An editor that was started on one file has no folders.
+  // Also search the document's own folder, since an editor that was started on one file has no workspace folders.
   addFolder(sys::path::parent_path(document.path), /*withSubfolders=*/false);
   start(offset);
   for (bool hasGrown = wanted != nullptr; hasGrown;) {
@@ -37,7 +37,8 @@ NameSearch::NameSearch(const Document &asked, size_t offset, const EditorContext
 // Files
 //===----------------------------------------------------------------------===//
 
-/// Looking at tokens is much faster than parsing, and it also finds the includes of a text with syntax errors.
+/// Returns the paths that a text includes. Scanning tokens is much faster than parsing, and also works despite syntax
+/// errors.
 static std::vector<std::string> includesIn(StringRef text) {
   std::vector<std::string> names;
   if (!text.contains("include"))
@@ -81,7 +82,8 @@ void NameSearch::addFiles(Root &root, StringRef path) {
   }
 }
 
-/// A link in another folder is another root, because its includes start from that folder.
+/// Adds a file as a root. A symbolic link in another folder is a separate root, because its includes are resolved from
+/// that folder.
 void NameSearch::addRoot(StringRef path) {
   size_t file = fileAt(path);
   if (!allFiles[file].text || !rootKeys.emplace(file, identityOfFile(sys::path::parent_path(path))).second)
@@ -94,7 +96,7 @@ void NameSearch::addRoot(StringRef path) {
 void NameSearch::addFolder(StringRef folder, bool withSubfolders) {
   if (!sys::path::is_absolute(folder) || !searchedFolders.insert(identityOfFile(folder)).second)
     return;
-  std::set<std::string> sources, subfolders; // They are sorted, so that no answer depends on the order on disk.
+  std::set<std::string> sources, subfolders; // Sorted, so that no answer depends on directory order.
   std::error_code error;
   for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
     StringRef path = entry->path();
@@ -138,7 +140,8 @@ std::optional<NameSearch::FileOffset> NameSearch::fileOffsetOf(const ParsedText 
   return FileOffset{file, static_cast<size_t>(range.Start.getPointer() - buffer.getBufferStart())};
 }
 
-/// The document may not know the name by itself. Then a model that includes it does.
+/// Resolves the name at the offset, and records its uses. If the document alone does not define the name, tries the
+/// models that include it.
 void NameSearch::start(size_t offset) {
   for (Root &root : allRoots) {
     if (!is_contained(root.files, 0U))
@@ -174,7 +177,8 @@ bool NameSearch::reachesName(const Root &root) const {
   });
 }
 
-/// Takes the symbols that this root sees in the uses so far, and says whether one was new.
+/// Adds all uses of the symbols to which this root resolves the uses found so far. Returns true if there was a new
+/// symbol.
 bool NameSearch::spread(Root &root) {
   if (!reachesName(root))
     return false;

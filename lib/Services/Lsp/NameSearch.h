@@ -1,4 +1,4 @@
-//===- NameSearch.h - A name in all files that share it -------------------===//
+//===- NameSearch.h - Finding the uses of a name across files -------------===//
 //
 // A file can be part of several models, and can use names that only its includers define. So the uses of a name are
 // found as a fixpoint: if one model resolves a use to some symbol, all uses of that symbol belong to the name, and the

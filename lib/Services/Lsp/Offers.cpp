@@ -14,7 +14,7 @@ namespace tenon::lsp {
 Session::Offer Session::offerOf(const OpenDocument &open, JobKind kind, std::optional<GoalNumber> goal, SMRange range,
                                 std::string subject) const {
   static const GoalState Unknown;
-  // What stands nowhere in the text has no verdict of its own, since those belong to the goals.
+  // An offer without a source range, such as checking the whole file, has no stored verdict.
   auto state = range.isValid() ? open.goals.find(goal) : open.goals.end();
   bool isRunning = any_of(jobs, [&](const Job &job) {
     return job.kind == kind && job.uri == open.document->uri && (job.goal == goal || !job.goal);
@@ -22,7 +22,8 @@ Session::Offer Session::offerOf(const OpenDocument &open, JobKind kind, std::opt
   return {kind, goal, range, std::move(subject), state == open.goals.end() ? &Unknown : &state->second, isRunning};
 }
 
-/// The name of `main`, if the program has one. A text that only Clang can parse has no symbols.
+/// Returns the range of the name `main`, if the program defines it. Falls back to tokens, since a text that only Clang
+/// can parse has no symbols.
 static std::optional<SMRange> entryOf(const ParsedText &text) {
   if (std::optional<SymbolId> entry = text.symbols.findGlobal("main"))
     return text.symbols[*entry].definition;
@@ -74,7 +75,8 @@ void Session::codeLens(OpenDocument &open, const Params &, const Request &reques
 // Code actions
 //===----------------------------------------------------------------------===//
 
-/// Only what fixes a known violation is a quick fix, so that editors do not mark every goal as faulty.
+/// Returns the code actions for an offer. Only the repair of a known violation is a quick fix, so that editors do not
+/// mark every goal as faulty.
 std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Offer &offer) {
   const GoalState &state = *offer.state;
   auto actionOf = [&](StringRef kind, const Twine &title) {
@@ -119,7 +121,7 @@ std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Off
   return actions;
 }
 
-/// The diagnostics of the request that are about the goal.
+/// Returns those diagnostics of a request's context that are about the goal.
 static json::Array diagnosticsAbout(const json::Object *context, std::optional<GoalNumber> goal) {
   json::Array found;
   const json::Array *all = context ? context->getArray("diagnostics") : nullptr;
@@ -139,7 +141,8 @@ static bool hasMarkInLines(ArrayRef<Mark> marks, StringRef uri, int64_t firstLin
   });
 }
 
-/// Kinds form a hierarchy: `source` asks for `source.check` too, and the empty kind asks for all.
+/// Returns true if the request asks for actions of this kind. Kinds are hierarchical: `source` includes `source.check`,
+/// and the empty kind includes all.
 static bool isAskedFor(const json::Object *context, StringRef kind) {
   const json::Array *only = context ? context->getArray("only") : nullptr;
   return !only || only->empty() || any_of(*only, [&](const json::Value &item) {
@@ -148,18 +151,20 @@ static bool isAskedFor(const json::Object *context, StringRef kind) {
   });
 }
 
-/// Editors ask at each move of the cursor, so this needs only the syntax and starts nothing.
+/// Lists the code actions for a range. Editors ask at each cursor move, so this uses only the syntax tree and starts no
+/// worker.
 void Session::codeAction(OpenDocument &open, const Params &params, const Request &request) {
   const json::Object *range = params.getObject("range"), *context = params.getObject("context");
   std::optional<Position> start = range ? positionFrom(range->getObject("start")) : std::nullopt;
   std::optional<Position> end = range ? positionFrom(range->getObject("end")) : std::nullopt;
   if (!start || !end)
     return fail(request, ErrorCode::InvalidParams, "a range is needed");
-  // Whole lines count, but not one at whose beginning a selection ends.
+  // Extend the range to whole lines, but exclude a line if the selection ends at its first column.
   int64_t lastLine = end->line > start->line && end->character == 0 ? end->line - 1 : end->line;
   size_t from = open.document->lines().offsetOf({start->line, 0});
   size_t to = open.document->lines().offsetOf({lastLine, INT64_MAX});
-  // What is offered on every line would make the editor's hint useless, so the user has to ask for it.
+  // Actions that apply to every line are offered only on explicit request, or the editor would always show its light
+  // bulb.
   constexpr int64_t Automatic = 2;
   bool isInvoked = !context || context->getInteger("triggerKind") != Automatic;
   const ParsedText &text = parsed(open);

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-/// No path or chain of aliases that a person writes is longer, and a `typedef` in a text with errors can name itself.
+/// Bounds the length of paths and alias chains, since a `typedef` in a text with errors can refer to itself.
 static constexpr size_t DeepestPath = 64;
 
 const Declared *Vocabulary::find(StringRef name, size_t at, ArrayRef<Declared::Kind> kinds) const {
@@ -32,7 +32,8 @@ ApproximateType Vocabulary::withoutAliases(ApproximateType type) const {
   return type;
 }
 
-/// Only the library uses the members of its records.
+/// Returns true if `member` can be accessed on a value of the type `whole`. The members of the library's records are
+/// private.
 bool Vocabulary::isMemberOf(const Declared &member, const ApproximateType &whole) const {
   if (whole.name.empty() || member.owner != whole.name)
     return false;
@@ -75,7 +76,8 @@ ApproximateType Vocabulary::typeOfName(size_t at, size_t depth) const {
       return whole.element().within(ApproximateType::Kind::Array);
     if (const Declared *member = findMember(whole, name))
       return member->type;
-    // A composition can put several names before a component or a channel.
+    // The name after the dot may be a prefix, a component or a channel, since a composition can put prefixes before
+    // these.
     const Declared *named = find(name, at, {Prefix, Component, Channel});
     return named ? named->type : ApproximateType();
   }
@@ -84,7 +86,7 @@ ApproximateType Vocabulary::typeOfName(size_t at, size_t depth) const {
     named = find(name, at, {Prefix, Record, Enumeration, Alias});
   if (!named)
     return {};
-  if (named->isType()) // As a value, a type is the set of its values.
+  if (named->isType()) // Used as a value, a type denotes the set of its values.
     return ApproximateType{ApproximateType::Kind::Named, name}.within(ApproximateType::Kind::Set);
   if (named->kind != Index)
     return named->type;
@@ -93,7 +95,7 @@ ApproximateType Vocabulary::typeOfName(size_t at, size_t depth) const {
   return member;
 }
 
-/// This also takes parentheses that belong to no call.
+/// Returns the type of the call, or of the parenthesized expression, that ends at the token `close`.
 ApproximateType Vocabulary::typeOfCall(size_t close, size_t depth) const {
   size_t callee = *all[close].partner - 1;
   if (const Declared *function = find(all.text(callee), callee, Declared::Kind::Function))
@@ -105,7 +107,7 @@ ApproximateType Vocabulary::typeOfCall(size_t close, size_t depth) const {
     return last.within(ApproximateType::Kind::Set);
   if (all.text(callee) == "permutations")
     return last.element().within(ApproximateType::Kind::List).within(ApproximateType::Kind::Set);
-  return last; // As for `old(x)`, `min(a, b)` and `max [b:ballots] (b)`.
+  return last; // The type of the last argument, as in `old(x)`, `min(a, b)` and `max [b:ballots] (b)`.
 }
 
 ApproximateType Vocabulary::typeAt(size_t last, size_t depth) const {

@@ -24,7 +24,8 @@ std::map<std::string, json::Array> Session::marksByFile() const {
         if (mark.uri == uri) {
           setGoal(mark, goal);
         } else {
-          // The editor may have opened the file since, under another spelling. Its goals have other numbers.
+          // The mark is in another file. Use the URI under which the editor may have opened it since, and drop the goal
+          // number, which is not valid there.
           mark.uri = uriOf(pathOfUri(mark.uri));
           mark.diagnostic["data"] = json::Object();
         }
@@ -61,7 +62,7 @@ void Session::publishMarks() {
   for (const std::string &uri : make_first_range(publishedMarks))
     if (!files.contains(uri))
       changed.insert(uri);
-  // A text that has just changed is published with its analysis, so that its errors do not flicker.
+  // Skip a document that awaits analysis. It is published afterwards, so that its errors do not flicker.
   for (const std::string &uri : changed)
     if (auto open = documents.find(uri); open == documents.end() || !open->second.needsAnalysis)
       publish(uri);

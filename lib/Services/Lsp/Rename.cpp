@@ -25,7 +25,7 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-/// What is wrong with the name itself; empty if nothing is.
+/// Returns why the new name is lexically invalid for this symbol, or an empty string.
 static std::string problemWith(StringRef name, const Symbol &symbol, bool isC) {
   if (isC) {
     bool isName =
@@ -54,14 +54,15 @@ static std::string problemWith(StringRef name, const Symbol &symbol, bool isC) {
 }
 
 //===----------------------------------------------------------------------===//
-// Uses that cannot be seen or changed
+// Uses that cannot be found or edited
 //===----------------------------------------------------------------------===//
 
 static bool hasWord(StringRef text, StringRef name) {
   return any_of(tokenize(text), [&](const TextToken &token) { return canonicalName(token.text) == name; });
 }
 
-/// Whether a line of C defines a macro that has the name, other than as a parameter, a member or a character.
+/// Returns true if a line of C defines a macro whose body mentions the name, other than as a parameter, a member or a
+/// character.
 static bool definesMacroWith(StringRef line, StringRef name) {
   line = line.ltrim();
   if (!line.consume_front("#") || !line.ltrim().starts_with("define"))
@@ -79,7 +80,8 @@ static bool definesMacroWith(StringRef line, StringRef name) {
   });
 }
 
-/// The symbols know only of the macros that are expanded, so this reads the texts.
+/// Returns true if any macro body mentions the name. Scans the source text, because the symbol table covers only
+/// expanded macros.
 static bool standsInMacro(const SourceMgr &sources, StringRef name) {
   for (unsigned buffer = 1; buffer <= sources.getNumBuffers(); ++buffer) {
     std::string joined;
@@ -94,7 +96,7 @@ static bool standsInMacro(const SourceMgr &sources, StringRef name) {
   return false;
 }
 
-/// Says why some use in this model is out of reach. It is empty if none is.
+/// Returns why some use of the name in this model cannot be found or renamed, or an empty string.
 static std::string hiddenUse(NameSearch &search, const NameSearch::Root &root) {
   ParsedText &parsed = *root.parsed;
   StringRef name = search.symbol()->name;
@@ -117,7 +119,7 @@ static std::string hiddenUse(NameSearch &search, const NameSearch::Root &root) {
       return parsed.describe(diagnostic.range.Start) +
              ": the text has syntax errors or holes, where the name may stand unseen";
   }
-  // A local file that does not exist has no uses, but nothing is known about one on another host.
+  // A missing local file has no uses, but an unreadable or remote file might.
   for (size_t number : root.files)
     if (const NameSearch::File &file = search.files()[number];
         !file.text && (sys::fs::exists(file.path) || !sys::path::is_absolute(file.path)))
@@ -125,12 +127,12 @@ static std::string hiddenUse(NameSearch &search, const NameSearch::Root &root) {
   return "";
 }
 
-/// Says why the editor should not change this file. It is empty if it can.
+/// Returns why the editor should not change this file, or an empty string.
 static std::string obstacleToEditing(const NameSearch &search, const NameSearch::File &file) {
   sys::fs::file_status status;
   if (sys::fs::status(file.path, status))
     return "";
-  // Whether saving one hard link changes the other depends on the editor.
+  // Refuse hard links to one file, since it depends on the editor whether saving one changes the other.
   if (status.getLinkCount() > 1)
     for (const NameSearch::File &other : search.files())
       if (&other != &file && fileIdentity(other.path) == status.getUniqueID())
@@ -148,7 +150,7 @@ static std::string obstacleToEditing(const NameSearch &search, const NameSearch:
 // Changes of meaning
 //===----------------------------------------------------------------------===//
 
-/// By file and place: buffers may lie in memory in any order.
+/// Returns all occurrences of names, ordered by file and position rather than by the addresses of their buffers.
 static std::vector<Occurrence> orderedUses(const ParsedText &parsed) {
   std::vector<Occurrence> uses = parsed.symbols.occurrences();
   std::ranges::stable_sort(
@@ -156,7 +158,7 @@ static std::vector<Occurrence> orderedUses(const ParsedText &parsed) {
   return uses;
 }
 
-/// Says where the new name is confused with another. It is empty if it is not.
+/// Returns where the new name collides with an existing one, or an empty string if all names resolve as before.
 static std::string collision(const ParsedText &original, const ParsedText &changed, StringRef newName) {
   const SymbolTable &before = original.symbols, &after = changed.symbols;
   std::vector<Occurrence> first = orderedUses(original), second = orderedUses(changed);
@@ -183,7 +185,7 @@ static const Model *analyzeText(ParsedText &parsed, const ServerOptions &options
   return nullptr;
 }
 
-/// Describes an error that only the changed text has. It is empty if there are no more errors than before.
+/// Describes an error that only the changed text has. Returns an empty string if the number of errors has not grown.
 static std::string newError(ParsedText &original, ParsedText &changed, StringRef newName) {
   if (changed.diagnostics().errorCount() <= original.diagnostics().errorCount())
     return "";
@@ -205,7 +207,7 @@ static bool hasPart(const LabelTable &labels, StringRef part) {
   return false;
 }
 
-/// Says which imported file has an action with one of the two names. It is empty if none has.
+/// Returns a message if an imported automaton has an action with the old or the new name, or else an empty string.
 static std::string importedAction(NameSearch &search, const ParsedText &parsed, StringRef newName) {
   for (const std::string &path : parsed.imports) {
     const std::optional<std::string> &text = search.files()[search.fileAt(path)].text;
@@ -223,14 +225,15 @@ static std::string importedAction(NameSearch &search, const ParsedText &parsed, 
   return "";
 }
 
-/// Says whether the language itself gives actions this name, given the model in which no text does. The analysis makes
-/// `crash` and `clear`, and lowering adds the values and failures of channels and operations.
+/// Returns true if the language generates actions with this name. `model` must be the version whose source does not use
+/// the name. Analysis generates `crash` and `clear`, and lowering adds the values and failures of channels and
+/// operations.
 static bool isImplicitAction(const Model &model, StringRef name) {
   bool hasData = !model.components.empty() || !model.channels.empty();
   return hasPart(*model.labels, name) || (hasData && is_contained({"true", "false", "undefined", "failed"}, name));
 }
 
-/// Says how the changed texts would give this model another meaning. It is empty if they would not.
+/// Returns how the changed texts would alter this model's meaning, or an empty string if they would not.
 static std::string changeOfMeaning(NameSearch &search, const NameSearch::Root &root,
                                    const std::map<size_t, std::string> &texts, StringRef newName,
                                    const ServerOptions &options) {

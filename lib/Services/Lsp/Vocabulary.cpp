@@ -36,7 +36,7 @@ Vocabulary::Vocabulary(const Document &document, const ParsedText &parsed, Array
 }
 
 //===----------------------------------------------------------------------===//
-// Terms
+// Entries
 //===----------------------------------------------------------------------===//
 
 static std::pair<StringRef, ItemKind> kindsOf(const BuiltinWord &word) {
@@ -122,7 +122,8 @@ VocabularyEntry Vocabulary::entryOf(const Declared &declared) const {
 
 namespace {
 
-/// What other languages write as a call, and a model with an operator. `@` stands for the value.
+/// An operator that other languages write as a method call, such as `#xs` for `xs.length`. In `written`, `@` is the
+/// value's placeholder.
 struct Operator {
   ApproximateType::Kind type;
   StringRef callName, written, operand, meaning;
@@ -177,7 +178,7 @@ static std::optional<BuiltinWord::Kind> builtinMembersOf(ApproximateType::Kind t
 
 std::vector<VocabularyEntry> Vocabulary::membersOf(size_t last) const {
   ApproximateType whole = typeAt(last);
-  // The name of a type is also the set of its values, but who asks for its members means those of a value.
+  // A type name has the type of a set, but the user wants the members of one of its values.
   if (whole.kind == ApproximateType::Kind::Set && find(all.text(last), last, TypeKinds))
     whole = withoutAliases(whole.element());
   std::string path = all.spelling(beginOfPath(last), last + 1);
@@ -187,7 +188,7 @@ std::vector<VocabularyEntry> Vocabulary::membersOf(size_t last) const {
   for (const BuiltinWord &word : builtinWords())
     if (word.kind == builtinMembersOf(whole.kind))
       terms.push_back(lsp::entryOf(word));
-  // The model may have a type or a component of its own with the name of a primitive.
+  // Check that the type is the library's, since the model may define its own with the same name.
   const Declared *type =
       find(whole.name, last, {Declared::Kind::Record, Declared::Kind::Enumeration, Declared::Kind::Component});
   bool isPrimitive = type && all[type->position].isInLibrary;
@@ -197,7 +198,7 @@ std::vector<VocabularyEntry> Vocabulary::membersOf(size_t last) const {
     if (isMemberOf(one, whole) && findMember(whole, one.name) == &one) {
       terms.push_back(entryOf(one));
     } else if (isPrimitive && one.kind == Declared::Kind::Function && find(one.name, last, one.kind) == &one) {
-      // A primitive of the library is the first argument of its functions.
+      // Offer the library's functions on this primitive as if they were methods, rewriting `x.f` to `f(x)`.
       VocabularyEntry &call = terms.emplace_back(entryOf(one));
       call.rewritten = call.name + "(" + path + (StringRef(one.text).contains(',') ? ", " : ")");
       call.filter = call.name;
@@ -212,7 +213,7 @@ std::optional<std::vector<VocabularyEntry>> Vocabulary::membersAt(size_t at) con
   if (all.text(at - 1) != ".")
     return std::nullopt;
   std::vector<VocabularyEntry> members = membersOf(at - 2);
-  // Code cannot read the variables of another component. Its name comes before an operation there.
+  // Code cannot read another component's variables, so there `Component.` can only precede an operation.
   if (isInCode(at - 1) && typeAt(at - 2).kind == ApproximateType::Kind::Component)
     return std::nullopt;
   if (!isInCode(at - 1))
@@ -233,7 +234,7 @@ std::string Vocabulary::describeMembers(size_t at) const {
 // Tags and names
 //===----------------------------------------------------------------------===//
 
-/// The closing parenthesis of the `switch` in whose braces a place is.
+/// Returns the closing parenthesis of the `switch` whose braces enclose the token.
 std::optional<size_t> Vocabulary::subjectOfSwitch(size_t at) const {
   std::optional<size_t> brace = all[at].block;
   return brace && all.text(*brace - 1) == ")" ? std::optional(*brace - 1) : std::nullopt;
@@ -244,7 +245,7 @@ std::vector<VocabularyEntry> Vocabulary::expectedTagsAt(size_t at) const {
   std::optional<size_t> subject;
   if (last == "case")
     subject = subjectOfSwitch(at - 1);
-  else if (last == "=" && is_contained({"+", "-"}, all.text(at - 2))) // `+=` is two words.
+  else if (last == "=" && is_contained({"+", "-"}, all.text(at - 2))) // `+=` is two tokens.
     subject = at - 3;
   else if (is_contained({"is", "==", "!=", "=", ":=", "!"}, last))
     subject = at - 2;
@@ -286,7 +287,8 @@ bool Vocabulary::isInCode(size_t at) const {
   return brace && (all.text(*brace - 1) == ")" || all.text(*brace - 2) == "component");
 }
 
-/// Most of these words are free for actions and variables, so what follows tells whether the built-in one is meant.
+/// Returns the built-in word at this token, or null. Most built-in words are not reserved, so the neighboring tokens
+/// decide.
 const BuiltinWord *Vocabulary::builtinAt(size_t at) const {
   using enum BuiltinWord::Kind;
   StringRef word = all.text(at), next = all.text(at + 1);

@@ -41,7 +41,7 @@ void Words::append(StringRef text, ArrayRef<TextToken> tokens, bool isLibrary) {
     bool isAtMargin = token.text.begin() == text.begin() || token.text.begin()[-1] == '\n';
     words.push_back({token, beginsLine, isAtMargin, isLibrary});
     words.back().comment = std::exchange(above, "");
-    // In `list<set<Key>>`, this is the end of two types.
+    // Split `>>` into two tokens, since it may close two types, as in `list<set<Key>>`.
     if (token.text == ">>") {
       words.back().text = token.text.take_front();
       words.push_back({{token.kind, token.text.take_back()}});
@@ -56,7 +56,7 @@ void Words::findDefinitions(StringRef text, ArrayRef<TextToken> tokens) {
   size_t next = words.size();
   for (size_t at = words.size(); at > lastFile; --at) {
     Word &word = words[at - 1];
-    // A start may be at a comment, and then counts for the word behind that.
+    // A definition may start at a comment. The start then moves to the token after the comment.
     for (;
          !starts.empty() && (starts.back() >= tokens.size() || tokens[starts.back()].text.begin() > word.text.begin());
          starts.pop_back())
@@ -124,7 +124,7 @@ std::string Words::spelling(size_t begin, size_t end) const {
 }
 
 StringRef Words::commentAt(size_t at) const {
-  // The comment of a long line is not about each of its parts.
+  // Look back only a little, since the comment of a long line is unlikely to describe its later parts.
   constexpr size_t MostWords = 24;
   for (size_t back = 0; back < MostWords && back <= at && text(at - back) != "{"; ++back)
     if ((*this)[at - back].beginsLine)

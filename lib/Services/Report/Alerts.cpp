@@ -28,7 +28,7 @@ void carryMembers(Parcel &parcel, Alert &alert) {
   parcel.carry(alert.rule, alert.level, alert.message, alert.place, alert.related, alert.steps, alert.endsCheck);
 }
 
-/// The built-in library and standard input have names such as `<mutex>`.
+/// Returns true if the name is a real file, unlike standard input or a built-in library such as `<mutex>`.
 static bool canBeOpened(StringRef file) {
   return !file.empty() && file != "-" && !(file.starts_with('<') && file.ends_with('>'));
 }
@@ -39,7 +39,7 @@ static Alert::Place alertPlaceOf(const SourcePlace &source, std::string message 
   return {.file = source.file, .line = source.line, .message = std::move(message), .range = source.range};
 }
 
-/// The first place that is in a file becomes that of the alert, and the later ones are related to it.
+/// Adds a place that has a file. The first becomes the alert's primary place, and later ones become related places.
 static void addPlace(Alert &alert, Alert::Place place) {
   if (place.file.empty())
     return;
@@ -67,7 +67,7 @@ static Alert::Step alertStepOf(const Run::Step &step, const Run &run, bool isRep
   SourcePlace source;
   if (step.code)
     source = {.file = step.code->path, .line = step.code->line};
-  // Several components may take the step together. It is shown in the first that the user has written.
+  // If several components take the step together, use the first statement that is in the user's code.
   auto own = find_if(step.statements, [](const Run::Statement &statement) {
     return !statement.isInner && statement.source.line != 0 && canBeOpened(statement.source.file);
   });
@@ -79,13 +79,13 @@ static Alert::Step alertStepOf(const Run::Step &step, const Run &run, bool isRep
 }
 
 static std::vector<Alert::Step> alertStepsOf(const Run &run) {
-  std::vector<std::pair<const Run::Step *, bool>> all; // Each step, and whether it is repeated.
+  std::vector<std::pair<const Run::Step *, bool>> all; // Each step, and whether it is in the cycle.
   for (const Run::Step &step : run.trace)
     if (!step.isInitialChoice)
       all.emplace_back(&step, false);
   for (const Run::Step &step : ArrayRef(run.cycle).drop_front(run.rests()))
     all.emplace_back(&step, true);
-  // GitHub shows a thousand steps, and refuses a log with far more. Both ends of a run say more than its middle.
+  // Drop the middle of a long run, since GitHub shows only a thousand steps and rejects a log with far more.
   constexpr size_t KeptAtEachEnd = 499;
   size_t leftOut = 0;
   if (all.size() > 2 * KeptAtEachEnd + 1) {
@@ -101,7 +101,7 @@ static std::vector<Alert::Step> alertStepsOf(const Run &run) {
   return steps;
 }
 
-/// Adds a place that is a part of the fault itself.
+/// Adds a place that is part of the fault itself, with `what` as its key for merging equal faults.
 static void blame(Alert &alert, std::string what, Alert::Place place) {
   place.blame = std::move(what);
   addPlace(alert, std::move(place));
@@ -115,7 +115,7 @@ static void addRace(Alert &alert, ArrayRef<Run::Access> accesses, const Run &run
   }
 }
 
-/// Where the statements of a model begin that wait for the end of a thread.
+/// Returns the start positions of the model's statements that join a thread.
 static SmallPtrSet<const char *, 8> joinsOf(const ProgramSystem &system) {
   auto isLink = [&](VariableId id) {
     return id < system.variables.size() && system.variables[id].isShared && system.variables[id].linksThreads;
@@ -130,7 +130,8 @@ static SmallPtrSet<const char *, 8> joinsOf(const ProgramSystem &system) {
   return joins;
 }
 
-/// The threads of a cycle of waits come first. Within and outside it, one that only joins another comes last.
+/// Sorts stuck threads so that those in a wait cycle come first. Within each group, threads that merely wait in a join
+/// come last.
 static void sortByBlame(std::vector<const Run::Leaf *> &stuck, const Run &run) {
   SmallPtrSet<const char *, 8> joins;
   if (run.programs)
@@ -138,7 +139,7 @@ static void sortByBlame(std::vector<const Run::Leaf *> &stuck, const Run &run) {
   auto onlyJoins = [&](const Run::Leaf &leaf) {
     if (run.programs)
       return joins.contains(leaf.source.range.Start.getPointer());
-    // In C, the partner is what a thread waits for, and only that of a join is a thread.
+    // In C, `partners` names what the thread waits for, which is another thread only in a join.
     return any_of(run.leaves, [&](const Run::Leaf &other) { return is_contained(leaf.partners, other.name); });
   };
   auto rankOf = [&](const Run::Leaf *leaf) {
@@ -168,7 +169,8 @@ static void addStuckLeaves(Alert &alert, const Run &run) {
   }
 }
 
-/// Where the last step of the trace is written. It has no file if there is no step, or if only FSP processes take it.
+/// Returns the source position of the trace's last step. It has no file if there is no step, or if only FSP processes
+/// take it.
 static Alert::Place placeOfLastStep(const Run &run, StringRef consequence) {
   if (run.trace.empty() || run.trace.back().isInitialChoice)
     return {};
@@ -177,11 +179,11 @@ static Alert::Place placeOfLastStep(const Run &run, StringRef consequence) {
   return place;
 }
 
-/// Says how the run ends, and adds the places that are to blame for that.
+/// Appends to the message how the run ends, and adds the places that are to blame.
 static void addEnding(Alert &alert, const Run &run, const Answer &result) {
   if (!run.race.empty())
     return addRace(alert, run.race, run);
-  // A run that breaks a formula may happen to be stuck as well, which is then not the point.
+  // A run that violates a formula may also happen to be stuck, which is then irrelevant.
   bool isAboutEnd =
       is_contained({CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Progress}, result.kind) || run.rests();
   std::vector<std::string> ending;
@@ -207,7 +209,7 @@ static void addEnding(Alert &alert, const Run &run, const Answer &result) {
 // Goals and diagnostics
 //===----------------------------------------------------------------------===//
 
-/// Names the system, the question and the verdict, and gives the reason.
+/// Returns a line with the system, the question, the verdict and the reason.
 static std::string headlineOf(const Answer &result) {
   std::string text = result.system + ": `" + describeQuestion(result) + "` ";
   text += result.word() == verdictName(Verdict::Holds) ? "holds" : "is " + result.word().str();
@@ -240,7 +242,7 @@ static Alert alertOfGoal(const Answer &result) {
   return alert;
 }
 
-/// Only the first race has a trace.
+/// Returns the alert for a further race. Unlike the first race, it has no trace.
 static Alert alertOfOtherRace(const Answer &result, ArrayRef<Run::Access> accesses) {
   Alert alert{checkKindName(CheckKind::Race).str(),
               Alert::Level::Error,
@@ -259,7 +261,7 @@ std::vector<Alert> faultsOf(const Answer &result) {
 }
 
 static void addGoal(Alert &alert, const Answer &result, const Alert::Place &goal) {
-  // The goals of a C program are not written anywhere, so its entry is only the last resort.
+  // The goals of a C program are implicit, so its entry function is used only if the alert has no other place.
   bool isProgram = result.counterexample && result.counterexample->areInputs;
   if (alert.place.file.empty())
     alert.place = goal;
@@ -282,7 +284,7 @@ static Alert::Place alertPlaceOf(const PlacedDiagnostic &diagnostic, std::string
 }
 
 static Alert alertOfDiagnostic(const PlacedDiagnostic &diagnostic) {
-  // In the order of PlacedDiagnostic::Level.
+  // The alert level for each PlacedDiagnostic::Level.
   constexpr Alert::Level Levels[] = {Alert::Level::Error, Alert::Level::Warning, Alert::Level::Note, Alert::Level::Note,
                                      Alert::Level::Warning};
   bool isUndecided = diagnostic.severity == PlacedDiagnostic::Undecided;

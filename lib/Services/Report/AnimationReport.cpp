@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Writes what a step that was taken and a move that is offered have in common.
+/// Writes the JSON members that a taken step and an offered move have in common.
 template <typename Event> static void writeEvent(json::OStream &json, size_t index, const Event &event) {
   json.attribute("number", index + 1);
   json.attribute("action", utf8(event.action));

@@ -22,7 +22,7 @@ namespace {
 using Pixel = Drawing::Point;
 using Curve = std::array<Pixel, 4>;
 
-constexpr double LetterWidth = 0.61, LineHeight = 1.1; // These are shares of the size of the font.
+constexpr double LetterWidth = 0.61, LineHeight = 1.1; // As fractions of the font size.
 
 Pixel directionOf(Pixel way) {
   return way / std::sqrt(norm(way) + 1e-9);
@@ -33,7 +33,8 @@ Pixel pointOn(const Curve &curve, double t) {
   return s * s * s * curve[0] + 3 * s * s * t * curve[1] + 3 * s * t * t * curve[2] + t * t * t * curve[3];
 }
 
-/// The point that lies `gap` outside of a node, whose ends are half circles.
+/// Returns the point that lies `gap` outside a node's border in this direction. A node is a rectangle with semicircular
+/// ends.
 Pixel borderOf(const Drawing::Node &node, Pixel direction, double gap) {
   double radius = Drawing::NodeHeight / 2, half = node.width / 2 - radius;
   double x = std::abs(direction.real()), y = std::abs(direction.imag());
@@ -41,7 +42,7 @@ Pixel borderOf(const Drawing::Node &node, Pixel direction, double gap) {
   return node.center + direction * (reach + gap);
 }
 
-/// Finds room for arrows and labels among nodes that have their places, on a raster of what is taken.
+/// Places arrows and labels among nodes that are already placed, using a raster of the occupied area.
 class ArrowRouter {
 public:
   explicit ArrowRouter(Drawing &drawing) : drawing(drawing) {
@@ -63,14 +64,14 @@ public:
 
   static constexpr uint16_t Line = 1, Text = 2000;
 
-  /// False at the first label that covers as much as `limit`.
+  /// Places all labels. Stops and returns false at the first label whose overlap cost reaches `limit`.
   bool placeLabels(double limit) {
     return all_of(drawing.arrows, [&](Drawing::Arrow &arrow) { return placeLabel(arrow) < limit; });
   }
   const Extent &extent() const { return used; }
 
 private:
-  /// What it costs to put something over this box. With `ink` it is put there.
+  /// Returns the cost of overlapping what the raster has in this box. A nonzero `ink` also marks the box as occupied.
   double cover(Pixel center, Pixel size, uint16_t ink = 0) {
     if (ink)
       used.add(center, size);
@@ -95,7 +96,8 @@ private:
     return cost;
   }
 
-  /// The ways that an arrow can take, the best first. It bends to its left to leave room for a way back.
+  /// Returns the candidate curves for an arrow, best first. If there is a reverse arrow, the best curve bends left to
+  /// leave room for it.
   SmallVector<Curve, 8> curvesOf(const Drawing::Arrow &arrow) const {
     const Drawing::Node &from = drawing.nodes[arrow.from], &to = drawing.nodes[arrow.to];
     SmallVector<Curve, 8> curves;
@@ -123,7 +125,7 @@ private:
   }
 
   void route(Drawing::Arrow &arrow) {
-    // Among many states, detours would hide the shape.
+    // Allow detours only in a small graph, since they would obscure the shape of a large one.
     bool mayDetour = arrow.from == arrow.to || drawing.nodes.size() < 50;
     double least = HUGE_VAL, detour = 0;
     for (const Curve &curve : curvesOf(arrow)) {
@@ -149,7 +151,7 @@ private:
         if (least <= (handicap += 0.25))
           break;
         Pixel normal = directionOf(pointOn(arrow.curve, t + 0.01) - pointOn(arrow.curve, t)) * Pixel(0, -side);
-        // A corner or the middle of a side touches the curve.
+        // Shift the label so that one of its corners or edge midpoints touches the curve.
         Pixel center = pointOn(arrow.curve, t) + 4.0 * normal +
                        Pixel(std::clamp(normal.real(), -0.5, 0.5) * size.real(),
                              std::clamp(normal.imag(), -0.5, 0.5) * size.imag());
@@ -171,7 +173,7 @@ private:
 
 } // namespace
 
-/// Several labels are written as a set, which is broken into short lines.
+/// Returns the lines of an arrow's label. Several actions are written as a set, wrapped into short lines.
 static std::vector<std::string> arrowLines(const std::vector<std::string> &labels) {
   constexpr size_t Letters = 20;
   std::string text = labels.size() == 1 ? labels.front() : compactSet(labels);
@@ -203,7 +205,8 @@ static Drawing unplacedDrawing(const Lts &lts, ArrayRef<std::string> names) {
   return drawing;
 }
 
-/// ERROR stands below the rest if several states lead there, because it would pull them all together.
+/// Returns the position of each state. If several states lead to ERROR, it is placed below the others afterwards, since
+/// it would pull them all together.
 static std::vector<Pixel> placesOfStates(const Drawing &drawing, StateId error) {
   bool isApart = count_if(drawing.arrows, [&](const Drawing::Arrow &arrow) { return arrow.to == error; }) > 1;
   std::vector<std::vector<uint32_t>> neighbors(isApart ? error : drawing.nodes.size());
@@ -227,7 +230,7 @@ Drawing drawingOf(const Lts &lts, ArrayRef<std::string> names) {
     across = std::max(across, (drawing.nodes[arrow.from].width + drawing.nodes[arrow.to].width) / 2);
   Extent extent(places);
   across = std::max(across + 36, down * 1.5 * extent.height() / (extent.width() + 1));
-  // Until all labels have room the drawing grows, and when it fills a slide the labels shrink.
+  // Enlarge the drawing until all labels fit. Once it fills a slide, shrink the labels instead.
   for (bool isDone = false; !isDone;) {
     for (auto [node, place] : zip(drawing.nodes, places))
       node.center = {place.real() * across, place.imag() * down};
@@ -260,7 +263,7 @@ Drawing drawingOf(const Lts &lts, ArrayRef<std::string> names) {
 // SVG
 //===----------------------------------------------------------------------===//
 
-// Programs for slides know attributes better than they know style sheets.
+// Styles are written as attributes, which presentation programs support better than style sheets.
 static constexpr StringRef SvgInk = "#1b2129", SvgLine = "#6b7684", SvgBad = "#a81c1c";
 
 static void writeSvgText(StringRef text, Pixel center, double font, StringRef color, raw_ostream &os) {

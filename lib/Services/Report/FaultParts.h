@@ -12,7 +12,7 @@ namespace tenon {
 // These keys are only compared. They omit indices, because identical threads and their locks may have swapped numbers
 // in another run.
 
-/// Returns a key for who waits, for what, and who holds that.
+/// Returns a key that identifies a waiting thread, the resource that it waits for, and that resource's holders.
 std::string keyOfWait(const Run &run, const Run::Leaf &leaf);
 
 /// Returns keys that distinguish the fault of a run from others in its system: who fails or waits, where, and for what.

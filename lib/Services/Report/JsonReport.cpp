@@ -17,7 +17,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Writes an integer of any size from its digits, or `count` if there are none.
+/// Writes an integer member of any size from its decimal `digits`, or from `count` if `digits` is empty.
 static void writeCount(json::OStream &json, StringRef key, StringRef digits, uint64_t count = 0) {
   json.attributeBegin(key);
   json.rawValue(digits.empty() ? std::to_string(count) : digits.str());
@@ -38,7 +38,8 @@ void writeTexts(json::OStream &json, StringRef key, ArrayRef<std::string> texts)
   json.attribute(key, json::Array(map_range(texts, utf8)));
 }
 
-/// Writes an array with an element for each step of these parts of a run, as the steps are described.
+/// Writes an array with one element for each step of these parts of a run, including the steps that a summary stands
+/// for.
 static void writeColumn(json::OStream &json, StringRef key, ArrayRef<ArrayRef<Run::Step>> parts,
                         function_ref<void(const Run::Step &)> writeElement) {
   json.attributeArray(key, [&] {
@@ -60,7 +61,7 @@ static void writeNames(json::OStream &json, StringRef key, ArrayRef<Run::Step> s
 
 namespace {
 
-/// Which of the optional arrays of a run have something to say.
+/// Determines which of a run's optional JSON arrays have any content.
 struct OptionalColumns {
   explicit OptionalColumns(const Run &run) {
     size_t position = 0;
@@ -80,7 +81,7 @@ struct OptionalColumns {
 
 } // namespace
 
-/// A number that JSON has, or text.
+/// Converts a scalar to a JSON boolean or 64-bit integer if possible, and otherwise to a string.
 static json::Value scalarOf(const Sort &sort, const Rational &value, DataType item) {
   if (sort.kind == SortKind::Bool)
     return value.numerator != 0;
@@ -149,7 +150,7 @@ static json::Value accessJson(const Run::Access &access) {
                    access.source);
 }
 
-/// The names and values in the words of the source.
+/// Writes the members `shown_names` and `changes`, which give names and values as the source spells them.
 static void writeWrittenForms(json::OStream &json, const Run &run) {
   json::Object names;
   for (const auto &[name, shown] : run.shortNames)
@@ -485,7 +486,7 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       json.attribute("vacuous", true);
     if (!result.without.empty())
       writeTexts(json, "without", result.without);
-    // How far an undecided search got changes from run to run.
+    // Omit the counts of an undecided search, since they vary from run to run.
     if (result.searched && result.verdict != Verdict::Unknown) {
       writeCount(json, "states", result.statistics.manyStates, result.statistics.states);
       writeCount(json, "transitions", result.statistics.manyTransitions, result.statistics.transitions);

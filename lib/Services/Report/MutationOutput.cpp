@@ -12,14 +12,14 @@ using namespace llvm;
 
 namespace tenon {
 
-/// What was found in all. `isFirst`: only the first repair is shown.
+/// Returns the summary line. `isFirst` means that only the first repair is shown.
 static std::string summary(const MutationReport &report, bool isFirst = false) {
   size_t repairs = report.repairs.size();
   return (repairs ? countOf(repairs, "repair") : "") + (isFirst && repairs > 1 ? ", the first as a diff" : "") +
          report.summary;
 }
 
-/// Which component is repaired for what; and candidates that were refuted, if they are to be explained.
+/// Writes which component is repaired for which property, the notes, and any refuted candidates that the report lists.
 static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream &os) {
   if (report.isComponent() && !isQuiet)
     os << report.system << "  repair " << report.component << " for " << report.property << "  "
@@ -34,7 +34,7 @@ static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream
        << '\n';
 }
 
-/// `repair 1: 2 changes, 68 of 68 passing runs as before`
+/// Writes a title such as `repair 1: 2 changes, 68 of 68 passing runs as before`, and the repair's changes and costs.
 static void writeTitle(size_t number, const MutationReport &report, raw_ostream &os) {
   const MutationReport::Repair &repair = report.repairs[number - 1];
   os << "repair " << number << ": " << countOf(repair.size, "change");

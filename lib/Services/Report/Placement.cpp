@@ -16,14 +16,15 @@ namespace {
 
 using Places = std::vector<Drawing::Point>;
 
-/// Moves `node` towards its distance from `anchor`.
+/// A constraint that pulls `node` towards the distance `length` from `anchor`.
 struct Spring {
   uint32_t node, anchor, length;
 };
 
 } // namespace
 
-/// In a large graph a node holds only those near it, and a few nodes hold all.
+/// Returns springs with the graph distances between nodes. In a large graph, only a few pivots anchor all nodes, and
+/// the others anchor only nearby ones.
 static std::vector<Spring> springsOf(ArrayRef<std::vector<uint32_t>> neighbors) {
   constexpr size_t NearSprings = 250'000, Pivots = 30;
   size_t count = neighbors.size();
@@ -42,7 +43,7 @@ static std::vector<Spring> springsOf(ArrayRef<std::vector<uint32_t>> neighbors) 
   return springs;
 }
 
-/// Goes a share of the way to that distance.
+/// Moves `place` towards the distance `length` from `anchor`, by the fraction `share` of the difference.
 static void pull(Drawing::Point &place, Drawing::Point anchor, double length, double share) {
   double x = place.real() - anchor.real() + 1e-6, y = place.imag() - anchor.imag();
   double factor = share * (length / std::sqrt(x * x + y * y) - 1);
@@ -57,7 +58,8 @@ static void turnAcross(Places &places) {
     moment += place * place;
     spread += norm(place);
   }
-  // What is round has no longest side, so its first node decides.
+  // Rotate the principal axis to the horizontal. A round layout has none, so its first node is put on that axis
+  // instead.
   Drawing::Point turn = std::polar(1.0, abs(moment) > spread / 10 ? -arg(moment) / 2 : -arg(places.front()));
   if ((places.front() * turn).real() > 0)
     turn = -turn;
@@ -65,7 +67,7 @@ static void turnAcross(Places &places) {
     place *= turn;
 }
 
-/// Lays a long and thin drawing, such as a counter, along rows that are joined by half circles.
+/// Folds a long, thin layout, such as that of a counter, into rows that are joined by semicircles.
 static void meander(Places &places) {
   Extent extent(places);
   double pitch = 2 * extent.height() + 1.5, bend = std::numbers::pi * pitch / 2;
@@ -83,7 +85,7 @@ static void meander(Places &places) {
   }
 }
 
-/// Products have many dimensions, so that states fall on each other in two.
+/// Moves overlapping nodes apart. Overlaps arise when the graph of a product is projected into two dimensions.
 static void pushApart(Places &places) {
   Extent extent(places);
   double room = (extent.width() + 1) * (extent.height() + 1) / static_cast<double>(places.size());
@@ -119,7 +121,7 @@ std::vector<Drawing::Point> placeNodes(ArrayRef<std::vector<uint32_t>> neighbors
            std::min(0.9, heat / spring.length / spring.length));
   }
   turnAcross(places);
-  // The descent straightens a chain only slowly.
+  // Straighten a chain directly, since gradient descent does so only slowly.
   if (diameter + 1 == static_cast<double>(places.size()))
     for (Drawing::Point &place : places)
       place.imag(0);

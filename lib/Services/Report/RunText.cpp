@@ -19,8 +19,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The same text for runs that read the same. Systems that are made of each other share their deadlocks, and other runs
-/// are compared within one system. It is empty for a run that is always shown.
+/// Returns a key that is equal for runs that would print the same, or an empty string for a run that is always shown.
+/// The key includes the system's name, except for deadlocks, which a composition often shares with its parts.
 static std::string keyOfRun(const Run &run, const Answer &result) {
   bool rests = run.rests();
   bool ends = result.kind == CheckKind::Deadlock || rests || (!result.terminalSets().empty() && run.cycle.empty());
@@ -37,7 +37,7 @@ static std::string keyOfRun(const Run &run, const Answer &result) {
   return key + textOf(run.initialValues) + join(run.describeEnding(/*complete=*/true), "\n");
 }
 
-/// The result that has shown the same fault, or null, after which the fault counts as shown.
+/// Returns the earlier result that has shown the same fault. Otherwise records the fault as shown, and returns null.
 const Answer *RunWriter::findEarlier(const Run &run, const Answer &result, bool isAboutEnd) {
   if (std::string key = keyOfRun(run, result); !key.empty())
     if (const Answer *owner = runs.try_emplace(key, &result).first->second; owner != &result)
@@ -45,7 +45,7 @@ const Answer *RunWriter::findEarlier(const Run &run, const Answer &result, bool 
   std::set<std::string> parts = keysOfFault(run, isAboutEnd);
   if (parts.empty() || run.trace.empty() || !result.terminalSets().empty())
     return nullptr;
-  // A formula fails by the steps of its run, wherever that ends.
+  // An LTL violation lies in the run's steps, so an earlier run with the same ending does not explain it.
   bool isSameKind = run.failure || result.kind != CheckKind::Ltl;
   for (const ShownFault &fault : faults)
     if (isSameKind && fault.result != &result && fault.result->system == result.system &&
@@ -67,7 +67,8 @@ static std::string namesOfCulprits(const Run &run) {
   return names;
 }
 
-/// A run that breaks a formula may happen to be stuck as well. That is told only if the question `isAboutEnd`.
+/// Writes what went wrong in a run. Stuck threads are described only with `isAboutEnd`, since a run that violates a
+/// formula may be stuck by coincidence.
 void RunWriter::writeFault(const Run &run, bool isAboutEnd) {
   if (isAboutEnd || run.failure || run.condition || !run.race.empty())
     writeSentences(run.describeEnding(options.verbose));
@@ -76,7 +77,7 @@ void RunWriter::writeFault(const Run &run, bool isAboutEnd) {
                    run.trace.back().written() + "`");
 }
 
-/// The rows of a short trace. They have the numbers that their steps have among all, including the omitted ones.
+/// Returns the rows of a folded trace, numbered by their positions in the full run, including omitted steps.
 static std::vector<TraceRow> numberedRows(const Run &run, ArrayRef<Run::Step> steps) {
   std::vector<TraceRow> rows = foldedRows(run, steps);
   size_t hidden = 0;
@@ -88,7 +89,7 @@ static std::vector<TraceRow> numberedRows(const Run &run, ArrayRef<Run::Step> st
   return rows;
 }
 
-/// Writes every step, and holds only the rows of one piece at a time.
+/// Writes every step, piece by piece, so that the rows of a long run are never all in memory.
 static void writeAllSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os) {
   forEachPiece(steps, [&](ArrayRef<Run::Step> piece, size_t first) {
     std::vector<TraceRow> rows = rowsOfSteps(run, piece, /*verbose=*/true);
@@ -112,7 +113,7 @@ void RunWriter::writeTrace(const Run &run, StringRef title) {
     const size_t all = lengthOf(steps);
     bool isWhole =
         options.verbose || (shown.size() == steps.size() && none_of(shown, std::mem_fn(&TraceRow::continuesLine)));
-    // A very long run of a C program has a step without code in place of its middle.
+    // The length is unknown if a very long C run has a placeholder step, without code, in place of its middle.
     bool isCounted = !run.areInputs || all_of(run.trace, [](const Run::Step &step) { return step.code != nullptr; });
     std::string length =
         isWhole || !isCounted ? "" : " " + countOf(all, "step") + optionAdvice(" (--verbose shows all)");
@@ -141,7 +142,8 @@ void RunWriter::writeRun(const Run &run, StringRef title, bool isAboutEnd) {
   writeTrace(run, title);
 }
 
-/// Whether only the last state of a trace matters, and perhaps the order of its actions.
+/// Returns true if the trace may be regrouped by thread, because only its last state and the order of its actions
+/// matter.
 static bool allowsOtherOrder(CheckKind kind) {
   return is_contained({CheckKind::Safety, CheckKind::Invariant, CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Race,
                        CheckKind::Reachability},
@@ -155,7 +157,7 @@ void RunWriter::writeOnce(const Run &run, const Answer &result, StringRef title,
     writeSentences(title.str() + ": see `" + earlier->system + " " + describeQuestion(*earlier) + "` above");
   } else if (result.terminalSets().empty()) {
     writeRun(allowsOtherOrder(result.kind) ? regrouped(run) : run, title, isAboutEnd);
-  } else { // The title of a terminal set says what is wrong, and tells it from the others.
+  } else { // The title comes first here, since it identifies the terminal set and says what is wrong.
     writeTrace(run, title);
     writeFault(run, isAboutEnd);
   }
@@ -177,7 +179,7 @@ void RunWriter::writeTerminalSets(const Answer &result) {
     if (!set.missing.empty())
       title += ", without " + compactSet(set.missing);
     writeOnce(set.run, result, title, /*isAboutEnd=*/true);
-    // The first is the easiest to read; the others are most often like it.
+    // Show only the first few sets, since the others are usually similar and harder to read.
     if (!options.verbose && number + 1 == ListedSets && count > ListedSets) {
       writeSentences(countOf(count - ListedSets, "more terminal set") +
                      optionAdvice(" (--verbose and --format=json show more)"));

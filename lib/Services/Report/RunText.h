@@ -15,13 +15,13 @@ class RunWriter {
 public:
   RunWriter(const ReportOptions &options, llvm::raw_ostream &os) : options(options), os(os) {}
 
-  /// The result must have a counterexample, and has to outlive this writer.
+  /// Writes a result's counterexample, which must exist. The result must outlive this writer.
   void writeCounterexample(const Answer &result);
   /// Writes a run that is not a counterexample of the result itself, such as one that breaks a premise.
   void writeOtherRun(const Run &run, llvm::StringRef title) { writeRun(run, title, /*isAboutEnd=*/false); }
 
 private:
-  /// A fault is a failed statement, or the places at which threads are stuck.
+  /// A fault that has been shown: a failed statement, or the places at which threads are stuck.
   struct ShownFault {
     const Answer *result;
     std::set<std::string> parts;

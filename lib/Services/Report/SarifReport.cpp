@@ -36,7 +36,7 @@ struct SarifRule {
 
 } // namespace
 
-/// Returns nothing for a number that is no kind.
+/// Returns the description of a goal kind's rule, or an empty string for a value beyond the enumeration.
 static StringRef describeGoalKind(CheckKind kind) {
   switch (kind) {
   case CheckKind::Deadlock:
@@ -104,7 +104,8 @@ static StringRef sarifLevelOf(Alert::Level level) {
 // Places and texts
 //===----------------------------------------------------------------------===//
 
-/// SARIF takes a single brace for a placeholder, and `table[2](0)` for a link. It has no escape for the latter.
+/// Returns a SARIF message with literal text. Braces are doubled, since they mark placeholders. `](` gets a space,
+/// since it would begin a link and has no escape.
 static json::Object sarifMessageOf(StringRef text) {
   std::string literal;
   for (char c : text) {
@@ -120,7 +121,7 @@ namespace {
 class SarifWriter {
 public:
   explicit SarifWriter(raw_ostream &os) : json(os, 2) {
-    // Without a current folder, the paths stay as they were given.
+    // If the current folder cannot be resolved, the paths stay as they were given.
     if (sys::fs::real_path(".", root))
       root.clear();
     else if (!root.ends_with("/"))
@@ -141,7 +142,7 @@ private:
 
   json::OStream json;
   std::vector<SarifRule> rules = allSarifRules();
-  SmallString<128> root; ///< The current folder, without links, and with a slash at its end.
+  SmallString<128> root; ///< The real path of the current folder, with a trailing slash.
 };
 
 } // namespace
@@ -183,7 +184,7 @@ void SarifWriter::writePlace(const Alert::Place &place) {
 // The log
 //===----------------------------------------------------------------------===//
 
-/// Each thread has a flow of its own, and `executionOrder` tells how they interleave.
+/// Writes an alert's steps as one flow per thread. `executionOrder` gives their interleaving.
 void SarifWriter::writeCodeFlow(const Alert &alert) {
   MapVector<StringRef, std::vector<size_t>> threads;
   for (auto [number, step] : enumerate(alert.steps))
@@ -193,7 +194,7 @@ void SarifWriter::writeCodeFlow(const Alert &alert) {
       json.attribute("id", utf8(thread.first));
     writeObjects(json, "locations", thread.second, [&](size_t number) {
       const Alert::Step &step = alert.steps[number];
-      // The step of a process has no line, so it is shown where the alert is.
+      // A step of an FSP process has no line, so it is shown at the alert's location.
       Alert::Place place = step.place.file.empty() ? alert.place : step.place;
       place.message = (step.isRepeated ? "for ever: " : "") + step.place.message;
       json.attribute("executionOrder", number + 1);
@@ -210,7 +211,7 @@ void SarifWriter::writeAlert(const Alert &alert) {
   json.attribute("message", sarifMessageOf(alert.message));
   if (!alert.place.file.empty())
     writeObjects(json, "locations", ArrayRef(alert.place), [&](const Alert::Place &place) { writePlace(place); });
-  // The numbers also keep equal places apart, which the schema asks for.
+  // The IDs also make equal locations distinct, as the schema requires.
   if (!alert.related.empty())
     writeObjects(json, "relatedLocations", alert.related, [&](const Alert::Place &place) {
       json.attribute("id", &place - alert.related.data() + 1);
@@ -235,7 +236,8 @@ void SarifWriter::writeTool() {
   });
 }
 
-/// A run that finds a violation has succeeded. One that could not do its checks has not, and its notifications say why.
+/// Writes whether Tenon ran successfully. Finding a violation counts as success. If checks could not be completed,
+/// notifications say why.
 void SarifWriter::writeInvocation(ArrayRef<Alert> alerts) {
   auto obstacles = make_filter_range(alerts, [](const Alert &alert) { return alert.endsCheck; });
   json.attribute("executionSuccessful", obstacles.empty());

@@ -1,4 +1,4 @@
-//===- TextReport.cpp - Results for people --------------------------------===//
+//===- TextReport.cpp - Results as text -----------------------------------===//
 
 #include "tenon/Services/Report/Report.h"
 
@@ -56,10 +56,10 @@ std::string describeQuestion(const Answer &result) {
   }
 }
 
-/// Up to so many assumptions are listed one by one.
+/// The most assumptions that are listed individually.
 static constexpr size_t ListedAssumptions = 3;
 
-/// `20 assumptions of 2 to 3 states, 44 in all`.
+/// Returns a summary such as `20 assumptions of 2 to 3 states, 44 in all`.
 static std::string summary(ArrayRef<AssumptionReport> assumptions) {
   uint64_t least = ~uint64_t(0), most = 0, all = 0;
   for (const AssumptionReport &assumption : assumptions) {
@@ -72,7 +72,8 @@ static std::string summary(ArrayRef<AssumptionReport> assumptions) {
          std::to_string(all) + " in all";
 }
 
-/// What stands behind a verdict. If it `isBrief`, it does not count the transitions.
+/// Returns the text that follows a verdict, such as sizes, reason and method. With `isBrief`, omits the number of
+/// transitions.
 static std::string remark(const Answer &result, const ReportOptions &options, bool isBrief) {
   std::string certified = result.isAfterTranslation ? "certified after translation" : "certified";
   if (result.repair() && !options.verbose && result.certified != false)
@@ -82,7 +83,7 @@ static std::string remark(const Answer &result, const ReportOptions &options, bo
     parts.push_back(result.meetsExpectation() ? "as expected" : "expected: violated");
   if (result.expectation == Expectation::Vacuous)
     parts.push_back(result.meetsExpectation() ? "as expected" : "expected: vacuous");
-  // An engine may have needed no search, for example because no component has ERROR.
+  // Omit the counts if the engine needed no search, for example because no component has ERROR.
   bool isCounted = (result.statistics.states != 0 || result.method.empty()) && !result.hasCountsOfOtherGoal;
   bool hasOnlyStates = isBrief || (result.kind == CheckKind::Contract && result.statistics.states > 1 &&
                                    result.statistics.transitions == 0);
@@ -110,10 +111,10 @@ static std::string remark(const Answer &result, const ReportOptions &options, bo
                     countOf(result.equivalenceQueries.value_or(0), "equivalence query", "equivalence queries"));
   if (result.certified)
     parts.push_back(*result.certified ? certified : "NOT CERTIFIED: the independent check disagrees");
-  // Which engine for data answers may change from run to run, so only --verbose tells that.
+  // Only --verbose names the engine that answered for a system with data, since that may vary from run to run.
   bool isScheduled = result.method == AutoMethod && result.searched && result.engine != DirectMethod;
   StringRef method = isScheduled ? result.engine : result.method;
-  // Counting and walks may decide a goal without a number of states to show.
+  // Counting and random walks may decide a goal without a state count, but are still named.
   bool isDecidedByMethod = result.verdict != Verdict::Unknown && result.networkEngine == method;
   if (!method.empty() && (isScheduled || result.engine.empty() || result.engine == method) && result.attempts.empty() &&
       (result.iterations || isDecidedByMethod ||
@@ -126,10 +127,10 @@ static std::string remark(const Answer &result, const ReportOptions &options, bo
   return join(parts, "; ");
 }
 
-/// How the search went; on results that share a search, only with the first.
+/// Writes the speed and memory use of a search. Of several results that share a search, only the first has these.
 static void writeSearch(const Answer &result, raw_ostream &os) {
   const SearchStatistics &s = result.statistics;
-  // A diagram takes far less than a byte for a state, and its states are not visited one by one.
+  // Skip decision diagrams, recognized by using less than a byte per state, since they do not visit states one by one.
   if (!result.searched || result.seconds <= 0 || s.storageBytes == 0 || s.storageBytes < s.states)
     return;
   auto states = static_cast<double>(s.states);
@@ -141,7 +142,7 @@ static void writeSearch(const Answer &result, raw_ostream &os) {
   os << '\n';
 }
 
-/// What is true where.
+/// Writes the inductive invariant of a proof, one line per location.
 static void writeInvariant(const Answer &result, raw_ostream &os) {
   constexpr size_t ListedPlaces = 50;
   ArrayRef<std::string> lines = result.invariant() ? ArrayRef(result.invariant()->lines) : ArrayRef<std::string>();
@@ -151,7 +152,7 @@ static void writeInvariant(const Answer &result, raw_ostream &os) {
     os << "  and at " << countOf(lines.size() - ListedPlaces, "more place") << '\n';
 }
 
-/// What a proof for every size rests on.
+/// Writes the size and the explanation of a proof for every N.
 static void writeGrounds(const Answer &result, raw_ostream &os) {
   if (!result.every || result.every->members == 0)
     return;
@@ -161,7 +162,7 @@ static void writeGrounds(const Answer &result, raw_ostream &os) {
     os << "  " << sentence << '\n';
 }
 
-/// The components that a proof rests on.
+/// Writes the components that a proof needs.
 static void writeNeeded(const Answer &result, const ReportOptions &options, raw_ostream &os) {
   constexpr size_t ListedComponents = 6, LongLine = 90;
   if (result.verdict != Verdict::Holds || result.vacuous || result.components.empty())
@@ -177,7 +178,8 @@ static void writeNeeded(const Answer &result, const ReportOptions &options, raw_
      << (rest.empty() ? "" : " and " + std::to_string(rest.size()) + " more") << '\n';
 }
 
-/// What a rule found, where that does not fit the first line, and what it did.
+/// Writes the statistics of an assume-guarantee rule, and the sizes of its assumptions if the verdict line only
+/// summarized them.
 static void writeEffort(const Answer &result, raw_ostream &os) {
   if (result.assumptions.size() > ListedAssumptions)
     for (const AssumptionReport &assumption : result.assumptions)
@@ -195,7 +197,8 @@ static void writeEffort(const Answer &result, raw_ostream &os) {
     os << "  " << join(parts, ", ") << '\n';
 }
 
-/// A word of a contract with its clauses. Conditions are long, so only --verbose spells them out.
+/// Returns a contract keyword such as `assumes`, followed by its clauses. Conditions are long, so they are only counted
+/// unless --verbose is given.
 static std::string clausesBehind(StringRef word, std::vector<std::string> names, ArrayRef<std::string> conditions,
                                  const ReportOptions &options) {
   if (options.verbose)
@@ -232,9 +235,9 @@ static void writeGap(const ContractReport::Gap &gap, raw_ostream &os) {
   writeState("after:  ", gap.after);
 }
 
-/// The premises of a proof, or else the step that breaks one.
+/// Writes the premises of a proof by contracts, or the step that violates one.
 static void writeContracts(const Answer &result, const ReportOptions &options, raw_ostream &os) {
-  constexpr size_t ListedPremises = 3; // Of each contract.
+  constexpr size_t ListedPremises = 3; // The limit applies per contract.
   const ContractReport &report = *result.contracts();
   if (report.gap)
     writeGap(*report.gap, os);
@@ -284,7 +287,7 @@ static void writeInterface(const InterfaceReport &report, raw_ostream &os) {
   writeWord("allowed by the permissive one only", report.difference);
 }
 
-/// A chain of actions on one line, what branches below it.
+/// Writes a tree of actions, with each unbranched chain on one line and its branches below it.
 static void writeBranches(ArrayRef<ActionTree> branches, const std::string &indent, bool isRoot, raw_ostream &os) {
   for (auto [number, branch] : enumerate(branches)) {
     bool isLast = number + 1 == branches.size(), isMarked = !isRoot || branches.size() > 1;
@@ -300,15 +303,17 @@ static void writeBranches(ArrayRef<ActionTree> branches, const std::string &inde
   }
 }
 
-/// The diffs of alternatives stand behind this, so that `patch` applies none of them with the repair that is taken.
+/// The prefix of the diff lines of alternatives, which keeps `patch` from applying them along with the chosen repair.
 static constexpr StringLiteral DiffBar = "    | ";
 
-/// A guess has to be read, so it comes with the lines around it.
+/// Writes the alternative repairs with their diffs. Only the diff of a guess has context lines, since the user must
+/// review it.
 static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, raw_ostream &os) {
   for (auto [number, alternative] : enumerate(alternatives)) {
     os << "  alternative " << number + 1 << (number == 0 ? " (taken): " : ": ") << join(alternative.changes, "; ")
        << '\n';
-    // The lines above the list say this of the one that is taken, and give the advice on holes for all guesses.
+    // The kind and grounds of the chosen repair, and the advice common to all guesses, were already written above the
+    // list.
     bool isGuess = alternative.kind == RepairKind::Guess;
     if (number != 0 && alternative.kind)
       os << "    " << repairKindName(*alternative.kind) << (alternative.grounds.empty() ? "" : ": ")
@@ -322,13 +327,13 @@ static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, 
     for (size_t i = 0; i < lines.size(); ++i)
       if (i + 2 < lines.size() && lines[i].starts_with("--- ") && lines[i + 1].starts_with("+++ ") &&
           lines[i + 2].starts_with("@@"))
-        ++i; // These two lines name a file.
+        ++i; // Skip the two lines of the file header.
       else if (lines[i].starts_with("-") || lines[i].starts_with("+") || (isGuess && !lines[i].trim().empty()))
         os << DiffBar << lines[i] << '\n';
   }
 }
 
-/// Writes what `content` writes, with its lines wrapped. Those behind the bar of a diff stay as they are.
+/// Writes the output of `content` with its lines wrapped, except for the lines of a diff.
 static void writeFitted(size_t width, raw_ostream &os, function_ref<void(raw_ostream &)> content) {
   std::string text;
   raw_string_ostream unwrapped(text);
@@ -340,7 +345,7 @@ static void writeFitted(size_t width, raw_ostream &os, function_ref<void(raw_ost
       writeWrapped(line, width, os);
 }
 
-/// Writes the system, the question and the verdict in columns of these widths, and then the sizes and reasons.
+/// Writes the system, the question and the verdict in columns of these widths, followed by the sizes and reasons.
 static void writeVerdict(const Answer &result, size_t systemWidth, size_t questionWidth, const ReportOptions &options,
                          raw_ostream &os) {
   constexpr size_t LeastRoom = 32, Indentation = 6;
@@ -359,7 +364,7 @@ static void writeVerdict(const Answer &result, size_t systemWidth, size_t questi
     writeWrapped(rest, used, used, options.width, os << start);
 }
 
-/// What a result has beside its verdict and its runs.
+/// Writes everything about a result other than its verdict and its runs, such as notes, repairs and statistics.
 static void writeFindings(const Answer &result, const ReportOptions &options, raw_ostream &os) {
   if (result.interface())
     writeInterface(*result.interface(), os);

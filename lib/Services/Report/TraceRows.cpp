@@ -32,7 +32,7 @@ static bool isBufferIn(const Run &run, const Run::Step &step, StringRef mover) {
          });
 }
 
-/// Takes the values of a thread's own variables out of the list, and returns them without its name.
+/// Removes the values of a thread's own variables from the list, and returns them without the thread's prefix.
 static std::vector<std::string> takeValuesOf(const std::string &thread, std::vector<std::string> &values) {
   std::vector<std::string> own;
   erase_if(values, [&](StringRef value) {
@@ -44,13 +44,14 @@ static std::vector<std::string> takeValuesOf(const std::string &thread, std::vec
   return own;
 }
 
-/// A step that takes or releases a lock says so itself. The value only has to tell which element or argument it is.
+/// Returns true if the value is a single mutex that the statement itself names, so that showing its change would add
+/// nothing.
 static bool isSaidByStatement(const Valuation &value, StringRef statement) {
   return value.isMutex() && value.value.elements.size() == 1 &&
          (statement.contains("(" + value.written->root + ")") || statement.starts_with(value.written->root + "."));
 }
 
-/// As in `x = 1; with Store (line 14): from = 0`.
+/// Returns the effects column of a step, such as `x = 1; with Store (line 14): from = 0`.
 static std::string effectsOfStatement(const Run &run, const Run::Step &step, StringRef written, bool verbose) {
   std::vector<Valuation> changed = step.values;
   if (!verbose)
@@ -80,7 +81,8 @@ static std::string placeOfCode(const Run::Code &code, bool withFolders) {
   return (!code.showsPath ? "line " : (withFolders ? code.path : code.file) + ":") + std::to_string(code.line);
 }
 
-/// Whether the statement tells what the step has read, as `[!done]` and `assume(count == 0)` do.
+/// Returns true if the statement already implies the value that the step has read, as `[!done]` and `assume(count ==
+/// 0)` do.
 static bool testsWhatItReads(const Run &run, const Run::Step &step) {
   if (!run.programs || step.inPrograms.movers.size() != 1 || step.readElements.size() != 1 ||
       is_contained(make_second_range(step.arrivals), ErrorLocation))
@@ -132,13 +134,13 @@ std::vector<TraceRow> rowsOfSteps(const Run &run, ArrayRef<Run::Step> steps, boo
   return rows;
 }
 
-/// Whether a step only reads or computes for the next one, which goes on with the same statement.
+/// Returns true if a step only reads or computes for the next one, which continues the same statement.
 static bool leadsInto(const Run::Step &step, const Run::Step &next) {
   if (step.omitted || next.omitted || step.name != LabelTable::Tau || step.fluents != next.fluents ||
       !step.asides.empty() || step.movers != std::vector{threadOf(next)} ||
       !describeValues(step.values, /*withInner=*/false).empty())
     return false;
-  if (step.code) // The same text once more could be a second statement.
+  if (step.code) // In C, a continuation extends the text. An identical text may be a second statement.
     return next.code && step.code->line == next.code->line &&
            StringRef(next.code->text).starts_with(step.code->text + " (");
   if (step.statements.size() != 1)
@@ -153,13 +155,13 @@ static bool leadsInto(const Run::Step &step, const Run::Step &next) {
 
 namespace {
 
-/// The values that folded steps have given to the counters of each thread, and that no row has told yet.
+/// Tracks the loop counters that folded steps have changed, per thread, until a row shows them.
 class FoldedCounters {
 public:
   explicit FoldedCounters(const Run &run) : run(run) {}
 
   void pass(const Run::Step &step);
-  /// What the row of a step tells, as in ` (with i = 1)`: the counters of a round that it begins. It is empty if there
+  /// Returns and clears the pending counters of the step's thread, as in ` (with i = 1)`, or an empty string if there
   /// are none.
   std::string takeFor(const Run::Step &step);
 
@@ -194,13 +196,14 @@ std::string FoldedCounters::takeFor(const Run::Step &step) {
   return own.empty() ? "" : " (with " + join(make_second_range(own), ", ") + ")";
 }
 
-/// Whether the statement of a step does not come before that of an earlier one, as it does when a loop goes round.
+/// Returns false if the step's statement precedes that of an earlier step in the source, as after a loop's back edge.
 static bool standsBehind(const Run::Step &step, const Run::Step &earlier) {
   const Run::Statement *own = statementOf(threadOf(step), step), *other = statementOf(threadOf(earlier), earlier);
   return !own || !other || own->source.range.Start.getPointer() >= other->source.range.Start.getPointer();
 }
 
-/// Whether the report names this step as the one that has taken what a thread waits for.
+/// Returns true if this step acquired a resource that some thread waits for at the end, so that the report refers to
+/// it.
 static bool takesAwaited(const Run &run, size_t position) {
   return any_of(run.waits, [&](const Run::Wait &wait) {
     return any_of(wait.holders, [&](const Run::Wait::Holder &holder) { return holder.step == position; });
@@ -254,7 +257,7 @@ std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps) {
         step.reads = std::move(earlier.reads);
     }
     TraceRow row = foldedRowOf(run, step, kept[i].position, counter);
-    // Folders would take the room of the statements, so only the first row of a file has them.
+    // To save width, only the first row of each file shows its folder.
     if (step.code && std::exchange(pathOfFile[step.code->file], step.code->path) == step.code->path)
       row.place = placeOfCode(*step.code, /*withFolders=*/false);
     row.continuesLine = counter.empty() && !rows.empty() && rows.back().effects.empty() && !row.place.empty() &&
@@ -270,11 +273,13 @@ std::vector<std::string> neededInitialValues(const Run &run) {
   std::vector<std::vector<Run::Use>> uses = run.programs ? usesOfSteps(run) : std::vector<std::vector<Run::Use>>();
   if (uses.empty() || !run.cycle.empty())
     return describeValues(run.initialValues, /*withInner=*/false);
-  // The columns of a record or list are shown together, so the first use of any decides for their variable.
+  // A record or list is split into several program variables but shown as one, so the first use of any of them counts
+  // for all.
   const DeclaredVariables declared(*run.programs);
   auto firstColumnOf = [&](VariableId id) { return declared.find(id) ? declared.find(id)->columns.front() : id; };
   StringMap<VariableId> firstColumns;
-  // A row that is too long drops what it reads, and a reader would then take the value for 0.
+  // Always show an initial value other than the default, since a long row may drop its reads, and the reader would
+  // assume 0.
   DenseSet<VariableId> unusual;
   for (auto [id, variable, value] : enumerate(run.programs->variables, run.initialValues)) {
     firstColumns[value.variable] = firstColumnOf(id);

@@ -14,7 +14,7 @@ namespace tenon {
 
 namespace {
 
-/// Writes the rows of one trace. A cell that is longer than its column pushes the rest of its row aside.
+/// Writes the rows of one trace. A cell that is wider than its column shifts the rest of its row to the right.
 class TraceTable {
 public:
   TraceTable(std::vector<TraceRow> all, size_t marginWidth, size_t width, raw_ostream &os)
@@ -28,9 +28,10 @@ public:
 
   ArrayRef<TraceRow> fittedRows() const { return rows; }
 
-  /// The thread comes first, so that its changes stand out, and what has any length comes last.
+  /// Writes a row with the thread first, so that context switches stand out, and with the texts of unbounded length
+  /// last.
   void writeStatement(StringRef margin, const TraceRow &row, bool namesThread) const;
-  /// The action comes first, as in the traces of LTSA.
+  /// Writes a row with the action first, as in the traces of LTSA.
   void writeAction(StringRef margin, const TraceRow &row) const;
 
 private:
@@ -53,7 +54,7 @@ private:
 
 } // namespace
 
-/// A cell with the gap behind it. A column without any text takes no room.
+/// Returns a cell padded to its column's width, plus the gap after it. An empty column takes no space.
 static std::string padded(StringRef cell, size_t width) {
   return cell.str() +
          std::string(width == 0 && cell.empty() ? 0 : std::max(width, columnsOf(cell)) - columnsOf(cell) + 2, ' ');
@@ -100,7 +101,8 @@ void TraceTable::fitRows() {
   }
 }
 
-/// Effects stand behind the longest statement that leaves the longest of them room.
+/// Returns the column at which effects are aligned: after the longest statement that still leaves room for the longest
+/// effects.
 size_t TraceTable::columnOfEffects() const {
   const size_t start = startOfStatement("", "", "").size();
   size_t last = width, column = 0;
@@ -181,7 +183,7 @@ void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &
         table.writeAction(marginOf(row), row);
   };
 
-  // Both ends of a very long trace say more than its middle.
+  // Omit the middle of a very long trace, since its ends are more informative.
   constexpr size_t LongTrace = 200;
   ArrayRef<TraceRow> all = table.fittedRows();
   if (options.verbose || all.size() <= LongTrace)

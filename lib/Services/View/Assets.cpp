@@ -4,7 +4,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-// The build names the bundled script. clang-tidy and clangd read this file without it.
+// The build defines the path of the bundled script. This fallback is for clang-tidy and clangd.
 #ifndef TENON_PAGE_SCRIPT
 #define TENON_PAGE_SCRIPT ""
 #endif

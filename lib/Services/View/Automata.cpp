@@ -74,7 +74,7 @@ static void writeNumbers(json::OStream &json, StringRef key, ArrayRef<uint32_t> 
 
 namespace {
 
-/// Transitions in the order of their states.
+/// An automaton's transitions, grouped by source state, with the number of transitions of each state.
 struct Rows {
   std::vector<uint32_t> counts, actions, targets;
 
@@ -132,7 +132,8 @@ void Automata::addMember(size_t number, StringRef key, StringRef value) {
   texts[number].insert(texts[number].size() - 1, (",\"" + key + "\":" + value).str());
 }
 
-/// A page is made after each edit, so large automata share a fixed amount of work, and none gets all of it.
+/// Adds the minimized LTS and returns its index, or nullopt if that costs too much. A page is rebuilt after each edit,
+/// so large automata share a fixed amount of work, of which each gets at most a quarter.
 std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
   constexpr size_t FewTransitions = 500, MaxTransitions = 50'000;
   constexpr Work MaxWork = 5 * WorkPerMillisecond, MaxPageWork = 4 * MaxWork;
@@ -154,7 +155,8 @@ std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
   return own;
 }
 
-/// What gets no drawing here is laid out in the browser, when somebody looks at it.
+/// Adds an automaton with its minimized form and, if it is small, its drawing. The browser lays out the others on
+/// demand.
 std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, ArrayRef<std::string> locals) {
   constexpr size_t MaxDrawnTransitions = 20'000;
   size_t next = texts.size();
@@ -197,7 +199,7 @@ std::optional<size_t> Automata::addNamed(const Lts &lts) {
   return add(lts, sourceStatesOf(lts.name(), lts.stateCount(), *lowering));
 }
 
-/// It is null for a part whose states say nothing about the model.
+/// Returns the title of a component, or null for a memory that has only auxiliary variables.
 static json::Value titleOfPart(const Component &part) {
   if (!part.origin || !part.origin->leaf)
     return utf8(part.name);
@@ -238,7 +240,8 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
   return addDrawn(std::move(text), composed.lts, {});
 }
 
-/// `written` has the states of a program that stands for a process.
+/// Returns the source range of each transition. If the program was made from an FSP process, `written` has that
+/// process's states.
 static std::vector<SMRange> rangesOf(const Program &program, ArrayRef<SourceState> written, const LabelTable &labels) {
   std::vector<SMRange> ranges;
   for (const ProgramTransition &transition : program.transitions)
@@ -264,7 +267,7 @@ static void writeLocations(const Program &program, json::OStream &json) {
   writeNumbers(json, "idle", idle);
 }
 
-/// `guard` stands in front of the text if the step communicates, unless it is null.
+/// Returns a transition's label. A non-null `guard` is shown in front of it, unless the step is silent.
 static std::string labelOfTransition(const ProgramTransition &transition, Term guard, const LabelTable &labels,
                                      function_ref<std::string(VariableId)> nameOf) {
   ProgramAction action = transition.action;
@@ -275,7 +278,7 @@ static std::string labelOfTransition(const ProgramTransition &transition, Term g
   return guard && action.label != LabelTable::Tau ? "when (" + printTerm(guard, nameOf) + ") " + text : text;
 }
 
-/// The label in the words of the source. A guard that mentions bookkeeping is left out.
+/// Returns a transition's label with the names of the source. A guard that mentions auxiliary variables is omitted.
 static std::string shownLabelOf(const ProgramTransition &transition, const ProgramSystem &system, StringRef prefix) {
   auto nameOf = [&](VariableId id) {
     const ProgramVariable &variable = system.variables[id];

@@ -19,7 +19,8 @@ static json::Value markOf(StringRef file, size_t line, StringRef text, bool isRe
   return json::Value(std::move(mark));
 }
 
-/// The text stands below its line, so it names neither the line nor the statement.
+/// Returns a mark for each access of a race. Its text appears below the source line, so it repeats neither the line nor
+/// the statement.
 static json::Array marksOfRace(ArrayRef<Run::Access> accesses, const Run &run) {
   json::Array marks;
   for (Run::Access access : accesses) {
@@ -30,7 +31,8 @@ static json::Array marksOfRace(ArrayRef<Run::Access> accesses, const Run &run) {
   return marks;
 }
 
-/// Each thread that is stuck is as much at fault as the first.
+/// Returns a mark for each place of an alert. The place of every stuck thread counts as primary, and not as merely
+/// related.
 static json::Array marksOfAlert(const Alert &alert, const Run &run) {
   json::Array marks;
   if (!alert.place.file.empty())

@@ -21,7 +21,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether a shared variable links threads, or is the view of a buffer that has a lane of its own.
+/// Returns true if a shared variable is hidden from the user: it starts or joins threads, or mirrors a buffer that has
+/// its own lane.
 static bool isInternal(const ProgramVariable &variable) {
   return variable.linksThreads ||
          (variable.isScratch && variable.written && variable.written->type.innermost().is(DataType::Kind::Queue));
@@ -31,7 +32,8 @@ std::string titleOfProgram(const ProgramSystem &system, size_t number) {
   const Program &program = programAt(system, number);
   if (!program.isShared)
     return program.shownName.empty() ? program.name : program.shownName;
-  // A memory is named after its first variable, which lowering may have added.
+  // A shared memory is named after its first variable. If lowering added that one, use the first user-visible variable
+  // instead.
   bool isFirst = true;
   for (const ProgramVariable &variable : system.variables) {
     if (variable.component != number)
@@ -43,7 +45,8 @@ std::string titleOfProgram(const ProgramSystem &system, size_t number) {
   return "bookkeeping";
 }
 
-/// Adds the variables as the source declares them, and for each column the name of its variable.
+/// Adds the lane's `declarations` as the source has them, and its `roots`, which map each lowered variable to its
+/// declared name.
 static void addDeclarations(const ProgramSystem &system, size_t number, json::Object &lane) {
   if (programAt(system, number).isBuffer)
     return;
@@ -55,7 +58,7 @@ static void addDeclarations(const ProgramSystem &system, size_t number, json::Ob
     std::string name = utf8(declaredName(variable));
     roots[utf8(variable.name)] = name;
     const ColumnPath *written = variable.written.get();
-    // The waiters of a mutex are declared with it.
+    // Skip auxiliary variables, except for the waiters of a condition variable that is declared on its own.
     if (variable.isScratch && !(written && written->isCond && written->root == name))
       continue;
     std::string type = !written           ? printType(variable)
@@ -88,7 +91,7 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     if (count > MaxElements || variable.written->isMutex || type.isPadded() ||
         type.innermost().is(DataType::Kind::Queue))
       continue;
-    // All flags of a set have its name.
+    // A set is stored as one flag per member, and all flags have the set's name, so drop repeated names.
     std::vector<std::string> names;
     for (size_t element = 0; element < count; ++element)
       if (std::string name = utf8(valuation.shownName(element)); names.empty() || name != names.back())
@@ -172,7 +175,7 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
 
 namespace {
 
-/// Numbers the statements of a program by where they begin.
+/// Numbers the statements of a program, identifying each by its start position.
 class StatementSpans {
 public:
   explicit StatementSpans(const SourceMgr &sources) : sources(sources) {}
@@ -204,7 +207,7 @@ json::Value sourceOf(const Program &program, const ComponentModel *component, co
   unsigned id = whole.isValid() ? sources.FindBufferContainingLoc(whole.Start) : 0;
   if (id == 0)
     return nullptr;
-  // A crash and an operation are possible everywhere, so they do not say where the component is.
+  // A crash or an operation is possible at every location, so it does not indicate where the component is.
   auto isEverywhere = [&](const ProgramTransition &transition) {
     auto isThis = [&](SMRange action) { return action.Start == transition.range.Start; };
     return any_of(component->operations, isThis) || (component->crash && isThis(component->crash->range));
@@ -242,7 +245,7 @@ static void markOwners(const ir::Expr &expression, std::vector<bool> &owners) {
        }});
 }
 
-/// For each name of an action, the lanes that have it. The name of a channel stands for all its values.
+/// Maps each action to the lanes whose alphabets contain it. A channel's name stands for all its messages.
 static DenseMap<LabelId, std::vector<size_t>> lanesOfActions(const Run &run) {
   DenseMap<LabelId, std::vector<size_t>> lanes;
   if (run.programs)

@@ -10,10 +10,10 @@ using namespace llvm;
 namespace tenon {
 
 std::vector<SMRange> findNeverRun(ArrayRef<Answer> results, Lowering &lowering) {
-  // The work is enough for about so many states, so a system that is known to have more is not tried.
+  // The work limit suffices for about MaxStates states, so a system that is known to have more is skipped.
   constexpr Work MaxWork = 200 * WorkPerMillisecond;
   constexpr uint64_t MaxStates = 10'000;
-  // A search that ends at a violation has seen only a part of them.
+  // The limit is lower for a search that stopped at a violation, since it has counted only some of the states.
   constexpr uint64_t MaxStatesToViolation = 2000;
   for (const Answer &result : results)
     if (result.verdict == Verdict::Unknown || result.every ||

@@ -25,7 +25,7 @@ static void writeNames(json::OStream &json, StringRef key, ArrayRef<std::string>
     writeTexts(json, key, names);
 }
 
-/// Only for arrays and sets is there more to say than the new value.
+/// Writes which elements of arrays and sets a step has changed. For other variables, the new value suffices.
 static void writeChanged(const Run::Step &step, json::OStream &json) {
   json::Object changed, named;
   for (const Valuation &value : step.values) {
@@ -50,7 +50,7 @@ static void writeShownValues(const Run &run, json::OStream &json) {
   json.attribute("shown_values", std::move(shown));
 }
 
-/// The steps that a short list shows. They are numbered from 1, through the trace and then the cycle.
+/// Writes the steps that the folded trace shows. Steps are numbered from 1, through the trace and then the cycle.
 static void writeKeptSteps(const Run &run, json::OStream &json) {
   auto write = [&](ArrayRef<Run::Step> steps, size_t first) {
     std::vector<KeptStep> kept = keptSteps(run, steps);
@@ -113,7 +113,7 @@ static void writeSteps(const Run &run, json::OStream &json) {
     json.attribute("inputs", true);
   if (run.initialValues.empty())
     return;
-  json::Object buffers; // For each array of a buffer, the variable that counts the messages, and their width.
+  json::Object buffers; // Maps each array of a buffer to its length variable and its message width.
   const ProgramVariable *length = nullptr;
   for (const ProgramVariable &variable : run.programs ? ArrayRef(run.programs->variables) : ArrayRef<ProgramVariable>())
     if (!length || length->component != variable.component)
@@ -131,7 +131,7 @@ static void writeSteps(const Run &run, json::OStream &json) {
 
 namespace {
 
-/// The components of a run, each with its state after each step, and what happens between them.
+/// The lanes of a run's chart: each component with its state after each step, and the interactions between them.
 struct RunLanes {
   struct Lane {
     json::Object component;
@@ -160,7 +160,7 @@ RunLanes::Lane &RunLanes::add(StringRef name, std::optional<size_t> automaton, b
   return all.emplace_back(Lane{std::move(component), name.str()});
 }
 
-/// Adds a component of the run's network.
+/// Adds the lane for a component of the run's network.
 void RunLanes::addProcess(const Run &run, uint32_t number, bool isMonitor, Systems &systems) {
   const Component &component = run.network->components[number];
   const Lts &lts = *component.lts;
@@ -229,7 +229,7 @@ void RunLanes::write(const Run &run, json::OStream &json) {
   });
   json.attribute("exchanges", json::Array(exchanges));
   writeWaits(run, json);
-  // Leaves are in the order of the components, whose names need not differ.
+  // Match leaves to lanes in order, since several components may have the same name.
   json.attributeArray("leaves", [&] {
     auto next = all.begin();
     for (const Run::Leaf &leaf : run.leaves) {
@@ -274,7 +274,8 @@ static void writeReceipts(ArrayRef<MessageTransfer> receipts, json::OStream &jso
     });
 }
 
-/// A run that was found on transition systems has the names of these, and the property that stood in front of them.
+/// Writes the lanes of a run in a system with data. If the run was found on LTSs, it keeps their names, and the
+/// property that was composed in front of them gets a lane too.
 void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &json) {
   const ProgramSystem &system = *run.programs;
   ArrayRef<Component> searched = run.network ? ArrayRef(run.network->components) : ArrayRef<Component>();
@@ -302,7 +303,8 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
     systems.writeStepping(result.system, system, system.reading, json);
 }
 
-/// A property stands in front of the system. What stands behind it never moves, and is left out.
+/// Writes the lanes of a run in a network. Components before those of `system` are monitors. Those after them never
+/// move, and are omitted.
 void Runs::writeOnNetwork(const Run &run, const Network &system, json::OStream &json) {
   Network own = *run.network;
   ArrayRef<Component> part = run.partOf(system), shown(run.network->components.data(), part.end());
@@ -320,7 +322,7 @@ void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> 
   writeSteps(run, json);
   writeNames(json, "missing", missing);
   writeNames(json, "initially", neededInitialValues(run));
-  // A contract may see its definition with other arguments and fewer buffers than the system of that name has.
+  // A contract may instantiate its definition with other arguments and fewer buffers than the system of that name.
   const SystemModel *data = systems.model().findSystem(result.system);
   bool isContract = result.kind == CheckKind::Contract;
   if (run.programs && data &&
@@ -350,7 +352,8 @@ void Runs::write(const Answer &result, size_t number, json::OStream &json) {
     add(*result.counterexample, result.counterexample->starving);
 }
 
-/// The lanes of a C program are its threads, in the order of their first steps.
+/// Writes which threads of a C program are stuck, and on what. Lanes are the threads, in the order of their first
+/// steps.
 static void writeWaitingThreads(const Run &run, json::OStream &json) {
   RunLanes lanes;
   StringMap<size_t> numbers;

@@ -11,7 +11,7 @@ namespace tenon {
 
 namespace {
 
-/// The values that the cells of one variable take.
+/// Records how the cells of one variable, such as the elements of an array, change along a run.
 class CellHistories {
 public:
   CellHistories(const DeclaredVariable &variable, const ProgramSystem &system, ArrayRef<DataValue> state)
@@ -35,7 +35,7 @@ public:
 
   json::Object &entryOf(const VariableCell &cell);
 
-  std::map<uint64_t, json::Object> entries; ///< By the offsets of their cells.
+  std::map<uint64_t, json::Object> entries; ///< The JSON entry of each cell, by the cell's offset.
 
 private:
   json::Value textIn(const VariableCell &cell, ArrayRef<Rational> value) const {

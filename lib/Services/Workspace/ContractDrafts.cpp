@@ -28,7 +28,7 @@ static std::vector<unsigned> wrongLinesOfDraft(const Workspace &both) {
   for (const Diagnostic &diagnostic : both.diagnostics().all()) {
     if (diagnostic.severity != Severity::Error)
       continue;
-    // An error within a function or an invariant has a note on its use.
+    // Search the notes too: for an error within a function or an invariant, a note points to its use.
     for (const Diagnostic &part : concat<const Diagnostic>(ArrayRef(diagnostic), diagnostic.notes))
       if (unsigned file = sources.FindBufferContainingLoc(part.range.Start);
           file != 0 && sources.getMemoryBuffer(file)->getBufferIdentifier() == DraftFileName)
@@ -70,17 +70,18 @@ static std::optional<ContractDraft> readBack(StringRef contracts, Workspace &wor
 
 namespace {
 
-/// What the contracts of a draft come to as goals by themselves.
+/// The result of checking each drafted contract as a standalone goal.
 struct OwnVerdicts {
-  std::string rest; ///< The draft without its contracts that are violated or vacuous.
+  std::string rest; ///< The draft without the contracts that are violated or vacuous.
   std::vector<std::string> notes;
   std::string violated; ///< A definition whose drafted contract is violated, if there is one.
 };
 
 } // namespace
 
-/// By itself, the contract of a thread is checked in the file's first system that spawns it. If the thread never starts
-/// there, it is checked with the declared values, for which it was not inferred.
+/// Checks each contract as a standalone goal. A thread's contract is then checked in the file's first system that
+/// spawns the thread. If the thread never starts there, it is checked with the declared initial values, for which it
+/// was not inferred, so it may fail.
 static OwnVerdicts checkByThemselves(StringRef contracts, Workspace &workspace) {
   OwnVerdicts verdicts;
   Workspace both(workspace.options(), workspace.lowering().theBudget());
@@ -110,8 +111,8 @@ static OwnVerdicts checkByThemselves(StringRef contracts, Workspace &workspace) 
   return verdicts;
 }
 
-/// The model that includes a draft also checks its contracts. So those that would fail are left out, and their threads
-/// stand for themselves. `proves` replaces the draft if it succeeds.
+/// Removes the contracts that fail as standalone goals, since a model that includes the draft checks them too. The
+/// proof then uses those threads' code instead. `proves` replaces `draft` whenever it succeeds.
 static Error dropFailingContracts(std::string contracts, ContractDraft &draft, Workspace &workspace,
                                   function_ref<bool(StringRef)> proves) {
   OwnVerdicts verdicts = checkByThemselves(contracts, workspace);

@@ -13,7 +13,7 @@ namespace tenon {
 
 namespace {
 
-/// A text, cut at its numbers.
+/// A text split into its numbers and the pieces between them.
 struct NumberedText {
   explicit NumberedText(StringRef text) {
     while (!text.empty()) {
@@ -112,8 +112,8 @@ private:
   const Question &question;
   const ModelSource &source;
   Budget budget;
-  StringSet<> derived;            ///< The constants that change with an earlier one, which accounts for them.
-  std::vector<std::string> terms; ///< Each number is the sum of its terms and its rest.
+  StringSet<> derived; ///< The constants that depend on an earlier one, whose terms already cover them.
+  std::vector<std::string> terms; ///< Each number equals its `terms`, such as `+2*N`, plus its entry in `rests`.
   std::vector<int64_t> rests;
 };
 

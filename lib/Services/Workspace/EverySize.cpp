@@ -70,7 +70,7 @@ static void sayWrittenSize(Answer &answer, const Sizes &sizes, const Model &mode
   prependReason(answer, "checked only at " + nameOfSize(sizes, size));
 }
 
-/// One size does not answer a question about all.
+/// Notes that an answer covers only the model's own size, and turns "holds" into "unknown", since all sizes were asked.
 static void limitToWrittenSize(Answer &answer, const Sizes &sizes, const Model &model) {
   sayWrittenSize(answer, sizes, model);
   if (answer.verdict == Verdict::Holds)
@@ -88,7 +88,7 @@ void noteSingleSize(Answer &answer, const Question &question, const Model &model
       return sayWrittenSize(answer, *goal->every, model);
 }
 
-/// The questions have the same sizes.
+/// Answers questions that all have the same sizes, and passes the answers to `hear`.
 static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *> &questions, SizeEffort aim,
                            function_ref<void(const Question &, ArrayRef<Answer>)> hear) {
   SizeRounds rounds(workspace, questions);
@@ -109,7 +109,7 @@ std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, Str
                                      Checker::Listener listener) {
   const CheckOptions &options = workspace.options().check;
   std::deque<SizeSeries> sized;
-  MapVector<const Question *, std::vector<Answer>> answers; // The keys are only compared.
+  MapVector<const Question *, std::vector<Answer>> answers; // The keys are never dereferenced.
   size_t heardCount = 0;
   auto isWanted = [&](const Question &question) { return !listener.wants || listener.wants(question); };
   auto isPlain = [&](const Question &question) { return !sizesAsked(question, options) && isWanted(question); };
@@ -127,7 +127,7 @@ std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, Str
       listener.onAnswers(question, heard);
   };
 
-  // The verdicts on controllers stand first, and nobody hears them.
+  // The verdicts on controllers come first and bypass the listener, so keep only them here.
   std::vector<Answer> all = checker.run(system, {hear, listener.onDelay, enter, isPlain});
   all.resize(all.size() - heardCount);
   if (options.every)

@@ -21,7 +21,7 @@ static bool isVacuous(const RepairTask &task, Workspace &workspace, StringRef ve
 Expected<RepairedModel> repairInTurn(Workspace &workspace, ArrayRef<RepairTask> tasks, const RepairSettings &how,
                                      const JoinedSource *joined, const RepairListener &listener) {
   RepairedModel model{{}, joined ? joined->text() : workspace.text().str()};
-  StringSet<> unrepaired; // One fault often violates several goals of these systems.
+  StringSet<> unrepaired; // The systems with a failed repair. One fault often violates several of their goals.
   auto repair = [&](const RepairTask &task) {
     listener.begins(task);
     RepairSettings settings = how;
@@ -51,7 +51,7 @@ Expected<RepairedModel> repairInTurn(Workspace &workspace, ArrayRef<RepairTask> 
     listener.ends(*result);
     model.results.push_back(std::move(*result));
   }
-  // The repair for a later goal may have mended one that had no repair of its own, or opened a way to one.
+  // Retry the tasks that failed before the last repair, which may have fixed them or made them repairable.
   for (auto [task, result] : zip(tasks.take_front(lastRepaired), model.results))
     if (result.verdict == Verdict::Violated ||
         (result.vacuous && !result.meetsExpectation() && !isVacuous(task, workspace, model.text)))

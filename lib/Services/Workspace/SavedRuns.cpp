@@ -36,7 +36,8 @@ std::unique_ptr<Animation> SavedRunLoader::animatePrograms() {
   return result;
 }
 
-/// A system with priority may have been checked as one composed LTS. For any other system, this returns null.
+/// Animates a system with priority as one composed LTS, which is how it may have been checked. Returns null for other
+/// systems.
 std::unique_ptr<Animation> SavedRunLoader::animateProduct() {
   if (workspace.model().findSystem(system))
     return nullptr;
@@ -52,7 +53,8 @@ std::unique_ptr<Animation> SavedRunLoader::animateProduct() {
   return result;
 }
 
-/// In the format versions 96de849 and ec144fd, a nested composition of processes is one component.
+/// Animates the system with each nested composition of processes as one component, as in the format versions 96de849
+/// and ec144fd.
 std::unique_ptr<Animation> SavedRunLoader::animateComposedFirst() {
   const Model &model = workspace.model();
   if (!composedFirst)
@@ -78,7 +80,7 @@ static bool offersMove(const Animation &animation, size_t move, StringRef text) 
 
 /// Repeats the steps of `original` in `other`, and returns false if one of them does not fit.
 static bool repeatSteps(const Animation &original, Animation &other) {
-  // Transition systems choose their initial values by a step.
+  // Copy the chosen initial values, except to a network of LTSs, which chooses them in a step.
   if (!other.run().network)
     for (const Valuation &value : original.initialChoices())
       if (errorToBool(other.setInitial(value.variable, value.text())))

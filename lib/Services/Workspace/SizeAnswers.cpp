@@ -50,7 +50,7 @@ static Answer answerOfFailure(const SizeTrack &track, const SizeSeries &series) 
   if (track.failsAt != track.next)
     answer.notes.push_back("this is the model's own size; the smaller ones from " +
                            nameOfSize(series.sizes, track.next) + " on are undecided");
-  // A thread that is alone may lack a partner, or store only what is there already.
+  // A violation at N <= 1 may only mean that a single thread has no partner or no effect, so suggest starting higher.
   if (!track.proof && answer.verdict == Verdict::Violated && !answer.meetsExpectation() && *track.failsAt <= 1)
     answer.notes.push_back("if the goal needs more, " + sizesAbove(series.question, series.sizes, track.next) +
                            " begins above that size");
@@ -59,7 +59,7 @@ static Answer answerOfFailure(const SizeTrack &track, const SizeSeries &series) 
   return answer;
 }
 
-/// The answer without the counts, the method and the evidence of its one size.
+/// Returns a copy of the answer's question, without the verdict, counts, method and evidence of its particular size.
 static Answer withoutSearch(const Answer &searched) {
   Answer answer;
   answer.kind = searched.kind;
@@ -86,7 +86,8 @@ static std::string whyNotSettled(const SizeTrack &track, const Sizes &sizes) {
   return "no proof for all sizes: " + track.proof->whyNotFound();
 }
 
-/// `interruption` says why the work was not done to its end, and is empty if it was.
+/// Returns the answer for a track that has neither a failure nor a proof. `interruption` says why the work ended early,
+/// or is empty.
 static Answer answerOfOpenTrack(const SizeTrack &track, const SizeSeries &series, const std::string &interruption) {
   const Sizes &sizes = series.sizes;
   Answer answer = withoutSearch(track.answer);
@@ -103,7 +104,8 @@ static Answer answerOfOpenTrack(const SizeTrack &track, const SizeSeries &series
   return answer;
 }
 
-/// A vacuous goal is a failure, for which the searched sizes are enough, unless the goal expects it.
+/// Returns the answer for a track in which no size fails. An unexpectedly vacuous goal needs no proof, since the
+/// searched sizes already show that fault.
 static Answer answerWithoutFailure(const SizeTrack &track, const SizeSeries &series, const std::string &interruption) {
   SizeReport report = reportOfTrack(track, series.sizes);
   bool failsAsVacuous = report.upTo && interruption.empty() && track.answer.vacuous && !track.answer.meetsExpectation();
@@ -133,7 +135,8 @@ static Answer answerWithoutFailure(const SizeTrack &track, const SizeSeries &ser
 
 namespace {
 
-/// Certified searches go without reductions. They come after the rounds, so that they change no verdict.
+/// Certifies the answers of a series by searching again without reductions. This happens after all other work, so that
+/// it cannot change a verdict.
 class SizeCertifier {
 public:
   SizeCertifier(const SizeSeries &series, Workspace &workspace) : series(series), workspace(workspace) {}
@@ -162,7 +165,8 @@ const Answer *SizeCertifier::certifiedAt(int64_t size, const SizeTrack &track) {
   return nullptr;
 }
 
-/// These are the size that fails, or those below a proof, or else all that were asked.
+/// Certifies the sizes that the answer rests on: the failing size, or those below a proof, or else all sizes that were
+/// asked.
 void SizeCertifier::certifySearches(Answer &answer, const SizeTrack &track) {
   int64_t first = track.failsAt.value_or(series.sizes.from);
   int64_t end = track.failsAt ? first + 1 : answer.every->members != 0 ? track.proof->leastSize() : track.next;

@@ -7,8 +7,9 @@
 
 namespace tenon {
 
-/// Turns each track into an answer, and certifies it if the options say so. If the model has errors at some size, only
-/// the failures at smaller sizes become answers. `limit` is what has ended the rounds early, if anything has.
+/// Turns each SizeTrack of the series into an answer, and certifies it if the options say so. If the model has errors
+/// at some size, only the failures at smaller sizes become answers. `limit` is the limit that ended the work early, if
+/// any.
 std::vector<Answer> answersOfSeries(const SizeSeries &series, Workspace &workspace, Budget::Limit limit);
 
 /// Puts a clause in front of the reason of an answer.

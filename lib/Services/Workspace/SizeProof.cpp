@@ -41,7 +41,7 @@ void SizeProof::goOn(int64_t nextSize, Work allowance) {
   share.inherit(outer);
   share.onProgress = outer.onProgress;
   share.onWork = [&](Work work) { return (spent += work) <= allowance; };
-  // A proof that begins at a large size would have a certificate with very many states.
+  // Keep the proof's least size small, since certifying the sizes below it would otherwise need very many states.
   last = prover->attempt(members, std::min(nextSize, int64_t(sizes.from) + members), share);
   if (last.outcome == SizeAttempt::Outcome::Alarm) {
     why = withPlace(last.doubt);

@@ -27,7 +27,7 @@ public:
   /// Returns a clause that says why no proof was found.
   std::string whyNotFound() const;
 
-  /// These three require isFound().
+  /// These three functions require isFound().
   int64_t leastSize() const { return last.leastSize; }
   void describe(SizeReport &report);
   std::optional<bool> certify();
@@ -39,7 +39,7 @@ private:
   Sizes sizes;
   std::string system, property;
   std::optional<SizeProver> prover;
-  unsigned members = 1; ///< The number of members in the views of the proof, or else of the next attempt.
+  unsigned members = 1; ///< The number of threads in each view of the proof, or else of the next attempt.
   SizeAttempt last;
   Work spent = 0;
   bool hasGivenUp = false;

@@ -53,12 +53,12 @@ static Question checkFor(const RepairQuestion &wanted, const Workspace &workspac
   return workspace.question(wanted.system, isSafety ? Goal::Kind::ErrorFree : wanted.kind, wanted.property);
 }
 
-/// Of several answers, one that fails says most, and one that is proved says least.
+/// Returns the worst of several answers, preferring one that fails to an undecided one, and that to a proved one.
 static Answer weakestOf(ArrayRef<Answer> answers) {
   Answer weakest = *std::ranges::min_element(answers, {}, [](const Answer &answer) {
     return std::tuple(!answer.every->at, answer.meetsExpectation(), answer.every->isProved, answer.every->upTo);
   });
-  weakest.every->store = nullptr; // It must not outlive the text that was checked.
+  weakest.every->store = nullptr; // The stored model must not outlive the text that was checked.
   return weakest;
 }
 
@@ -87,8 +87,8 @@ bool SizeRepair::failsAlready() const {
   return !answer || answer->every->at;
 }
 
-/// The answer to the question, or else to another one that the change has broken or left without its proof, which its
-/// reason then names.
+/// Answers the question in the changed text. If the change breaks another goal or loses its proof, returns that goal's
+/// answer instead, whose reason names the goal.
 Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
   Expected<Answer> own = answerIn(changed);
   if (!own)
@@ -122,7 +122,8 @@ Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
 // Answers
 //===----------------------------------------------------------------------===//
 
-/// Makes the result of a change at one size say what the check of all sizes has found.
+/// Updates the result of a repair at one size with `after`, the check of the changed text at all sizes. Withdraws the
+/// repair if some size fails, or if the other sizes could not be checked.
 static void extendToAllSizes(Answer &result, Answer after, const Budget &budget, StringRef refusal = "not repaired") {
   result.every = after.every;
   result.certified = after.certified;
@@ -152,7 +153,7 @@ static void extendToAllSizes(Answer &result, Answer after, const Budget &budget,
   report.alternatives.clear();
 }
 
-/// Makes the result of a change that is not taken say which size it is about.
+/// Adds the failing size to the result of an unsuccessful repair.
 static void keepToOneSize(Answer &result, const Answer &before) {
   if (!before.every->at)
     return;
@@ -177,7 +178,7 @@ Answer SizeRepair::withoutRepair(Answer checked, const RepairSettings &settings)
 // Changes
 //===----------------------------------------------------------------------===//
 
-/// The size is given as with -D, so that the text keeps its own.
+/// Returns settings that override the constant as -D does, so that the repaired text keeps its own value.
 RepairSettings SizeRepair::atSize(RepairSettings settings, std::optional<int32_t> size) const {
   if (size)
     settings.sema.overrides[sizes.constant] = std::to_string(*size);
@@ -192,7 +193,7 @@ Expected<Answer> SizeRepair::repair(const RepairSettings &settings) const {
   if (!before->every->at)
     return withoutRepair(std::move(*before), settings);
 
-  // Where a repair fails at a larger size, the search at that size may find a more general one.
+  // If a repair fails at a larger size, search again at that size, which may find a more general one.
   std::optional<Answer> refuted;
   int32_t size = *before->every->at;
   for (unsigned count = 1;; ++count) {
@@ -200,7 +201,8 @@ Expected<Answer> SizeRepair::repair(const RepairSettings &settings) const {
     if (!result)
       return result;
     if (result->repair()->source.empty()) {
-      if (result->verdict == Verdict::Holds) { // Repair does not count the end of a system as a lack of progress.
+      // Unlike the check, repair does not count termination as lack of progress.
+      if (result->verdict == Verdict::Holds) {
         result->verdict = Verdict::Unknown;
         prependReason(*result, "checked only at " + nameOfSize(sizes, size));
       } else {

@@ -19,7 +19,7 @@ public:
 
   /// Returns true if some size fails, has errors or is undecided.
   bool isNeeded() const;
-  /// These three correspond to repairSource(), tryRepair() and reportMutations().
+  /// These three functions do the work of repairSource(), tryRepair() and reportMutations() for all sizes.
   llvm::Expected<Answer> repair(const RepairSettings &settings) const;
   llvm::Expected<Answer> judge(const TriedText &tried, const RepairSettings &settings) const;
   llvm::Expected<MutationReport> mutate(const RepairSettings &settings, const MutationSearchOptions &search) const;

@@ -13,7 +13,7 @@ SizeRounds::SizeRounds(Workspace &workspace, std::vector<SizeSeries *> questions
 
 void SizeRounds::run(SizeEffort aim) {
   const Budget &budget = workspace.lowering().theBudget();
-  searchNextSize(); // Even without time, this says which results there are.
+  searchNextSize(); // Search once even if the budget is spent, to learn which results the questions have.
   for (const Effort &next : aim == SizeEffort::Verdict ? std::vector{Brief, Thorough} : std::vector{Brief}) {
     effort = next;
     for (bool isBusy = true; isBusy && budget.exceeded() == Budget::Limit::None;) {
@@ -32,17 +32,17 @@ void SizeRounds::run(SizeEffort aim) {
 // Searches
 //===----------------------------------------------------------------------===//
 
-/// Whoever allows very many states also allows the work for them.
+/// Returns the work limit, scaled up if the user has set a large state limit.
 Work SizeRounds::raised(Work work) const {
   uint64_t states = workspace.lowering().theBudget().stateLimit();
   return states == UINT64_MAX ? work : std::max(work, SaturatingMultiply(states, WorkPerLimitState));
 }
 
-/// What the searches of a question may take in all, if its next size is searched for the sake of this track.
+/// Returns the total work that a question's searches may take, as far as this track needs the next size.
 Work SizeRounds::allowanceOf(const SizeSeries &series, const SizeTrack &track) const {
   if (track.failsAt || track.whyUndecided)
     return 0;
-  // Only a search tells whether a goal is vacuous, and has warnings.
+  // Search small sizes even after a proof, since only a search detects vacuity and produces warnings.
   if (track.isProved() && !track.answer.vacuous)
     return series.next <= typicalSize ? Brief.search : 0;
   if (isCompletingRange)
@@ -56,7 +56,7 @@ Work SizeRounds::allowanceOf(const SizeSeries &series, const SizeTrack &track) c
   return series.next < sizes.from + own.sizeCount || series.next <= writtenSize ? raised(own.search) : 0;
 }
 
-/// The work for the next size. It is 0 if that is not to be searched now.
+/// Returns the work that the search of the next size may take, or 0 if it should not be searched now.
 Work SizeRounds::allowanceOf(const SizeSeries &series) const {
   if (series.isInvalid || !sizes.contains(series.next))
     return 0;
@@ -68,7 +68,7 @@ Work SizeRounds::allowanceOf(const SizeSeries &series) const {
   return series.spent + series.lastWork < total ? total - series.spent : 0;
 }
 
-/// Returns false if no question wants a search.
+/// Searches the least size that some question still needs. Returns false if there is none.
 bool SizeRounds::searchNextSize() {
   int64_t size = INT64_MAX;
   for (const SizeSeries *series : all)
@@ -83,7 +83,7 @@ bool SizeRounds::searchNextSize() {
   return true;
 }
 
-/// Whether a search has come upon a failure that was not known.
+/// Returns true if the answers contain a failure that the series has not recorded.
 static bool hasNewFailure(const SizeSeries &series, ArrayRef<Answer> answers) {
   return any_of(answers, [&](const Answer &answer) {
     auto isKnown = [&](const SizeTrack &track) { return track.failsAt && track.isContinuedBy(answer); };
@@ -94,7 +94,7 @@ static bool hasNewFailure(const SizeSeries &series, ArrayRef<Answer> answers) {
 void SizeRounds::search(SizeSeries &series, SizedChecker &checker) {
   Stopwatch watch;
   SizedChecker::Outcome outcome = checker.ask(series.question, allowanceOf(series));
-  // The work may have run out while the run was shortened or explained.
+  // Retry with more work, since it may have run out while the counterexample was being shortened or explained.
   if (outcome.isCut && hasNewFailure(series, outcome.answers))
     outcome = checker.ask(series.question, outcome.work + NeededWork);
   series.seconds += watch.seconds();
@@ -106,8 +106,8 @@ void SizeRounds::search(SizeSeries &series, SizedChecker &checker) {
       track.proof = proofFor(series.question, track.answer);
 }
 
-/// Searches what the work of the rounds has not reached of the model's own size, and of a range with an end. The own
-/// size comes first, because the smaller ones together may use up the budget.
+/// Searches, without a work limit, the sizes that must be decided but were not reached: the model's own size, and the
+/// rest of a bounded range. The model's own size comes first, because the smaller ones together may use up the budget.
 void SizeRounds::searchRequiredSizes() {
   auto hasTime = [&] { return workspace.lowering().theBudget().exceeded() == Budget::Limit::None; };
   auto lacksWrittenSize = [&](const SizeTrack &track) {
@@ -115,7 +115,7 @@ void SizeRounds::searchRequiredSizes() {
   };
   std::optional<SizedChecker> checker;
   for (SizeSeries *series : all) {
-    // A range continues with that size anyway if it is the next one.
+    // Skip this if the search of a bounded range continues with that size anyway.
     bool comesNext = sizes.to && series->next == writtenSize;
     if (!sizes.contains(writtenSize) || comesNext || series->isInvalid || none_of(series->tracks, lacksWrittenSize) ||
         !hasTime())
@@ -135,8 +135,9 @@ void SizeRounds::searchRequiredSizes() {
   }
 }
 
-/// Beyond the sizes that a model is written for, it meets Tenon's limits on threads, sets and arrays. So in a range
-/// without an end, an error there leaves the goals without a proof unknown.
+/// Handles the errors that a model has at some size. At a large size of an unbounded range, they usually come from
+/// Tenon's limits on threads, sets and arrays, so they only leave the unproved goals unknown. Otherwise they are
+/// reported.
 void SizeRounds::refuse(SizeSeries &series, int64_t size, ArrayRef<Diagnostic> errors) {
   constexpr int64_t LastSmallSize = 8;
   if (!sizes.to && size > std::max({LastSmallSize, writtenSize, typicalSize}))
@@ -155,7 +156,7 @@ void SizeRounds::refuse(SizeSeries &series, int64_t size, ArrayRef<Diagnostic> e
 
 SizeProof *SizeRounds::proofFor(const Question &question, const Answer &answer) {
   const Model &model = workspace.model();
-  // Where safety is violated, the answer has the culprit in the place of a property.
+  // A violated safety answer names the failing component as its property, so take the question's property then.
   bool hasOwn = answer.kind == CheckKind::Invariant || answer.isDefaultProperty || answer.property.empty();
   const std::string &property = hasOwn ? answer.property : question.property;
   const ObserverModel *observer = model.findObserver(property);
@@ -177,14 +178,16 @@ const SizeTrack *SizeRounds::findTrack(StringRef system, function_ref<bool(const
   return nullptr;
 }
 
-/// Whether some size is known to. No proof succeeds then, and the other goals may fail only because of it.
+/// Returns true if the system is known to reach ERROR at some size. No proof can succeed then, and other goals may fail
+/// only as a consequence.
 bool SizeRounds::reachesError(StringRef system) const {
   auto safety = proofs.find({system.str(), ""});
   return safety != proofs.end() &&
          findTrack(system, [&](const SizeTrack &track) { return track.failsAt && track.proof == &safety->second; });
 }
 
-/// Gives a turn to the invariants, or else to the other goals. Returns whether there was an attempt.
+/// Makes one proof attempt for each invariant if `ofInvariants`, and otherwise for each other goal. Returns true if
+/// there was any attempt.
 bool SizeRounds::attemptProofs(bool ofInvariants) {
   bool hasTried = false;
   for (SizeSeries *series : all) {
@@ -204,7 +207,7 @@ bool SizeRounds::attemptProof(SizeTrack &track, const Question &question) {
   if (reachesError(question.system))
     track.proof->giveUp("the system can reach ERROR; see its safety");
   Work allowance = raised(effort.proof);
-  // The proof of an invariant also rules out ERROR, so that goal waits for it.
+  // The proof of an invariant also rules out ERROR, so the safety goal waits for such a proof and reuses it.
   if (track.answer.kind == CheckKind::Safety && question.property.empty() && !track.answer.isDefaultProperty) {
     auto isInvariant = [](const SizeTrack &other) {
       return other.answer.kind == CheckKind::Invariant && !other.failsAt;
@@ -228,7 +231,8 @@ bool SizeRounds::attemptProof(SizeTrack &track, const Question &question) {
 // Diagnostics
 //===----------------------------------------------------------------------===//
 
-/// The words of a warning may depend on the size, so one of its kind at one place is enough.
+/// Reports a diagnostic, unless one of the same kind is already at that place. Messages may differ by size, so named
+/// warnings are compared by name.
 void SizeRounds::report(Diagnostic diagnostic) {
   DiagnosticEngine &diagnostics = workspace.diagnostics();
   auto isSame = [&](const Diagnostic &known) {
@@ -237,14 +241,15 @@ void SizeRounds::report(Diagnostic diagnostic) {
   };
   if (any_of(diagnostics.all(), isSame))
     return;
-  // Each model has its own copy of an imported file.
+  // Drop ranges in unknown buffers, since the model at each size has its own copy of an imported file.
   for (Diagnostic &part : concat<Diagnostic>(MutableArrayRef(diagnostic), diagnostic.notes))
     if (diagnostics.sourceManager().FindBufferContainingLoc(part.range.Start) == 0)
       part.range = {};
   diagnostics.add(diagnostic);
 }
 
-/// At a tiny size, a warning counts only as a hint at why the goal fails.
+/// Reports the warnings of the last size that was searched. Below `typicalSize`, they count only at the end of the
+/// range, or as hints at why the goal fails.
 void SizeRounds::reportWarnings(const SizeSeries &series) {
   int64_t size = series.next - 1;
   bool fails =

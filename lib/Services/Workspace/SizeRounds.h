@@ -11,8 +11,8 @@
 
 namespace tenon {
 
-/// Works on questions that have the same sizes. In each round, every undecided question is searched at one more size,
-/// and every unfinished proof gets one more attempt.
+/// Schedules the work on questions that have the same sizes. In each iteration, every undecided question is searched at
+/// one more size, and every unfinished proof gets one more attempt.
 class SizeRounds {
 public:
   SizeRounds(Workspace &workspace, std::vector<SizeSeries *> questions);
@@ -45,17 +45,18 @@ private:
   void report(Diagnostic diagnostic);
   void reportWarnings(const SizeSeries &series);
 
-  /// Most proofs and violations need only `Brief`. Only what would stay unknown gets `Thorough`.
+  /// The two levels of effort. `Brief` suffices for most proofs and violations, and only goals that stay unknown get
+  /// `Thorough`.
   static constexpr Effort Brief{300 * WorkPerMillisecond, 150 * WorkPerMillisecond, 12};
   static constexpr Effort Thorough{2000 * WorkPerMillisecond, 600 * WorkPerMillisecond, 32};
-  /// The work for the sizes below a proof, and for those up to `typicalSize` or `writtenSize`.
+  /// The work limit for the sizes below a proof, and for those up to `typicalSize` or `writtenSize`.
   static constexpr Work NeededWork = 2000 * WorkPerMillisecond;
 
   Workspace &workspace;
   std::vector<SizeSeries *> all;
   const Sizes sizes;
   int64_t writtenSize; ///< The value that the constant has in the workspace.
-  int64_t typicalSize; ///< The size nearest to `writtenSize` that is neither tiny nor large.
+  int64_t typicalSize; ///< `writtenSize` clamped to 2..4, but at least the first size that was asked.
   Effort effort = Brief;
   bool isCompletingRange = false; ///< True once the efforts are used up, while the rest of a bounded range is searched.
   std::map<std::pair<std::string, std::string>, SizeProof> proofs; ///< By system and property.

@@ -18,7 +18,8 @@ bool SizeSeries::isFailure(const Answer &answer) {
   return answer.verdict == (isForbidden ? Verdict::Holds : Verdict::Violated);
 }
 
-/// A goal is vacuous only if it is so at each size, and the run to a target is easiest to read at the first.
+/// Returns true if the answer at a later size should replace the earlier one. A goal is vacuous only if it is so at
+/// every size, and the run to a target is kept from the first size, where it is shortest.
 static bool saysMore(const Answer &later, const Answer &earlier) {
   return SizeSeries::isFailure(later) || earlier.verdict == Verdict::Unknown ||
          (!earlier.counterexample && (!later.vacuous || earlier.vacuous));
@@ -40,7 +41,7 @@ static void extendTrack(SizeTrack &track, Answer answer, const std::shared_ptr<c
   }
 }
 
-/// `check S expect violated;` wants any one of its parts to fail.
+/// Keeps only the failing tracks of `check S expect violated;`, which is satisfied once any one of its parts fails.
 void SizeSeries::dropUnfailedTracks() {
   if (question.goal && question.goal->isPart && question.expectation == Expectation::Violated && hasFailed())
     llvm::erase_if(tracks, [](const SizeTrack &track) { return !track.failsAt; });
@@ -49,7 +50,7 @@ void SizeSeries::dropUnfailedTracks() {
 void SizeSeries::add(SizedChecker::Outcome outcome) {
   spent += outcome.work;
   lastWork = outcome.work;
-  // A family may get a member with each size, of which one that fails is enough.
+  // A family of goals may gain a member at each size. New members get tracks only until one has failed.
   bool takesNew = tracks.empty() || (!hasFailed() && !outcome.isCut);
   for (Answer &answer : outcome.answers) {
     auto track = find_if(tracks, [&](const SizeTrack &known) { return known.isContinuedBy(answer); });
@@ -57,7 +58,7 @@ void SizeSeries::add(SizedChecker::Outcome outcome) {
       track = tracks.insert(track, {answer, outcome.sized, next});
     if (track == tracks.end())
       continue;
-    // A verdict that was found before the work ran out is right, but its review may have missed that it is vacuous.
+    // A verdict found before the work ran out is valid, but the review that detects vacuity may have been cut short.
     if (!outcome.isCut || isFailure(answer) || (answer.verdict != Verdict::Unknown && !track->answer.vacuous))
       extendTrack(*track, std::move(answer), outcome.sized);
   }

@@ -19,10 +19,10 @@ struct SizeTrack {
 
   Answer answer;                           ///< The answer at the size that is reported.
   std::shared_ptr<const SizedModel> sized; ///< The model at that size.
-  int64_t next = 0;                        ///< No size below this one fails.
+  int64_t next = 0; ///< The least size that is not known to pass.
   /// A size that fails. It is above `next` if the search has skipped to the model's own size.
   std::optional<int32_t> failsAt = {};
-  /// Set if the next size is undecided, and more work would not help.
+  /// The reason why the next size is undecided, if more work would not help.
   std::optional<std::string> whyUndecided = {};
   SizeProof *proof = nullptr; ///< Null for a kind of goal that view abstraction cannot prove.
 };
@@ -38,7 +38,7 @@ struct SizeSeries {
   void add(SizedChecker::Outcome outcome);
   /// Records the failures at a size that the tracks have not reached.
   void addFailures(SizedChecker::Outcome outcome);
-  /// Leaves the next size undecided for good.
+  /// Marks the next size as permanently undecided.
   void stop(const std::string &why);
   bool hasFailed() const {
     return llvm::any_of(tracks, [](const SizeTrack &track) { return track.failsAt.has_value(); });
@@ -51,8 +51,7 @@ struct SizeSeries {
   Work spent = 0, lastWork = 0;
   double seconds = 0;
   bool isInvalid = false; ///< True if the model has errors at the next size.
-  /// The warnings about runs, and those of the last size. What is odd only at smaller sizes is not a mistake in the
-  /// model.
+  /// The warnings of the last size that was searched. What is odd only at smaller sizes is not a mistake in the model.
   std::vector<Diagnostic> warnings;
 
 private:

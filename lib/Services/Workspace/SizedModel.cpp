@@ -31,7 +31,8 @@ SizedModel::SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t v
       [&](SemaOptions &options) { options.overrides[sizes.constant] = std::to_string(value); }, diagnostics);
 }
 
-/// They are replaced when the work has run out, because they may remember that as a limit.
+/// The lowering and the checker for one size. They are recreated after the work has run out, because they may have
+/// cached that failure.
 struct SizedChecker::Tools {
   explicit Tools(const SizedChecker &owner)
       : diagnostics(owner.workspace.frontend().sourceManager()),
@@ -64,7 +65,8 @@ SizedChecker::SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t siz
 
 SizedChecker::~SizedChecker() = default;
 
-/// An invariant that `check S;` has at another size but not at the written one, where the questions come from.
+/// Returns a part of `check S;`, such as an invariant, that exists at this size but not at the model's own size, or
+/// else null.
 static const Goal *addedPartOf(const Goal &whole, const Model &written, const Model &sized) {
   for (const Goal &part : sized.goals) {
     auto isSame = [&](const Goal &goal) {
@@ -97,7 +99,7 @@ std::vector<Answer> SizedChecker::answer(Question question) {
     question.property = same->property.text;
   }
 
-  // The default checks of a file also require that its formulas and invariants fit some system.
+  // Run the default checks through run(), which also verifies that each formula and invariant fits some system.
   std::vector<Answer> answers;
   auto keep = [&](const Question &, ArrayRef<Answer> heard) { append_range(answers, heard); };
   auto isSame = [&](const Question &other) { return other.system == question.system; };
@@ -106,7 +108,8 @@ std::vector<Answer> SizedChecker::answer(Question question) {
   return answers.empty() ? tools->checker.ask(question) : answers;
 }
 
-/// Analysis, translation and review count little of their work, which grows with the parts of the system.
+/// Estimates the work of analysis, lowering and review, which count little of it themselves. It grows with the number
+/// of components.
 static Work uncountedWork(const Model &model, StringRef name) {
   constexpr Work ForQuestion = 2 * WorkPerMillisecond, ForPart = WorkPerMillisecond / 2;
   const SystemModel *system = model.findSystem(name);
@@ -120,7 +123,7 @@ SizedChecker::Outcome SizedChecker::ask(const Question &question, Work allowance
     copy_if(sized->diagnostics.all(), std::back_inserter(outcome.errors), isError);
     return outcome;
   }
-  // With several jobs, the point at which the work runs out would depend on them.
+  // Use one job if the work is limited, since the point at which it runs out would otherwise depend on scheduling.
   unsigned jobs = allowance == Unlimited ? workspace.options().check.jobs : 1;
   if (std::exchange(options.jobs, jobs) != jobs || !tools)
     tools = std::make_unique<Tools>(*this);

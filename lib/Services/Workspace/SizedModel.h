@@ -22,7 +22,7 @@ struct SizedModel {
 
   int32_t size;
   DiagnosticEngine diagnostics;
-  std::unique_ptr<Model> model; ///< It is null after an error.
+  std::unique_ptr<Model> model; ///< Null after an error.
 };
 
 /// Answers questions of a workspace at one size, with limited work for each. They share what has been lowered.

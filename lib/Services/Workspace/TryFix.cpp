@@ -12,8 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A thread that polls for ever may be meant as a server, and only lack an `idle` mark. So it does not reject a fix of
-/// other faults if the faulty text has had a stuck thread too, and no deadlock as its cause.
+/// Turns a rejection for a stuck thread into "needs review", if the original text also had a stuck thread, had no
+/// deadlock, and had another fault. A thread that polls forever may be a server that only lacks an `idle` mark.
 static void excuseStuckThread(const RepairTask &task, ArrayRef<RepairTask> tasks, const RepairSettings &settings,
                               Answer &result) {
   auto hasKind = [&](Goal::Kind kind) {
@@ -41,7 +41,7 @@ Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, con
   RepairSettings settings = workspace.repairSettings(how);
   RepairedModel model{{}, tried.text.str()};
   for (RepairTask &task : *tasks) {
-    task.question.component.clear(); // The author of a fix has chosen what to edit.
+    task.question.component.clear(); // A user's fix may edit any component.
     task.method = RepairMethod::Best;
     listener.begins(task);
     Stopwatch watch;

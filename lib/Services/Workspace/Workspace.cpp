@@ -26,7 +26,7 @@ Workspace::Workspace(WorkspaceOptions options, const Budget &budget, Frontend *p
       front(parsed ? *parsed : *ownFront) {}
 Workspace::~Workspace() = default;
 
-/// The `using` of a repair goal says how repairs are found, so it takes other names than that of a check.
+/// Remarks on each repair goal whose `using` names no repair method. Such goals take other method names than checks do.
 static void remarkOnRepairMethods(const Model &model, DiagnosticEngine &diagnostics) {
   for (const Goal &goal : model.goals)
     if (StringRef name = goal.method.text; goal.kind == Goal::Kind::Repair && !name.empty() && !findRepairMethod(name))
@@ -132,7 +132,7 @@ OrFailure<std::unique_ptr<Animation>> Workspace::animateUnwatched(StringRef syst
   Lowered<Network> network = lowered->networkNamed(system);
   if (!network)
     return network.failure();
-  // Under priority, a property with silent steps has watched the composed system.
+  // With priority and a property that has silent steps, the run was found on the composed LTS, so animate that.
   if (ArrayRef<Component> own = run ? run->partOf(*network) : ArrayRef<Component>();
       own.size() == 1 && own.front().name == system)
     network = networkOfOne(own.front().lts);
@@ -158,7 +158,8 @@ RepairSettings Workspace::repairSettings(RepairSettings how) const {
   return how;
 }
 
-/// Finds a line of a version in the text. The result is invalid if only the version has that line.
+/// Maps a line of an edited `version` to its range in the original text. The range is invalid if only the version has
+/// that line.
 static SMRange lineAsWritten(unsigned line, StringRef version, StringRef text) {
   StringRef rest = version;
   for (unsigned number = 1; number < line; ++number)
@@ -176,7 +177,7 @@ static SMRange lineAsWritten(unsigned line, StringRef version, StringRef text) {
   return {SMLoc::getFromPointer(found.begin()), SMLoc::getFromPointer(found.end())};
 }
 
-/// The remark stands at the first change, or else at the goal.
+/// Remarks that a repair is only a guess, at its first changed line or else at the goal.
 static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &question,
                           const RepairReport::Alternative &guess, StringRef version) {
   SMRange place = lineAsWritten(guess.lines.empty() ? 0 : guess.lines.front(), version, workspace.text());
@@ -188,7 +189,8 @@ static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &ques
       .note("write `??` where you suspect the fault" + optionAdvice(", or leave guesses out with --no-guess"));
 }
 
-/// A repair never brings a violation about, but whoever expects one has to learn that the goal fails its check.
+/// Appended when a goal marked `expect violated` holds. Repair never introduces a violation, but the user should know
+/// that the check fails.
 constexpr const char *AgainstExpectation = ", although the goal says `expect violated`";
 
 Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings &how, StringRef version) {
@@ -242,7 +244,7 @@ Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairS
 
 void Workspace::review(const RepairQuestion &about, Answer &result, bool isAsWritten) {
   Goal::Kind aim = about.kind;
-  if (aim == Goal::Kind::Contract) // Its definition is no closed system.
+  if (aim == Goal::Kind::Contract) // A contract's definition is not a closed system.
     return;
   StringRef property = about.property;
   bool wantsVacuous = result.verdict == Verdict::Holds && expectsVacuous(model(), result.system, property);
@@ -252,7 +254,7 @@ void Workspace::review(const RepairQuestion &about, Answer &result, bool isAsWri
   for (const Goal *goal : model().goalsAbout(result.system, property))
     if (goal->fairness == about.fairness)
       asked.meaning = question(*goal).meaning;
-  // Only the checker knows what a formula or a progress test watches.
+  // Ask the checker about vacuity, since only it knows which actions a formula or a progress test observes.
   if (!wantsVacuous && result.verdict == Verdict::Holds &&
       (model().findAssertion(property) || !model().findProgressTests(property).empty())) {
     for (const Answer &answer : checker->ask(asked))

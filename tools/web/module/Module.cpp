@@ -1,10 +1,11 @@
 //===- Module.cpp - The language server as WebAssembly --------------------===//
 //
-// This is all that the module and its scripts (../src/server/thread.ts) know of each other.
+// This file is the whole interface between the module and its scripts (../src/server/thread.ts).
 //
-// The server does its long work in workers, which on Linux are forked processes. Here the script copies the memory of
-// the module into another instance in another thread, and calls the worker's function there. All that the function
-// refers to is in that memory, also what lies on the stack, and a worker never returns to the caller of start().
+// The server does its long work in workers, which on Linux are forked processes. Here the script copies the module's
+// memory into another instance in another thread, and calls the worker's function there. That works because everything
+// that the function refers to, including the stack, is in that memory, and a worker never returns to the caller of
+// start().
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,7 +33,7 @@ EM_JS(void, sendToOriginal, (const char *text, size_t length, bool isAnswer), { 
 
 namespace {
 
-/// What has come from a worker, and has not been read.
+/// The unread messages from a worker.
 struct Mail {
   std::vector<std::string> reports;
   std::optional<std::string> answer;
@@ -44,7 +45,7 @@ std::map<int, Mail> mailOfWorker;
 int lastWorker = 0;
 bool isCopy = false;
 
-/// Takes over a text that the script has allocated.
+/// Copies a string that the script has allocated, and frees the original.
 std::string taken(char *text, size_t length) {
   std::string own(text, length);
   std::free(text);
@@ -55,7 +56,7 @@ std::string taken(char *text, size_t length) {
 
 namespace tenon {
 
-/// A worker has none of its own, because it could not wait for them.
+/// A worker cannot start workers, because it could not wait for them.
 bool hasWorkers() {
   return !isCopy;
 }
@@ -91,7 +92,7 @@ bool Worker::receive() {
   return mail.hasEnded;
 }
 
-/// Mail comes only between the calls of the script, so there is nothing to wait for.
+/// Never blocks, since messages arrive only between the script's calls into the module.
 std::optional<size_t> Worker::waitForAny(ArrayRef<Worker *> workers, int) {
   for (auto [index, worker] : enumerate(workers))
     if (worker->receive())
@@ -106,7 +107,8 @@ extern "C" {
 EMSCRIPTEN_KEEPALIVE void startServer() {
   tenon::userHasCommandLine = false;
   tenon::lsp::ServerOptions options;
-  options.maxMemory = 1.5; // The module can have 2 GiB, and the plain host counts only the tables of searches.
+  // Leaves headroom below the module's 2 GiB, since the plain host counts only the tables of searches.
+  options.maxMemory = 1.5;
   server.emplace(options, [](const json::Value &message) {
     std::string text = formatv("{0}", message);
     sendToClient(text.data(), text.size());
@@ -122,7 +124,7 @@ EMSCRIPTEN_KEEPALIVE int work() {
   return server->work();
 }
 
-/// Takes a report or the answer of a worker.
+/// Stores a progress report or the final answer of a worker.
 EMSCRIPTEN_KEEPALIVE void hear(int worker, char *text, size_t length, bool isAnswer) {
   std::string said = taken(text, length);
   if (auto mail = mailOfWorker.find(worker); mail != mailOfWorker.end())
@@ -134,10 +136,10 @@ EMSCRIPTEN_KEEPALIVE void hearEnd(int worker) {
     mail->second.hasEnded = true;
 }
 
-/// Runs the function of a worker in a copy. Returns false if the memory has run out.
+/// Runs a worker's function in a copy of the module. Returns false if memory has run out.
 EMSCRIPTEN_KEEPALIVE bool runCopy(const Function *work) {
   isCopy = true;
-  // Most failures of LLVM's containers end up here, too.
+  // Make allocation failures in LLVM's containers throw too, so that they are caught below.
   install_bad_alloc_error_handler([](void *, const char *, bool) { throw std::bad_alloc(); });
   try {
     std::string answer = (*work)();

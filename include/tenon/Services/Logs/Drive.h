@@ -33,12 +33,14 @@ struct DriveResult {
   std::string system;
   Answer answer = Answer::Passed;
   std::string reason;
-  uint64_t tests = 0, calls = 0; ///< The totals, without those made only to shrink a failing test.
-  /// The model's size between inputs (0 if it is too large), and the number of transitions that got their own test.
+  uint64_t tests = 0, calls = 0; ///< The total numbers of tests and calls, except those made to shrink a failing test.
+  /// The model's numbers of states and transitions, seen as a Mealy machine (0 if it is too large), and the number of
+  /// transitions that got their own test.
   uint64_t states = 0, transitions = 0, tested = 0;
   std::string test; ///< The failing test as a log. If it needs a reset at its end, that is its last line.
   std::vector<std::string> notes;
-  std::optional<LogResult> explanation; ///< What Follower::follow() says about a test that Differs.
+  /// The result of Follower::follow() for the failing test, if the answer is Differs.
+  std::optional<LogResult> explanation;
 
   ExitCode exitCode() const {
     return answer == Answer::Passed    ? ExitCode::Success

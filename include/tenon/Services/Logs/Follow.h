@@ -35,13 +35,13 @@ struct FollowOptions {
 
   /// Adds the fields of one more `--by`.
   void addSessionFields(llvm::StringRef names);
-  /// Adds the `NAME=PATH` of one more `--field`. It fails if an earlier one has the same name.
+  /// Adds the `NAME=PATH` of one more `--field`. Fails if an earlier one has the same name.
   llvm::Error addField(llvm::StringRef field);
   bool needsWholeRun() const { return certify || coverage || explain; }
 };
 
-/// Adds the options from the model's comments `// follow: --option ...`, except where `options` already has a value. It
-/// fails for a malformed comment, for an option that does not describe logs, and for a second value of an option that
+/// Adds the options from the model's comments `// follow: --option ...`, except where `options` already has a value.
+/// Fails for a malformed comment, for an option that does not describe logs, and for a second value of an option that
 /// takes only one.
 llvm::Error addOptionsOfModel(Frontend &frontend, FollowOptions &options);
 
@@ -69,7 +69,7 @@ struct LogResult {
   Answer answer = Answer::Unknown;
   std::string reason; ///< Empty if the answer is Run.
   uint64_t events = 0, ignored = 0,
-           states = 0; ///< The events that are explained, those skipped, the states searched.
+           states = 0; ///< The numbers of explained events, ignored events and searched states.
   std::string file;    ///< With `line`, the location of the event that the reason is about, if any.
   uint64_t line = 0;
   uint64_t column = 0;              ///< 0 unless the event is an element of a nested array.
@@ -78,7 +78,8 @@ struct LogResult {
   SourcePlace statement;            ///< The source position of the statement that prevents it.
   std::vector<std::string> notes;
   std::optional<LoggedRun> lastSteps; ///< The last steps of a run that explains the log up to that event.
-  std::vector<LoggedRun> runs; ///< With FollowOptions::explain, the run of an accepted log, or those of its sessions.
+  /// The run that explains an accepted log, or one for each session. Needs FollowOptions::explain.
+  std::vector<LoggedRun> runs;
   std::optional<bool> certified;
   bool isAfterTranslation = false;
   std::optional<PlacedDiagnostic> error; ///< The cause, if the answer is Unreadable.

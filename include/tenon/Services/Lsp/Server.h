@@ -34,8 +34,8 @@ struct ServerOptions {
   std::optional<uint64_t> searchStates; ///< The state limit for each search of a check.
 };
 
-/// Serves until the client says `exit`, closes its end, or its process ends. Returns false if that was without
-/// `shutdown`. Nothing must have been read from `input` before.
+/// Serves until the client sends `exit`, closes its stream, or terminates. Returns false if no `shutdown` came first.
+/// Nothing must have been read from `input` before.
 bool serve(std::FILE *input, int output, const ServerOptions &options);
 
 class Session;

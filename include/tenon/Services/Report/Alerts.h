@@ -47,7 +47,7 @@ struct Alert {
   Place place;
   std::vector<Place> related = {};
   std::vector<Step> steps = {}; ///< The steps of the run. Beyond a thousand, only the first and last ones are kept.
-  bool endsCheck = false;       ///< True if an error or a limit has kept Tenon from checking all that was asked.
+  bool endsCheck = false; ///< True if an error or a limit has kept Tenon from completing the check.
 };
 
 /// Returns the alert of a goal that is unknown or has an unexpected verdict, followed by one for each further race.

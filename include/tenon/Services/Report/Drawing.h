@@ -32,7 +32,7 @@ struct Drawing {
   std::vector<Node> nodes; ///< The states, and then ERROR if something leads there.
   std::vector<Arrow> arrows;
   Point size;
-  double labelFont = 13; ///< Labels get smaller in a dense drawing, so that its shape shows.
+  double labelFont = 13; ///< The font size of labels. It shrinks in a dense drawing, so that the graph stays visible.
 };
 
 /// Lays out an LTS in the proportions of a slide, so that distances between states reflect the steps between them.

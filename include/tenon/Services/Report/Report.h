@@ -30,11 +30,12 @@ struct FileReport {
 /// One row of `tenon lts --stats`.
 struct DefinitionStatistics {
   std::string name;
-  std::string kind;   ///< process, import, constraint, composite
+  std::string kind; ///< One of "process", "import", "constraint" and "composite".
   bool known = false; ///< False if the budget ran out before the LTS was built.
   std::string reason;
   size_t alphabet = 0;
-  std::string states, transitions, deadlockStates, errorTransitions; ///< In decimal, since they can be of any size.
+  /// The counts as decimal strings, since they can exceed 64 bits.
+  std::string states, transitions, deadlockStates, errorTransitions;
 };
 
 struct ReportOptions {

@@ -21,18 +21,18 @@ struct RejectedEvent {
   std::vector<std::string> allowed; ///< What the model could do instead.
   std::string refusal;              ///< What keeps the event from happening.
   SourcePlace statement;            ///< The source of `refusal`.
-  /// The lines of the log around the event, which begin at `firstLine`. There may be none.
+  /// The lines of the log around the event, starting at `firstLine`. May be empty.
   std::vector<std::string> lines = {};
   uint64_t firstLine = 0;
 };
 
 struct ModelPageOptions {
-  /// A transition system with more states is left out of the page, which says so.
+  /// The state limit for a transition system. A larger one is left out, and the page says so.
   uint64_t maxStates = DefaultStates;
-  /// A larger automaton is laid out by the browser when somebody opens it. A drawing takes time quadratic in its
-  /// states.
+  /// The state limit for precomputed drawings, which take quadratic time. The browser lays out a larger automaton on
+  /// demand.
   uint64_t maxDrawnStates = 400;
-  /// A system with data gets no state graph if one of its components alone has more transitions than this.
+  /// The transition limit for each component. A system with data that exceeds it gets no state graph.
   uint64_t maxPartTransitions = 2'000'000;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
@@ -40,7 +40,8 @@ struct ModelPageOptions {
   bool withRepairs = true; ///< Whether the repair goals are carried out.
   RepairSettings repair;
   std::vector<RejectedEvent> rejections; ///< The rejected events, which only answers about logs have.
-  seq::MutationRepairOptions mutation;   ///< These apply to C programs, and to repair goals that ask for mutation.
+  /// The options for repairs of C programs, and for repair goals that ask for mutation.
+  seq::MutationRepairOptions mutation;
 
   static constexpr uint64_t DefaultStates = 100'000;
 };

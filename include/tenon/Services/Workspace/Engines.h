@@ -10,7 +10,7 @@
 
 namespace tenon {
 
-/// Tuning options of single engines. None of them can turn a verdict into its opposite.
+/// Tuning options for individual engines. None of them can reverse a verdict.
 struct EngineOptions {
   SearchOptions search = {};
   VerifyOptions rules = {};

@@ -30,7 +30,7 @@ bool checkSizeOption(const Workspace &workspace);
 std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, llvm::StringRef system,
                                      Checker::Listener listener);
 
-/// The effort for a question. `Glance` spends no further work on a goal that the first brief attempt leaves unknown.
+/// How much work a question gets. `Glance` stops after the first brief attempt, even if the goal is still unknown.
 enum class SizeEffort { Verdict, Glance };
 
 /// Answers one question of the workspace's model at these sizes.

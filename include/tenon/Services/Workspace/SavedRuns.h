@@ -30,7 +30,7 @@ public:
   SavedRunLoader(Workspace &workspace, std::string system) : workspace(workspace), system(std::move(system)) {}
 
   /// Returns an animation that has taken the same steps as `current`, and whose move at index `move` has the
-  /// savedTextOf() `wanted`. It returns null if no form fits. Each form costs one lowering and one replay.
+  /// savedTextOf() `wanted`. Returns null if no form fits. Each form costs one lowering and one replay.
   std::unique_ptr<Animation> findForm(const Animation &current, size_t move, llvm::StringRef wanted);
 
   /// Returns the animation of the system as programs with variables, or null if the system has no data.

@@ -62,7 +62,7 @@ public:
 
   /// Returns a Question with the method and the semantics of the options. The arguments go to its constructor.
   template <typename... Parts> Question question(const Parts &...parts) const { return {settings.check, parts...}; }
-  /// These four forward to Checker. Questions about all values of a constant are answered as in EverySize.h.
+  /// These four functions forward to Checker. Questions about all values of a constant are answered as in EverySize.h.
   std::vector<Answer> ask(const Question &question);
   std::vector<Answer> check(llvm::StringRef system = "", Checker::Listener listener = {});
   bool refusesGoals(llvm::StringRef system = "") { return checker->refusesGoals(system); }
