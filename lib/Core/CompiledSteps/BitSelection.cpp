@@ -4,7 +4,7 @@
 
 namespace tenon {
 
-/// It is false if there is no room.
+/// Adds some bits of a state word, rotated so that they overlap no earlier piece. Returns false if there is no room.
 bool BitSelection<0>::Pieces::add(uint32_t word, uint64_t bits) {
   uint64_t taken = 0;
   for (unsigned i = 0; i < count; ++i)

@@ -211,7 +211,7 @@ Circuit::Number Circuit::apply(TermOp op, const Sort &sort, Number a, std::optio
     isLost |= !isComputable(op, sort, operands);
     return isLost ? 0 : smallValueOf(applyScalar(op, sort, operands));
   };
-  if (left.size() * right.size() > MaxPairs) // This key has numbers in place of values, so it needs another code.
+  if (left.size() * right.size() > MaxPairs) // Too many pairs give an opaque result, with a separate key code.
     return results[key] = constant(opaqueResult({~code >> 1, a, b.value_or(0)}));
   if (isLost)
     return 0;
@@ -247,12 +247,12 @@ void Circuit::rename(MutableArrayRef<Number> numbers, ArrayRef<Wire> conditions,
 //===----------------------------------------------------------------------===//
 
 CircuitSolver::CircuitSolver(Circuit &source) : circuit(source) {
-  constexpr uint64_t MaxConflicts = 25'000; // That is about a second. What takes longer mostly takes far longer.
+  constexpr uint64_t MaxConflicts = 25'000; // About a second. A query that needs more usually needs far more.
   solver.limitConflicts(MaxConflicts);
   solver.addClause(~(literals[0] = solver.addVariable()));
 }
 
-/// This is the sequential counter, whose size is linear.
+/// Encodes that exactly one of the inputs is true, with the sequential counter encoding, whose size is linear.
 void CircuitSolver::addInputs(uint32_t first, uint32_t count) {
   SmallVector<SatLiteral, 8> inputs;
   for (uint32_t gate : seq(first, first + count))
@@ -268,8 +268,8 @@ void CircuitSolver::addInputs(uint32_t first, uint32_t count) {
   }
 }
 
-/// If the gate is the negation of `c ? a : b`, it gets clauses that propagate more than those of its three
-/// conjunctions.
+/// Recognizes a gate that is the negation of `c ? a : b`, and returns its literal. Its direct clauses propagate better
+/// than those of its three conjunctions. Returns nullopt for any other gate.
 std::optional<SatLiteral> CircuitSolver::literalOfChoice(ArrayRef<Wire> operands) {
   auto partsOf = [&](Wire wire) { return wire % 2 != 0 ? circuit.gates[wire / 2].operands : ArrayRef<Wire>(); };
   ArrayRef<Wire> left = partsOf(operands.front()), right = partsOf(operands.back());

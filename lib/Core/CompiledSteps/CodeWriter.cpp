@@ -8,14 +8,14 @@ using namespace llvm;
 
 namespace tenon {
 
-/// These bounds keep the time of compiling linear.
+/// These limits on the facts of an edge and on the unresolved edges keep compilation time linear.
 static constexpr size_t MaxFactsOfEdge = 64, MaxOpenEdges = 32;
 
 void CodeWriter::aim(const Edge &edge, size_t target) {
   (edge.isYes ? code[edge.from].yes : code[edge.from].no) = static_cast<int32_t>(target - edge.from);
 }
 
-/// Aims all ways at the end of the code, and leaves one edge with their common facts.
+/// Points all pending edges at the end of the code, and replaces them by one edge with their common facts.
 void CodeWriter::join() {
   bool fallsThrough =
       code.back().code == Opcode::Jump && any_of(here, [&](const Edge &edge) { return edge.from + 1 == code.size(); });
@@ -33,8 +33,8 @@ void CodeWriter::write(const Instruction &instruction) {
   if (!isReached())
     return;
   join();
-  // Constants that follow each other are written with one instruction for each word. Those of one word stand close
-  // together, and looking further back would take quadratic time for a long array.
+  // Merge consecutive WriteBits instructions for the same word. Look back only a short distance: such instructions are
+  // close together, and a longer search would take quadratic time for a long array.
   constexpr size_t Nearby = 64;
   size_t first = std::max<size_t>(lastTarget, code.size() - std::min(code.size(), Nearby));
   Instruction *same = nullptr;

@@ -63,7 +63,7 @@ public:
   void run();
 
 private:
-  /// A number, or the elements of an array.
+  /// The term of a scalar, or the terms of an array's elements.
   using Numbers = SmallVector<Term, 1>;
 
   void addCells();
@@ -132,7 +132,8 @@ Term CommandSystem::Builder::isAt(uint32_t component, Location location) {
   return terms.equal(out.cells[out.locationCells[component]].name, locationTerm(location));
 }
 
-/// It names the locations that fit, or else those that do not if they are fewer. ERROR does not count as a location.
+/// Returns the condition that a component is at a location that satisfies `fits`, which ERROR never does. It lists
+/// these locations, or excludes the others if they are fewer.
 Term CommandSystem::Builder::isAtAny(uint32_t component, function_ref<bool(Location, const ProgramLocation &)> fits) {
   std::vector<Term> others, fitting;
   for (auto [number, location] : enumerate(programAt(system, component).locations))
@@ -241,7 +242,7 @@ void CommandSystem::Builder::addWrites(VariableId variable, ArrayRef<Term> value
       command.writes.emplace_back(cell, value);
 }
 
-/// The step is that of the last origin.
+/// Adds the command for a step with these inputs. The step must belong to the last entry of `out.origins`.
 void CommandSystem::Builder::addCommand(const SystemStep &step, ArrayRef<DataValue> inputs) {
   ArrayRef<Origin::Hop> hops = out.origins.back().hops;
   if (!spend(1000 + 500 * hops.size() + 4 * step.target.size()))
@@ -388,7 +389,7 @@ std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, Array
       writers[cell].push_back(&command);
   std::vector<Term> after = state;
   for (const CellWrites &change : changes) {
-    if (!spend(3000 + 200 * cells.size())) // It is mostly for the replay and its description.
+    if (!spend(3000 + 200 * cells.size())) // Mostly for replaying and describing the step later.
       return std::nullopt;
     for (auto [cell, value] : change)
       after[cell] = value;

@@ -22,7 +22,8 @@ namespace tenon {
 
 namespace {
 
-/// Words is the length of a state, or 0 if it is known only at run time. One that records remembers nothing.
+/// Generates successors, and caches the outcomes of rules in StepMemo tables. `Words` is the length of a state, or 0 if
+/// it is known only at run time. With `Records`, it caches nothing, and records the steps to each successor instead.
 template <unsigned Words, bool Records = false> class StepGenerator final : public StepSampler {
 public:
   StepGenerator(StepTable &steps, const StepReducers &shared)
@@ -42,19 +43,20 @@ public:
   void expand(const uint64_t *state, SuccessorBuffer &out) override;
   void sample(const uint64_t *state, uint64_t random, SuccessorBuffer &out) override;
 
-  std::vector<StepRunner::Trail> trails; ///< If it records, these are the steps to each successor of the last state.
-  std::vector<std::vector<uint32_t>> symmetries; ///< These were applied after them.
+  std::vector<StepRunner::Trail> trails; ///< With `Records`, the steps that led to each successor of the last state.
+  /// With `Records`, the symmetries that were applied to each successor.
+  std::vector<std::vector<uint32_t>> symmetries;
 
 private:
   using Memo = StepMemo<Words>;
-  /// A component, with what it takes to find its station.
+  /// The location field of a component, and the index of its first StepTable::Station.
   struct Seat {
     size_t stationIn(const uint64_t *state) const { return first + ((state[word] & mask) >> shift); }
 
     uint64_t mask;
     uint32_t word, shift, first;
   };
-  /// Outcomes that are yet to become successors.
+  /// A list of outcomes that have not been turned into successors yet.
   struct Pending {
     const uint64_t *data;
     uint32_t count, firstAction;
@@ -62,8 +64,8 @@ private:
   static constexpr size_t FewEntries = 2048, MaxEntries = size_t(1) << 16, MaxBytes = size_t(32) << 20;
 
   size_t words() const { return Words ? Words : wordCount; }
-  /// The rules of a station share a table until that gets large, or has cost much and still misses most of the time.
-  /// Then each half gets its own, with fewer bits.
+  /// Returns true if a cache should be split. The rules of a location share one cache until it gets large, or has cost
+  /// much and still misses most of the time. Each half of the rules then gets its own, with shorter keys.
   bool isToBeSplit(const Memo &memo) const {
     constexpr Work MuchWork = 200'000;
     constexpr size_t FewRules = 4;
@@ -72,7 +74,8 @@ private:
     return !memo.isGivenUp && isDue && middleOf(memo.rules) != 0;
   }
 
-  /// The position nearest to the middle that is not within a bundle. It is 0 if there is none.
+  /// Returns the split position nearest to the middle of the rules that does not cut a bundle
+  /// (StepTable::Rule::bundle), or 0 if there is none.
   size_t middleOf(ArrayRef<uint32_t> rules) const {
     auto distanceOf = [&](size_t position) {
       return std::abs(std::ssize(rules) / 2 - static_cast<ptrdiff_t>(position));
@@ -111,7 +114,8 @@ private:
   bool expandEager(const uint64_t *state, SuccessorBuffer &out);
   bool expandPersistent(const uint64_t *state, SuccessorBuffer &out);
   void expandAll(const uint64_t *state, SuccessorBuffer &out);
-  /// The lists have `count` outcomes in all, and only the last may be empty.
+  /// Appends a successor for each outcome. The lists have `count` outcomes in total, and only the last list may be
+  /// empty.
   void emit(ArrayRef<Pending> lists, size_t count, const uint64_t *state, SuccessorBuffer &out);
   void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out) {
     emit(Pending{outcomes.data, outcomes.count, firstAction}, outcomes.count, state, out);
@@ -127,9 +131,10 @@ private:
   StepTable &table;
   const StepReducers &reducers;
   StepRunner runner;
-  std::vector<std::vector<Memo>> memos, eagerMemos; ///< By station.
+  /// For each station, the caches of all its rules and of its eager rules.
+  std::vector<std::vector<Memo>> memos, eagerMemos;
   std::vector<std::vector<Memo>> ruleMemos;
-  std::vector<uint8_t> mayBeEager; ///< By station.
+  std::vector<uint8_t> mayBeEager; ///< For each station, true if it has eager rules.
   std::vector<Seat> seats;
   size_t wordCount = table.layout.words();
   std::optional<PersistentSteps> persistent;
@@ -137,9 +142,9 @@ private:
   std::vector<uint32_t> applied;
   size_t bytes = 0;
   bool mayRegroup = false;
-  std::vector<std::pair<size_t, uint32_t>> awake; ///< Successors in which components may be eager.
+  std::vector<std::pair<size_t, uint32_t>> awake; ///< Successors with their PackedStep::wakes, where that is not 0.
   size_t awakeCount = 0;
-  std::vector<Pending> pending; ///< It has room for each table.
+  std::vector<Pending> pending; ///< Scratch space for expandAll(), with an entry for each cache.
   Work work = 0;
 };
 
@@ -148,7 +153,8 @@ private:
 template <unsigned Words, bool Records>
 LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &memo, const StepTable::Station *eager,
                                                                           const uint64_t *state) {
-  // Such a search is in vain, and the states that are left of its level may each take long.
+  // Once a list has outgrown its space, the search will be restarted anyway. Skip the rest of the level, whose states
+  // may be slow to expand.
   if (!Records && table.plan.room.items != 0 && table.isIncomplete)
     return {};
   StepOutcomes outcomes = runner.run(memo, eager, state, /*needsFootprint=*/!memo.isGivenUp);
@@ -159,7 +165,8 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
   ++memo.runs;
   memo.work += done;
   bytes -= memo.bytes();
-  // A large table is slower than quick rules, because it does not fit the processor's cache.
+  // Clear a cache that has grown too large, and give it up unless it has paid off. A table that exceeds the processor's
+  // cache is slower than running fast rules.
   constexpr Work EntriesForWork = 64;
   if (memo.size() > std::clamp<Work>(EntriesForWork * memo.workOfRun(), FewEntries, MaxEntries) ||
       (memo.size() == FewEntries && memo.hasLongKeys() && !memo.pays()) ||
@@ -174,7 +181,8 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
   return outcomes;
 }
 
-/// Splits the tables that are due. Neighbors that have been given up are joined, so that their rules share their code.
+/// Splits the caches for which isToBeSplit() holds. Adjacent caches that were given up are joined, so that their rules
+/// share one routine.
 template <unsigned Words, bool Records>
 LLVM_ATTRIBUTE_NOINLINE void StepGenerator<Words, Records>::regroup(std::vector<Memo> &parts) {
   mayRegroup = false;
@@ -209,7 +217,7 @@ void StepGenerator<Words, Records>::emit(ArrayRef<Pending> lists, size_t count, 
   out.reserve(count);
   if (awake.size() < awakeCount + count) [[unlikely]]
     awake.resize(2 * (awakeCount + count));
-  // One loop goes through all lists, so that the processor need not guess the length of each.
+  // Use a single loop over all lists, so that the processor need not predict the length of each.
   const Pending *list = lists.data();
   size_t length = words(), woken = awakeCount;
   for (uint32_t i = 0; count != 0; --count) {
@@ -256,7 +264,8 @@ bool StepGenerator<Words, Records>::expandPersistent(const uint64_t *state, Succ
 
 template <unsigned Words, bool Records>
 void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBuffer &out) {
-  // Known outcomes are only gathered, without a branch on whether there are any. So the look-ups overlap.
+  // First gather the cached outcomes without branching on whether there are any, so that the lookups overlap in the
+  // processor.
   uint32_t action = 0;
   size_t lists = 0, count = 0, lookUps = 0;
   auto flush = [&] { emit({pending.data(), std::exchange(lists, 0)}, std::exchange(count, 0), state, out); };
@@ -285,7 +294,8 @@ void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBu
   work += Memo::WorkOfLookUp * lookUps;
 }
 
-/// Lets components take their eager steps for as long as they have no choice. It is false if that leads to ERROR.
+/// Applies the eager steps of the components in `wakes` to a successor, as long as they are deterministic. Returns
+/// false if that leads to ERROR.
 template <unsigned Words, bool Records>
 bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wakes, size_t successor) {
   for (unsigned length = 0; wakes != 0 && length < StepRunner::MaxChain;) {
@@ -364,7 +374,8 @@ CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool st
   const ProgramSystem &planned = plan.copies ? *plan.copies : system;
   table = std::make_unique<StepTable>(planned, std::move(plan), stopsAtViolation);
   reducers = std::make_unique<StepReducers>(*table);
-  // Sets that fit into one word together are so small that their copies are quicker.
+  // Search on the unexpanded steps, except if the state fits into one word: its sets are then so small that the
+  // expanded steps are faster.
   bool isNarrow = table->layout.words() == 1 && !hasLists();
   if (table->plan.copies && !reducers->facts && !isNarrow)
     if (std::optional<StepPlan> same = planWithoutExpansion(system, table->plan))
@@ -439,7 +450,8 @@ uint64_t CompiledSteps::initialCount() const {
 // Runs
 //===----------------------------------------------------------------------===//
 
-/// Unless `hasSameActions`, the path is one of another table with the same states.
+/// Returns the real steps along a path, with the symmetries undone. Without `hasSameActions`, the path comes from
+/// another table with the same states, so its actions are ignored.
 static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true> &generator, SuccessorBuffer &buffer,
                                     RunReconstructor real, bool hasSameActions) {
   StepRunner::Trail steps;
@@ -458,7 +470,7 @@ static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true
 
 namespace {
 
-/// The rows of inputs of one step of a run, in the state before it.
+/// Enumerates the possible values (*rows*) for the inputs and choices of one step of a run, in the state before it.
 class InputRows {
 public:
   explicit InputRows(StepRunner &runner) : runner(runner) {}
@@ -478,15 +490,15 @@ private:
   StepRunner::Chosen chosen;
 };
 
-/// For each step of a run, the packed state before it and the number of its row of inputs.
+/// For each step of a run, the packed state before it and the index of its row in InputRows.
 struct TakenInputs {
   std::vector<uint64_t> states, rows;
 };
 
 } // namespace
 
-/// The first inputs for each step with which the last one ends as wanted. It searches depth first. The first states
-/// have to be those of `through`.
+/// Searches depth first for the least inputs of all steps with which the last step satisfies `isFault`. The run must
+/// begin with the states in `through`.
 static std::optional<TakenInputs> leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
                                               function_ref<bool(StepRunner::Result, const uint64_t *)> isFault,
                                               ArrayRef<std::vector<uint64_t>> through, const Budget &budget) {
@@ -542,7 +554,7 @@ std::optional<ProgramRun> CompiledSteps::runOn(const StatePath &path, bool keeps
     if (result != StepRunner::Result::Taken || keepsStates)
       return result == StepRunner::Result::Taken;
     buffer.clear();
-    table->isIncomplete = false; // The search may not have got to this state.
+    table->isIncomplete = false; // Reset the flag, to see whether this state sets it.
     recorder.expand(state, buffer);
     return buffer.size() == 0 && !table->isIncomplete;
   };

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Where the components and their locations go by one map after the other.
+/// Returns the composition of two maps of components and locations, with `first` applied first.
 static std::vector<StepSymmetry::Image> composedPlaces(ArrayRef<StepSymmetry::Image> first,
                                                        ArrayRef<StepSymmetry::Image> second) {
   std::vector<StepSymmetry::Image> both;

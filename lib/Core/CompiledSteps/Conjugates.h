@@ -14,7 +14,7 @@ namespace tenon {
 
 class Conjugates {
 public:
-  /// The rotation and its map must be proved, and outlive this.
+  /// The rotation and its map must have been proved, and must outlive this object.
   Conjugates(const StepSymmetry &rotation, const StateMap &map);
 
   /// Returns true if the rotation and the swap compose like the permutations that their sites were made for. For that,

@@ -10,7 +10,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether two components may be copies of one text.
+/// Returns true if two components may be instances of one definition, judging by their numbers of locations and
+/// transitions.
 static bool hasTwins(const ProgramSystem &system) {
   std::set<std::pair<size_t, size_t>> shapes;
   return any_of(system.components, [&](const Program &program) {
@@ -18,19 +19,20 @@ static bool hasTwins(const ProgramSystem &system) {
   });
 }
 
-/// About what planWithExpansion() costs beyond planSteps(). It is 0 if it would make no copies.
+/// Estimates the extra work of planWithExpansion() over planSteps(). Returns 0 if it would not expand anything.
 static Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
-  constexpr double MaxInstances = 1e6, WorkOfCopy = 100'000, WorkOfInstance = 3000; // The passes are included.
+  constexpr double MaxInstances = 1e6, WorkOfCopy = 100'000, WorkOfInstance = 3000; // Including the passes.
   if (!(passes.mergeLocal || passes.persistentSets || passes.symmetry))
     return 0;
-  // Copies would lose the marks of OrderMarks.h, and each of them would be as long as the set.
+  // Do not expand sorted sets: that would remove the marks of OrderMarks.h, and each copy would be as large as the set.
   if (any_of(system.variables,
              [](const ProgramVariable &one) { return one.written && one.written->type.sortedCapacity() > 1; }))
     return 0;
-  // Copies have a term for each place of a list, of which most stay empty as a rule.
+  // Do not expand long lists: that would give a term for each element up to the capacity, though most are usually
+  // unused.
   if (hasLongLists(system.variables))
     return 0;
-  // A good part of the copies often turns out to be impossible.
+  // Allow twice the limit on steps, because many copies often turn out to be impossible.
   size_t most = 2 * (passes.symmetry && hasTwins(system) ? MaxListedSteps : MaxPersistentSteps);
   auto [copies, instances] = sizeOfExpansion(system);
   return copies > double(most) || instances > MaxInstances
@@ -51,7 +53,8 @@ bool hasSymmetry(const StepPlan &plan) {
   return plan.reductions && !plan.reductions->symmetries.empty();
 }
 
-/// An exchange that shares a component with the one before it adds a member to their family.
+/// Multiplies the factorials of the sizes of the thread families. A swap that shares a component with the preceding one
+/// adds a member to the same family.
 double estimateOrbitSize(const StepPlan &plan) {
   double states = 1;
   unsigned members = 1;
@@ -83,7 +86,7 @@ bool leavesFewerStates(const StepPlan &plan, const StepPlan &other) {
 }
 
 StepPlan planWithExpansion(const ProgramSystem &system, StepPasses passes, const Budget &budget) {
-  // The passes cannot pause, so they pay in advance.
+  // Spend the work in advance, because the passes cannot be paused.
   Work work = workOfCopies(system, passes);
   auto copies =
       work == 0 || budget.spend(work) != Budget::Limit::None ? nullptr : std::make_shared<ProgramSystem>(system);
@@ -91,7 +94,8 @@ StepPlan planWithExpansion(const ProgramSystem &system, StepPasses passes, const
     return planSteps(system, passes, budget);
 
   StepPlan plan = planSteps(*copies, passes, budget);
-  // Narrowed fields show that the steps were few enough to be listed. If not, those with loops may be.
+  // Without narrowed domains, the expanded steps were too many to list. The unexpanded ones may still be few enough to
+  // find a symmetry.
   if (passes.symmetry && !plan.reductions && plan.domains.empty())
     if (StepPlan withLoops = planSteps(system, passes, budget); hasSymmetry(withLoops))
       return withLoops;
@@ -104,7 +108,8 @@ bool hasVariants(const ProgramSystem &system) {
                 [](const ProgramVariable &one) { return one.written && one.written->type.isPadded(); });
 }
 
-/// Only a loop over a large set of flags passes over much. One over a list tries each place anyway.
+/// Returns true if expanded steps run faster than loops. A loop gains only by skipping most flags of a large set, while
+/// a loop over a list tries each element anyway.
 static bool areCopiesQuicker(const ProgramSystem &system) {
   constexpr uint32_t FewFlags = 32;
   return hasVariants(system) && none_of(system.variables, [](const ProgramVariable &one) {

@@ -18,7 +18,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Where two copies first have different steps.
+/// Returns the first statement at which two instances have different transitions, or an invalid range.
 static SMRange firstDifference(const Program &a, const Program &b) {
   for (auto [one, other] : {std::pair(&a, &b), std::pair(&b, &a)})
     for (const ProgramTransition &transition : one->transitions)
@@ -32,12 +32,13 @@ static SMRange firstDifference(const Program &a, const Program &b) {
 
 namespace {
 
-/// So many neighbors in a family, of which each takes the place of the next, and the last that of the first.
+/// A cyclic permutation of `length` adjacent threads of a family. Each takes the place of the next, and the last that
+/// of the first.
 struct FamilyCycle {
   size_t first, length;
 
   ArrayRef<uint32_t> of(const ThreadFamily &family) const { return ArrayRef(family).slice(first, length); }
-  /// What becomes of the identities, if that of the family's first member is `start`.
+  /// Returns the corresponding renaming of thread identities, if the family's first thread has the identity `start`.
   ValueRenaming renaming(int64_t start) const {
     ValueRenaming values;
     for (size_t member : seq(length))
@@ -77,7 +78,7 @@ private:
   Circuit circuit;
   SymmetryProof proof;
   std::vector<Wire> unknowns;
-  Guess proved; ///< What has worked for the last two members of the family.
+  Guess proved; ///< The guess that was proved last for the current family, which the next attempt tries first.
 };
 
 } // namespace
@@ -102,8 +103,9 @@ std::vector<StepSymmetry::Image> TypeGuesser::placesFor(ArrayRef<ThreadFamily> f
   return images;
 }
 
-/// The identities of `count` threads begin with the least value of a site, or with 0 or 1, or end with its greatest.
-/// The copies of one declaration have the same unknowns.
+/// Adds to the map the candidate renamings at each site, with an unknown for each. The identities of `count` threads
+/// may start at the site's least value, at 0 or at 1, or end at its greatest value. Instances of one declaration share
+/// their unknowns.
 void TypeGuesser::addSites(StateMap &map, int64_t count, FamilyCycle cycle) {
   constexpr uint64_t MaxValues = 64;
   unknowns.clear();
@@ -131,7 +133,8 @@ void TypeGuesser::addSites(StateMap &map, int64_t count, FamilyCycle cycle) {
     }
 }
 
-/// Values of the unknowns that meet the demands, except those of one statement. None is true without need.
+/// Returns values for the unknowns that satisfy all demands except those of the statement `without`, with a minimal set
+/// of them true. Returns nullopt if there are none.
 std::optional<TypeGuesser::Guess> TypeGuesser::leastGuess(ArrayRef<SymmetryProof::Demand> demands,
                                                           std::optional<SMLoc> without) {
   CircuitSolver solver(circuit);
@@ -154,7 +157,8 @@ std::optional<TypeGuesser::Guess> TypeGuesser::leastGuess(ArrayRef<SymmetryProof
   return guess;
 }
 
-/// `owner = Me` and `owner < 1` contradict each other. To blame is the one without which most sites hold identities.
+/// Returns the statement to blame for contradictory demands, such as those of `owner = Me` and `owner < 1`. It is the
+/// one whose removal leaves the most sites holding identities.
 SMRange TypeGuesser::culpritAmong(ArrayRef<SymmetryProof::Demand> demands) {
   SMRange culprit = demands.back().statement;
   ptrdiff_t most = -1;
@@ -175,7 +179,7 @@ std::optional<StateMap> TypeGuesser::mapFor(std::vector<StepSymmetry::Image> pla
   return map;
 }
 
-/// It has the sites of `proved`, and the counterparts of the last proof.
+/// Builds the symmetry for a map from the guess `proved` and the counterparts of the last proof.
 std::optional<StepSymmetry> TypeGuesser::symmetryOf(const StateMap &map, ArrayRef<ThreadFamily> families,
                                                     FamilyCycle cycle) const {
   std::optional<StepSymmetry> symmetry = subject.imagesUnder(map, proved);
@@ -208,7 +212,8 @@ bool TypeGuesser::attempt(ArrayRef<ThreadFamily> families, FamilyCycle cycle, As
   failure.isUndecided = circuit.hasGivenUp();
   if (failure.isUndecided || !guess) {
     failure.statement = failure.isUndecided ? proof.statement() : culpritAmong(demands);
-    // The members of a family with several indices may have to move along, and that has not been tried.
+    // In a family with several indices, other threads might have to be permuted too. That was not tried, so the failure
+    // is inconclusive.
     failure.isUndecided |= any_of(system.components, [&](const Program &program) {
       return count(program.name, '[') > 1 && hasStatementAt(program, failure.statement);
     });
@@ -222,8 +227,8 @@ bool TypeGuesser::attempt(ArrayRef<ThreadFamily> families, FamilyCycle cycle, As
   return symmetry.has_value();
 }
 
-/// The last two members have just been exchanged. If the same sites also rotate the family, the other exchanges need
-/// no proofs.
+/// Derives the other swaps of adjacent threads from that of the last two, which was just proved. If the same guess also
+/// proves a rotation of the family, they follow by conjugation, without further proofs.
 void TypeGuesser::addEarlierExchanges(ArrayRef<ThreadFamily> families) {
   const ThreadFamily &family = families.front();
   FamilyCycle all{0, family.size()}, pair{family.size() - 2, 2};
@@ -246,7 +251,8 @@ void TypeGuesser::addEarlierExchanges(ArrayRef<ThreadFamily> families) {
   }
 }
 
-/// Families of one size may share their index, and then move together. These are the sets that are tried.
+/// Returns the sets of families to try permuting together: `family` alone, with each other family of its size, and with
+/// all of these. Families of one size may share their index.
 static std::vector<std::vector<ThreadFamily>> familiesMovingWith(const ThreadFamily &family,
                                                                  ArrayRef<ThreadFamily> families) {
   std::vector<std::vector<ThreadFamily>> companies{{family}};
@@ -259,7 +265,8 @@ static std::vector<std::vector<ThreadFamily>> familiesMovingWith(const ThreadFam
   return companies;
 }
 
-/// Exchanges of neighbors generate all permutations. Where there is none, the copies may form a ring.
+/// Looks for the symmetries of one family. It tries the swaps of adjacent threads, which generate all permutations. If
+/// none holds, it tries a rotation, since the threads may form a ring.
 void TypeGuesser::permute(const ThreadFamily &family, ArrayRef<ThreadFamily> families) {
   std::vector<std::vector<ThreadFamily>> companies = familiesMovingWith(family, families);
   auto succeeds = [&](FamilyCycle cycle, Asymmetry &failure) {
@@ -269,7 +276,8 @@ void TypeGuesser::permute(const ThreadFamily &family, ArrayRef<ThreadFamily> fam
     return working != companies.end();
   };
   proved.clear();
-  // The first identity is also the value of unused places, so its proof is the hardest, and comes last.
+  // Go from the last pair to the first. The first thread's identity is also the value of unused elements, so its proof
+  // is the hardest.
   ptrdiff_t foundBefore = std::ssize(found), failedBefore = std::ssize(failures);
   for (size_t position = family.size() - 1; position-- > 0 && !circuit.hasGivenUp();) {
     uint32_t first = family[position], second = family[position + 1];

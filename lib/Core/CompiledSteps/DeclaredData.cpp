@@ -16,13 +16,14 @@ static bool hasItems(DataType type) {
   return type.isSequence() || type.is(DataType::Kind::Queue);
 }
 
-/// The site of an `int` goes from -Largest to Largest, and all others lie within that.
+/// The domain of the site of an unbounded `int` is -Largest..Largest. All other sites lie strictly within that.
 static constexpr int64_t Largest = 1 << 16;
 
 static std::vector<SmallDomain> sitesOf(DataType type) {
   if (type.hasBounds() && type.low() > -Largest && type.high() < Largest)
     return {{int64_t(type.low()), int64_t(type.high())}};
-  if (type.isScalar() && !type.hasBounds() && sortOf(type) == Sort::integer()) // Its variable may have got a range.
+  // Its variable may have been given a range.
+  if (type.isScalar() && !type.hasBounds() && sortOf(type) == Sort::integer())
     return {{-Largest, Largest}};
   if (type.isSet() || hasItems(type))
     return sitesOf(type.element());
@@ -39,7 +40,8 @@ static std::vector<SmallDomain> sitesOf(DataType type) {
 
 namespace {
 
-/// The variants and sorted sets within a value. Here a slot is the position of a scalar.
+/// Finds the sorted sets within a type, and for each scalar the tags and lengths under which it is unused. Slots here
+/// are positions of scalars within the type.
 struct VariantsOfType {
   explicit VariantsOfType(DataType type) : unused(type.scalarCount()) { add(type, 0); }
 
@@ -50,7 +52,7 @@ struct VariantsOfType {
       add(type.part(part), offset + type.offsetOf(part));
     bool isRow = hasItems(type);
     for (uint32_t slot : seq(isRow ? type.size() : type.slotCount())) {
-      // The variants of a row are its lengths.
+      // A list or queue is treated as having one variant for each length.
       BitVector lacks(isRow ? type.size() + 1 : type.variantCount());
       if (isRow)
         lacks.set(0, slot + 1);
@@ -73,7 +75,7 @@ struct VariantsOfType {
 
 } // namespace
 
-/// Moves the flags of a set whose members undergo a change.
+/// Adds to `change` the permutation of a set's flags that results from applying `inner` to its members.
 static void moveFlags(DataType set, unsigned offset, const SiteChange &inner, SiteChange &change) {
   VariantsOfType variants(set.element());
   for (uint32_t position : seq(set.size())) {
@@ -130,7 +132,8 @@ SiteChange TypedSlots::changeAt(size_t site, ValueRenaming values) const {
 // Variables
 //===----------------------------------------------------------------------===//
 
-/// The type of the variable whose columns come first, if all are there as declared. Otherwise it is that of one column.
+/// Returns the declared type of the source variable that `variables` begins with, if all its columns are present as
+/// declared. Otherwise returns the type of the first column alone.
 static DataType typeOfFirst(ArrayRef<ProgramVariable> variables) {
   const ProgramVariable &first = variables.front();
   ArrayRef<Column> columns = first.written ? first.written->type.columns() : ArrayRef<Column>();
@@ -149,7 +152,8 @@ static DataType typeOfFirst(ArrayRef<ProgramVariable> variables) {
   return first.sort.kind == SortKind::Array ? DataType::array(scalar, first.sort.length) : scalar;
 }
 
-/// Says whether all columns have constants as their initializers.
+/// Sets DeclaredData::Slot::fixed to the initial values of a variable. Returns false, and sets nothing, unless all its
+/// columns have constant initializers within their domains.
 static bool fixInitialValues(const TypedSlots &declared, const ProgramSystem &system,
                              MutableArrayRef<DeclaredData::Slot> slots) {
   std::vector<int64_t> values;

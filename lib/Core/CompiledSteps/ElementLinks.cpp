@@ -16,7 +16,7 @@ namespace tenon {
 
 namespace {
 
-/// Finds the links of one step.
+/// Finds the DataLinks of one step, by visiting its terms.
 struct ElementLinker {
   enum Use : uint32_t { Read = 1, Written, Copied };
 
@@ -30,11 +30,12 @@ struct ElementLinker {
   const ProgramSystem &system;
   const ValueMatching &values;
   const PlaceProof &places;
-  ArrayRef<uint32_t> ranks; ///< The position of each variable within its component, which copies have in common.
+  ArrayRef<uint32_t> ranks; ///< The position of each variable within its component, which is the same in all instances.
   const StaticStep &step;
   uint32_t number;
   StepCases terms;
-  /// The term that is being visited matters only where these are met. That keeps a computed index within its row.
+  /// The conditions under which the current term is evaluated. They keep a computed index within its row of a flattened
+  /// array.
   SmallVector<StepCases::Condition, 8> context = {};
   DenseSet<Term> visited{};
   std::set<DataLink> links = {};
@@ -43,7 +44,8 @@ struct ElementLinker {
 
 } // namespace
 
-/// The variable that a Select or a Store is about. An array that is built anew counts as the variable that gets it.
+/// Returns the array variable that a Select or a Store accesses. An array that is built from scratch counts as the
+/// variable that it is assigned to.
 std::optional<VariableId> ElementLinker::arrayAccessedBy(Term access) const {
   Term array = access->operand(0);
   while (array->op() == TermOp::Store || array->op() == TermOp::IfThenElse)
@@ -64,7 +66,7 @@ void ElementLinker::linkAccess(Term access) {
   std::optional<VariableId> array = arrayAccessedBy(access);
   Term index = access->operand(1);
   bool isFixed = terms.valuesOf(index).size() == 1;
-  // A step may fail just because a computed index has left its row.
+  // Ignore computed indices in a failing step, which may fail precisely because the index is out of range.
   if (!array || (step.fails && !isFixed))
     return;
   Use use = access->op() == TermOp::Select ? Read : Written;
@@ -82,7 +84,8 @@ void ElementLinker::linkAccess(Term access) {
                     });
 }
 
-/// A loop within one step uses all elements, and only this tells which of them belong together.
+/// Links the element that `store` writes to the elements that `source` reads. A loop within one step accesses all
+/// elements, so only these links show which of them belong together.
 void ElementLinker::linkSources(Term store, Term source) {
   auto elementOf = [&](Term access, TermOp op) -> std::optional<KindAndValue> {
     std::optional<VariableId> array = access->op() == op ? arrayAccessedBy(access) : std::nullopt;
@@ -133,7 +136,8 @@ void ElementLinker::visit(Term term) {
 }
 
 void ElementLinker::run() {
-  // All steps wait for an urgent monitor, and what that reads would cover up their own elements.
+  // Skip the conjuncts that wait for an urgent monitor. All steps have them, so their reads would obscure the step's
+  // own elements.
   if (const StaticStep::Part &last = step.parts.back();
       step.parts.size() > 1 && last.component == system.components.size() && last.from != ErrorLocation) {
     Term waits = monitorWaits(system, last.from);

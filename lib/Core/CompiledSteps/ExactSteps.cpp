@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Codes count up from just above the mark, and the numbers from here down get one too.
+/// MarkOfSlot marks a slot that no step reads. Codes for fractions and big numbers lie above it, up to GreatestCode, so
+/// integers in that range need a code too.
 static constexpr int64_t MarkOfSlot = INT64_MIN, GreatestCode = INT64_MIN / 2;
 
 ExactSteps::ExactSteps(const SystemRules &given, bool keepsAll)
@@ -85,7 +86,8 @@ SystemStep FlatStep::at(Place place) const {
   return step;
 }
 
-/// An array that a loop makes is computed once, and not for each element.
+/// Splits an assignment into stores to elements. An array that needs the interpreter, such as the result of a loop,
+/// stays one store, so that it is computed only once.
 void ExactSteps::addStores(FlatStep &flat, VariableId variable, Term value) const {
   TermContext &terms = *system.terms;
   unsigned slot = locationCount + layout.offset(variable), length = value->sort().length;
@@ -202,7 +204,8 @@ std::optional<int64_t> ExactSteps::numberOf(Term term) {
   return codeOf(scalarOf(term));
 }
 
-/// A marked element of an array may be copied onto itself.
+/// Stores a value in a slot, and returns false if it does not fit. A marked array element that is copied onto itself
+/// keeps its mark.
 bool ExactSteps::store(const Rational &value, int64_t &slot) {
   if (slot == MarkOfSlot && value.numerator == MarkOfSlot)
     return true;

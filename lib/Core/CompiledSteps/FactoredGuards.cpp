@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon {
 
 Term GuardFactorizer::disjunctionOf(ArrayRef<ArrayRef<Term>> cases) {
-  // A case that is a disjunction itself may have cases that begin like the others.
+  // Flatten nested disjunctions first, because their cases may share a prefix with the others.
   auto isDisjunction = [](ArrayRef<Term> parts) { return parts.size() == 1 && parts.front()->op() == TermOp::Or; };
   if (cases.size() > 1 && any_of(cases, isDisjunction))
     return factored(

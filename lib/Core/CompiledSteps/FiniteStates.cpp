@@ -114,7 +114,8 @@ const int64_t *FiniteStates::numbersOf(ArrayRef<DataValue> inputs, ArrayRef<int6
   return sent.data();
 }
 
-/// A search needs no state behind a step to ERROR, so that is not compiled.
+/// Computes `next` for a step to ERROR by evaluating its updates. The compiled code lacks them, because searches do not
+/// need that state.
 void FiniteStates::fail(const PackedStep &step, ArrayRef<DataValue> inputs) {
   const PackedLayout &layout = table->layout;
   UnstoredState state;
@@ -137,7 +138,7 @@ void FiniteStates::fail(const PackedStep &step, ArrayRef<DataValue> inputs) {
       field.set(next.data(), field.domain.low);
 }
 
-/// Makes the next state of the present one, unless the inputs are not admitted or a value does not fit.
+/// Computes `next` from `present` by a step. Returns false if the step rejects the inputs or a value does not fit.
 bool FiniteStates::take(const PackedStep &step, ArrayRef<DataValue> inputs) {
   std::fill(next.begin(), next.end(), 0);
   StepRunner::Result result = runner->takeWith(step, numbersOf(inputs), present.data(), next.data());

@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The conditions that one part of the guard has in all steps.
+/// Returns the conjuncts that all steps have in `part`, which selects their guard or their filter.
 static std::vector<Term> commonConditions(ArrayRef<const PackedStep *> steps, PackedCode::Root PackedStep::*part) {
   std::vector<Term> common = steps.empty() ? ArrayRef<Term>() : conjunctsOf(steps.front()->*part);
   for (const PackedStep *step : steps)
@@ -31,8 +31,9 @@ static std::vector<PackedCode::Command> commandsOf(ArrayRef<const PackedStep *> 
   return commands;
 }
 
-/// The scan for the values of a choice that some of the steps may take. The conditions that all of them have mostly
-/// tell that. But a step that fails in front of a choice has no condition on it.
+/// Compiles a scan for the values of a choice that any of the steps may take. Their common `filters` usually suffice.
+/// Otherwise it uses the union of the steps' own scans, as when a step fails before the choice and so has no condition
+/// on it.
 static uint32_t addJointScan(ArrayRef<const PackedStep *> steps, ArrayRef<Term> filters, size_t choice,
                              PackedCode &code) {
   const StepInput &input = steps.front()->source.inputs[choice];
@@ -44,7 +45,8 @@ static uint32_t addJointScan(ArrayRef<const PackedStep *> steps, ArrayRef<Term> 
   return code.narrows(joint) ? joint : common;
 }
 
-/// It leaves the part without code if its steps have choices, and nothing that narrows these down.
+/// Compiles the rules of a part into one routine. The part gets no code if its steps choose among many values that no
+/// scan narrows down.
 void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
   Activity activity("compiling");
   for (uint32_t rule : part.rules)
@@ -84,8 +86,9 @@ const RuleGroup::Part &StepRunner::withFailures(const RuleGroup::Part &part, con
   return whole->second;
 }
 
-/// A rule can be fused if it always has the same steps, and these receive nothing. Its neighbors need the same choices.
-/// A bundle keeps its code when the groups change. With `onlyBundles`, the other rules get none.
+/// Divides the rules into parts, and compiles each fusible part into one routine. A rule can be fused if its steps
+/// depend on no partner and receive no inputs, and rules of one part must have the same choices. The code of bundles is
+/// cached across regroupings. With `onlyBundles`, only they are fused.
 std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles) {
   if (table.plan.namesSteps || table.needsAllLocations || keepsTrails)
     return {{rules}};
@@ -99,7 +102,7 @@ std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const ui
              return step.received().empty() && inputsOf(rule).equals(step.source.inputs);
            });
   };
-  // A slow statement gains nothing from its neighbors, and by itself it can be named in the progress.
+  // Keep a slow statement in a part of its own. It gains nothing from fusion, and progress messages can then name it.
   auto isApart = [&](uint32_t one, uint32_t other) {
     return !table.rules[one].bundle && statementOf(one) != statementOf(other) &&
            (slow.contains(statementOf(one)) || slow.contains(statementOf(other)));

@@ -31,20 +31,20 @@ public:
   GrowthSearch(const ProgramSystem &system, StateRoom room);
   const CompiledSteps &searched() const { return steps; }
   std::optional<GrowingVariable> run(const Budget &budget);
-  /// It is of use only if no variable is forgotten.
+  /// Returns the values that each watched variable had. This is meaningful only if none of them is reset when dead.
   std::map<VariableId, std::set<int64_t>> valuesSeen() const;
 
 private:
   struct Watched {
     VariableId variable;
-    std::vector<BitField> cells; ///< Those that have bits.
+    std::vector<BitField> cells; ///< The variable's fields, except those without bits.
     DenseSet<int64_t> values{};
     int64_t magnitude = 0;
-    size_t lastNewStateStep = 0; ///< The number of the last state that gave it a new value.
+    size_t lastNewStateStep = 0; ///< The number of the last state in which the variable had a new value.
   };
   struct State {
     const uint64_t *words;
-    int age; ///< The steps since a value was new.
+    int age; ///< The number of steps since some variable had a new value.
     bool isExpanded = false;
   };
 
@@ -88,7 +88,7 @@ void GrowthSearch::add(ArrayRef<uint64_t> words, int age) {
   words = words.copy(memory);
   for (Watched &each : watched)
     for (const BitField &cell : each.cells)
-      // A variable that is forgotten has its least value.
+      // Ignore the least value, which a dead variable is reset to.
       if (int64_t value = cell.get(words.data()); value != cell.domain.low && each.values.insert(value).second) {
         each.magnitude = std::max(each.magnitude, std::abs(value));
         lastNewStateStep = each.lastNewStateStep = states.size();
@@ -134,7 +134,7 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
         add({successors.vector(chosen), words}, state.age + 1);
   }
   bool overflows = steps.isIncomplete();
-  // A scratch variable has the values of one that people know.
+  // Prefer a user-visible variable to a scratch variable, which only copies its values.
   const Watched &worst = *std::ranges::max_element(watched, {}, [&](const Watched &each) {
     int64_t weight = overflows ? each.magnitude + 1 : each.values.size();
     return layout.variables[each.variable].isScratch ? weight : 2 * weight;
@@ -148,7 +148,7 @@ std::map<VariableId, std::set<int64_t>> GrowthSearch::valuesSeen() const {
   std::map<VariableId, std::set<int64_t>> values;
   for (const Watched &each : watched) {
     std::set<int64_t> &own = values[each.variable];
-    for (const State &state : drop_begin(states)) // The first one stands before the initial states.
+    for (const State &state : drop_begin(states)) // The zero vector is not a real state.
       for (const BitField &cell : each.cells)
         if (int64_t value = cell.get(state.words); value != cell.domain.low || layout.variables[each.variable].low)
           own.insert(value);

@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The list or sorted set whose length a column of a type has, if any.
+/// Returns the list or sorted set type whose length this column of a type stores, or nullopt for any other column.
 static std::optional<DataType> sequenceOfColumn(DataType type, uint32_t column) {
   if (!type.isPadded())
     return std::nullopt;
@@ -74,7 +74,8 @@ std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variabl
   return variables;
 }
 
-/// Appends a bit for each element of a column of a type.
+/// Appends to `spare` a bit for each element of a column, which is set if the element belongs to a list item beyond the
+/// first `listLength`.
 static void addSpareElements(DataType type, uint32_t column, unsigned listLength, BitVector &spare) {
   uint32_t length = type.columns()[column].length();
   if (!type.isPadded())
@@ -98,8 +99,9 @@ BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength) 
   return spare.size() == variable.sort.length ? spare : BitVector(variable.sort.length);
 }
 
-/// Few runs reach the greatest length, and a guess that is short by one costs a second proof of symmetry. So this short
-/// search always goes on from the state with the longest list, and among those from the latest.
+/// Returns the greatest list length that a short best-first search finds. It always expands the state with the longest
+/// list, and among those the latest. Random walks seldom reach the maximum, and a guess that is too low costs a second
+/// symmetry proof.
 static int64_t longestListOnClimb(CompiledSteps::Generator &generator, unsigned words,
                                   function_ref<int64_t(const uint64_t *)> longestIn) {
   constexpr size_t MaxStates = 2000;
@@ -150,7 +152,7 @@ unsigned CompiledSteps::longestListOnWalks() {
     longest = std::max(longest, longestIn(state.data()));
   }
   longest = std::max(longest, longestListOnClimb(*walker, walked.layout.words(), longestIn));
-  walked.isIncomplete = wasIncomplete; // The search may end before it gets to where the walks have been.
+  walked.isIncomplete = wasIncomplete; // The real search may never reach the states of these walks.
   return static_cast<unsigned>(longest);
 }
 
@@ -158,7 +160,8 @@ bool ListRoom::needsLengthGuess(const ProgramSystem &system) const {
   return proved == 0 && room.items != 0 && hasLongLists(system.variables);
 }
 
-/// To begin again costs more than a few spare places, so a capacity that is nearly used up stays as it is.
+/// Keeps the full capacity if the walks have used at least two thirds of it, because a restart costs more than a few
+/// spare elements.
 void ListRoom::guessLengths(const ProgramSystem &system, CompiledSteps &steps) {
   unsigned capacity = greatestCapacityOf(system), longest = std::max(steps.longestListOnWalks(), 1U);
   proved = 2 * capacity > 3 * longest ? longest : capacity;
@@ -178,8 +181,8 @@ bool ListRoom::growIfOutgrown(const CompiledSteps &steps) {
   return true;
 }
 
-/// A proof may cost twice as much for each further place, so it gets only half as many again. An attempt with nearly
-/// all places would save little, and might still be in vain.
+/// Grows by only a half, because each further element may double the cost of a proof. Near the capacity it jumps to the
+/// full capacity, since another attempt would save little and might still fail.
 void ListRoom::growTowards(unsigned capacity, bool growsSteeply) {
   auto next = [&](unsigned items) { return items + (growsSteeply ? 1 : std::max(items / 2, 1U)); };
   room.items = next(room.items);

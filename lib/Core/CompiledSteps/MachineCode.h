@@ -34,7 +34,8 @@ struct MachineFrame {
   uint64_t *noted = nullptr; ///< The bits that have been read or written.
   KnownResult *known = nullptr;
   uint64_t epoch = 0, loadedAt = 0;
-  uint64_t changedAt[ClocksOfMachine + 1] = {}; ///< Nothing depends on the last clock.
+  /// For each clock, the epoch of its last change. No result depends on the last clock.
+  uint64_t changedAt[ClocksOfMachine + 1] = {};
   size_t outcomesLeft = 0;
   int64_t roundsLeft = 0;
   Work work = 0; ///< The machine adds its work here.

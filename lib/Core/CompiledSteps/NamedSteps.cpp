@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Appends the first `count` elements of an array. The text must not depend on how they were computed.
+/// Appends the first `count` elements of an array to `key`, as text that is the same for fast and exact evaluation.
 static void spellElements(PackedCode::Root array, int64_t count, PackedMachine &machine, SmallVectorImpl<char> &key) {
   raw_svector_ostream text(key);
   std::optional<DataValue> exact;
@@ -33,7 +33,8 @@ static void spellElements(PackedCode::Root array, int64_t count, PackedMachine &
   }
 }
 
-/// The row ends with a number for each of its arrays, which says how many elements are in use.
+/// Appends the values of a fairness duty to `key`. After the values, `row` has one count for each array among them,
+/// which says how many of its elements are in use.
 static void spellDuty(ArrayRef<PackedCode::Root> row, PackedMachine &machine, SmallVectorImpl<char> &key) {
   auto isArray = [](PackedCode::Root value) { return value.term->sort().kind == SortKind::Array; };
   size_t arrays = count_if(row, isArray);
@@ -51,7 +52,8 @@ static void spellDuty(ArrayRef<PackedCode::Root> row, PackedMachine &machine, Sm
   }
 }
 
-/// The step is loaded. All that its name depends on is touched, so the name can be remembered with the outcome.
+/// Returns the action that names the loaded step (StepPlan::namesSteps), and registers it if it is new. All bits that
+/// the name depends on are marked as touched, so the action can be cached with the outcome.
 Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
   bool changesReader = false;
   for (auto [word, bits] : enumerate(step.bitsOfReader))
@@ -83,7 +85,7 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
 }
 
 Action StepRunner::nameWithImages(Action plain, ArrayRef<uint32_t> symmetries) {
-  // No address of a step is odd, so the key differs from those of nameOf().
+  // Start with an odd byte, so that the key differs from those of nameOf(), which start with an aligned address.
   SmallString<64> key("\1");
   key += StringRef(reinterpret_cast<const char *>(&plain), sizeof(plain));
   key += StringRef(reinterpret_cast<const char *>(symmetries.data()), symmetries.size() * sizeof(uint32_t));
@@ -134,7 +136,7 @@ std::function<void(const uint64_t *, SmallVectorImpl<char> &)> CompiledSteps::ke
       [code, roots, machine = PackedMachine(table->layout)](const uint64_t *state, SmallVectorImpl<char> &key) mutable {
         machine.load(code, state, nullptr);
         for (PackedCode::Root root : roots) {
-          // A small number may come of a computation with long ones.
+          // If the machine cannot give the number in 64 bits, evaluate it exactly and clamp it.
           SmallString<16> spelled;
           machine.appendKey(root, spelled);
           int64_t number = 0;

@@ -8,7 +8,7 @@ namespace tenon {
 
 static constexpr Work WorkOfElement = 4;
 
-/// How many spare elements lie side by side from this position on, upwards or downwards.
+/// Returns the number of consecutive spare elements (those without bits) from this position on, upward or downward.
 static int64_t spareRunAt(const BitVector &spare, int64_t position, bool isUpwards) {
   if (position < 0 || position >= spare.size() || !spare[position])
     return 0;
@@ -18,8 +18,9 @@ static int64_t spareRunAt(const BitVector &spare, int64_t position, bool isUpwar
   return (next < 0 ? int64_t(spare.size()) : next) - position;
 }
 
-/// Gives each of `count` positions from `at` on the element that lies `shift` further, in an order in which none is
-/// overwritten before it is read. It skips those where both are spare, and returns how many it has moved.
+/// Copies to each of the `count` positions from `at` on the element `shift` positions further, in an order that is safe
+/// for overlap, like memmove(). It skips positions where both elements are spare, and returns the number of elements
+/// copied.
 template <typename Read, typename Write>
 static int64_t moveElements(int64_t length, int64_t at, int64_t count, int64_t shift, Read read, Write write,
                             const BitVector *spare) {
@@ -54,7 +55,7 @@ int64_t PackedMachine::elementOf(const ArrayBuffer *buffer, int64_t position) {
   }
 }
 
-/// The least position up to `last` at which a buffer of truth values may be true, or else a greater number.
+/// Returns the least position from `from` to `last` at which a Boolean buffer may be true, or else a greater number.
 int64_t PackedMachine::nextInBuffer(const ArrayBuffer &buffer, int64_t from, int64_t last) {
   int64_t ofBase = buffer.base == ArrayBuffer::Base::Variable ? nextFlag(buffer.number, from, last)
                    : buffer.number != 0                       ? from
@@ -76,7 +77,7 @@ void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) 
     for (int64_t at = nextInBuffer(buffer, 0, length - 1); at < length; at = nextInBuffer(buffer, at + 1, length - 1))
       writeBase(at);
   } else if (!isOwn) {
-    // Where neither has bits, the variable needs no store if its fixed elements are those of the base.
+    // Skip the spare elements at the end if the variable and the buffer's base have the same padding there.
     bool isFilled = buffer.base == ArrayBuffer::Base::Filled;
     const PackedLayout::Room &room = layout.rooms[variable];
     bool isSame =
@@ -85,7 +86,7 @@ void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) 
     for (int64_t position = 0; position < (isSame ? room.end : length); ++position)
       writeBase(position);
   }
-  // A list has room only for what it has in the end.
+  // Clear flags before setting others, because a set that is stored as a list may only have room for its final members.
   for (bool isSet : {false, true})
     for (auto [position, value] : buffer.changes())
       if ((value != 0) == isSet)
@@ -93,7 +94,8 @@ void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) 
   work += WorkOfElement * buffer.changes().size();
 }
 
-/// Does what moveElements() would by one shift of bits, and says whether it has. Most lists are short enough for that.
+/// Does the work of moveElements() with a single shift if all elements lie in one word, as in most lists. Returns false
+/// if they do not.
 bool PackedMachine::moveWithinWord(VariableId variable, int64_t at, int64_t count, int64_t shift) {
   const PackedLayout::Room &room = layout.rooms[variable];
   if (!room.isEven || at < 0 || count > room.end - at || shift < -at || shift > room.end - at - count)

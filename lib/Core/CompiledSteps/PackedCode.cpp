@@ -27,7 +27,7 @@ std::vector<DataValue> PackedCode::inputValues(const int64_t *sent) const {
 }
 
 bool PackedCode::fitsRegisters(Term term) const {
-  constexpr unsigned MaxWidth = 32; // A shift must fit before it wraps around.
+  constexpr unsigned MaxWidth = 32; // A shifted value must fit into 64 bits before it is truncated.
   bool isArray = term->sort().kind == SortKind::Array;
   Sort sort = isArray ? term->sort().elementSort() : term->sort();
   if (sort.kind == SortKind::Real || (sort.kind == SortKind::Bits && sort.width > MaxWidth))
@@ -37,9 +37,9 @@ bool PackedCode::fitsRegisters(Term term) const {
   return knowsInputs || !isArray || term->op() != TermOp::Variable || term->variable() < FirstInput;
 }
 
-/// The operands have their usages already.
+/// Computes the Usage of a term whose operands have been analyzed, and marks these as shared or loop-invariant.
 PackedCode::Usage PackedCode::analyze(Term term) {
-  constexpr uint16_t MaxDepth = 500; // The compiler recurses, and so do routines.
+  constexpr uint16_t MaxDepth = 500; // Limits the recursion of the compiler and of the routines.
   if (term->op() == TermOp::Index)
     return {.clocks = uint32_t(2) << indexCount++ % (Clocks - 1),
             .argument = registerCount++,
@@ -55,7 +55,7 @@ PackedCode::Usage PackedCode::analyze(Term term) {
   for (Term operand : term->operands()) {
     const Usage &part = usageOf(operand);
     usage.depth = std::clamp<uint16_t>(part.depth + 1, usage.depth, MaxDepth);
-    // A result only asks for its loop, which has a routine of its own.
+    // A Result does not add the weight of its loop, which has its own routine.
     usage.weight = SaturatingAdd<uint8_t>(usage.weight, term->op() == TermOp::Result ? 0 : part.weight);
     usage.clocks |= part.clocks & 1;
   }

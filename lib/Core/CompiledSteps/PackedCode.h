@@ -154,10 +154,11 @@ private:
   std::vector<SmallDomain> domains;
   std::vector<Instruction> instructions;
   std::vector<Routine> routines;
-  Translation translations[2]; ///< The second one records the accessed bits.
-  std::vector<Scan> scans;     ///< Empty if there are no loops.
+  Translation translations[2]; ///< The machine code without and with recording of accessed bits.
+  std::vector<Scan> scans; ///< The scans, indexed by their numbers. Empty if there are no loops.
+  /// Register 0 stands for unused operands and results.
   uint32_t registerCount = 1,
-           indexCount = 0; ///< Register 0 stands for unused operands and results.
+           indexCount = 0;
   llvm::SmallDenseMap<Term, Usage, 16> usages;
   uint32_t bufferCount = 0;
   llvm::DenseMap<std::tuple<uint32_t, unsigned, Term>, uint32_t> assignments;

@@ -6,7 +6,7 @@
 
 namespace tenon {
 
-/// Those bits from `first` to `last` that are in the word of `first`.
+/// Returns the mask of the bits from `first` to `last` that lie in the same word as `first`.
 static uint64_t bitsWithinWord(uint64_t first, uint64_t last) {
   return UINT64_MAX << first % 64 & UINT64_MAX >> (last / 64 == first / 64 ? 63 - last % 64 : 0);
 }

@@ -62,7 +62,7 @@ PackedLayout::PackedLayout(const ProgramSystem &system, StateRoom wanted, const 
       if (variable.component == component)
         addVariable(id);
   }
-  if (system.monitor) // ERROR is -1.
+  if (system.monitor) // The monitor's ERROR is stored as -1.
     locations.push_back(fieldFor({-1, std::ssize(system.monitor->program.locations) - 1}));
 }
 

@@ -47,10 +47,11 @@ struct PackedLayout {
   llvm::ArrayRef<ProgramVariable> variables;
   RowLayout rows;
   BitField hasBegun;               ///< This field is 0 only in the zero vector, the state before the initial ones.
-  std::vector<BitField> locations; ///< As in a Place.
-  std::vector<BitField> cells;     ///< Indexed as in a row. The cells of a variable that isListed() have no bits.
-  std::vector<PackedFlags> flags;  ///< By variable.
-  std::vector<Room> rooms;         ///< By variable.
+  std::vector<BitField> locations; ///< The location field of each component, with the monitor last.
+  /// The field of each scalar, in RowLayout order. It has no bits if the variable isListed().
+  std::vector<BitField> cells;
+  std::vector<PackedFlags> flags; ///< For each variable, its representation as a set of flags, if it is one.
+  std::vector<Room> rooms; ///< The space of each variable.
   bool isShortened = false;        ///< True if some variable lacks room for some of its values.
   std::vector<uint64_t> ends{0};   ///< The highest bit of each field.
 };

@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The loops of one step may take so many values in one state, which takes about a second. The interpreter is slower.
+/// The limit on the loop iterations of one step in one state, which take about a second. TermInterpreter is slower, and
+/// gets a lower limit.
 static constexpr int64_t MaxRounds = int64_t(1) << 26, MaxSlowRounds = MaxRounds / 32;
 static constexpr Work WorkOfScan = 8, WorkOfSlowNumber = 100;
 
@@ -28,7 +29,7 @@ static std::optional<int64_t> smallPower(int64_t base, int64_t exponent) {
   return result;
 }
 
-/// This is applyScalar() for small numbers.
+/// Applies an operator like applyScalar(), but on 64-bit numbers. Gives up on overflow.
 int64_t PackedMachine::combine(TermOp op, unsigned width, int64_t a, int64_t b) {
   switch (op) {
   case TermOp::Minimum:
@@ -116,7 +117,8 @@ static bool isInside(int64_t position, int64_t length) {
   return static_cast<uint64_t>(position) < static_cast<uint64_t>(length);
 }
 
-/// These instructions are kept out of the loop of runFrom(), which then has its variables in the processor's registers.
+/// Runs one of the rare instructions. Keeping them out of runFrom() lets the compiler keep that loop's variables in
+/// registers.
 LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRare(const Instruction &instruction) {
   int64_t a = registers[instruction.a], &result = registers[instruction.to];
   uint32_t b = instruction.b;
@@ -151,13 +153,14 @@ LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRare(const Instruction &instructi
     giveUp();
     break;
   default:
-    // After the machine has given up, a register may name a buffer that does not exist.
+    // Skip array instructions once the machine has given up, because a register may then name a nonexistent buffer.
     if (isExact)
       runOnArrays(instruction);
   }
 }
 
-/// It runs to the end of the routine, or else one instruction, for which it says whether a test has held.
+/// Interprets instructions up to the end of the routine, and returns its result. With `IsSingle`, it runs only one
+/// instruction, and returns whether its test held.
 template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next) {
   int64_t *r = registers;
   for (Work done = 1;; ++done) {
@@ -230,7 +233,7 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
         break;
       [[fallthrough]];
     case Opcode::Return:
-      // Hosts without machine code have to count the same work.
+      // Count the same work as machine code would, so that results do not depend on the host.
       work += !recordsAccesses && code->translations[0].isMade ? done : WorkOfInstruction * done;
       return r[i.a];
     default:
@@ -264,9 +267,11 @@ int64_t PackedMachine::run(uint32_t routine) {
 // Scans
 //===----------------------------------------------------------------------===//
 
-/// The least position up to `last` at which an array of truth values may be true, or else a greater number.
+/// Returns the least position from `from` to `last` at which a Boolean array variable may be true, or else a greater
+/// number.
 int64_t PackedMachine::nextFlag(VariableId variable, int64_t from, int64_t last) {
-  // The column of a list is mostly empty, and another part of the scan knows its length.
+  // Test only a few elements of a list's column. It is mostly unused, and another part of the scan knows the list's
+  // length.
   constexpr int64_t FewItems = 8;
   int64_t found = std::max<int64_t>(from, 0), end = std::min(last, layout.rooms[variable].end - 1);
   if (found <= end && layout.flags[variable].length != 0)
@@ -326,7 +331,7 @@ int64_t PackedMachine::nextCandidate(uint32_t number, int64_t from, int64_t last
       least = std::min(least, nextCandidate(part, from, least - 1));
     return least;
   }
-  // What the machine cannot compute rules nothing out.
+  // If the machine cannot compute the scan's operands, accept the value.
   bool wasExact = std::exchange(isExact, true);
   int64_t found = nextOfLeaf(scan, from, last);
   return std::exchange(isExact, wasExact) ? found : from;
@@ -387,7 +392,7 @@ DataValue PackedMachine::variableIn(VariableId variable, const uint64_t *from) {
 
 DataValue PackedMachine::evaluateExactly(Term term) {
   for (Term part : subtermsOf(term))
-    work += WorkOfSlowNumber * (2 + (part->op() == TermOp::Store ? 0 : part->sort().length / 8)); // It copies nothing.
+    work += WorkOfSlowNumber * (2 + (part->op() == TermOp::Store ? 0 : part->sort().length / 8)); // Stores are cheap.
   auto given = [&](VariableId id) {
     return id < FirstInput ? variableIn(id, state) : code->inputValues(inputs)[id - FirstInput];
   };
@@ -412,7 +417,8 @@ void PackedMachine::appendKey(PackedCode::Root value, SmallVectorImpl<char> &byt
   isExact = value.term->sort().kind != SortKind::Array;
   int64_t number = isExact ? demand(value.routine) : 0;
   if (!isExact) {
-    // Duties are told apart by these bytes, so they must not depend on how a number was computed.
+    // Fairness duties are identified by these bytes, so a small number must get the same key from fast and exact
+    // evaluation.
     DataValue exact = evaluateExactly(value.term);
     if (exact.sort.kind == SortKind::Array || !SmallDomain{INT64_MIN, INT64_MAX}.contains(exact.scalar()))
       return append_range(bytes, "~" + printValue(exact) + ";");

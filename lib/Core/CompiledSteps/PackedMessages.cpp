@@ -47,8 +47,8 @@ std::vector<DataValue> MessageReader::values() {
   return message;
 }
 
-/// Visits all numbers but those in the free places of long lists, each column from its front. It is false if the
-/// machine cannot compute one.
+/// Visits all scalars of the message except the unused elements of long lists, each column in ascending order. Returns
+/// false if the machine cannot compute one.
 bool MessageReader::forEachUsed(Visit visit) {
   size_t next = 0;
   for (const DataType *part = parts.begin(); next < row.size(); ++part)
@@ -63,7 +63,7 @@ bool MessageReader::forEachUsed(Visit visit) {
   return true;
 }
 
-/// The same for one of the values of a type that lie side by side in the columns from `column` on.
+/// Visits the used scalars of one value of a type. The value is stored at `position` in the columns from `column` on.
 bool MessageReader::forEachUsed(DataType type, size_t column, uint64_t position, Visit visit) {
   if (type.isScalar())
     return read(column, position, visit).has_value();

@@ -21,19 +21,19 @@ static bool copiesToFront(Term copy) {
   return isConstant(at) && at->constant().numerator == 0;
 }
 
-/// The code has analyzed all terms that it is given.
+/// Derives a scan for one index from conditions. The PackedCode must have analyzed all terms that are passed to it.
 class PackedCode::ScanBuilder {
 public:
   using Form = Scan::Form;
 
-  /// `isKnown` says whether a term has its value before the index has one.
+  /// `isKnown` returns true for terms that can be evaluated before the index has a value.
   ScanBuilder(PackedCode &code, Term index, function_ref<bool(Term)> isKnown,
               std::optional<int64_t> sample = std::nullopt)
       : code(code), index(index), isKnown(isKnown), sample(sample) {}
 
-  /// The scan for the values with which a condition may be as wanted.
+  /// Returns a scan for the index values with which the condition may have the `wanted` truth value.
   uint32_t of(Term condition, bool wanted);
-  /// The same for a conjunction, which has the form All, or for a disjunction.
+  /// Like of(), but all (Form::All) or some (Form::Some) of the conditions must have the `wanted` truth value.
   uint32_t ofJunction(Form form, ArrayRef<Term> conditions, bool wanted);
 
 private:
@@ -41,21 +41,23 @@ private:
   uint32_t ofOperator(Term condition, bool wanted);
   uint32_t leaf(Form form, Term sum, Term other, int64_t shift);
   uint32_t ofOthers(Term array, Term position, Term constant);
-  /// `left + gap <= right`
+  /// Returns a scan for `left + gap <= right`.
   uint32_t order(Term left, Term right, int64_t gap) {
     return join(Form::All, {leaf(Form::AtMost, left, right, gap), leaf(Form::AtLeast, right, left, -gap)});
   }
 
-  static constexpr unsigned MaxDepth = 8; ///< A scan is a tree, and may be exponential in a term with shared parts.
+  static constexpr unsigned MaxDepth = 8; ///< Limits the scan, a tree that may be exponential in a term with sharing.
 
   PackedCode &code;
   Term index;
   function_ref<bool(Term)> isKnown;
-  std::optional<int64_t> sample; ///< It is set while a known condition would settle the whole for every value.
+  /// The only value to accept where a known condition alone satisfies the whole, for any index value.
+  std::optional<int64_t> sample;
   unsigned depth = 0;
 };
 
-/// It asks for nothing unless `sum` is the index plus known terms, and `other` is known.
+/// Returns a scan that relates `sum` to `other`. It accepts every value unless `sum` is the index plus known terms, and
+/// `other` is known.
 uint32_t PackedCode::ScanBuilder::leaf(Form form, Term sum, Term other, int64_t shift) {
   ArrayRef<Term> summands = sum->op() == TermOp::Add ? sum->operands() : ArrayRef(sum);
   if (count(summands, index) != 1 || !isKnown(other) ||
@@ -68,14 +70,14 @@ uint32_t PackedCode::ScanBuilder::leaf(Form form, Term sum, Term other, int64_t 
   return form == Form::Shifted && scan.parts.empty() ? scan.subject : code.addScan(std::move(scan));
 }
 
-/// The scan for the positions at which an array may have another element than a constant. It skips the free places of
-/// a list.
+/// Returns a scan for the index values with which `array[position]` may differ from the constant. This skips the unused
+/// elements of a list.
 uint32_t PackedCode::ScanBuilder::ofOthers(Term array, Term position, Term constant) {
   SaveAndRestore deeper(depth, depth + 1);
   if (depth > MaxDepth || !SmallDomain{INT32_MIN, INT32_MAX}.contains(constant->constant()))
     return 0;
   auto number = static_cast<int64_t>(constant->constant().numerator);
-  // A leaf compares with a term, and the constant is the one at hand.
+  // Builds a scan for `position < end`. A leaf needs a term to compare with, so this uses `constant` with an offset.
   auto below = [&](int64_t end) { return leaf(Form::AtMost, position, constant, number + 1 - end); };
   ArrayRef<Term> parts = array->operands();
   auto ofPart = [&](unsigned part) { return ofOthers(parts[part], position, constant); };
@@ -103,8 +105,8 @@ uint32_t PackedCode::ScanBuilder::ofOthers(Term array, Term position, Term const
   }
 }
 
-/// A junction with one unknown part adds no depth, because the tree does not fork there. A step that can fail behind
-/// each of its choices has a long chain of these.
+/// A junction with only one unknown part does not count toward MaxDepth, because the scan does not branch there. A step
+/// that can fail after each of its choices has a long chain of such junctions.
 uint32_t PackedCode::ScanBuilder::ofJunction(Form form, ArrayRef<Term> conditions, bool wanted) {
   size_t unknown = count_if(conditions, [&](Term part) { return !isKnown(part); });
   SaveAndRestore deeper(depth, depth + (unknown > 1));
@@ -209,7 +211,7 @@ uint32_t PackedCode::scanOfLoop(Term binder) {
   return scan == 0 && binder->op() == TermOp::Exists ? builder.of(parts.body, true) : scan;
 }
 
-/// The scan for the positions at which an array of truth values may be true.
+/// Returns a scan for the positions at which a Boolean array may be true.
 uint32_t PackedCode::scanOfMembers(Term array) {
   using Form = Scan::Form;
   Usage &usage = usageOf(array);

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether both can be enabled as far as the locations tell, and conflict then.
+/// Returns true if the two steps conflict, and their locations allow both to be enabled at once.
 static bool mayCollide(const StaticStep &a, const StaticStep &b) {
   for (const StaticStep::Part &one : a.parts)
     for (const StaticStep::Part &other : b.parts)
@@ -26,7 +26,7 @@ static bool mayCollide(const StaticStep &a, const StaticStep &b) {
 
 namespace {
 
-/// Which locations of a component lead to which, in no or more steps.
+/// The reflexive transitive closure of some moves between the locations of one component.
 class LocationPaths {
 public:
   explicit LocationPaths(size_t count) : targets(count, BitVector(count)) {
@@ -47,7 +47,8 @@ private:
 
 } // namespace
 
-/// A step that is on no cycle of one of its parts cannot recur, and so closes no cycle of the others.
+/// Breaks the cycles of one component at a time. A step that is on no remaining cycle of one of its components cannot
+/// repeat forever, so it is ignored for the later components.
 BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &reductions) {
   ArrayRef<StaticStep> steps = reductions.steps;
   BitVector advances(steps.size(), true), mayRecur(steps.size());
@@ -136,7 +137,7 @@ StepFacts::StepFacts(const StepTable &table, const StepReductions &reductions)
     for (auto [condition, slots] : enumerate(reads))
       if (source.access.writes.anyCommon(slots))
         step.gives.push_back(ledAt.size() + condition);
-    // The steps of a rule are computed together.
+    // Treat the steps of one rule as conflicting, because they are always generated together.
     for (uint32_t other = 0; other < number; ++other)
       if (step.rule == steps[other].rule || mayCollide(source, reductions.steps[other])) {
         step.conflicts.push_back(other);
@@ -154,7 +155,7 @@ PersistentSteps::PersistentSteps(const StepTable &steps, const StepFacts &shared
       own(shared.steps.size()), reachable(shared.ledAt.size() + shared.conditions.size()),
       possible(shared.steps.size()) {}
 
-/// It begins `reachable` with the facts that hold.
+/// Finds the enabled steps of a state, and initializes `reachable` with the facts that hold there.
 void PersistentSteps::findEnabled(const uint64_t *state) {
   size_t words = table.layout.words(), stations = facts.ledAt.size();
   machine.load(facts.code, state, nullptr);
@@ -179,7 +180,8 @@ void PersistentSteps::findEnabled(const uint64_t *state) {
         enabled.push_back(step);
 }
 
-/// Says whether there are several. The last of 64 takes all that is left.
+/// Partitions the enabled steps into at most 64 seeds, of which the last takes all that remain. Returns true if there
+/// are several, and one of them has an advancing step.
 bool PersistentSteps::findSeeds() {
   seeds.clear();
   for (uint32_t step : enabled)

@@ -77,7 +77,7 @@ private:
   std::vector<uint8_t> conditions; ///< Whether each condition holds in `last`.
   std::vector<uint32_t> enabled, pending, rules;
   std::vector<Seed> seeds;
-  std::vector<Seeds> own; ///< By step: its seed, if it is enabled.
+  std::vector<Seeds> own; ///< For each step, the bit of its seed, or 0 if the step is disabled.
   /// For each fact and each step, the seeds without whose steps the system may reach it.
   std::vector<Seeds> reachable, possible;
 };

@@ -15,10 +15,10 @@ static uint64_t mixedColor(uint64_t a, uint64_t b) {
   constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
   uint64_t color = (a * GoldenRatio ^ a >> 29) + b + 1;
   color = (color ^ color >> 32) * GoldenRatio;
-  return (color ^ color >> 29) >> 1; // The greatest numbers are special keys of tables.
+  return (color ^ color >> 29) >> 1; // DenseMap reserves the greatest keys.
 }
 
-/// A color for the graph of a program and the kinds of its steps, without any names and terms.
+/// Returns a hash of a program's control graph and the kinds of its actions, ignoring names and terms.
 static uint64_t colorOfShape(const Program &program) {
   uint64_t color = 0;
   for (const ProgramTransition &transition : program.transitions)
@@ -46,7 +46,8 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
   for (auto [component, program] : enumerate(system.components))
     if (!program.isBuffer && !program.transitions.empty())
       byText[{plain.components[component], program.transitions.front().range.Start.getPointer()}].push_back(component);
-  // Components that were written one by one are copies if they have one shape. The text of the first stands for all.
+  // Components with separate definitions also count as copies if they have the same shape. The statements of the first
+  // one then stand for those of all.
   MapVector<uint64_t, std::vector<uint32_t>> byShape;
   std::vector<const Program *> texts(count);
   for (std::vector<uint32_t> &members : make_second_range(byText))
@@ -61,7 +62,7 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
       for (uint32_t member : classes.emplace_back(std::move(members)))
         texts[member] = &system.components[classes.back().front()];
 
-  // The steps of copies are told apart by their statements, which are numbered as they turn up.
+  // Color each step of a copy by its statements, which are numbered in order of first occurrence.
   DenseMap<const char *, uint64_t> statements;
   for (const StaticStep &step : steps) {
     uint64_t &color = plain.steps.emplace_back(step.fails);
@@ -74,7 +75,7 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
 }
 
 PlaceMatching PlaceMatching::linkedBy(ArrayRef<DataLink> given) const {
-  constexpr unsigned Rounds = 3; // More would only spare some attempts.
+  constexpr unsigned Rounds = 3; // More refinement would only save a few failed attempts.
   PlaceMatching result = *this;
   std::map<KindAndValue, uint32_t> positions;
   for (const DataLink &link : given)
@@ -109,7 +110,7 @@ PlaceMatching::Colors PlaceMatching::colorsFor(ArrayRef<uint32_t> threads) const
   return colors;
 }
 
-/// Sums do not depend on the order of their parts.
+/// Performs one iteration of color refinement. The colors of neighbors are summed, so their order does not matter.
 PlaceMatching::Colors PlaceMatching::refined(const Colors &colors) {
   Colors next = colors;
   work += links.size() + 2 * steps.size() + colors.locations.size();
@@ -135,7 +136,7 @@ PlaceMatching::Colors PlaceMatching::refined(const Colors &colors) {
   return next;
 }
 
-/// The positions of each color in both lists, unless some color is more frequent in one.
+/// Returns for each color its positions in both lists, or nullopt if some color occurs more often in one.
 static std::optional<decltype(PlaceMatch::steps)> groupedByColor(ArrayRef<uint64_t> from, ArrayRef<uint64_t> to) {
   decltype(PlaceMatch::steps) groups;
   SmallDenseMap<uint64_t, size_t, 16> numbers;
@@ -163,9 +164,10 @@ static std::optional<std::vector<uint32_t>> matchedByColor(ArrayRef<uint64_t> fr
   return images;
 }
 
-/// Refines both for as long as their difference spreads. It is false if they turn out not to have the same colors.
+/// Refines both colorings until the number of steps in which they differ is stable. Returns false if their multisets of
+/// step colors differ.
 bool PlaceMatching::settle(Colors &before, Colors &after) {
-  constexpr unsigned QuietRounds = 2, MaxRounds = 64; // Each carries the colors over one more step.
+  constexpr unsigned QuietRounds = 2, MaxRounds = 64; // Each iteration spreads colors by one step.
   size_t known = 0;
   for (unsigned round = 0, quiet = 0; round < MaxRounds && quiet < QuietRounds; ++round) {
     before = refined(before);
@@ -183,7 +185,8 @@ bool PlaceMatching::settle(Colors &before, Colors &after) {
   return true;
 }
 
-/// What has the same color both times need not move, and gets a color of its own. Says whether any had shared one.
+/// Gives a unique color to each node that has the same color in both colorings, which maps it to itself. Returns true
+/// if this has split a color class.
 static bool pinUnmoved(std::vector<uint64_t> &before, std::vector<uint64_t> &after) {
   SmallDenseMap<uint64_t, size_t, 16> counts;
   bool hasSplit = false;
@@ -213,7 +216,7 @@ std::optional<PlaceMatch> PlaceMatching::matchOf(const Colors &before, const Col
   PlaceMatch match{{}, std::move(*groups)};
   for (auto [number, image] : zip(numbers, *renamed))
     match.numbers.emplace_back(number, numbers[image]);
-  auto locationsOf = [&](const Colors &colors, size_t component) { // Only the monitor is ever stored in ERROR.
+  auto locationsOf = [&](const Colors &colors, size_t component) { // Only the monitor's include ERROR.
     return ArrayRef(colors.locations)
         .take_front(firstLocation[component + 1])
         .drop_front(firstLocation[component] + (component < system.components.size()));

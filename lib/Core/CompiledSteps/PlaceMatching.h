@@ -28,7 +28,7 @@ struct DataLink {
 
 /// A guessed symmetry, as far as the graph of steps determines it.
 struct PlaceMatch {
-  std::vector<StepSymmetry::Image> images; ///< By component, with the monitor last.
+  std::vector<StepSymmetry::Image> images; ///< The image of each component, with the monitor last.
   /// Pairs of equally long lists of steps. Each step of the first list should have its counterpart in the second.
   std::vector<std::pair<llvm::SmallVector<uint32_t, 2>, llvm::SmallVector<uint32_t, 2>>> steps;
   std::vector<std::pair<KindAndValue, KindAndValue>> numbers = {}; ///< The numbers of the links, each with its image.
@@ -36,7 +36,7 @@ struct PlaceMatch {
 
 class PlaceMatching {
 public:
-  /// The arguments must outlive it.
+  /// The arguments must outlive this object.
   PlaceMatching(const ProgramSystem &source, llvm::ArrayRef<StaticStep> all);
 
   /// Returns the same graph with these links added. Its classes have only copies that are linked alike, smallest first.
@@ -73,7 +73,7 @@ private:
   std::vector<size_t> firstLocation; ///< The node of each component's ERROR, and then the number of nodes.
   std::vector<std::vector<uint32_t>> classes;
   size_t sameSourceClassCount = 0;   ///< The number of leading classes whose members share a source text.
-  std::vector<KindAndValue> numbers; ///< Sorted.
+  std::vector<KindAndValue> numbers; ///< The numbers that the links mention, sorted.
   std::vector<Link> links;
   Colors plain;
 };

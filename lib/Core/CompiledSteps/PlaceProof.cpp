@@ -112,7 +112,9 @@ bool PlaceProof::keepsRest(SlotImages images) const {
   });
 }
 
-/// Dead variables must stay at their least values, and what exempts a live one must be kept too.
+/// Returns true if the map takes the live variables at a location to those at its image, and preserves their bounds.
+/// Dead variables then stay at their least values. A slot that an exemption of a live variable depends on must be live
+/// too.
 bool PlaceProof::keepsVariables(SlotImages images, uint32_t component, Location location) const {
   uint32_t target = images[component].slot;
   Location there = imageOf(images, component, location);
@@ -156,7 +158,7 @@ bool PlaceProof::preservesLocations(const StepSymmetry &symmetry) const {
                                                             images[system.variables[owners[slot]].component].slot;
     if (!isOfItsKind || !isSameDomain(domains[slot], domains[image.slot]) || !permutesValues(image, domains[slot]))
       return false;
-    // The map can only be undone if the image still shows which values were exempt.
+    // A slot that an exemption depends on must not be renamed itself, or the map might not be invertible.
     if (any_of(image.exemptions, [&](const StepSymmetry::Exemption &exemption) {
           return exemption.slot >= locations && !images[exemption.slot].values.empty();
         }))

@@ -9,7 +9,7 @@ namespace tenon {
 
 class PlaceProof {
 public:
-  /// The arguments must outlive it.
+  /// The arguments must outlive this object.
   PlaceProof(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers);
 
   /// Returns true if the images permute the states, and preserve violations, valid end states, live variables and
@@ -24,7 +24,7 @@ public:
   /// Returns the variable that a slot belongs to. The slot must not be a location.
   VariableId variableOf(unsigned slot) const { return owners[slot]; }
 
-  const std::vector<SmallDomain> domains; ///< By slot.
+  const std::vector<SmallDomain> domains; ///< The domain of each slot.
 
 private:
   bool keepsRest(llvm::ArrayRef<StepSymmetry::Image> images) const;

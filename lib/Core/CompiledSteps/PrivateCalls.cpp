@@ -18,7 +18,8 @@ static StepAccess accessOfOthers(uint32_t component, const StepSlots &slots, Arr
   return others;
 }
 
-/// The condition under which none of the steps of one call conflicts with the others.
+/// Returns a condition on the caller's counters under which no step of the call conflicts with the accesses in
+/// `others`.
 static Term privateWhen(const ProgramSystem &system, StepSlots &slots, ArrayRef<StaticStep> call,
                         const StepAccess &others) {
   TermContext &terms = *system.terms;
@@ -89,7 +90,8 @@ PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, Arr
         if (system.variables[update.variable].component != leader.first)
           found.changed.push_back(update.variable);
     }
-    // Another thread cannot disable a start or a join, but it can enable one.
+    // Starting or joining a thread is private only once it is enabled: another thread cannot disable it, but can enable
+    // it.
     if (any_of(call, [&](const StaticStep &step) { return step.access.reads.anyCommon(links); })) {
       if (mentionsInputs(found.enabled))
         continue;

@@ -17,7 +17,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Says whether the domain has grown.
+/// Extends the domain to include `more`, and returns true if it has grown.
 static bool extendDomain(SmallDomain &domain, SmallDomain more) {
   SmallDomain before = std::exchange(domain, {std::min(domain.low, more.low), std::max(domain.high, more.high)});
   return domain.size() != before.size();
@@ -32,7 +32,7 @@ static SmallDomain clampedBounds(const TermBounds &bounds, SmallDomain type) {
   return {clamped(bounds.low, type.low), clamped(bounds.high, type.high)};
 }
 
-/// The terms whose values or elements an update brings into its variable.
+/// Returns the terms whose values or elements an update may store in its variable.
 static SmallVector<Term, 4> newValuesOf(SystemStep::Update update) {
   SmallVector<Term, 4> values;
   SmallDenseSet<Term, 8> seen;
@@ -60,7 +60,7 @@ public:
   std::vector<SmallDomain> run();
 
 private:
-  /// The flags of a set have to lie side by side, so truth values keep their bits.
+  /// Returns false for Boolean variables. They keep all their bits, because the flags of a set must be adjacent.
   bool isNarrowed(VariableId id) const {
     const Sort &sort = variables[id].sort;
     return (sort.kind == SortKind::Array ? sort.element : sort.kind) != SortKind::Bool;
@@ -76,9 +76,9 @@ private:
   const StepSlots &slots;
   const std::vector<SmallDomain> types;
   std::vector<SmallDomain> reached;
-  std::vector<ProgramVariable> variables; ///< Their bounds cover what their slots have reached.
-  std::vector<unsigned> growths;          ///< In so many rounds, the bounds of a variable have grown.
-  BitVector changed;                      ///< The slots of the variables that have grown in this round.
+  std::vector<ProgramVariable> variables; ///< The variables, with ranges that cover the values of their slots so far.
+  std::vector<unsigned> growths; ///< For each variable, the number of iterations in which its range has grown.
+  BitVector changed; ///< The slots of the variables whose ranges have grown in this iteration.
 };
 
 } // namespace
@@ -109,7 +109,8 @@ void ValueAnalysis::publish(VariableId id) {
   changed.set(first, end);
 }
 
-/// A variable that keeps growing gets all values of one more bit, and later those of its type.
+/// Adds the values to the written slots of a variable, with widening: a range that keeps growing is first rounded up to
+/// a power of two, and later extended to the bound of its type.
 void ValueAnalysis::store(VariableId id, SmallDomain values, const BitVector &written) {
   constexpr unsigned ExactGrowths = 2, MostGrowths = 10;
   bool hasGrown = false;
@@ -152,7 +153,8 @@ void ValueAnalysis::take(const StaticStep &step) {
     store(id, values, step.access.writes);
 }
 
-/// A search also stores images of reachable states. The tables of a symmetry count from the least value of the type.
+/// Closes the ranges under the symmetries, because a search also stores images of reachable states. A renamed slot
+/// keeps the lower bound of its type, since the renaming tables are indexed from there.
 void ValueAnalysis::addImages() {
   for (const StepSymmetry &symmetry : reductions.symmetries)
     for (const StepSymmetry::SortedSet &set : symmetry.sets)
@@ -178,7 +180,8 @@ void ValueAnalysis::addImages() {
 std::vector<SmallDomain> ValueAnalysis::run() {
   for (VariableId id = 0; id < variables.size(); ++id)
     begin(id);
-  // A step also depends on the variables in its bounds, which its simplified guard may no longer mention.
+  // Apply a step again if a variable that it reads has grown, or one in its bounds, which its simplified guard may no
+  // longer mention.
   while (changed.any()) {
     BitVector news = std::exchange(changed, BitVector(slots.size()));
     auto isNew = [&](const StaticStep::Bounds &bounds) { return news.test(slots.slotOf(bounds.variable)); };

@@ -39,7 +39,7 @@ Representatives::Representatives(const ProgramSystem &system, const PackedLayout
       for (unsigned slot : set.items) {
         const BitField &field = move.sets.back().items.emplace_back(layout.fieldOf(slot));
         plain[field.word] &= ~field.mask;
-        cost += field.mask != 0; // A spare place has no bits, and is never sorted.
+        cost += field.mask != 0; // A spare element has no bits, and is never sorted.
       }
     }
     cost += (move.order - 1) * (2 * layout.words() + move.shifts.size() + move.renamed.size());

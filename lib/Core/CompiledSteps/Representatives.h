@@ -23,7 +23,7 @@ namespace tenon {
 /// Maps states to their representatives. Threads may share one object.
 class Representatives {
 public:
-  /// The symmetries must outlive it.
+  /// The symmetries must outlive this object.
   Representatives(const ProgramSystem &system, const PackedLayout &layout, llvm::ArrayRef<StepSymmetry> symmetries);
 
   /// Replaces a state by its representative. Appends the numbers of the applied symmetries to `log`, unless that is

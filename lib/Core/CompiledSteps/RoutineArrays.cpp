@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether the elements of an array, and its assignment, have routines of their own.
+/// Returns true if an array term is shared and large, so that separate routines compute its elements and assign it.
 bool RoutineBuilder::isCalled(Term array) {
   const PackedCode::Usage &usage = code.usageOf(array);
   return usage.isShared && usage.weight > LightWeight;
@@ -41,7 +41,7 @@ RoutineBuilder::Edges RoutineBuilder::requireCopied(const CopyParts &copy, Posit
   return outside;
 }
 
-/// The position may be outside of the array.
+/// Emits code that loads an array element into `to`, or 0 if the position is outside the array.
 void RoutineBuilder::selectInto(Term array, Position position, Register to) {
   auto length = static_cast<int64_t>(array->sort().length);
   Edges outside;

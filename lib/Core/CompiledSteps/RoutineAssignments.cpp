@@ -47,7 +47,8 @@ void RoutineBuilder::assignPart(Target target, Term array) {
     assign(target, array);
 }
 
-/// Writes whole words if an array has one constant, and that fits all fields. It says whether it has.
+/// Emits whole-word writes if the array is filled with one constant that fits all fields of the variable. Returns false
+/// if it is not.
 bool RoutineBuilder::fillWithConstant(VariableId variable, Term array) {
   std::optional<int64_t> constant = array->op() == TermOp::Fill ? constantOf(array->operand(0)) : std::nullopt;
   if (!constant || layout.isListed(variable))
@@ -92,7 +93,8 @@ void RoutineBuilder::assignCopy(Target target, Term copy) {
   });
 }
 
-/// From this position on, a variable has the elements of an array already, because neither has bits for them.
+/// Returns the position from which assigning the array cannot change the variable, because both have only the same
+/// padding there.
 static int64_t endOfChanges(const PackedLayout &layout, VariableId variable, Term array) {
   if (array->op() == TermOp::Variable && array->variable() < FirstInput)
     if (const PackedLayout::Room &own = layout.rooms[variable], &other = layout.rooms[array->variable()];
@@ -101,7 +103,7 @@ static int64_t endOfChanges(const PackedLayout &layout, VariableId variable, Ter
   return static_cast<int64_t>(array->sort().length);
 }
 
-/// The array does not come of another one by a change.
+/// Emits the assignment of an array that is not a Store, Copy or conditional, so that any element may change.
 void RoutineBuilder::assignWhole(Target target, Term array) {
   if (array->op() == TermOp::Index || array->op() == TermOp::Result)
     return out.write({.code = target.isBuffer ? Opcode::BufferCopies : Opcode::WriteBuffer,
@@ -128,7 +130,8 @@ void RoutineBuilder::assignWhole(Target target, Term array) {
   });
 }
 
-/// A variable must still have its old value.
+/// Emits the assignment of a value to the target. If that is a variable, it must still have its old value in the
+/// successor.
 void RoutineBuilder::assign(Target target, Term value) {
   ArrayRef<Term> parts = value->operands();
   if (code.usageOf(value).isTooHard)

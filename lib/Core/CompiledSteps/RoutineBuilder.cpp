@@ -74,7 +74,8 @@ std::optional<int64_t> RoutineBuilder::constantOf(Term term) {
   return static_cast<int64_t>(term->constant().numerator);
 }
 
-/// The field that has the value of a term in every state, if there is one.
+/// Returns the state field that a term reads directly, if it is a variable or an element with a constant index.
+/// Otherwise returns null.
 const BitField *RoutineBuilder::fieldOf(Term term) {
   bool selects = term->op() == TermOp::Select;
   Term variable = selects ? term->operand(0) : term;
@@ -91,7 +92,7 @@ uint32_t RoutineBuilder::inputOf(Term variable) const {
   return code.knowsInputs ? code.inputOffsets[number] : number;
 }
 
-/// Whether the value comes from a routine of its own.
+/// Returns true if the term should get its own routine with a cached result, instead of being inlined.
 bool RoutineBuilder::isDemanded(Term term) {
   constexpr unsigned WeightOfDemand = 3;
   const PackedCode::Usage &usage = code.usageOf(term);
@@ -143,7 +144,7 @@ void RoutineBuilder::valueInto(Term term, Register to) {
     copy(valueOf(term), to);
 }
 
-/// A term as another one times a constant.
+/// Splits a term into another term and a constant factor, which may be 1.
 std::pair<Term, int64_t> RoutineBuilder::factorsOf(Term term) {
   if (term->op() == TermOp::Negate)
     return {term->operand(0), -1};
@@ -164,7 +165,7 @@ void RoutineBuilder::computeSum(ArrayRef<Term> summands, Register to) {
     auto [term, factor] =
         isDemanded(summand) && summands.size() > 1 ? std::pair(summand, int64_t(1)) : factorsOf(summand);
     parts.emplace_back(valueOf(term), factor);
-    if (factor == 1) // The first part then needs no instruction.
+    if (factor == 1) // Put it first, where a factor of 1 needs no instruction.
       std::swap(parts.front(), parts.back());
   }
   auto [sum, firstFactor] = parts.front();
@@ -181,7 +182,8 @@ void RoutineBuilder::computeSum(ArrayRef<Term> summands, Register to) {
                .y = std::exchange(rest, 0)});
 }
 
-/// Writes the code of the outermost operator. Nothing else may use `to` meanwhile.
+/// Emits the code for the term's outermost operator, with the result in `to`. Nothing else may use that register
+/// meanwhile.
 void RoutineBuilder::compute(Term term, Register to) {
   if (code.usageOf(term).isTooHard)
     return out.write({.code = Opcode::GiveUp, .to = to});

@@ -31,7 +31,8 @@ RoutineBuilder::Edges RoutineBuilder::require(Term condition, bool wanted) {
   out.divert(hasTruth(number, wanted), agreeing);
   out.divert(hasTruth(number, !wanted), others);
   if (out.isReached()) {
-    // Jumps tell later code which of the parts have held, and a routine would not. So they are worth a few copies.
+    // Inline even a shared condition a few times. Its jumps tell later code which of its parts have held, which a
+    // routine call would not.
     constexpr unsigned MaxCopies = 4;
     PackedCode::Usage &usage = code.usageOf(condition);
     bool mayBeCopied = isOfCommands && scopes.size() == 1 && !condition->hasBinders();
@@ -48,7 +49,7 @@ RoutineBuilder::Edges RoutineBuilder::require(Term condition, bool wanted) {
 
 RoutineBuilder::Edges RoutineBuilder::requireAll(ArrayRef<Term> conditions, bool wanted) {
   Edges others;
-  // A way on which a later part is known to fail need not test the earlier ones.
+  // Paths on which a later condition is already known to fail skip the earlier tests.
   for (Term part : drop_begin(conditions, !conditions.empty())) {
     bool isNegated = part->op() == TermOp::Not;
     out.divert(hasTruth(registerOf(isNegated ? part->operand(0) : part), isNegated == wanted), others);
@@ -96,7 +97,7 @@ RoutineBuilder::Edges RoutineBuilder::requireOrder(TermOp op, Term left, Term ri
       wanted);
 }
 
-/// The operator is Equal or Less. A field is compared where it lies.
+/// Emits the test `term == bound` or `term < bound`. A state field is compared in place, without extracting it.
 RoutineBuilder::Edges RoutineBuilder::requireBound(TermOp op, Term term, int64_t bound, bool wanted) {
   const BitField *field = fieldOf(term);
   if (!field || field->mask == UINT64_MAX || bound < field->domain.low || bound > field->domain.high)

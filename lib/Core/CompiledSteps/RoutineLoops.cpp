@@ -16,7 +16,8 @@ void RoutineBuilder::setIndex(Term index, Register value) {
   out.write({.code = Opcode::SetIndex, .bits = clockOf(index), .to = valueOf(index), .a = value});
 }
 
-/// The indices get their old values back afterwards, which may be those of a binder further out.
+/// Emits `body` in a new scope for these indices, and code that restores them afterward, since an enclosing binder may
+/// use the same indices.
 void RoutineBuilder::withIndices(ArrayRef<Term> indices, function_ref<void()> body) {
   SmallVector<Register, 8> outer;
   for (Term index : indices)
@@ -42,7 +43,8 @@ void RoutineBuilder::forEachPosition(Term array, uint32_t scan, function_ref<voi
   forEachFrom(from, load(static_cast<int64_t>(array->sort().length) - 1, fresh()), scan, body);
 }
 
-/// It changes the register `from`.
+/// Emits a loop over the positions from register `from` to register `last` that the scan accepts. The loop modifies
+/// `from`.
 void RoutineBuilder::forEachFrom(Register from, Register last, uint32_t scan, function_ref<void(Position)> body) {
   Register position = fresh();
   scopes.emplace_back();
@@ -52,7 +54,7 @@ void RoutineBuilder::forEachFrom(Register from, Register last, uint32_t scan, fu
   scopes.pop_back();
 }
 
-/// A new register with the Minimum or Maximum of the bound of a binder and the limit of its index.
+/// Returns a new register with a binder's bound, clamped by `op` (Minimum or Maximum) to the limit of its index.
 RoutineBuilder::Register RoutineBuilder::boundOf(Term bound, TermOp op, const std::optional<DynamicAPInt> &limit) {
   Register result = fresh();
   valueInto(bound, result);
@@ -115,18 +117,18 @@ void RoutineBuilder::computeBinder(Term binder, Register to) {
   }
 }
 
-/// The register of an index, or of the result of a loop, which has run by then.
+/// Returns the register of an index, or of a loop's result. In the latter case it first emits code that runs the loop.
 RoutineBuilder::Register RoutineBuilder::carriedValueOf(Term term) {
   if (term->op() == TermOp::Index)
     return valueOf(term);
-  // It is asked for each time, because a binder further in may have run it with another value of an index.
+  // Demand the loop at each use, because an inner binder may have run it with another value of an index meanwhile.
   Term loop = term->operand(0);
   out.write({.code = Opcode::Demand, .b = code.routineOf(loop), .x = code.usageOf(loop).clocks});
   return code.registerOfResult(term);
 }
 
-/// A number is computed into the register of its result, and an array into its second buffer. Only when all have been
-/// computed do the indices take them.
+/// Emits a Loop term. The next value of a scalar goes into its result register, and that of an array into a second
+/// buffer. The indices take these values only after all have been computed.
 void RoutineBuilder::computeLoop(Term loop) {
   LoopParts parts(loop);
   SmallVector<Term, 8> indices;

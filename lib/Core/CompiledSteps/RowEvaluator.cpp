@@ -24,7 +24,8 @@ void RowEvaluator::setInputs(ArrayRef<DataValue> values) {
   inputs = values;
   inputNumbers.clear();
   areInputsSmall = true;
-  // The machine does not look at fractions and arrays, which it knows by their sorts.
+  // Fractions and arrays get a meaningless number here, which the machine never reads, because it gives up on their
+  // sorts.
   for (const DataValue &value : values) {
     const DynamicAPInt &number = value.elements.front().numerator;
     areInputsSmall &= number >= INT64_MIN && number <= INT64_MAX;

@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The counterpart of each step. It is empty unless these are a permutation. Steps without any fill the gaps.
+/// Returns the counterpart of each step under a symmetry, or an empty vector if the counterparts do not form a
+/// permutation. Steps without a counterpart are mapped to the unused images.
 static std::vector<uint32_t> permutationOfSteps(const StepSymmetry &symmetry) {
   BitVector isTaken(symmetry.counterparts.size());
   for (ArrayRef<uint32_t> counterparts : symmetry.counterparts)
@@ -40,7 +41,8 @@ RunReconstructor::RunReconstructor(StepTable &steps, const StepReducers &shared)
   }
 }
 
-/// A symmetry that is applied again and again comes back to the state, mostly at the second time.
+/// Applies the inverses of the symmetries to a state, in reverse order. Each is inverted by repeating it until just
+/// before the state recurs, which usually takes two applications.
 RunReconstructor::State RunReconstructor::undo(State state, ArrayRef<uint32_t> symmetries) const {
   if (state.empty())
     return state;
@@ -71,7 +73,8 @@ std::vector<RunReconstructor::State> RunReconstructor::successorsOf(const Packed
   return successors;
 }
 
-/// The state behind each step. Only the first step has a choice, since the others are eager.
+/// Returns the state after each of the steps that lead from `from` to `to`. Only the first step can be
+/// nondeterministic, since the others are eager.
 std::vector<RunReconstructor::State> RunReconstructor::statesAlong(const StepRunner::Trail &taken, const State &from,
                                                                    const State &to) {
   for (const State &first : successorsOf(*taken.front(), from)) {

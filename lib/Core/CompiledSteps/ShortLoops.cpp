@@ -10,9 +10,10 @@ namespace tenon {
 
 Term ShortLoopUnroller::unrolledBinders(Term binder) {
   constexpr uint64_t FewInstances = 32;
-  // A scan for the members of a set pays only if there are more than a handful of flags.
+  // A loop that scans for the members of a set beats unrolling only above this many flags.
   constexpr int64_t FewFlags = 6;
-  // A loop over a list ends at its length, where its copies would go on to its capacity.
+  // A loop over a list stops at its length, while unrolled code goes on to its capacity, so unroll only very short
+  // lists.
   constexpr int64_t FewItems = 2;
   auto isFiltered = [](Term part) {
     if (part->op() == TermOp::Copy || part->op() == TermOp::Loop)
@@ -33,7 +34,8 @@ Term ShortLoopUnroller::unrolledBinders(Term binder) {
   return ranges.simplified(binder);
 }
 
-/// Binders that do not depend on each other come first, so that only a nest counts as one.
+/// Unrolls the short binders of a term bottom-up. Independent binders are unrolled separately, so only nested ones that
+/// depend on each other share a size limit.
 Term ShortLoopUnroller::unrolled(Term term) {
   if (!term->hasBinders())
     return term;
@@ -43,7 +45,7 @@ Term ShortLoopUnroller::unrolled(Term term) {
   for (Term operand : term->operands())
     operands.push_back(unrolled(operand));
   Term result = system.terms->make(term->op(), operands, term->sort());
-  // Nor does the shortest of loops pay within another one.
+  // Also unroll a tiny innermost loop that depends on an enclosing one.
   constexpr int64_t FewRounds = 5;
   auto isTiny = [](const IndexRange &range) {
     return range.least && range.most && *range.most - *range.least < FewRounds;

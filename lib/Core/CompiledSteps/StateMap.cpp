@@ -47,7 +47,8 @@ std::optional<StateMap> SymmetrySubject::mapFor(std::vector<StepSymmetry::Image>
   return map;
 }
 
-/// It is false if the slot has too many values, or lacks one that the renaming leads to.
+/// Fills in the value table of a slot's image from a renaming. Returns false if the slot has too many values, or lacks
+/// one that the renaming mentions.
 static bool renameSlot(StepSymmetry::Image &image, const DeclaredData::Slot &slot, const ValueRenaming &values) {
   SmallDomain domain = slot.domain;
   if (domain.size() > SymmetrySubject::MaxRenamedValues)
@@ -62,7 +63,8 @@ static bool renameSlot(StepSymmetry::Image &image, const DeclaredData::Slot &slo
   return true;
 }
 
-/// `sources` has for each slot the one whose value has come there.
+/// Applies the change at one site to a symmetry under construction. `sources` tracks for each slot the original slot
+/// whose value has moved there. Returns false if a renaming is impossible.
 static bool applyChange(const SiteChange &change, const DeclaredData &data, StepSymmetry &symmetry,
                         std::vector<unsigned> &sources) {
   SmallVector<unsigned, 16> before;
@@ -71,7 +73,7 @@ static bool applyChange(const SiteChange &change, const DeclaredData &data, Step
   for (auto [to, source] : zip(make_second_range(change.moved), before))
     sources[to] = source;
   for (auto [number, slot] : enumerate(change.renamed)) {
-    if (data.slots[slot].isSpare) // It is exempt in each state that the symmetry is about.
+    if (data.slots[slot].isSpare) // A spare slot is unused in all states that the proof covers.
       continue;
     if (!renameSlot(symmetry.images[slot], data.slots[slot], change.values))
       return false;

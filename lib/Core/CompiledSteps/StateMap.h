@@ -24,14 +24,14 @@ struct StateMap {
     size_t unknown; ///< The change takes place if the wire with this number is true.
     SiteChange change;
   };
-  std::vector<StepSymmetry::Image> places; ///< As in a PlaceMatch.
+  std::vector<StepSymmetry::Image> places; ///< The image of each component and its locations, with the monitor last.
   std::vector<size_t> targets = {};        ///< The target of each declared variable. `sites` is indexed alike.
   std::vector<std::vector<Site>> sites = {};
 };
 
 /// The data about a system that all guesses at its symmetries share.
 struct SymmetrySubject {
-  /// The arguments must outlive it.
+  /// The arguments must outlive this object.
   SymmetrySubject(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions);
 
   /// Returns a map that moves each variable with its component and has no sites yet, or nullopt if the variables

@@ -14,8 +14,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The fields that the monitor reads. If it reads none, they are those that decide whether a step fails, or the
-/// locations for a deadlock.
+/// Returns the fields that faults depend on. For a deadlock these are the locations. Otherwise they are the monitor's
+/// location and the variables that it reads or, if it reads none, those that the steps to ERROR read.
 static std::vector<BitField> fieldsOfFaults(const ProgramSystem &system, const PackedLayout &layout, bool isDeadlock) {
   if (isDeadlock)
     return layout.locations;
@@ -56,11 +56,11 @@ public:
 private:
   static constexpr unsigned FewestBits = 8;
 
-  /// The walks with one view.
+  /// The archive and the progress of the walks for one projection.
   struct Survey {
     ProjectionArchive archive;
-    size_t tried = 0;                         ///< A walk has begun at each of so many entries.
-    uint64_t walks = 0, lastNewStateStep = 0; ///< The second is the number of the last walk that has added an entry.
+    size_t tried = 0; ///< The number of leading entries at which a walk has started in order.
+    uint64_t walks = 0, lastNewStateStep = 0; ///< The number of walks, and that of the last walk that added an entry.
 
     bool isOver() const {
       constexpr size_t MaxBytes = size_t(12) << 20, LeastWalks = 256;
@@ -81,18 +81,20 @@ private:
   bool wantsDeadlock;
   uint64_t randomState;
   std::vector<BitField> focus;
-  std::array<Survey, 2> surveys; ///< The views of the first include the focus.
+  std::array<Survey, 2> surveys; ///< The first survey's projection includes the fields in `focus`.
   std::unique_ptr<NextState::Generator> generator = steps.generator();
   SuccessorBuffer successors{static_cast<unsigned>(layout.words())};
 
   std::vector<uint64_t> here;
   uint32_t link = 0, depth = 0;
-  std::vector<uint64_t> unlinked; ///< The steps from `link` to here. They are stored only if they lead to an entry.
-  std::vector<uint32_t> moving, novel; ///< Successors that differ from here, and those that are new in the view.
-  std::vector<std::pair<uint32_t, uint64_t>> changing; ///< Those that differ in the view, with their keys.
+  /// The steps from `link` to `here`, which are archived only if they lead to an entry.
+  std::vector<uint64_t> unlinked;
+  std::vector<uint32_t> moving, novel; ///< The successors that differ from `here`, and those with a new projection.
+  std::vector<std::pair<uint32_t, uint64_t>> changing; ///< The successors with a changed projection, and their keys.
 };
 
-/// Adds random variables and locations to some fields. Of an array that is too large, it takes one element.
+/// Returns an empty archive for a new projection: the `given` fields, plus about `moreBits` bits of random variables
+/// and locations. A large array contributes only one element.
 ProjectionArchive SteeredWalks::Course::drawView(ArrayRef<BitField> given, unsigned moreBits) {
   std::vector<uint64_t> view(layout.words());
   view[layout.hasBegun.word] = layout.hasBegun.mask;
@@ -112,7 +114,8 @@ ProjectionArchive SteeredWalks::Course::drawView(ArrayRef<BitField> given, unsig
   return ProjectionArchive(view);
 }
 
-/// Half of the walks take the entries in turn, and the others the least visited of a few.
+/// Picks the entry at which a walk starts. Half of the walks take the entries in order, and the others take the least
+/// visited of a few random ones.
 size_t SteeredWalks::Course::chooseStart(Survey &survey) {
   constexpr unsigned Rivals = 3;
   ProjectionArchive &archive = survey.archive;
@@ -125,7 +128,7 @@ size_t SteeredWalks::Course::chooseStart(Survey &survey) {
   return best;
 }
 
-/// A hash that tells a successor from the others of its state. It is 0 for ERROR.
+/// Returns a hash that identifies a successor among those of its state, or 0 for ERROR.
 uint64_t SteeredWalks::Course::fingerprintOf(size_t successor) {
   if (successors.isError(successor))
     return 0;
@@ -159,8 +162,9 @@ void SteeredWalks::Course::recordFault(const ProjectionArchive &archive, uint32_
   }
 }
 
-/// Shows successors to the archive, and goes to one of them, a new one if possible. It is false if the walk ends. News
-/// is likely behind a state that is new itself, so that gets all its successors, and any other only a sample.
+/// Records successors of the current state in the archive, and moves to one, preferably with a new projection. Returns
+/// false if the walk ends. If the state `isNew`, all successors are generated, since they are likely to be new too.
+/// Otherwise only a sample is.
 bool SteeredWalks::Course::step(ProjectionArchive &archive, bool isNew) {
   successors.clear();
   if (isNew)
@@ -223,7 +227,8 @@ Work SteeredWalks::Course::advance(WalkCounts &counts) {
   ++archive.entry(start).visits;
   ++survey.walks;
   ++counts.walks;
-  // A walk ends after so many steps without news. Twice the patience is half as likely, so each gets the same work.
+  // A walk ends after this many steps without a new projection. Twice the limit is half as likely, so each limit gets
+  // the same total work.
   size_t patience = ShortestPatience << llvm::countr_zero(1 + below(size_t(1) << Doublings));
   Work work = 200;
   bool goesOn = true;

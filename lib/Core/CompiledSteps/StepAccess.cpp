@@ -32,7 +32,8 @@ StepSlots::StepSlots(const ProgramSystem &source)
 // Bounds
 //===----------------------------------------------------------------------===//
 
-/// Whether the variable never changes, or is only set to constants and computed from itself, at several locations.
+/// Returns true if the variable is never assigned, or is a counter: the program has several locations, and computes the
+/// variable only from constants and from itself.
 static bool isConstantOrCounter(const Program &program, Term variable) {
   bool isSet = false, isCounted = false;
   for (const ProgramTransition &transition : program.transitions)
@@ -52,7 +53,8 @@ static bool isConstantOrCounter(const Program &program, Term variable) {
   return isCounted ? program.locations.size() > 1 : !isSet;
 }
 
-/// It searches the pairs of a location and a value, and takes each transition whose guard the value leaves open.
+/// Computes the bounds of a constant or counter at each location. It searches the pairs of a location and a value,
+/// taking each transition whose guard the value does not falsify.
 void StepSlots::findBounds(VariableId id) {
   constexpr uint64_t MaxValues = 256;
   TermContext &terms = *system.terms;
@@ -69,7 +71,7 @@ void StepSlots::findBounds(VariableId id) {
   std::vector<BitVector> values(program.locations.size(), BitVector(domain->size()));
   std::vector<std::pair<Location, Term>> pending;
   auto reach = [&](Location location, Term value) {
-    if (!isConstant(value)) // It picks from an array of constants.
+    if (!isConstant(value)) // For example, an element of a constant array.
       value = constantOf(terms, evaluate(value, [](VariableId) { return DataValue(); }));
     if (location == ErrorLocation || !domain->contains(value->constant()))
       return;
@@ -161,9 +163,9 @@ public:
   StepAccess access;
 
 private:
-  using Elements = std::pair<unsigned, unsigned>; ///< The first, and the one after the last.
+  using Elements = std::pair<unsigned, unsigned>; ///< A half-open range of element positions.
 
-  /// Those that an index can pick, or else all. A number has one.
+  /// Returns the elements that an index can select, or all if it is null. A scalar has one element.
   Elements elementsOf(Term value, Term index) const {
     return elementsWithin(value, index ? intervals.bounds(index) : TermBounds());
   }
@@ -177,7 +179,7 @@ private:
     return {first, std::max(first, bounds.high ? inside(bounds.high->numerator + 1) : length)};
   }
 
-  /// The positions that a copy can write, moved by a shift.
+  /// Returns the positions that a Copy can write, offset by `shift`.
   Elements positionsOf(const CopyParts &copy, Term array, const TermBounds &shift) const {
     TermBounds at = intervals.bounds(copy.at), count = intervals.bounds(copy.count), all;
     if (at.low && shift.low)
@@ -229,7 +231,7 @@ StepAccess StepSlots::accessOf(const SystemStep &step, ArrayRef<StaticStep::Boun
   for (const SystemStep::Update &update : step.updates)
     finder.write(update.variable, update.value);
   narrow(bounds, false);
-  constexpr Work WorkOfStep = 3000, WorkOfTerm = 400; // They include what it takes to make the step.
+  constexpr Work WorkOfStep = 3000, WorkOfTerm = 400; // Including the work of building the step.
   work += WorkOfStep + WorkOfTerm * finder.termsVisited();
   return std::move(finder.access);
 }
@@ -238,7 +240,7 @@ StepAccess StepSlots::accessOf(const SystemStep &step, ArrayRef<StaticStep::Boun
 // All steps
 //===----------------------------------------------------------------------===//
 
-/// The first choice is the leader's.
+/// Appends the steps of a rule for each combination of locations in `choices`, whose first entry is the leader's.
 void StepSlots::addSteps(const SystemRules &rules, const SystemRule &rule, ArrayRef<Choice> choices,
                          std::vector<StaticStep> &list) {
   Place place = initialPlace(system);
@@ -284,7 +286,7 @@ std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most, const B
   if (is_contained(ArrayRef<Location>(initialPlace(system)).take_front(count), ErrorLocation))
     return list;
   Choice monitor{count, {}};
-  if (!watchesSteps(system)) // No search goes on behind a breach.
+  if (!watchesSteps(system)) // No search continues after a violated step invariant.
     monitor.locations.push_back(ErrorLocation);
   for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
     monitor.locations.push_back(at);

@@ -85,7 +85,8 @@ StepCases::Value StepCases::compute(Term term, int64_t element) {
   }
 }
 
-/// The operands are scalars.
+/// Evaluates an operator whose operands are scalars. If an operand is unknown and matters, returns the slot to split
+/// on.
 StepCases::Value StepCases::apply(Term term) {
   TermOp op = term->op();
   bool isJunction = op == TermOp::And || op == TermOp::Or;

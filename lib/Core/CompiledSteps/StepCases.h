@@ -20,7 +20,7 @@ public:
   using Condition = std::pair<Term, bool>;
   using Visitor = llvm::function_ref<void(int64_t value, llvm::ArrayRef<Case> cases)>;
 
-  /// The arguments must outlive it. `all` has the values of each slot of the system.
+  /// The arguments must outlive this object. `all` has the domain of each slot of the system.
   StepCases(const StepSlots &numbers, llvm::ArrayRef<SmallDomain> all, const StaticStep &given)
       : slots(numbers), domains(all), step(given) {}
 

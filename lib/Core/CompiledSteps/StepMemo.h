@@ -49,7 +49,7 @@ public:
   /// Drops all entries, but keeps the mask.
   void clear() {
     layOut(2);
-    results = std::vector<uint64_t>(1); // So no head is 0.
+    results = std::vector<uint64_t>(1); // Keeps position 0 unused, since a head of 0 marks an empty slot.
     entries = lookUps = 0;
   }
 

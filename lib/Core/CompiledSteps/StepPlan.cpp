@@ -54,12 +54,14 @@ static void markVariables(Term term, BitVector &marks) {
         marks.set(id);
 }
 
-/// This is liveVariables(), except that a store reads nothing if its target is dead and it cannot fail.
+/// Computes strong liveness for each location: like liveVariables(), except that a store reads nothing if its target is
+/// dead and it cannot fail.
 static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<ProgramVariable> variables,
                                               const BitVector &watched) {
   std::vector<BitVector> needed(program.locations.size(), watched);
   BitVector none(watched.size());
-  std::vector<std::vector<BitVector>> uses; // By transition: of its conditions and message, and then of each store.
+  // For each transition, what its conditions and message read, followed by what each store reads.
+  std::vector<std::vector<BitVector>> uses;
   for (const ProgramTransition &transition : program.transitions) {
     const ProgramAction &action = transition.action;
     std::vector<BitVector> &own = uses.emplace_back(action.stores.size() + 1, none);
@@ -97,7 +99,8 @@ static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<P
   return needed;
 }
 
-/// The shared variables that are watched, or are read for more than to compute shared ones that are not needed.
+/// Returns the shared variables that are needed: those that are watched, or are read for anything other than computing
+/// unneeded shared variables.
 static BitVector neededShared(const ProgramSystem &system, BitVector watched) {
   BitVector shared(watched.size());
   for (auto [id, variable] : enumerate(system.variables))
@@ -129,11 +132,11 @@ static BitVector neededShared(const ProgramSystem &system, BitVector watched) {
 // Safe steps
 //===----------------------------------------------------------------------===//
 
-/// The passes that forget variables, narrow them or exchange threads.
+/// The features that are supported by the passes that reset variables, narrow fields or use symmetry.
 static constexpr FeatureSet FeaturesOfStatePasses =
     FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
-/// A monitor's verdict counts only where all components accept, so it would see each of their steps. So does `old`, and
-/// under a bound, the variables of others decide whether a step is possible.
+/// The features that partial-order reduction supports. With acceptance or `old`, the monitor would see every step.
+/// Under a bound, other components' variables decide whether a step is possible.
 static constexpr FeatureSet FeaturesOfPartialOrder{Feature::Initially, Feature::Invariant, Feature::Fairness,
                                                    Feature::StepArguments, Feature::StepValues};
 
@@ -148,10 +151,11 @@ private:
   struct SafeStep {
     uint32_t component, position;
     std::optional<uint32_t> buffer = {};
-    Term condition = nullptr; ///< The buffer has an item or room, or the call is private.
-    SmallVector<std::pair<VariableId, int>, 2> directions = {}; ///< 1 if it must grow, -1 if it must fall, or else 0.
-    bool mayRecur = true;                                       ///< It may be on a cycle of safe steps.
-    size_t cycle = 0; ///< Then this is the number of its strongly connected component.
+    Term condition = nullptr; ///< The condition for being safe: the buffer has an item or room, or the call is private.
+    /// Each changed variable, with 1 if it always grows, -1 if it always falls, or else 0.
+    SmallVector<std::pair<VariableId, int>, 2> directions = {};
+    bool mayRecur = true; ///< True if the step may be on a cycle of safe steps.
+    size_t cycle = 0; ///< If `mayRecur`, the number of its strongly connected component.
   };
 
   void keepVariables(uint32_t component);
@@ -178,8 +182,8 @@ private:
   TermContext &terms = *system.terms;
   BitVector watched, alwaysNeeded;
   DenseMap<LabelId, SmallVector<uint32_t, 2>> users;
-  std::vector<std::vector<SafeStep>> safe;    ///< By component.
-  std::shared_ptr<StepReductions> reductions; ///< It is null if the steps are not listed.
+  std::vector<std::vector<SafeStep>> safe; ///< The safe steps of each component.
+  std::shared_ptr<StepReductions> reductions; ///< The listed steps and their analyses, or null if they are not listed.
   PrivateCalls calls;
   StepPlan plan;
 };
@@ -240,7 +244,8 @@ int Planner::directionOf(const ProgramAction::Store &store) const {
   return 0;
 }
 
-/// Says whether the buffer is a queue that nobody clears or looks into, and this end of it has no other user.
+/// Returns true if the action is a safe use of a buffer: the buffer is a queue that no one clears or inspects, and this
+/// end has no other user. It then sets the step's buffer and condition.
 bool Planner::useBuffer(SafeStep &step, const ProgramAction &action, uint32_t buffer) const {
   const Program &queue = system.components[buffer];
   size_t takes = 0, gives = 0, matches = 0;
@@ -260,7 +265,8 @@ bool Planner::useBuffer(SafeStep &step, const ProgramAction &action, uint32_t bu
   step.buffer = buffer;
   step.condition =
       receives ? terms.less(terms.integer(0), count) : terms.less(count, terms.number(length->sort, *length->high));
-  // Here an item that will be read twice counts as two. A message that may be lost need not fill the buffer.
+  // Record the effect on the queue's length, where an item that will be read twice counts as two. Sending a message
+  // that may be lost need not increase it.
   step.directions.emplace_back(id, receives ? -1 : takes == 1 ? 1 : 0);
   return true;
 }
@@ -270,13 +276,14 @@ std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t po
   const ProgramAction &action = transition.action;
   if (!transition.memories.empty() && !calls.contains({component, position}))
     return std::nullopt;
-  if (!action.choices.empty()) // An eager step is tried behind each successor, with all its values.
+  // A step with choices is not worth it: eager steps are tried after each successor, with all their values.
+  if (!action.choices.empty())
     return std::nullopt;
   SafeStep step{component, position};
   for (const ProgramAction::Store &store : action.general().stores) {
-    // A thread is started at most once.
+    // A step that starts a thread cannot recur, because a thread starts at most once.
     step.mayRecur &= !system.variables[store.variable].linksThreads || store.value != terms.boolean(true);
-    if (system.variables[store.variable].component != component) // The private call accounts for it.
+    if (system.variables[store.variable].component != component) // Handled below, as a private call.
       continue;
     if (watched[store.variable])
       return std::nullopt;
@@ -302,7 +309,7 @@ std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t po
   return isSafe ? std::optional(std::move(step)) : std::nullopt;
 }
 
-/// A step cannot recur unless it is on a cycle of its own program.
+/// Clears `mayRecur` for the safe steps that are on no cycle of possibly recurring safe steps in their own program.
 void Planner::excludeAcyclic() {
   for (auto [program, steps] : zip(system.components, safe)) {
     if (none_of(steps, std::mem_fn(&SafeStep::mayRecur)))
@@ -328,9 +335,10 @@ void Planner::excludeAcyclic() {
   }
 }
 
-/// Nor can it recur if it moves a bounded number in a direction from which no recurring step brings it back. An
-/// endless run stays in one loop of each component, so the other loops do not count. Others change only the variables
-/// of buffers, providers and memories, which have one location.
+/// Clears `mayRecur` for the steps that move a bounded variable in a direction from which no recurring step brings it
+/// back. Returns true if there were any. An infinite run stays in one strongly connected part of each component, so
+/// only steps of that part count. Other components change only variables of buffers, providers and memories, which have
+/// one location.
 bool Planner::excludeMonotonic() {
   DenseMap<std::pair<VariableId, size_t>, int> common;
   auto keyOf = [&](const SafeStep &step, VariableId id) {
@@ -352,8 +360,9 @@ bool Planner::excludeMonotonic() {
   return changed;
 }
 
-/// Gives up some steps of one component that may recur, and says whether there were any. Calls are given up first,
-/// and then sending, because the reader then cannot go on for ever either. Otherwise every cycle has a step backwards.
+/// Breaks cycles by removing some possibly recurring safe steps of one component, and returns true if there were any.
+/// Calls are removed first, and then sends, because the reader then cannot go on forever either. The last resort is the
+/// backward steps, of which every cycle has one.
 bool Planner::cutCycles() {
   auto sends = [&](const SafeStep &step) {
     return step.mayRecur && step.buffer && transitionOf(step).action.kind == ActionKind::Write;
@@ -369,7 +378,7 @@ bool Planner::cutCycles() {
   return cut(spins) || cut(isCall) || cut(sends) || cut(goesBack);
 }
 
-/// A condition under which an action waits, and which nobody else can change.
+/// Returns a condition under which an action is blocked, and which no other component can change.
 static Term waitsByItself(const ProgramAction &action, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
   if (!action.guard || !action.choices.empty() || mentionsShared(action.defined, system.variables))
@@ -378,7 +387,8 @@ static Term waitsByItself(const ProgramAction &action, const ProgramSystem &syst
                       terms.notOf(splitBySharing(action.guard, system.variables, terms).own)});
 }
 
-/// The other transitions of a location must be disabled by their own guards.
+/// Records for each location its safe steps, and the condition under which the component is eager there. That requires
+/// all other transitions to be disabled by their own guards.
 void Planner::addConditions(uint32_t component) {
   const Program &program = system.components[component];
   for (ArrayRef<SafeStep> rest = safe[component]; !rest.empty();) {
@@ -422,7 +432,8 @@ void Planner::findEager() {
   for (auto [component, program] : enumerate(system.components))
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       users[label].push_back(component);
-  // A single thread has no orders to save. To pass through a wide choice, it would try all branches for each successor.
+  // A single thread has no interleavings to save. Making a wide choice eager would only try all its branches after each
+  // successor.
   constexpr size_t WideChoice = 8;
   bool isAlone = count_if(system.components, [](const Program &program) { return !program.transitions.empty(); }) == 1;
   for (auto [component, program] : enumerate(system.components))
@@ -454,7 +465,7 @@ void Planner::reduce() {
     reductions->advances = findAdvancingSteps(system, *reductions);
   if (passes.keepsRoles) {
     assignStepRoles(system, reductions->steps);
-    reductions->canFail = true; // A thread that never got its turn could be the stuck one.
+    reductions->canFail = true; // No thread may be starved, because it could be the stuck one.
   }
   reductions->longestList = passes.longestList;
   if (passes.symmetry)

@@ -37,11 +37,12 @@ ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state)
   return *known[node];
 }
 
-/// A step is left out of a state in which it has more rows of inputs to try.
+/// The most combinations of inputs to try for one step in one state. Beyond that, the step is skipped and the search is
+/// incomplete.
 static constexpr uint64_t MaxInputs = 3'000'000;
 
-/// The first `settled` choices have their values in `sent`. It is false if there are too many values, or too large
-/// ones.
+/// Appends to `rows` all candidate values of the remaining choices, given the values of the first `settled` ones in
+/// `sent`. Returns false if the values are too many or too large.
 bool StepRunner::addRows(ArrayRef<PackedStep::Choice> choices, size_t settled, Chosen &rows, uint64_t &tries) {
   MutableArrayRef<int64_t> row = MutableArrayRef(sent).take_back(choices.size());
   if (settled == row.size()) {
@@ -95,7 +96,7 @@ const int64_t *StepRunner::inputsOf(const PackedStep &step, uint64_t sending, Ar
   return sent.data();
 }
 
-/// The step is loaded, and its guard holds.
+/// Tests the filter of the loaded step, whose guard must hold, and computes its successor in `after`.
 StepRunner::Result StepRunner::complete(const PackedStep &step, const uint64_t *state, uint64_t *after) {
   if (!machine.holds(step.filter))
     return Result::Disabled;
@@ -146,7 +147,7 @@ bool StepRunner::guardHolds(const PackedStep &step, uint32_t slot, const uint64_
   return last.holds;
 }
 
-/// The step is loaded with its inputs, and its guard holds.
+/// Adds the outcome of the loaded step for the current inputs, unless its filter fails. Its guard must hold.
 void StepRunner::addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
   machine.work += WorkOfStep;
   size_t at = into.steps.size() * (words + 1);
@@ -180,7 +181,7 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
     own.copy->countRunWork(std::exchange(own.work, 0), machine.recordsAccesses);
 }
 
-/// The step is loaded, and its guard holds.
+/// Adds the outcomes of the loaded step for all values of its inputs and choices. Its guard must hold.
 void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
   listChoicesOfLoaded(step.choices, step.code.inputDomains().size(), chosen);
   if (SaturatingMultiply(chosen.count, step.inputCount) > MaxInputs) {
@@ -194,7 +195,7 @@ void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, cons
     }
 }
 
-/// It is false if the station is not eager.
+/// Starts a new list of outcomes. Returns false if a station is given and its condition for being eager does not hold.
 bool StepRunner::begin(const StepTable::Station *eager, const uint64_t *state, Found &into) {
   into.steps.clear();
   isEager = eager != nullptr;
@@ -216,7 +217,7 @@ uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, uint32_t action, const ui
   return action;
 }
 
-/// Lets a component take its local eager steps in an outcome, for as long as it has no choice.
+/// Extends an outcome by a component's local eager steps, as long as they are deterministic.
 void StepRunner::goOn(uint32_t component, size_t outcome) {
   uint64_t &head = found.data[outcome * (words + 1)], *state = &head + 1;
   for (unsigned length = 0; length < MaxChain && !(head & SuccessorBuffer::ErrorFlag); ++length) {
@@ -270,7 +271,8 @@ StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station 
   return finish(begin(eager, state, found) ? collect(rules, 0, state, found) : 0, state);
 }
 
-/// The part is loaded. It is false if the machine cannot compute the outcomes with its own numbers.
+/// Runs the routine of the loaded part, and adds its outcomes. Returns false if the machine cannot compute them in 64
+/// bits.
 LLVM_ATTRIBUTE_ALWAYS_INLINE bool StepRunner::runCommands(const RuleGroup::Part &part, uint32_t action, Found &into) {
   size_t at = into.steps.size() * (words + 1), room = at + (part.steps.size() + 1) * (words + 1);
   if (into.data.size() < room)
@@ -283,7 +285,7 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE bool StepRunner::runCommands(const RuleGroup::Part 
   return end != nullptr;
 }
 
-/// The outcomes come row by row, and are then sorted by their actions.
+/// Runs the routine of the loaded part for each combination of chosen values, and then sorts the outcomes by action.
 bool StepRunner::runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, Found &into) {
   if (!all_of(part.commonGuards, [&](PackedCode::Root guard) { return machine.holds(guard); }))
     return true;
@@ -328,14 +330,16 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part 
   return isExact ? action + part.steps.size() : collectExactly(part, action, state, into);
 }
 
-/// The routine of the part has given up.
+/// The fallback after the routine of a part has given up: tries the routine with failures, or else runs the steps one
+/// by one.
 LLVM_ATTRIBUTE_NOINLINE uint32_t StepRunner::collectExactly(const RuleGroup::Part &part, uint32_t action,
                                                             const uint64_t *state, Found &into) {
   return part.omitsFailures ? collect(withFailures(part, state), action, state, into)
                             : collect(part.rules, action, state, into);
 }
 
-/// Only bundles are fused until the group has run for about as long as it takes to compile the others.
+/// Returns the parts into which a group is currently fused. At first only bundles are fused. The other rules follow
+/// once the group has run for about as long as compiling them takes.
 LLVM_ATTRIBUTE_ALWAYS_INLINE ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uint64_t *state) {
   constexpr unsigned RunsBeforeFusing = 200;
   if (group.versions.empty())

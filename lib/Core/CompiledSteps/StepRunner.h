@@ -52,7 +52,7 @@ private:
     uint64_t runs = 0;
     std::vector<Part> parts;
   };
-  std::vector<Version> versions; ///< By the location of the monitor, if that matters.
+  std::vector<Version> versions; ///< A version for each location of the monitor, or only one unless `isWatched`.
   bool isWatched = false;
 };
 

@@ -48,17 +48,19 @@ private:
   PlaceMatching &places;
   Circuit circuit;
   SymmetryProof proof;
-  Work usefulWork = 0; ///< What the circuit had done when the limit on work in vain last began anew.
+  Work usefulWork = 0; ///< The circuit's work at the last success, from which the limit on fruitless work counts.
   ValueMatching values;
   BitVector isWritten;
-  IntEqClasses orbits;                   ///< Of the components, under what has been found.
-  std::set<std::vector<uint32_t>> tried; ///< The images of each guess, since several graphs may lead to the same.
+  IntEqClasses orbits; ///< The orbits of the components under the symmetries found so far.
+  /// The images of each guess so far, since several graphs may give the same guess.
+  std::set<std::vector<uint32_t>> tried;
   std::vector<StepSymmetry> found;
 };
 
 } // namespace
 
-/// If what never changes is not its own image, the image of a reachable state is never reachable, and nothing is saved.
+/// Returns true if the symmetry maps the initial values of never-written slots to each other. Otherwise no image of a
+/// reachable state is reachable, and the symmetry saves nothing.
 bool ConstantGuesser::keepsConstants(const StepSymmetry &symmetry) const {
   auto initialOf = [&](unsigned slot) -> std::optional<int64_t> {
     VariableId id = subject.places.variableOf(slot);
@@ -79,7 +81,8 @@ bool ConstantGuesser::keepsConstants(const StepSymmetry &symmetry) const {
   return true;
 }
 
-/// The constant that an update gives a variable or the element that it stores last.
+/// Returns the constant that an update assigns to its variable or to the last element that it stores, or null if there
+/// is none.
 static Term constantStored(Term value) {
   if (value->op() == TermOp::IfThenElse) {
     auto isFlat = [](Term branch) { return isConstant(branch) || branch->op() == TermOp::Store; };
@@ -90,8 +93,9 @@ static Term constantStored(Term value) {
   return isConstant(value) ? value : nullptr;
 }
 
-/// A variable that holds identities is often reset to the first one, as in `locked = false; owner = 0;` or when a queue
-/// moves up. The result has such variables, each with the other assignments that may say that it means nothing now.
+/// Finds the variables that hold thread identities and are reset to a fixed one, as in `locked = false; owner = 0;` or
+/// when a queue moves up. Returns each with the other assignments of such steps, which may be flags that say that its
+/// value is now meaningless.
 std::map<VariableId, std::vector<SystemStep::Update>> ConstantGuesser::findResets(const StepSymmetry &symmetry,
                                                                                   const PlaceMatch &match) const {
   std::map<VariableId, std::vector<SystemStep::Update>> resets;
@@ -125,7 +129,8 @@ std::map<VariableId, std::vector<SystemStep::Update>> ConstantGuesser::findReset
   return resets;
 }
 
-/// A number means nothing while the flag has the value that it got, and an element while the flag does not count it.
+/// Exempts a variable from renaming while the flag says that it is meaningless. For a scalar, that is while the flag
+/// has the assigned value. For an array, the flag is a length, and the elements beyond it are exempt.
 void ConstantGuesser::exempt(StateMap &map, VariableId variable, SystemStep::Update flag) const {
   unsigned first = slots.slotOf(variable), flagSlot = slots.slotOf(flag.variable);
   SmallDomain domain = subject.places.domains[flagSlot];
@@ -177,7 +182,7 @@ std::optional<StepSymmetry> ConstantGuesser::prove(const PlaceMatch &match) {
   size_t choices = 0;
   for (const std::vector<SystemStep::Update> &flags : make_second_range(resets))
     choices = std::max(choices, flags.size());
-  for (size_t choice = 0; choice <= choices; ++choice) { // The last choice exempts nothing.
+  for (size_t choice = 0; choice <= choices; ++choice) { // The last attempt has no exemptions.
     StateMap map = *guess;
     for (const auto &[variable, flags] : resets)
       if (choice < choices)
@@ -190,7 +195,8 @@ std::optional<StepSymmetry> ConstantGuesser::prove(const PlaceMatch &match) {
   return std::nullopt;
 }
 
-/// The match takes each thread of the cycle to the next. A symmetry saves so much that the limits on work start anew.
+/// Tries to prove a match that takes each thread of the cycle to the next, and records the symmetry. A success resets
+/// the work limits, because a symmetry saves so much.
 bool ConstantGuesser::attempt(PlaceMatching &graph, const PlaceMatch &match, ArrayRef<uint32_t> cycle) {
   std::optional<StepSymmetry> symmetry = prove(match);
   if (!symmetry)
@@ -215,7 +221,8 @@ std::optional<PlaceMatch> ConstantGuesser::extend(PlaceMatching &graph, ArrayRef
   return hasGivenUp() || graph.work > MaxWorkInVain ? std::nullopt : graph.extend(threads, images);
 }
 
-/// Exchanges of neighbors generate all permutations. Where there is none, the copies may form a ring.
+/// Tries the swaps of adjacent threads, which generate all permutations. If none holds, it tries a rotation, since the
+/// threads may form a ring.
 void ConstantGuesser::permuteClass(PlaceMatching &graph, const std::vector<uint32_t> &threads) {
   std::vector<uint32_t> images = threads;
   bool hasExchange = false;
@@ -234,8 +241,9 @@ void ConstantGuesser::permuteClass(PlaceMatching &graph, const std::vector<uint3
     attempt(graph, *match, threads);
 }
 
-/// In a family with several indices, other members move with the two. The fewest do if the two differ in one index
-/// only. Among those exchanges the nearest is tried first, because states are sorted by exchanges of neighbors.
+/// Tries to swap the thread at `position` with an earlier one. In a family with several indices, other threads must
+/// move too, and the fewest do if the two differ in only one index. Such swaps are tried first, and among them the
+/// nearest, because states are sorted by swaps of adjacent threads.
 void ConstantGuesser::exchangeWithEarlier(PlaceMatching &graph, ArrayRef<uint32_t> threads, size_t position) {
   uint32_t thread = threads[position];
   ArrayRef<uint32_t> earlier = threads.take_front(position);
@@ -252,15 +260,16 @@ void ConstantGuesser::exchangeWithEarlier(PlaceMatching &graph, ArrayRef<uint32_
       return;
 }
 
-/// Links show more of what belongs together, but an accident of the terms can also make them hide a symmetry. So there
-/// are three graphs: one without links, which costs least, one with all, and one without those to constants.
+/// Tries up to three graphs of steps: one without data links, which is cheapest, one with all links, and one without
+/// the links to constants. Links reveal more of what belongs together, but an accident of the terms can also make them
+/// hide a symmetry.
 std::vector<StepSymmetry> ConstantGuesser::run() {
   auto isDone = [&] {
     return hasGivenUp() || all_of(places.copies(), [&](ArrayRef<uint32_t> all) { return isOneOrbit(all); });
   };
   for (const std::vector<uint32_t> &threads : places.copies())
     permuteClass(places, threads);
-  places.keepSameSourceCopies(); // The others are too often different to be worth the links.
+  places.keepSameSourceCopies(); // Copies that only have the same shape seldom justify the cost of links.
   if (isDone())
     return std::move(found);
   usefulWork = circuit.work();

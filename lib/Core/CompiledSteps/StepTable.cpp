@@ -18,7 +18,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The variables that a symmetry needs in full. It moves flags bit by bit, and elements only to others with bits.
+/// Returns the variables that must keep all their bits because of a symmetry. A symmetry moves flags bit by bit, and
+/// can move an element only to another one that has bits.
 static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &plan) {
   BitVector pinned(system.variables.size());
   if (!plan.reductions || plan.reductions->symmetries.empty())
@@ -29,7 +30,7 @@ static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &pl
     for (BitVector spare = spareElementsOf(variable, plan.room.items); unsigned element : spare.set_bits())
       isSpare.set(slots.slotOf(id) + element);
   for (auto [id, variable] : enumerate(system.variables)) {
-    // The columns of a variable with variants depend on each other.
+    // Treat a variable with variants as moved, because its columns depend on each other.
     bool isMoved = variable.written && variable.written->type.isPadded();
     for (const StepSymmetry &symmetry : plan.reductions->symmetries)
       for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot) {
@@ -175,8 +176,8 @@ void StepTable::addWakes(PackedStep &step, uint32_t component) const {
 
 using Conjuncts = SmallSetVector<Term, 8>;
 
-/// Adds conditions whose conjunction is the given one. Those that all cases of a disjunction have come in front of it.
-/// A step that fails has such a guard, with one case for each of its tests.
+/// Splits a condition into conjuncts, and adds them to `found`. Conjuncts that all cases of a disjunction share are
+/// added before the disjunction. A failing step has such a guard, with one case for each of its tests.
 static void addConjuncts(Term condition, Conjuncts &found, TermContext &terms, unsigned depth = 0) {
   constexpr unsigned MaxDepth = 3;
   bool isNegated = condition->op() == TermOp::Not;
@@ -207,7 +208,8 @@ static void addConjuncts(Term condition, Conjuncts &found, TermContext &terms, u
   found.insert(condition);
 }
 
-/// The conditions that need no test, because the loop over the values of a choice keeps to them.
+/// Returns the range conditions of the choices. They need no test, because the loop over a choice's values stays within
+/// them.
 static SmallVector<Term, 2> boundsOfChoices(ArrayRef<StepInput> chosen, TermContext &terms) {
   SmallVector<Term, 2> bounds;
   for (const StepInput &input : chosen)
@@ -257,7 +259,8 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
   Conjuncts otherwise;
   for (const PackedStep *step : make_filter_range(steps, std::mem_fn(&PackedStep::fails))) {
     cases.push_back(conjunctsExcept(*step, given));
-    // The step that succeeds has the negation of the failure as it was written, and not that of its conjuncts.
+    // Negate the failing guard in its original form, and not as split into conjuncts, because that is the form in the
+    // guard of the successful step.
     SmallVector<Term, 2> bounds = boundsOfChoices(ArrayRef(step->source.inputs).take_back(step->choices.size()), terms);
     auto isOpen = [&](Term part) {
       Conjuncts own;
@@ -271,8 +274,8 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
   return {factorizer.disjunctionOf(to_vector_of<ArrayRef<Term>>(cases)), {otherwise.begin(), otherwise.end()}};
 }
 
-/// A step that has failed in front of a choice fails for every value, also for the empty places of a list. One value
-/// stands for all of them, unless the label or a fairness has it.
+/// A step that fails before a choice fails for every value of it, including the unused elements of a list. So the scan
+/// tries only one value, unless the label or a fairness duty depends on it.
 uint32_t PackedStep::addScan(size_t choice, PackedCode &into) const {
   ArrayRef<StepInput> chosen = ArrayRef(source.inputs).take_back(choices.size());
   bool needsOneValue = fails && chosen[choice].low && source.duties.empty() &&
@@ -281,7 +284,8 @@ uint32_t PackedStep::addScan(size_t choice, PackedCode &into) const {
                       needsOneValue ? std::optional(choices[choice].values.low) : std::nullopt);
 }
 
-/// It writes only the code and the numbers of routines and scans, so other threads may fuse the step meanwhile.
+/// Compiles a prepared step. This writes only the code and the numbers of routines and scans, so other threads may fuse
+/// the step meanwhile.
 void StepTable::compile(PackedStep &step) const {
   for (const auto &[variable, value] : step.updates)
     step.code.announce(value.term);
@@ -305,7 +309,7 @@ void StepTable::compile(PackedStep &step) const {
   const ProgramAction &action = transitionAt(system, step.source.movers.front()).action;
   if (passesColumns(action))
     step.partsInColumns = partsOfMessage(*action.message);
-  // The arguments of a step are only shown.
+  // The arguments of a named step are not part of its label, so only a communication needs its message.
   if (action.communicates())
     for (Term value : step.source.message)
       step.message.push_back(step.code.add(value));
@@ -316,7 +320,7 @@ void StepTable::compile(PackedStep &step) const {
     step.overwrites = step.code.add(step.source.overwrites);
 }
 
-/// Without a place to come from, it is the step to the initial states.
+/// Builds a PackedStep without compiling its code. `from` is null for the step to the initial states.
 PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBundle) {
   source.guard = factorizer.factored(source.guard);
   unroller.unroll(source);
@@ -354,7 +358,7 @@ PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBun
   return step;
 }
 
-/// What it takes to make a step, and its code.
+/// Estimates the work of preparing and compiling a step.
 static Work workOfStep(const PackedStep &step) {
   constexpr Work WorkOfStep = 10'000, WorkOfTerm = 1000;
   SmallVector<Term, 8> roots{step.source.guard};
@@ -363,7 +367,7 @@ static Work workOfStep(const PackedStep &step) {
   return WorkOfStep + WorkOfTerm * countSubterms(roots);
 }
 
-/// The caller holds the lock.
+/// Returns the steps of a rule in this state, and prepares them on first use. The caller must hold the lock.
 std::vector<PackedStep> &StepTable::preparedSteps(uint32_t number, const uint64_t *state) {
   const Rule &rule = rules[number];
   Place place = layout.placeOf(state);

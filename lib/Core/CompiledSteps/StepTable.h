@@ -83,7 +83,7 @@ public:
   };
   /// One location of one component, with the rules that apply there.
   struct Station {
-    std::vector<uint32_t> rules; ///< In the order of stepsFrom().
+    std::vector<uint32_t> rules; ///< The rules that are led from here, in the order of stepsFrom().
     std::vector<uint32_t> eager; ///< The rules of its safe transitions. Those that read a buffer are led by the buffer.
     std::optional<PackedCode> code;
     PackedCode::Root isEager;
@@ -157,7 +157,7 @@ private:
   std::optional<PackedStep> beginning;
   std::mutex lock;
   std::map<llvm::SmallVector<uint32_t, 4>, std::vector<PackedStep>>
-      compiled; ///< By rule and the locations that matter.
+      compiled; ///< The steps, by rule and the locations that matter.
 };
 
 } // namespace tenon

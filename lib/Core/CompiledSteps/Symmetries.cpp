@@ -15,7 +15,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A condition on a parameter can give copies different statements, but all threads of a component start at its head.
+/// Returns true if two programs are instances of one component, judging by their first and last statements. For spawned
+/// threads the first suffices, since a condition on a parameter can give them different later statements.
 static bool areCopies(const Program &a, const Program &b) {
   bool beginAlike = a.transitions.front().range.Start == b.transitions.front().range.Start;
   bool endAlike = a.transitions.back().range.Start == b.transitions.back().range.Start;
@@ -44,8 +45,8 @@ double bitsOfSymmetry(const ProgramSystem &system) {
   return bits;
 }
 
-/// It takes the guesses of the source that joins more copies. Those of both together would be sound, but sorting by
-/// exchanges of neighbors only finds one representative if they all treat the data alike.
+/// Keeps the symmetries of only one guesser (by constants or by types): the one that gives fewer orbits. Combining both
+/// would be sound, but sorting by swaps finds a unique representative only if all swaps treat the data alike.
 void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions,
                    const Budget &budget) {
   Activity activity("looking for symmetry");
@@ -64,7 +65,8 @@ void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReduct
       orbits = std::move(own);
     }
   };
-  // The constants lead there sooner on plain data, but mostly in vain on variants and on the guards that a bound makes.
+  // Guessing by constants is faster on plain data, but usually fails on variants and on the guards of a bound. Try the
+  // types first in those cases.
   bool isWrittenOut = !needsExpansion(system),
        beginsWithTypes = (hasVariants(system) || system.bound) && !families.empty();
   if (isWrittenOut && !beginsWithTypes)

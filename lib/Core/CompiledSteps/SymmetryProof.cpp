@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Components without any mark may have had them written out.
+/// Returns true if the proof must keep sets sorted. That is also assumed if the steps have no order marks at all,
+/// because an expansion may have removed them.
 static bool needsSortedSets(ArrayRef<StaticStep> steps, const DeclaredData &data) {
   if (data.flatSets.empty() || any_of(data.variables, std::mem_fn(&TypedSlots::nestsSets)))
     return true;
@@ -29,10 +30,10 @@ static bool needsSortedSets(ArrayRef<StaticStep> steps, const DeclaredData &data
   return !isMarked;
 }
 
-/// A slot with more values is wide.
+/// A slot with more values than this is *wide*: the circuit has separate cases for only some of its values.
 static constexpr uint64_t MaxValues = 64;
 
-/// For each variable with many values, those that it has as the counter of a loop or as the index of an array.
+/// Returns for each wide variable the values that it can have as a loop counter or as an array index.
 static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const SymmetrySubject &subject) {
   std::map<VariableId, std::set<int64_t>> found;
   auto isWide = [&](VariableId id) { return subject.places.domains[subject.slots.slotOf(id)].size() > MaxValues; };
@@ -43,7 +44,7 @@ static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const Symmetry
   };
   if (none_of(seq<VariableId>(subject.system.variables.size()), isWide))
     return found;
-  // Of a long array, only the places count that a list can fill in this proof.
+  // For a long array, use only the indices that a list can fill in this proof.
   SmallDomain filled{0, -1};
   for (LengthSlot length : lengthSlotsOf(subject.system))
     filled.high = std::max(filled.high, subject.data.slots[length.slot].domain.high - 1);
@@ -95,10 +96,10 @@ SymmetryProof::SymmetryProof(const SymmetrySubject &given, Circuit &owner)
 // States
 //===----------------------------------------------------------------------===//
 
-/// Makes `own` a state in which each slot has any value. A wide slot needs cases of its own only for the values that
-/// the map renames, and for those of `meaningful`.
+/// Sets `own` to a symbolic state in which each slot can have any value. A wide slot gets separate cases only for the
+/// values that the map renames, and for those in `meaningful`.
 void SymmetryProof::chooseState(const StateMap &map) {
-  // Sorting needs the order of numbers, so those in a sorted set may have more values before they are wide.
+  // Sorting must compare values, so the slots of a sorted set have a higher limit before they count as wide.
   constexpr uint64_t MaxSortedValues = 1024;
   BitVector isWide(slots.size());
   std::map<unsigned, std::set<int64_t>> wanted;
@@ -130,7 +131,8 @@ void SymmetryProof::chooseState(const StateMap &map) {
   wellFormed = isWellFormed(own->state);
 }
 
-/// PlaceProof shows that the image of a state within the bounds of its locations is within them too.
+/// Returns the condition that the state satisfies the step's bounds. PlaceProof has shown that the image then satisfies
+/// its bounds too.
 Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
   SmallVector<Wire, 4> parts;
   for (auto [variable, values] : step.bounds) {
@@ -145,7 +147,8 @@ Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
   return circuit.all(parts);
 }
 
-/// Whether a renaming leaves a spare slot as it is. It needs no gates to tell, and long lists have many such slots.
+/// Returns true if a renaming certainly leaves a spare slot unchanged. This test creates no gates, which matters
+/// because long lists have many spare slots.
 bool SymmetryProof::staysSpare(const CircuitState &state, unsigned slot, const ValueRenaming &renaming) const {
   const DeclaredData::Slot &declared = data.slots[slot];
   if (!declared.isSpare || state[slot] != own->state[slot])
@@ -157,12 +160,13 @@ bool SymmetryProof::staysSpare(const CircuitState &state, unsigned slot, const V
   return !renaming.contains(*declared.padding) || any_of(declared.unused, alwaysApplies);
 }
 
-/// Operators that do not sort a set do not read its free places either. So these can be renamed like the others.
+/// Returns the condition that a slot is unused, and so exempt from renaming. If sets need not be sorted, no step reads
+/// their unused elements, so these are renamed like the others.
 Circuit::Wire SymmetryProof::isUnused(const CircuitState &state, unsigned slot) {
   SmallVector<Wire, 8> ways;
   for (const StepSymmetry::Exemption &exemption : data.slots[slot].unused)
     if (sorts || !data.slots[exemption.slot].isSizeOfFlatSet) {
-      // A length mostly has far fewer values than its list has places.
+      // Stop at the greatest possible length, which is usually far below the list's capacity.
       int64_t greatest = circuit.greatestOf(state[exemption.slot]);
       for (unsigned variant : exemption.values.set_bits()) {
         if (variant > greatest)
@@ -183,7 +187,7 @@ Circuit::Wire SymmetryProof::isBefore(const CircuitState &state, const StepSymme
   return result;
 }
 
-/// The most members that the set can have in the state.
+/// Returns the greatest number of members that the set can have in the state.
 int64_t SymmetryProof::longestOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const {
   return std::clamp<int64_t>(circuit.greatestOf(state[set.length]), 0, set.capacity());
 }
@@ -298,7 +302,7 @@ Circuit::Wire SymmetryProof::hasSamePlaces(const CircuitState &a, const CircuitS
   return circuit.all(parts);
 }
 
-/// A set that has only moved is sorted already.
+/// Computes the image of the source state, and sorts its sets if needed. A set that was only moved is still sorted.
 void SymmetryProof::addImage(Mapped &mapped) {
   const CircuitState &state = mapped.source.state;
   CircuitState image = imageOf(state, mapped);
@@ -356,7 +360,8 @@ std::vector<SymmetryProof::Outcome> SymmetryProof::counterparts(const Group &gro
   return outcomes;
 }
 
-/// It is true for a variable whose component may be anywhere.
+/// Returns true if the variable may be live after the step. That is assumed if the location of its component is
+/// unknown.
 bool SymmetryProof::isLiveAfter(const StaticStep &step, VariableId variable) const {
   if (step.fails)
     return false;
@@ -381,8 +386,9 @@ const CircuitState &SymmetryProof::stateAfter(Outcome &outcome, TermCircuits &te
   return outcome.after;
 }
 
-/// Asks about each live slot for which the two states do not have the very same number. Sets of one length are equal if
-/// one includes the other. With `byPlaces`, they also need the same order, which is easier to prove.
+/// Returns true if `agree` accepts each live slot in which the state after the outcome and `wanted` have different
+/// circuit numbers. Sets of equal length are compared by inclusion, or with `byPlaces` element by element, which is
+/// stricter but easier to prove.
 bool SymmetryProof::agreesOnLive(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces,
                                  function_ref<bool(Circuit::Number, Circuit::Number)> agree) {
   const CircuitState &after = stateAfter(outcome, terms);
@@ -411,8 +417,9 @@ void SymmetryProof::noteMatch(const StaticStep &step, const StaticStep &counterp
     known.push_back(number);
 }
 
-/// It asks for a state that the counterparts so far do not cover, and adds one that covers it. If there is none, the
-/// solver is left with that state. Most outcomes need no solver.
+/// Returns true if `others` has a counterpart of the outcome in every state. It repeatedly asks the solver for a state
+/// that the counterparts so far do not cover, and adds one that covers it. If none does, that state remains the
+/// solver's solution. Most outcomes need no solver.
 bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, Mapped &mapped,
                               std::optional<CircuitSolver> &made) {
   CircuitState wanted = imageOf(stateAfter(outcome, *own), mapped);
@@ -443,7 +450,8 @@ bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, Ma
   return true;
 }
 
-/// The condition that an outcome of the current group has a counterpart in the state that the solver has found.
+/// Returns the condition on the unknowns under which an outcome of the current group has a counterpart, in the state
+/// that the solver has found.
 Circuit::Wire SymmetryProof::demandOf(Outcome outcome, const StateMap &map, ArrayRef<Wire> unknowns,
                                       CircuitSolver &solver) {
   SaveAndRestore<CircuitSolver *> oracle(circuit.oracle, &solver);
@@ -461,7 +469,7 @@ Circuit::Wire SymmetryProof::demandOf(Outcome outcome, const StateMap &map, Arra
   return circuit.any(ways);
 }
 
-/// The slots that the map changes or depends on. A step that uses none of them is its own counterpart.
+/// Returns the slots that the map changes or depends on. A step that uses none of them is its own counterpart.
 BitVector SymmetryProof::slotsConcerned(const Mapped &mapped) const {
   BitVector concerned(slots.size());
   for (auto [slot, image] : enumerate(mapped.map.places))
@@ -472,7 +480,7 @@ BitVector SymmetryProof::slotsConcerned(const Mapped &mapped) const {
     for (const auto &[unknown, site] : sites) {
       if (mapped.wires[unknown] == 0)
         continue;
-      if (!variable.sets.empty() || !site.renamed.empty()) // Lengths and tags say what is renamed.
+      if (!variable.sets.empty() || !site.renamed.empty()) // Lengths and tags decide what is renamed.
         concerned.set(variable.begin, variable.end);
       for (unsigned slot : make_first_range(site.moved))
         concerned.set(slot);
@@ -503,7 +511,7 @@ std::optional<SymmetryProof::Demand> SymmetryProof::refute(const StateMap &map, 
         noteMatch(*step, *step);
       continue;
     }
-    bool hasAll = false; // Mostly the counterpart belongs to the same statement.
+    bool hasAll = false; // Try the same statement first, which usually has the counterpart.
     std::vector<Outcome> outcomes, others = counterparts(group, mapped, hasAll);
     addOutcomes(group, *own, outcomes);
     if (others.empty() && !outcomes.empty())

@@ -37,7 +37,7 @@ public:
   /// The work limit for all proofs on one circuit.
   static constexpr Work MaxWork = 10'000 * WorkPerMillisecond;
 
-  /// The arguments must outlive it.
+  /// The arguments must outlive this object.
   SymmetryProof(const SymmetrySubject &given, Circuit &owner);
 
   /// Returns true if the map, with all its sites, preserves the declared types and is a symmetry. The map must change

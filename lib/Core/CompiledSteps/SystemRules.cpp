@@ -109,7 +109,7 @@ void SystemRules::addAccess(StepAccess &access, uint32_t component, const Progra
     access.writes.set(component);
   for (VariableId id : system.bound ? variablesOf(system.bound) : std::vector<VariableId>())
     access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
-  if (!action.halves.empty()) { // Its partners may decide which elements it uses.
+  if (!action.halves.empty()) { // Partners may change its indices, so count whole variables.
     for (VariableId id : action.variablesRead())
       access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
     for (VariableId id : action.variablesWritten())

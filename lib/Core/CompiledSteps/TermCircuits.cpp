@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// It has a bit for each input.
+/// Returns the inputs that a term mentions, as a bit mask.
 uint64_t TermCircuits::inputsIn(Term term) {
   if (!term->hasVariables())
     return 0;
@@ -48,7 +48,7 @@ Circuit::Number TermCircuits::of(Term term, int64_t element) {
   return known[{term, row}] = result;
 }
 
-/// The input is not greater than this if the condition has this truth value.
+/// Returns an upper bound on the input that follows if the condition has this truth value, or INT64_MAX if none does.
 int64_t TermCircuits::ceilingOf(Term input, Term condition, bool truth, KnownCeilings &done) {
   constexpr int64_t None = INT64_MAX;
   if (inputsIn(condition) == 0)
@@ -95,7 +95,8 @@ Circuit::Number TermCircuits::select(Term array, Number index) {
   auto elementAt = [&](int64_t position) { return position < 0 || position >= length ? 0 : of(array, position); };
   Circuit::Cases positions = circuit.casesOf(index), cases;
   if (Circuit::isOpaque(positions.back().first)) {
-    // The free places of a list mostly give what a position outside does.
+    // Skip trailing elements that are 0, such as the unused ones of a list, since an index outside the array gives 0
+    // too.
     int64_t end = length;
     while (end > 0 && of(array, end - 1) == 0)
       --end;
@@ -121,7 +122,7 @@ Circuit::Number TermCircuits::sum(MutableArrayRef<Number> parts, const Sort &sor
   return total;
 }
 
-/// Any number of the offered cases may apply.
+/// Returns the minimum or maximum of the offered values whose wires are true, or 0 if none is.
 Circuit::Number TermCircuits::extreme(Circuit::Cases offered, bool isMaximum) {
   std::sort(offered.begin(), offered.end());
   if (!offered.empty() && Circuit::isOpaque(offered.back().first))
@@ -143,7 +144,8 @@ Circuit::Number TermCircuits::bind(Term binder) {
     return order == Order::Sorted;
   BinderParts parts(binder);
   TermOp op = binder->op();
-  // A First of truth values says that a quantifier stops before it fails.
+  // A Boolean First says that a quantifier stops before it fails. In the worst order, that requires all instances to
+  // succeed.
   bool needsAll = order == Order::Worst && op == TermOp::First && binder->sort() == Sort::boolean() &&
                   (!isConstant(parts.high) || hasMark(binder, OrderMark::Sorts));
   Number low = of(parts.low), high = of(parts.high);
@@ -183,8 +185,8 @@ Circuit::Number TermCircuits::bind(Term binder) {
   return circuit.numberOf(std::move(cases));
 }
 
-/// The position behind those that a copy writes. Its count is mostly an end minus its start. Gates would not see that
-/// the start cancels out, and the solver would have to show that the copy stays within its array.
+/// Returns the end position `at + count` of a Copy. The count is usually `end - at`, so `at` is canceled in the term.
+/// The gates would not see that, and the solver would have to show that the copy stays within its array.
 Circuit::Number TermCircuits::endOf(const CopyParts &copy) {
   auto summandsOf = [](const Term &term) { return term->op() == TermOp::Add ? term->operands() : ArrayRef(term); };
   SmallVector<Term, 4> summands(summandsOf(copy.count));
@@ -211,7 +213,7 @@ Circuit::Number TermCircuits::copied(const CopyParts &copy, int64_t element) {
   return circuit.choose(isCopied, fresh, isCopied == 1 ? 0 : of(copy.array, element));
 }
 
-/// Computes the elements of an array that may be among the `count` from `at` on.
+/// Recomputes those of the `elements` of an array that may lie in the range of `count` positions from `at` on.
 void TermCircuits::updateRun(Term array, Number at, Number count, MutableArrayRef<Number> elements) {
   int64_t length = std::ssize(elements), most = circuit.greatestOf(count), position = 0;
   Circuit::Cases starts = circuit.casesOf(at);
@@ -264,8 +266,8 @@ std::vector<Circuit::Number> TermCircuits::elementsOf(Term term) {
   return term->sort().kind == SortKind::Array ? elementsOf(term, done) : std::vector{of(term)};
 }
 
-/// The results are the tables from the returned position on. As in an expansion, each round goes on as if its test had
-/// held.
+/// Unrolls a loop, appends its results to `tables`, and returns the index of the first. As in unrollLoop(), each
+/// iteration continues as if its test had held.
 Circuit::Number TermCircuits::run(Term loop) {
   LoopParts parts(loop);
   std::vector<std::vector<Number>> running;

@@ -28,13 +28,15 @@ ValueMatching::Kind ValueMatching::newKind() {
   return kindCount - 2;
 }
 
-/// In the first row of a flat array, the index is just the column. That must not make columns and elements one kind.
+/// Returns true if the index stays in the first half of the array. In the first row of a flattened array, the index is
+/// just the column, which must not unify the kinds of columns and of flat indices.
 static bool staysInFirstRow(Term access, ArrayRef<ProgramVariable> variables) {
   TermBounds bounds = boundsOf(access->operand(1), variables);
   return bounds.high && bounds.high->numerator < static_cast<int64_t>(access->operand(0)->sort().length / 2);
 }
 
-/// Counters and constant variables have no kind. What is computed from them counts as the constants that it can be.
+/// Unifies the kinds in a step's terms, and records its constants. Counters and constant variables have no kind, and a
+/// term computed from them counts as each constant that it can evaluate to.
 void ValueMatching::addStep(size_t number) {
   const StaticStep &step = steps[number];
   firstInput.push_back(kindCount);
@@ -118,7 +120,8 @@ std::vector<DataLink> ValueMatching::linksToConstants() const {
   return links;
 }
 
-/// Pairs the constants of each kind in two steps, if there are equally many. Fewer make a better guess.
+/// Pairs up the constants of each kind in two corresponding steps, if there are equally many, and adds the pairs to
+/// `votes`. A vote from fewer distinct constants has higher priority.
 void ValueMatching::learn(ArrayRef<Use> one, ArrayRef<Use> other, bool trustsOrder,
                           std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const {
   std::map<Kind, std::array<SmallVector<int64_t, 4>, 2>> lists;
@@ -146,7 +149,7 @@ void ValueMatching::findRenamings(const PlaceMatch &match) {
     for (auto [source, target] : zip(sources, targets))
       if (source != target)
         learn(uses[source], uses[target], match.numbers.empty(), votes);
-  // Where the graph moves some number of a kind, it is trusted first for all of them.
+  // If the graph matching moves some number of a kind, its images for that kind get the highest priority.
   BitVector isMoved(kindCount);
   for (auto [number, image] : match.numbers)
     if (number.second != image.second)
@@ -160,7 +163,7 @@ void ValueMatching::findRenamings(const PlaceMatch &match) {
   for (auto [size, kind, from, to] : votes)
     if (!renamings[kind].contains(from) && sources.try_emplace({kind, to}, from).second)
       renamings[kind][from] = to;
-  // A chain of renamings is closed to a cycle.
+  // Close each chain of renamings to a cycle, which makes the renaming a permutation.
   for (auto [target, source] : sources) {
     auto [kind, last] = target;
     if (renamings[kind].contains(last))
@@ -172,7 +175,8 @@ void ValueMatching::findRenamings(const PlaceMatch &match) {
   }
 }
 
-/// A variable keeps its values if it has too many, and the proof then shows whether that will do.
+/// Adds the sites that rename a variable's values and permute its elements. Returns false if a renaming leaves their
+/// domain. A variable with too many values is not renamed, and the proof decides whether that works.
 bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sites) {
   unsigned first = slots.slotOf(column), end = slots.slotOf(column + 1);
   auto within = [&](Kind kind, SmallDomain domain) -> std::optional<ValueRenaming> {
@@ -191,7 +195,7 @@ bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sit
                                indices = within(2 * column + 1, {0, int64_t(end - first) - 1});
   if (!values || !indices)
     return false;
-  if (!values->empty()) { // Exemptions are about the slots before they move, so this site comes first.
+  if (!values->empty()) { // This site goes first, because exemptions refer to the unmoved slots.
     SiteChange change{std::move(*values)};
     append_range(change.renamed, seq(first, end));
     sites.insert(sites.begin(), {0, std::move(change)});

@@ -21,7 +21,7 @@ namespace tenon {
 
 class ValueMatching {
 public:
-  /// The subject must outlive it.
+  /// The subject must outlive this object.
   explicit ValueMatching(const SymmetrySubject &given);
 
   /// Guesses how the variables are mapped. All sites have the unknown 0, and no exemptions. Returns nullopt if the
@@ -57,8 +57,8 @@ private:
   /// The classes of kinds as the steps unify them, and with the current match added.
   llvm::IntEqClasses written, kinds;
   unsigned kindCount = 0;
-  std::vector<std::vector<Use>> uses; ///< By step: the constants, in the order of its terms.
-  std::vector<Kind> firstInput;       ///< By step.
+  std::vector<std::vector<Use>> uses; ///< For each step, its constants with their kinds, in the order of its terms.
+  std::vector<Kind> firstInput; ///< For each step, the kind of its first input.
   std::map<Kind, ValueRenaming> renamings;
 };
 

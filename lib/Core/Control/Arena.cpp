@@ -22,7 +22,7 @@ Network gameNetwork(const ControlProblem &problem) {
     if (!fluent.isInstant)
       append_range(all, concat<const LabelId>(fluent.starting, fluent.ending));
   for (const PlantFluent &fluent : problem.fluents) {
-    // The fluent has its initial value in state 0.
+    // Track the fluent with a two-state LTS, whose state 0 stands for the initial value.
     LtsBuilder builder(network.table);
     builder.reserveStates(2);
     std::vector<LabelId> labels = fluent.ending;
@@ -42,7 +42,7 @@ Arena::Arena(const ControlProblem &problem, const Budget &budget)
   controllable.resize(alphabet().size() + 1);
   for (Action action = 1; action <= alphabet().size(); ++action)
     controllable[action] = problem.controllable.contains(alphabet().label(action));
-  addNode({}, /*isDemand=*/true); // ERROR is a demand that nothing meets.
+  addNode({}, /*isDemand=*/true); // ErrorNode is a controller node without moves, so the controller loses there.
   initial = nodeOf(Lts::initial());
 }
 
@@ -54,7 +54,7 @@ Arena::Node Arena::addNode(ArrayRef<StateId> states, bool isDemand) {
   return size() - 1;
 }
 
-/// The node of these states and of those that silent steps lead to.
+/// Returns the node for the silent closure of these states, and creates it if it is new.
 Arena::Node Arena::nodeOf(ArrayRef<StateId> states) {
   if (states.size() == 1 && !hasTau && states.front() != ErrorState) {
     if (states.front() >= nodeOfState.size())

@@ -48,8 +48,9 @@ public:
 
   const ControlProblem &problem;
   Node initial = ErrorNode;
-  llvm::BitVector ofController, unexplored; ///< By node.
-  llvm::BitVector controllable;             ///< By action.
+  /// For each node, whether the controller moves there, and whether it is still unexpanded.
+  llvm::BitVector ofController, unexplored;
+  llvm::BitVector controllable; ///< For each action, whether it is controllable.
   SearchStatistics statistics;
 
 private:

@@ -31,7 +31,7 @@ public:
   }
 
 private:
-  /// Where the plant may be, sorted; empty if that includes ERROR.
+  /// The sorted set of configurations that the plant may be in. It is empty if the plant may be in ERROR.
   using Knowledge = SmallVector<Configuration, 1>;
   using Moves = std::vector<Interpreter::Move>;
   using Turn = CounterStrategy::Turn;
@@ -43,7 +43,7 @@ private:
     return all;
   }
 
-  /// Adds where a label leads.
+  /// Returns `result` extended by the targets of all moves with this label.
   static Knowledge after(ArrayRef<Moves> all, LabelId label, Knowledge result = {}) {
     for (const Moves &moves : all)
       for (const Interpreter::Move &move : moves)
@@ -69,7 +69,7 @@ private:
     });
   }
 
-  /// Whether the position lists all that a configuration offers to whoever has the turn.
+  /// Returns true if position `at` lists every visible move in `moves` that the player whose turn it is could choose.
   bool covers(size_t at, const Moves &moves) {
     auto isControllable = [&](const Interpreter::Move &move) { return problem.controllable.contains(move.label); };
     bool isBlocked = positions[at].turn == Turn::Blocked;
@@ -89,7 +89,8 @@ private:
     const Knowledge &here = *known[at];
     SmallVector<Moves, 1> offered = movesOf(here);
     for (const CounterStrategy::Move &move : position.moves) {
-      // As many silent steps as there are configurations need a cycle.
+      // Tau stands for divergence. A silent path with as many steps as there are configurations proves it, since it
+      // must contain a cycle.
       Knowledge next = after(offered, move.label);
       for (size_t steps = move.label == LabelTable::Tau ? here.size() : 1; steps > 1; --steps)
         next = after(movesOf(next), move.label);
@@ -119,7 +120,8 @@ private:
     llvm_unreachable("all turns are covered");
   }
 
-  /// Whether a cycle visits the goals and `buchi`, and never `avoided`.
+  /// Returns true if the play has a cycle that visits all `goals` and the `buchi` condition, and on which `avoided`
+  /// never holds.
   bool hasCycle(std::vector<StateCondition> goals, const StateCondition *avoided) const {
     if (problem.buchi)
       goals.push_back(*problem.buchi);

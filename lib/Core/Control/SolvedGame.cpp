@@ -63,7 +63,8 @@ SolvedGame::Objective SolvedGame::objective() const {
   return whole;
 }
 
-/// Ranks are written again in each round, so that those of the round that has settled a node stay.
+/// Returns the part of `region` in which the player wins the objective, by Zielonka's recursion. Each iteration
+/// overwrites the ranks, so a node keeps those of the iteration that decided it.
 BitVector SolvedGame::regionOf(Player player, const Objective &objective, BitVector region) {
   Player other = player == Controller ? Environment : Controller;
   size_t count = objective.sets.size();
@@ -92,7 +93,7 @@ void SolvedGame::attract(Player player, const BitVector &targets, BitVector &reg
     return;
   const BitVector before = region;
   region.reset(targets);
-  std::vector<uint32_t> escapes(arena.size()); // They are counted when the first one goes.
+  std::vector<uint32_t> escapes(arena.size()); // Each opponent node's remaining moves, counted on first use.
   for (size_t left = region.count(); !level.empty() && left > 0; left -= level.size()) {
     ++clock;
     for (Node node : std::exchange(level, {}))
@@ -122,7 +123,7 @@ void SolvedGame::setRank(Player player, Node node, Rank rank) {
       ofAim[node] = rank;
 }
 
-/// From these nodes the player may go to all that it has won so far.
+/// Gives the nodes the rank `own`, and allows the player to move from them to any node that it has won so far.
 void SolvedGame::setRanks(Player player, const BitVector &nodes, uint64_t own) {
   for (Node node : nodes.set_bits())
     setRank(player, node, {own, clock});

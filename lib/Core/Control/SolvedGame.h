@@ -32,8 +32,10 @@ public:
   static constexpr uint32_t Far = UINT32_MAX;
 
   const Arena &arena;
-  llvm::BitVector lost, blocked;                    ///< Blocked nodes are lost because no marked one can be reached.
-  std::array<std::vector<llvm::BitVector>, 2> aims; ///< By player. A marking is the controller's only aim.
+  /// The nodes that the controller loses, and those of them from which no marked node is reachable.
+  llvm::BitVector lost, blocked;
+  /// For each player, the node set of each aim. With a marking, that is the controller's only aim.
+  std::array<std::vector<llvm::BitVector>, 2> aims;
   Budget::Limit limit = Budget::Limit::None;
 
 private:
@@ -59,8 +61,9 @@ private:
   bool hasBudget();
 
   const Budget &budget;
-  std::array<std::vector<std::vector<Rank>>, 2> ranks; ///< By player, aim and node.
-  std::array<std::optional<size_t>, 2> currentAim;     ///< If this is not set, a rank applies to all aims.
+  std::array<std::vector<std::vector<Rank>>, 2> ranks; ///< The ranks, indexed by player, aim and node.
+  /// The aim that each player's ranks are being computed for. If it is not set, a rank applies to all aims.
+  std::array<std::optional<size_t>, 2> currentAim;
   uint64_t clock = 0;
 };
 

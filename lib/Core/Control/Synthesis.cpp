@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The solution of as much of the game as decides its initial node, or the limit that was met.
+/// Explores and solves growing portions of the game until the winner of the initial node is known. Returns nullopt and
+/// sets `limit` if a limit is reached first.
 static std::optional<SolvedGame> decideGame(Arena &arena, uint64_t portion, const Budget &budget, Budget::Limit &limit,
                                             uint64_t maxStates = UINT64_MAX) {
   for (BitVector lost; arena.statistics.states < maxStates;
@@ -37,7 +38,8 @@ static std::optional<SolvedGame> decideGame(Arena &arena, uint64_t portion, cons
 
 namespace {
 
-/// Numbers the pairs of a node and the aim that a player works at there, as a strategy meets them.
+/// Numbers the situations that a strategy reaches, in order of discovery. A situation is a node together with the aim
+/// that the player pursues there.
 class Situations {
 public:
   Situations(const SolvedGame &game, SolvedGame::Player player)
@@ -69,8 +71,9 @@ private:
 
 } // namespace
 
-/// Of the controllable edges that keep winning, one is allowed: that nearest to the goal, if a move is demanded, if
-/// silent steps may go on for ever, or if it gets nearer. So an assumption is spoilt only where nothing else wins.
+/// Adds to `allowed` the one controllable action that the controller permits at a node, and one for each of its
+/// demands. It takes the winning edge nearest to the goal, but only if the controller must move, the plant may diverge,
+/// or the edge gets nearer to the goal. So the controller falsifies an assumption only where nothing else wins.
 static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<uint32_t> distances,
                    SmallVectorImpl<Action> &allowed) {
   const Transition *best = nullptr;
@@ -89,14 +92,15 @@ static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<ui
 static constexpr StateId MaxReadableStates = 200, MaxNamedStates = 10'000, MaxMinimizedStates = 200'000;
 
 namespace {
-/// Two states of a class that treat an action differently, although the plant offers it in both.
+/// Two controller states of one class that treat an action differently, although the plant offers it in both.
 struct Disagreement {
   StateId first, second;
   Action action;
 };
 } // namespace
 
-/// Adds the moves between the classes of a controller's states, as long as their members agree.
+/// Adds the transitions of the quotient by `classes` to `merged`. Stops at the first two states of a class that
+/// disagree, and returns them.
 static std::optional<Disagreement> mergeClasses(const Lts &whole, const Arena &arena, const Situations &situations,
                                                 ArrayRef<StateId> classes, LtsBuilder &merged) {
   DenseMap<std::pair<StateId, Action>, std::pair<StateId, StateId>> targetAndWitness;
@@ -113,8 +117,8 @@ static std::optional<Disagreement> mergeClasses(const Lts &whole, const Arena &a
   return std::nullopt;
 }
 
-/// A small controller with the same closed loop, which follows only some components. It begins with none, and takes in
-/// one that tells two states apart whenever they disagree.
+/// Tries to build a smaller controller with the same closed loop, which tracks the states of only some components. It
+/// starts with no component. Whenever two merged states disagree, it adds a component that distinguishes them.
 static std::optional<Lts> followingFew(const Lts &whole, const Arena &arena, const Situations &situations,
                                        const Budget &budget) {
   std::vector<StateId> classes(whole.stateCount());
@@ -175,7 +179,7 @@ static void setController(const SolvedGame &game, const Budget &budget, Synthesi
   }
   Lts whole = LtsBuilder::fromRows(arena.problem.plant.name, arena.alphabet(), std::move(rowStart),
                                    std::move(transitions), std::nullopt, LtsBuilder::Keep::All);
-  // Where a run may end, the controller has to show that by having no move.
+  // Do not merge states if runs may end, because the controller must then show the end by having no move.
   std::optional<Lts> small;
   if (whole.stateCount() > MaxReadableStates && !arena.problem.mayEndMarked)
     small = followingFew(whole, arena, situations, budget);
@@ -189,7 +193,8 @@ static void setController(const SolvedGame &game, const Budget &budget, Synthesi
   }
   result.isMostPermissive = isPermissive;
   result.abandoned.assign(abandoned.begin(), abandoned.end());
-  // The minimal one is numbered breadth first, so walking both together meets its states in their order.
+  // Map each state of the minimized controller to a state of `whole`. The former is numbered breadth first, so a joint
+  // traversal finds its states in order.
   std::vector<StateId> origins{Lts::initial()};
   for (StateId s = 0; !small && s < origins.size() && result.controller->stateCount() <= MaxNamedStates; ++s) {
     result.plantStates.push_back(arena.plantState(situations.all[origins[s]].node));
@@ -233,7 +238,8 @@ Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64
   Arena arena(problem, budget);
   Synthesis result;
   std::optional<SolvedGame> game = decideGame(arena, firstStates, budget, result.limit);
-  // An early win forbids all that was not explored, so some seconds are spent on the rest.
+  // After an early win, the controller would forbid everything unexplored. Spend a few more seconds on exploring, to
+  // make it more permissive.
   constexpr uint64_t MaxPermissiveTransitions = 16'000'000;
   if (game && !game->lost[arena.initial] && wantsMostPermissive(problem) && arena.unexplored.any()) {
     game.reset();
@@ -262,7 +268,8 @@ std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budge
   std::optional<SolvedGame> game = decideGame(arena, UINT64_MAX, budget, limit);
   if (!game)
     return std::nullopt;
-  // A demand is no state of the plant.
+  // Check that the controller loses in every plant state. Demand nodes are not plant states, so the targets of silent
+  // edges are skipped.
   for (Arena::Node node = 0; node < arena.size(); ++node)
     for (const Transition &edge : arena.edges(node))
       if (edge.action != TauAction && !game->lost[edge.target])
@@ -274,12 +281,12 @@ std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budge
 // Remedies
 //===----------------------------------------------------------------------===//
 
-/// Few of the names with which `variant` has a controller. A set from which none can go comes first, and all smaller
-/// ones are tried while the work lasts.
+/// Returns a small subset of `names` for which `variant` has a controller. It first finds a minimal subset greedily,
+/// and then tries all smaller subsets until its work limit is reached.
 static Remedy fewestOf(const std::vector<std::string> &names, uint64_t states, const Budget &budget,
                        function_ref<ControlProblem(const std::vector<bool> &)> variant) {
   constexpr uint64_t MaxWork = 500'000, WorkOfStart = 200;
-  uint64_t work = 4 * states; // There is no use in beginning unless a few variants fit.
+  uint64_t work = 4 * states; // Charge four variants up front, so that a large game is not even started.
   Budget::Limit limit = Budget::Limit::None;
   auto helps = [&](const std::vector<bool> &chosen) {
     if (limit != Budget::Limit::None)
@@ -292,7 +299,7 @@ static Remedy fewestOf(const std::vector<std::string> &names, uint64_t states, c
     return game && !game->lost[arena.initial];
   };
   std::vector<bool> best(names.size(), true);
-  // A process under `safety` also restricts the environment, so some may help where all together do not.
+  // A subset may help even if the full set does not, because a process under `safety` also restricts the environment.
   bool isFound = helps(best);
   for (size_t i = 0; i < best.size() && isFound; ++i) {
     best[i] = false;

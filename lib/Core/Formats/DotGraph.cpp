@@ -37,7 +37,7 @@ public:
 
   /// The graph, or null after an error or if the text has none.
   Agraph_t *graph() const { return hasError ? nullptr : root; }
-  /// The text behind the graph.
+  /// Returns the text after the graph.
   llvm::StringRef rest() const { return text.substr(offset); }
   /// Reports why there is no graph.
   void reportError(DiagnosticEngine &diagnostics) const;
@@ -53,14 +53,15 @@ private:
 
   llvm::StringRef text, lastPiece;
   size_t offset = 0, offsetOfLastObject = 0;
-  // The graph refers to these three until it is closed.
+  // libcgraph keeps pointers to these three structures until the graph is closed.
   Agiddisc_t names = AgIdDisc;
   Agiodisc_t input = AgIoDisc;
   Agdisc_t discipline = AgDefaultDisc;
   Agraph_t *root = nullptr;
   bool hasError = false;
   std::vector<void *> graphs, nodes, edges;
-  DotGraph result; ///< Until takeGraph(), it has only the places, and the default shapes and rings.
+  /// The graph under construction. Until takeGraph(), it has only source positions, and default shapes and rings.
+  DotGraph result;
 };
 
 } // namespace
@@ -88,8 +89,9 @@ DotParse::DotParse(llvm::StringRef text) : text(text), lastPiece(text.take_front
   hasError = agerrors() >= AGERR;
 }
 
-/// After an error, the scanner of Graphviz 2.42 can remain within a comment, a string or HTML, and would go on there
-/// with the next file. The text below closes whichever is open, and stops at the next `@`, which stands for the end.
+/// Closes the graph, and resets the scanner after an error. The scanner of Graphviz 2.42 can remain inside a comment, a
+/// string or HTML, and would start the next file in that state. The dummy text below closes whichever is open, and
+/// stops at the next `@`, which stands for the end of input.
 DotParse::~DotParse() {
   if (root)
     agclose(root);
@@ -97,12 +99,14 @@ DotParse::~DotParse() {
     agmemread(("@*/@\"@" + std::string(text.count('<'), '>') + "@").c_str());
 }
 
-/// A piece ends at a brace, so that the parser takes nothing behind the graph, and with each statement, so that
-/// positions are exact. It has spaces for all blanks of Unicode, and no invisible characters or CRLF.
+/// Gives the parser its next piece of text, and returns the length. A piece ends at a closing brace, so that nothing
+/// after the graph is consumed, and after each statement, so that positions are exact. Unicode blanks become spaces,
+/// CRLF becomes LF, and invisible characters are dropped.
 int DotParse::readPiece(llvm::MutableArrayRef<char> buffer) {
   if (agerrors() >= AGERR)
     return 0;
-  // The scanner reads an unfinished token again for each piece, which would make a huge token slow.
+  // Use larger pieces within a very long statement. The scanner rescans an unfinished token for each piece, which would
+  // make a huge token slow.
   constexpr size_t LongestExactStatement = 1 << 14;
   llvm::StringRef ends = offset - offsetOfLastObject > LongestExactStatement ? "}" : "}-;\n";
   size_t begin = offset, count = 0;
@@ -130,7 +134,8 @@ llvm::SMRange DotParse::placeOf(llvm::StringRef token) const {
   return TextCursor::rangeOf(lastPiece);
 }
 
-/// A new node has its default attributes, and not yet its own.
+/// Records a graph, node or edge that the parser has just created. At this point a node has only its default
+/// attributes.
 void DotParse::noteObject(int kind, void *object) {
   offsetOfLastObject = offset;
   if (kind == AGRAPH) {
@@ -154,7 +159,7 @@ void DotParse::reportError(DiagnosticEngine &diagnostics) const {
     diagnostics.error(TextCursor::rangeOf(lastPiece), "expected 'digraph'");
     return;
   }
-  // The line in the library's message is left out, because it miscounts behind strings of several lines.
+  // Drop the line number from the library's message, because it is wrong after a multi-line string.
   std::unique_ptr<char, decltype(&std::free)> message(aglasterr(), &std::free);
   auto [cause, detail] = llvm::StringRef(message ? message.get() : "syntax error").split('\n').first.split(" in line ");
   detail = detail.ltrim("0123456789");
@@ -212,7 +217,8 @@ DotGraph DotParse::takeGraph() {
   return std::move(result);
 }
 
-/// Whether a text has only blanks and comments, which may stand between a graph's name and its body.
+/// Returns true if the text has only blanks and comments. The test parses it between the name and the body of a dummy
+/// graph.
 static bool isDotFiller(llvm::StringRef text) {
   std::string wrapped = ("digraph g\n" + text + "\n{}").str();
   DotParse parse(wrapped);
@@ -236,14 +242,14 @@ static std::optional<DotGraph> consumeDotGraph(llvm::StringRef &text, Diagnostic
 }
 
 std::optional<DotGraph> parseDot(llvm::StringRef text, DiagnosticEngine &diagnostics) {
-  // The library would cut a name there, and so take two names for one.
+  // Reject null characters: libcgraph would truncate a name there, and could confuse two names.
   if (size_t at = text.find('\0'); at != llvm::StringRef::npos) {
     diagnostics.error(TextCursor::rangeOf(text.substr(at, 1)), "a graph cannot contain a null character");
     return std::nullopt;
   }
   static std::mutex library;
   std::scoped_lock lock(library);
-  llvm::scope_exit restoreMessages([level = agseterr(AGMAX)] { agseterr(level); }); // At this level it prints none.
+  llvm::scope_exit restoreMessages([level = agseterr(AGMAX)] { agseterr(level); }); // AGMAX silences libcgraph.
   std::optional<DotGraph> graph = consumeDotGraph(text, diagnostics);
   if (graph && !isDotFiller(text)) {
     diagnostics.error(TextCursor::rangeOf(text.take_front(1)), "unexpected text after the graph; a file has one");

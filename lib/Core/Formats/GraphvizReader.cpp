@@ -35,7 +35,7 @@ private:
     bool hasIncoming = false, hasOutgoing = false, hasLabelledOutgoing = false;
     bool isDrawn() const;
     bool looksAccepting() const;
-    /// An arrow from nowhere begins here.
+    /// Returns true if this is the invisible source of the arrow that marks the initial state.
     bool isEntry() const { return !isDrawn() && !hasIncoming && hasOutgoing && !hasLabelledOutgoing; }
     bool isState() const { return isDrawn() || hasIncoming || hasLabelledOutgoing; }
     bool isSinkCalled(const char *word) const { return !hasOutgoing && (name == word || label == word); }
@@ -79,7 +79,8 @@ private:
 // Edges and their actions
 //===----------------------------------------------------------------------===//
 
-/// What the escapes in a label stand for; the end of a line for `\n`, `\l` and `\r`.
+/// Returns the label with Graphviz's three line-break escapes replaced by newlines, and double backslashes by single
+/// ones.
 static std::string unescaped(llvm::StringRef label) {
   std::string text;
   for (size_t i = 0; i < label.size(); ++i) {
@@ -157,7 +158,8 @@ bool DotReader::Node::isDrawn() const {
   return !llvm::is_contained(invisible, shape) && !style.contains("invis");
 }
 
-/// The first state, as readDot() says; the arrow to it goes.
+/// Finds the initial state by the rules of readDot(), and removes the arrow that marks it. Returns false after an
+/// error.
 bool DotReader::findFirst() {
   const Edge *arrow = nullptr;
   for (const Edge &edge : edges) {
@@ -182,7 +184,7 @@ bool DotReader::findFirst() {
   if (nodes.empty())
     return fail(graph.where, "the graph has no nodes");
   first = marked == nodes.end() ? 0 : static_cast<uint32_t>(marked - nodes.begin());
-  // Drawings of automata often list their accepting states before everything else.
+  // Taking the first node is only a guess, because drawings of automata often list their accepting states first.
   if (!hasMark && !edges.empty() && edges.front().from != first)
     diagnostics
         .refuse(Warning::GuessedStart, nodes[first].where,
@@ -192,7 +194,8 @@ bool DotReader::findFirst() {
   return true;
 }
 
-/// The first state first; the others by their numbers if all are named by numbers, else as they are mentioned.
+/// Returns the states with the initial one first. The others are in numeric order if all names are numbers, and
+/// otherwise in order of first mention.
 std::vector<uint32_t> DotReader::orderedStates() const {
   std::vector<uint32_t> states;
   bool areNumbers = true;
@@ -219,7 +222,7 @@ bool DotReader::build() {
       continue;
     }
     stateOf[node] = builder.addState();
-    if (nodes[node].isError()) // It is the first node, and ERROR is no state that a system could begin in.
+    if (nodes[node].isError()) // An LTS cannot start in ERROR, so an initial ERROR node gets a silent step there.
       builder.add(stateOf[node], LabelTable::Tau, ErrorState);
     else if (nodes[node].isIdle)
       builder.setIdle(stateOf[node]);
@@ -237,7 +240,8 @@ bool DotReader::build() {
   return true;
 }
 
-/// A double outline also marks END, idle states and the first state, which are all kept.
+/// Returns true if the node is drawn as an accepting state. A double outline does not count on END, an idle state or
+/// the initial state, where it has another meaning.
 bool DotReader::Node::looksAccepting() const {
   return ((hasRing && !isRingedAsFirst) || shape.starts_with("double")) && !isEnd() && !isIdle;
 }

@@ -35,15 +35,16 @@ Tableau::PendingId Tableau::numberPending(const LtlClause &pending) {
   return entry->second;
 }
 
-/// Whether the step lets an until go on without itself, by what the next state demands anyway.
+/// Returns true if the current step fulfills an until: some way to progress it drops the until, and requires only
+/// formulas that are in `next` anyway.
 bool Tableau::isFulfilled(LtlId until, const LtlClause &next) {
   return any_of(progression.progress(until), [&](const LtlClause &choice) {
     return !is_contained(choice, until) && std::includes(next.begin(), next.end(), choice.begin(), choice.end());
   });
 }
 
-/// The moves of a state with the step that the progression is set to. A move that demands more and has fulfilled no
-/// more than another one is left out.
+/// Returns the moves from a clause for the step that `progression` is set to. A move is omitted if another one subsumes
+/// it, with a subset of its formulas and of its pending untils.
 std::vector<Tableau::Move> Tableau::moves(const LtlClause &clause) {
   std::vector<Move> all;
   for (LtlClause &next : progression.progress(clause, false)) {

@@ -10,10 +10,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A search among more labels than this takes longer than it helps.
+/// Limits on the search for typos, beyond which it would take too long to be useful.
 static constexpr size_t MaxLabels = 20000, MaxNames = 2000, MaxResembling = 100;
 
-/// Two neighboring letters are exchanged.
+/// Returns true if the names differ only by a swap of two adjacent letters.
 static bool isSwapped(StringRef written, StringRef meant) {
   size_t i = 0;
   while (i < std::min(written.size(), meant.size()) && written[i] == meant[i])
@@ -22,7 +22,8 @@ static bool isSwapped(StringRef written, StringRef meant) {
          written[i + 1] == meant[i] && written.drop_front(i + 2) == meant.drop_front(i + 2);
 }
 
-/// `door1` and `door2` are two doors, and so are `doorA` and `doorB`, or `door_a` and `door_b`.
+/// Returns the name without digits and single-letter words. These distinguish instances and are not typos, as in
+/// `door1` and `door2`, `doorA` and `doorB`, or `door_a` and `door_b`.
 static std::string withoutTag(StringRef name) {
   std::string rest;
   for (size_t i = 0; i < name.size(); ++i) {
@@ -50,7 +51,7 @@ LabelSpelling::Likeness LabelSpelling::likenessOf(StringRef shorter, StringRef l
   if (isSwapped(shorter, longer))
     return shorter.size() > 2 ? Likeness::Typo : Likeness::Faint;
   if (StringRef ending = longer; ending.consume_front(shorter)) {
-    // A letter more is a slip, unless English makes other words with it: `use`, `uses`, `used`, `user`.
+    // One extra letter is a typo, unless it is a common English suffix: `use`, `uses`, `used`, `user`.
     if (ending == shorter.take_back() ||
         (ending.size() == 1 && shorter.size() > 2 && !StringRef("dnrsy").contains(ending)))
       return Likeness::Typo;
@@ -92,7 +93,7 @@ std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respel
     if (isNew && resembling < MaxResembling) {
       Traits own(part);
       for (const auto &[name, traits] : names)
-        // Two characters are replaced at most, or three are added.
+        // Quick filter: similar names differ by at most two replaced or three added characters.
         if (popcount(own.letters ^ traits.letters) <= 4)
           if (Likeness likeness = likenessOf(part, name, own.stem == traits.stem); likeness != Likeness::None)
             like->second.emplace_back(likeness, name);

@@ -16,7 +16,8 @@ RestProfile restProfileOf(const Lts &lts) {
   return profile;
 }
 
-/// Leaves that share inner labels wait for each other. That is a deadlock unless one of them waits for the outside.
+/// Groups the leaves that share inner labels into servers, and returns a cover for each server. Its leaves wait for
+/// each other, which is a deadlock unless one of them offers an action to the outside.
 static llvm::DenseMap<unsigned, RestRule::Cover> serversOf(llvm::ArrayRef<RestProfile> leaves) {
   llvm::IntEqClasses groups(leaves.size());
   llvm::DenseMap<LabelId, uint32_t> firstWith;

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Gives each state in which the system stops a loop with an action that no model has, so that traces show it.
+/// Adds a self-loop with a reserved action to each stopped state, which makes stopping visible in traces.
 static Lts withVisibleStops(const Lts &lts, StopTest stops) {
   LabelId stop = lts.alphabet().table()->intern("tenon_stop");
   LtsBuilder builder(lts.alphabet().table());

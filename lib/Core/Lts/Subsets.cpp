@@ -62,7 +62,7 @@ Subsets::Id Subsets::endSet() {
   std::sort(members.begin(), members.end());
   if (meetsError && onError == OnError::Keep) {
     members.push_back(ErrorState);
-    effort.states = llvm::ArrayRef(members).drop_back(); // The vector may have moved.
+    effort.states = llvm::ArrayRef(members).drop_back(); // push_back() may have reallocated `members`.
   }
   return sets.intern(members);
 }
@@ -91,7 +91,7 @@ llvm::ArrayRef<Subsets::Move> Subsets::movesOf(Id set) {
     for (const Transition &t : lts.successors(state))
       if (!isSilent(t.action) || (t.target == ErrorState && onError == OnError::Drop))
         steps.push_back(uint64_t(t.action) << 32 | t.target);
-  if (sets[set].size() > 1) // A single row is sorted already.
+  if (sets[set].size() > 1) // The transitions of a single state are already sorted.
     std::sort(steps.begin(), steps.end());
 
   targets.resize(steps.size());

@@ -95,7 +95,7 @@ Lts completedProperty(const Lts &lts) {
   return builder.build(lts.name(), LtsBuilder::Keep::All);
 }
 
-/// A member with a silent step does not wait, so it need not be allowed to.
+/// Returns true if a subset counts as idle: some member is idle, and every member without a silent step may rest.
 static bool isIdleSubset(const Lts &lts, llvm::ArrayRef<StateId> subset) {
   return llvm::any_of(subset, [&](StateId s) { return lts.isIdle(s); }) &&
          llvm::all_of(subset, [&](StateId s) { return lts.mayRest(s) || !lts.successors(s, TauAction).empty(); });

@@ -9,7 +9,7 @@ namespace tenon {
 TreeRecognizer::~TreeRecognizer() = default;
 
 uint32_t TreeDfa::run(const TreeDag &store, TreeId tree) const {
-  // Numbers ascend from subtrees to trees.
+  // A subtree has a lower id than its parent, so `tree` is the largest index needed.
   std::vector<uint32_t> state(tree + size_t(1), None);
   std::vector<TreeId> todo{tree};
   while (!todo.empty()) {

@@ -12,7 +12,8 @@ WeakSplitter::WeakSplitter(const TauGraph &graph, RoundPartition &partition, Wor
       hasStepToBlock(reachesBlock), classOf(graph.nodeCount()) {}
 
 void WeakSplitter::reportDifferences() {
-  classes.assign(1, {.size = None}); // No set of nodes is all of class 0, so a touched node always leaves it.
+  // Class 0 gets an impossible size, so that separate() always moves a node out of it.
+  classes.assign(1, {.size = None});
   if (partition.blockCount() == 1)
     splitBy(partition.members(0));
   for (ArrayRef<uint32_t> parts : std::exchange(splits, {})) {
@@ -28,7 +29,8 @@ void WeakSplitter::reportDifferences() {
   touched.clear();
 }
 
-/// The nodes that have a weak step with the action into `targets` are those that reach one of its seeds silently.
+/// Calls `visit` with tau and with each action that has a weak step into `targets`, along with a set of seeds. The
+/// sources of these weak steps are exactly the nodes that reach a seed silently.
 void WeakSplitter::forEachActionInto(ArrayRef<uint32_t> targets, Visitor visit) {
   SmallVector<Action> actions;
   for (uint32_t node : sourcesOf(targets))
@@ -55,7 +57,8 @@ ArrayRef<uint32_t> WeakSplitter::sourcesOf(ArrayRef<uint32_t> seeds) {
 
 void WeakSplitter::splitBy(ArrayRef<uint32_t> targets) {
   forEachActionInto(targets, [&](Action action, ArrayRef<uint32_t> seeds) {
-    // A rare action leads into many blocks from the same few nodes, and these need to be searched only once.
+    // Skip the search if the action had the same seeds last time. A rare action often leads from the same few nodes
+    // into many blocks.
     if (equal(lastSeedsOf[action], seeds))
       return;
     lastSeedsOf[action] = seeds;
@@ -63,7 +66,8 @@ void WeakSplitter::splitBy(ArrayRef<uint32_t> targets) {
   });
 }
 
-/// Whether a node silently reaches one that passes the test. It searches depth first, and remembers all answers.
+/// Returns true if `start` silently reaches a node that satisfies `isWanted`. The search is depth-first, and caches all
+/// answers in `known`.
 template <typename Test> bool WeakSplitter::reachesSilently(uint32_t start, Answers &known, Test isWanted) {
   SmallVector<std::pair<uint32_t, ArrayRef<Transition>>, 16> path;
   auto enter = [&](uint32_t node) {
@@ -88,8 +92,9 @@ template <typename Test> bool WeakSplitter::reachesSilently(uint32_t start, Answ
   return isFound;
 }
 
-/// The members of a block agree on whether they reach the union of the parts. So those that reach none of the smaller
-/// parts also agree on the largest.
+/// Separates the nodes with a weak step into the largest of the parts from those without. Only nodes that reach a
+/// smaller part are tested. The others already agree, because the members of a block agree on reaching the union of the
+/// parts.
 void WeakSplitter::splitByLargest(ArrayRef<uint32_t> parts) {
   std::vector<uint32_t> smaller, reaching;
   for (uint32_t part : parts.drop_back())
@@ -114,7 +119,7 @@ void WeakSplitter::splitByLargest(ArrayRef<uint32_t> parts) {
   });
 }
 
-/// Tells these nodes apart from all others.
+/// Splits each class into its members that are in `nodes` and the rest.
 void WeakSplitter::separate(ArrayRef<uint32_t> nodes) {
   SmallVector<uint32_t> hit;
   for (uint32_t node : nodes)

@@ -1,11 +1,11 @@
 //===- WeakSplitter.h - Partition refinement by weak steps ----------------===//
 //
-// A weak signature can have an entry for each block and action, so it is never built. Instead, each block that the last
-// round has split off is a splitter: a backward search finds the nodes that have a weak step into it (Kanellakis and
-// Smolka, "CCS expressions, finite state processes, and three problems of equivalence", 1990, with the weak steps
-// computed on demand). The largest part of a split block is no splitter. Only the nodes that reach one of the other
-// parts are asked whether they reach it too, which is the three-way split of Paige and Tarjan ("Three partition
-// refinement algorithms", 1987).
+// Refines a partition towards weak bisimilarity. A weak signature can have an entry for each block and action, so it is
+// never built. Instead, each block that the last iteration has split off is a splitter: a backward search finds the
+// nodes that have a weak step into it (Kanellakis and Smolka, "CCS expressions, finite state processes, and three
+// problems of equivalence", 1990, with the weak steps computed on demand). The largest part of a split block is not a
+// splitter. Only the nodes that reach one of the other parts are tested for reaching it too, which is the three-way
+// split of Paige and Tarjan ("Three partition refinement algorithms", 1987).
 //
 // The memory is linear in the graph. There are fewer splitters than nodes, and each takes one search for each action
 // that leads into it.
@@ -51,10 +51,11 @@ private:
   WorkMeter &meter;
   SilentClosure closure;
   std::vector<llvm::SmallVector<uint32_t, 2>> splits;
-  std::vector<std::vector<uint32_t>> seedsOf, lastSeedsOf; ///< By action.
+  /// For each action, the seeds of the current and of the previous backward search.
+  std::vector<std::vector<uint32_t>> seedsOf, lastSeedsOf;
   Answers reachesBlock, hasStepToBlock;
 
-  /// Nodes that this round has not distinguished have the same class. Untouched nodes have class 0.
+  /// A set of nodes that this iteration has not distinguished so far. Untouched nodes are in class 0.
   struct Class {
     uint32_t size = 0, hits = 0, successor = 0;
   };

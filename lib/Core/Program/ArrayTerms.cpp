@@ -13,7 +13,7 @@ Term arrayOfElements(ArrayRef<Term> elements, TermContext &terms) {
   Term base = terms.fill(elements.front(), elements.size());
   if (all_equal(elements))
     return base;
-  std::vector<Term> holders; // Each has its element in its place, or is null.
+  std::vector<Term> holders; // For each position, an array that already has the right element there, or null.
   MapVector<Term, size_t> votes;
   for (Term element : elements) {
     bool stays = element->op() == TermOp::Select && element->operand(0)->sort() == base->sort() &&
@@ -56,7 +56,8 @@ Term ArrayElements::of(Term array, Term index) {
   if (Term found = known.lookup({array, index}))
     return found;
   Term element = terms.select(array, index);
-  // Whoever takes binders also takes such an array, and shares its code among all indices.
+  // Leave a select with a variable index from an array with binders as it is. An engine that supports binders supports
+  // such a select too, and shares the array's code among all indices.
   if (element->op() == TermOp::Select && (isConstant(index) || !array->hasBinders())) {
     Term rest = element->operand(0), at = element->operand(1);
     if (rest->op() == TermOp::Fill)

@@ -28,7 +28,7 @@ size_t choiceCountOf(const ProgramSystem &system, ArrayRef<std::pair<uint32_t, u
 ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &terms) {
   StepChoice choice = std::move(action.choices.front());
   action.choices.erase(action.choices.begin());
-  // The terms have most of their parts in common, so all get the value together.
+  // Substitute the value in all terms at once, because they share most of their subterms.
   std::vector<Term> all;
   action.rewrite([&](Term term) { return all.emplace_back(term); });
   terms.instantiate(all, choice.index, value);

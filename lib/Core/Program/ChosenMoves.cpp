@@ -14,7 +14,8 @@ namespace tenon {
 
 namespace {
 
-/// What a mover does, in words that all forms have.
+/// One mover's part in a move, independent of whether choices are expanded: its component, its original transition and
+/// its chosen values.
 struct ChosenPart {
   uint32_t component, origin;
   std::vector<int64_t> chosen;
@@ -94,14 +95,15 @@ ProgramRun translateRun(const ProgramSystem &to, const ProgramSystem &from, Prog
   return run;
 }
 
-/// No search gives a choice this value.
+/// The chosen value that marks a placeholder. No search gives a real choice this value.
 static constexpr int64_t ValueOfStandIn = INT64_MIN + 1;
 
 bool isPlaceholder(const ProgramTransition &transition) {
   return is_contained(transition.chosen, ValueOfStandIn);
 }
 
-/// What stands for the copies that are left out. A partner can fail only beside a step that is ready.
+/// Returns a placeholder for the omitted copies of a transition, which is ready whenever any copy is. It is needed
+/// because a synchronization partner can fail only together with a ready transition.
 static ProgramTransition standInFor(ProgramTransition transition, TermContext &terms) {
   ProgramAction &action = transition.action;
   if (action.choices.empty())

@@ -22,7 +22,7 @@ struct DecisiveReader {
 
 } // namespace
 
-/// Of an Exists that holds, only the first round that makes it so counts.
+/// Adds the reads of a binder's iterations. For an Exists that holds, only the first witness counts.
 void DecisiveReader::addRounds(Term binder) {
   if (binder->op() == TermOp::Tabulate)
     return values.forEach(binder->operand(0), Integer(0), Integer(static_cast<int64_t>(binder->sort().length) - 1),
@@ -68,7 +68,7 @@ void DecisiveReader::add(Term term) {
     } else if ((op == TermOp::And || op == TermOp::Or) && values.holds(part) == (op == TermOp::Or)) {
       needed.insert(
           *find_if(part->operands(), [&](Term operand) { return values.holds(operand) == (op == TermOp::Or); }));
-    } else if (op == TermOp::Loop) { // Any round may decide.
+    } else if (op == TermOp::Loop) { // Any iteration may decide, so all variables count.
       for (Term variable : variableTermsOf(part))
         needed.insert(variable);
     } else if (isBinder(op)) {

@@ -4,7 +4,7 @@
 
 namespace tenon {
 
-/// A shorter row is as cheap to copy as to share.
+/// The least length at which a row is shared. Copying a shorter row is just as cheap.
 static constexpr size_t LeastSharedLength = 16;
 
 Elements::Elements(std::vector<Rational> numbers) {
@@ -14,7 +14,7 @@ Elements::Elements(std::vector<Rational> numbers) {
     shared = std::make_shared<std::vector<Rational>>(std::move(numbers));
 }
 
-/// A row that has grown long by edits is shared from its first copy on.
+/// Copies a row. If edits have made an unshared row long, the copy gets shared storage.
 Elements::Elements(const Elements &other) : Elements(other.own) {
   if (other.shared)
     shared = other.shared;

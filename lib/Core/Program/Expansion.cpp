@@ -62,7 +62,8 @@ private:
 
 } // namespace
 
-/// The causes of failures are only evaluated, so they keep their binders.
+/// Expands and simplifies the terms of an action. Its failure causes keep their binders, because they are only ever
+/// evaluated.
 void ProgramExpander::expandTerms(ProgramAction &action, bool isCopy) {
   if (!isCopy && none_of(action.terms(), [&](Term term) { return isToBeExpanded(term, options); }))
     return;
@@ -77,7 +78,8 @@ void ProgramExpander::expandTerms(ProgramAction &action, bool isCopy) {
       *condition = nullptr;
 }
 
-/// The action has the values in `chosen` for the first choices of the transition.
+/// Appends to `list` a copy of the transition for each combination of values of the choices left in `action`. The
+/// earlier choices have already been replaced by the values in `chosen`.
 void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramAction action,
                                 std::vector<ProgramTransition> &list) {
   constexpr Work WorkOfCopy = 4000;
@@ -97,7 +99,8 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
   }
 }
 
-/// Neighbors with the same choices are the branches of one `choose`, so those for each value stay together.
+/// Replaces each transition with choices by its copies. Adjacent transitions with the same choices are branches of one
+/// `choose`, so their copies are merged in order of value.
 void ProgramExpander::expandChoices(Program &program) {
   std::vector<ProgramTransition> written = std::exchange(program.transitions, {}), &list = program.transitions;
   ptrdiff_t statement = 0;
@@ -135,13 +138,13 @@ void ProgramExpander::expand(MutableArrayRef<ProgramVariable> variables) {
   }
 }
 
-/// Each round goes on from the one before as if its test had held, so that counters stay constants. The first test that
-/// fails then picks the results.
+/// Each iteration continues from the previous one as if its test had held, which keeps counters constant. A chain of
+/// conditionals then selects the values at the first test that fails.
 std::vector<Term> unrollLoop(Term loop, TermContext &terms, function_ref<Term(Term)> simplified,
                              function_ref<bool()> allowsRound) {
   LoopParts parts(loop);
   std::vector<Term> indices, round;
-  std::vector<std::vector<Term>> rows(1); // The values before each round.
+  std::vector<std::vector<Term>> rows(1); // The loop's values before each iteration.
   for (const CarriedValue &value : parts.values) {
     indices.push_back(value.index);
     round.push_back(value.next);
@@ -207,7 +210,7 @@ std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budge
 
 namespace {
 
-/// Counts from above what an expansion would make.
+/// Computes an upper bound on the copies and instances that an expansion would create.
 struct ExpansionCounter {
   double valuesOf(Term index, Term low, Term high) {
     uint64_t allowance = UINT64_MAX;
@@ -215,7 +218,8 @@ struct ExpansionCounter {
     return std::exchange(expander.failure, {}) ? double(UINT64_MAX) : count;
   }
 
-  /// What the outermost operator makes. It notes how many values the indices of that take.
+  /// Returns the number of instances that the term's outermost operator expands to, and records how many values its
+  /// indices take.
   double instancesOf(Term term) {
     if (term->op() == TermOp::Loop) {
       LoopParts parts(term);
@@ -232,7 +236,8 @@ struct ExpansionCounter {
                                           : valuesOf(term->operand(0), term->operand(1), term->operand(2));
   }
 
-  /// The indices of one loop change together, and so count once.
+  /// Returns the number of combinations of values of the term's free indices. The indices of one loop change together,
+  /// so they count once.
   double copiesOf(Term term) const {
     double count = 1;
     SmallPtrSet<Term, 2> loops;
@@ -244,7 +249,8 @@ struct ExpansionCounter {
     return count;
   }
 
-  /// A binder is written out once for each combination of values of its free indices.
+  /// Counts the instances in a term. A nested binder is expanded once for each combination of values of its free
+  /// indices.
   void add(Term term) {
     if (!term->hasBinders() || !seen.insert(term).second)
       return;
@@ -268,7 +274,7 @@ struct ExpansionCounter {
 
   TermExpander expander;
   DenseMap<Term, double> widths{};
-  /// For each index of a loop, this has the first index of that loop, and its rounds.
+  /// Maps each index of a loop to the loop's first index, which identifies it, and to its number of iterations.
   DenseMap<Term, std::pair<Term, double>> rounds{};
   DenseSet<Term> seen{};
   ExpansionSize size = {};

@@ -108,7 +108,8 @@ static std::string textOfElement(const DataValue &value, const Rational &element
   return printValue({value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort, {element}}, type);
 }
 
-/// The free places of a column are all alike, so one of them is printed. A column may end with the first of them.
+/// Returns the label parts for a message in columns (MessageColumns.h). The unused elements of a list are all equal, so
+/// their text is formatted only once, and a column may end after the first of them.
 static PathBuffer pathOfColumns(const MessageType &type, llvm::ArrayRef<DataValue> message,
                                 llvm::function_ref<PathPart(llvm::StringRef)> partOf) {
   PathBuffer path;
@@ -125,7 +126,7 @@ static PathBuffer pathOfColumns(const MessageType &type, llvm::ArrayRef<DataValu
 
 LabelId tenon::valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
                           Delivery delivery) {
-  if (action.signature && !action.communicates()) // The arguments of a step are only shown.
+  if (action.signature && !action.communicates()) // A step's arguments are not part of its label.
     message = {};
   llvm::BumpPtrAllocator texts;
   PathBuffer path;
@@ -151,7 +152,7 @@ std::vector<llvm::BitVector> tenon::liveVariables(const Program &program, size_t
     for (VariableId id : action.variablesRead())
       uses.set(id);
     for (const ProgramAction::Store &store : action.stores)
-      if (store.index) // The other elements stay.
+      if (store.index) // A store to one element keeps the others live.
         uses.set(store.variable);
   }
   for (bool changed = true; changed;) {

@@ -23,7 +23,8 @@ bool onlyWatches(const Monitor &monitor, const ProgramSystem &system) {
   bool allAccept = all_of(system.components, [](const Program &component) {
     return all_of(component.locations, std::mem_fn(&ProgramLocation::accepting));
   });
-  // For a property, such a thread gets a step of its own (Lower/Properties/UnstartedThreads.h).
+  // Joint monitors exclude a spawned thread with a non-accepting initial location, because a property gives such a
+  // thread an extra step (Lower/Properties/UnstartedThreads.h).
   auto rejectsUnstarted = [](const Program &one) { return one.isSpawned && !one.locations[one.initial].accepting; };
   return monitor.role != Monitor::Role::Target && none_of(system.components, rejectsUnstarted) &&
          (!monitor.partial || (program.events.empty() && program.channels.empty())) &&
@@ -89,7 +90,8 @@ void MonitorProduct::addConstraints(Location from) {
       }
 }
 
-/// Where one monitor has no transition for the label, neither has the product, and so both go to ERROR.
+/// Adds the product's transitions for a label, and returns false if there are too many. If one monitor has no
+/// transition for the label, the product has none either, and so goes to ERROR like that monitor.
 bool MonitorProduct::addEvents(Location from, LabelId label, size_t maxTransitions) {
   std::vector<std::pair<ProgramAction, Place>> ways{{ProgramAction(), tuples[from]}};
   ways.front().first.label = label;
@@ -140,7 +142,7 @@ std::optional<ProgramSystem> withJointMonitor(ProgramSystem system, ArrayRef<Mon
   if (!product)
     return std::nullopt;
   system.monitor = Monitor{std::move(*product)};
-  system.reading = ConstraintReading::Interleaved; // No constraint of the monitors was urgent.
+  system.reading = ConstraintReading::Interleaved; // onlyWatches() excludes urgent constraints.
   return system;
 }
 

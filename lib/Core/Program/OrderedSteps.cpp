@@ -14,11 +14,12 @@
 namespace tenon {
 namespace {
 
-/// Runs the halves of some partners one after the other, on terms over the variables before their step.
+/// Symbolically executes the partners of a step: all first halves in order, then all second halves
+/// (ProgramAction::halves). The resulting terms are over the variables before the step.
 class HalfRunner {
 public:
-  /// With `outlastsFailures`, the others go on without a partner that fails, and `guard` says that nobody has to wait.
-  /// Otherwise it also says that nobody fails.
+  /// With `outlastsFailures`, execution continues past a partner that fails, and `guard` is the condition that no
+  /// partner blocks. Otherwise `guard` also requires that no partner fails.
   HalfRunner(const ProgramSystem &system, llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers, bool outlastsFailures)
       : guard(system.terms->boolean(true)), system(system), terms(*system.terms), outlastsFailures(outlastsFailures) {
     for (auto mover : movers)
@@ -52,7 +53,8 @@ public:
     Delivery delivery;
   };
 
-  /// A term of a partner, with what has been stored before its halves. It is true if it is null.
+  /// Rewrites a partner's term to one over the variables before the step, by substituting the values stored before each
+  /// of its halves. A null term becomes `true`.
   Term seenBy(const Partner &partner, Term term, llvm::ArrayRef<Term> received = {}) {
     if (!term)
       return terms.boolean(true);
@@ -76,7 +78,8 @@ private:
     return found != stored.end() ? found->second : terms.variable(id, system.variables[id].sort);
   }
 
-  /// Unless it is excused, the partner fails where `defined` does not hold, and otherwise waits for `awaited`.
+  /// Adds a partner's conditions to the step: it fails where `defined` is false, and otherwise blocks until `awaited`
+  /// holds. Neither applies where `isExcused` holds.
   void test(Partner &partner, Term isExcused, Term defined, Term awaited, Delivery delivery) {
     Term fails = terms.andOf({terms.notOf(isExcused), terms.notOf(defined)});
     if (!outlastsFailures) {
@@ -144,12 +147,12 @@ private:
   RangeSimplifier ranges{system.variables, terms};
   PendingChoices choices{system};
   bool outlastsFailures;
-  Term isUndelivered = terms.boolean(false); ///< The message or the result is missing.
+  Term isUndelivered = terms.boolean(false); ///< The condition that the message or the result could not be computed.
 };
 
 } // namespace
 
-/// Adds to the guard that the events among the movers go with the message.
+/// Strengthens the step's guard, so that each mover with an event accepts the step's message.
 static void requirePickedValues(SystemStep &step, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
   for (auto mover : step.movers)

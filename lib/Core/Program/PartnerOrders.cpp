@@ -11,7 +11,8 @@
 namespace tenon {
 namespace {
 
-/// What the halves of an action do with shared variables.
+/// The variables and array elements that the halves of an action read and write, for deciding whether two actions
+/// commute.
 class Footprint {
 public:
   Footprint(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> variables) : halves(action.halves) {
@@ -33,7 +34,7 @@ public:
   }
 
 private:
-  /// Each is a variable with a constant index, or with null for all of it.
+  /// A set of array elements, each a variable with a constant index. A null index stands for the whole variable.
   using Elements = std::set<std::pair<VariableId, Term>>;
 
   static bool overlap(const Elements &some, const Elements &others) {
@@ -55,7 +56,7 @@ private:
         note(operand, part->op() == TermOp::Select && isConstant(part->operand(1)) ? part->operand(1) : nullptr);
   }
 
-  /// The variable `old` has the value that the store replaces.
+  /// Records the writes and reads of a store. `old` is the id of the variable's value before the store.
   void write(const ProgramAction::Store &store, VariableId old) {
     Term rest = store.value;
     for (; rest->op() == TermOp::Store && isConstant(rest->operand(1)); rest = rest->operand(0)) {
@@ -95,7 +96,8 @@ public:
   }
 
 private:
-  /// Those that are `asleep` would only repeat an earlier order if they came next (Godefroid's sleep sets).
+  /// Enumerates the orders of the events in `rest`. An event in `asleep` is not taken next, because that would repeat
+  /// an equivalent order (Godefroid's sleep sets).
   void extend(const llvm::BitVector &rest, llvm::BitVector asleep) {
     if (rest.none())
       found.push_back(order);
@@ -106,7 +108,7 @@ private:
         order.pop_back();
         asleep.set(next);
       }
-      if (!conflicts[next].anyCommon(rest)) // Nobody would wake it.
+      if (!conflicts[next].anyCommon(rest)) // No remaining event conflicts with `next`, so it would sleep forever.
         return;
     }
   }

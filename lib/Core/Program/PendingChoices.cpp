@@ -27,7 +27,7 @@ const ProgramAction &PendingChoices::actionOf(uint32_t component, const ProgramT
   return entry->second;
 }
 
-/// An input has bounds only if both fit into 32 bits.
+/// Returns the step input that stands for a choice. It has bounds only if both fit into 32 bits.
 static StepInput inputFor(const StepChoice &choice, Term name, ArrayRef<ProgramVariable> variables) {
   TermBounds own = boundsOf(choice.index, variables);
   StepInput input{name, own.low ? own.low : boundsOf(choice.low, variables).low,
@@ -55,7 +55,7 @@ void PendingChoices::close(SystemStep &step) const {
       terms.instantiate(all, index, name);
       for (auto [place, term] : zip(places, all))
         *place = term;
-      // The conditions may have been simplified with the range of the index.
+      // Add the index's range to the guard, because the conditions may have been simplified under that assumption.
       const auto &[least, most] = index->range();
       step.guard = terms.andOf({terms.lessEqual(least ? terms.number(Sort::integer(), *least) : name, name),
                                 terms.lessEqual(name, most ? terms.number(Sort::integer(), *most) : name), step.guard});

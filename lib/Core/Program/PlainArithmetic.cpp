@@ -8,10 +8,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A term is split into at most so many digits, distances or exponents.
+/// The maximum number of bits, shift distances or exponents that a term is split into.
 static constexpr int64_t MaxArithmeticCases = 256;
 
-/// `value >> distance`, by a division that truncates.
+/// Returns `value >> distance`, which rounds down, expressed by a truncating division.
 static Term halvedDown(Term value, unsigned distance, TermContext &terms) {
   Term factor = terms.number(Sort::integer(), powerOfTwo(distance));
   Term lowered = terms.ifThenElse(terms.less(value, terms.integer(0)),
@@ -19,13 +19,14 @@ static Term halvedDown(Term value, unsigned distance, TermContext &terms) {
   return terms.make(TermOp::Divide, {lowered, factor}, Sort::integer());
 }
 
-/// How many digits of a number may differ from its sign.
+/// Returns how many low bits of a number within the bounds may differ from its sign bit, or INT64_MAX if it is
+/// unbounded.
 static int64_t digitsWithin(const TermBounds &bounds) {
   return bounds.low && bounds.high ? std::max(digitCountOf(bounds.low->numerator), digitCountOf(bounds.high->numerator))
                                    : INT64_MAX;
 }
 
-/// `value & mask`, where the mask has so many digits.
+/// Returns `value & mask` as a sum over the bits. Only the low `digits` bits of the mask may differ from its sign bit.
 static Term commonDigits(Term value, Term mask, unsigned digits, TermContext &terms) {
   Term zero = terms.integer(0);
   auto weightOf = [&](unsigned digit) { return terms.number(Sort::integer(), powerOfTwo(digit)); };
@@ -57,7 +58,7 @@ static Term plainDigitwise(Term term, const TermBounds &left, const TermBounds &
   return terms.subtract(terms.add(value, mask), excess);
 }
 
-/// A shift or a power, with a constant in the place of its second operand.
+/// Returns a shift or a power with the constant `count` as its second operand, in plain arithmetic.
 static Term plainCase(Term term, unsigned count, TermContext &terms) {
   Term base = term->operand(0);
   const Sort &sort = term->sort();
@@ -73,13 +74,14 @@ static Term plainCase(Term term, unsigned count, TermContext &terms) {
                                          : halvedDown(base, count, terms);
 }
 
-/// There is a case for each value of the second operand, up to the one beyond which the result stays the same.
+/// Rewrites a shift or a power as a case split on its second operand, up to the value beyond which the result no longer
+/// changes. Returns null if there are too many cases.
 static Term plainCases(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms) {
   Integer last(INT64_MAX);
   if (term->op() != TermOp::Power && term->sort().kind == SortKind::Bits)
     last = Integer(term->sort().width);
   else if (term->op() == TermOp::ShiftRight)
-    last = Integer(digitsWithin(left)); // An assignment of a plain number would cut it to 32 bits.
+    last = Integer(digitsWithin(left)); // Without the conversion, the assignment would truncate to 32 bits.
   if (right.high)
     last = std::min(last, right.high->numerator);
   if (last > MaxArithmeticCases)

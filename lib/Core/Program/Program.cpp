@@ -43,7 +43,8 @@ DataValue tenon::leastValue(const ProgramVariable &variable) {
 Term tenon::constantOf(TermContext &terms, const DataValue &value) {
   if (value.sort.kind != SortKind::Array)
     return terms.number(value.sort, value.scalar());
-  // The free places of a list come last, and need no store each.
+  // Fill the array with its first or its last element, whichever is more common. The unused elements at the end of a
+  // list then need no stores.
   const Rational &first = value.elements.front(), &last = value.elements.back();
   const Rational &common = llvm::count(value.elements, last) > llvm::count(value.elements, first) ? last : first;
   Term array = terms.fill(terms.number(value.sort.elementSort(), common), value.sort.length);
@@ -157,7 +158,7 @@ llvm::SmallVector<Term, 4> ProgramAction::terms() const {
 
 std::vector<VariableId> ProgramAction::variablesRead() const {
   std::vector<VariableId> ids;
-  // The terms of a step have most of their parts in common.
+  // Traverse all terms with one visited set, because they share most of their subterms.
   llvm::SmallVector<Term, 4> pending = terms();
   SeenTerms seen;
   while (!pending.empty())

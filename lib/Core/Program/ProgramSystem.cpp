@@ -86,7 +86,8 @@ RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component
       profile.awaited.push_back(action.label);
       profile.needsMark |= action.isOperation() || system.buffered.contains(action.label);
     }
-  // The end of others does not end one that waits for a shared variable, so it awaits a label that nobody has.
+  // A component that waits for a shared variable may not rest just because the others have ended. Model this by
+  // awaiting tau, which is in no alphabet.
   if (llvm::any_of(program.transitions, std::mem_fn(&ProgramTransition::isAccess)))
     profile.awaited.push_back(LabelTable::Tau);
   return profile;
@@ -126,7 +127,7 @@ Term tenon::monitorWaits(const ProgramSystem &system, Location location) {
   std::vector<Term> fails;
   for (const ProgramTransition &transition : monitor.from(location))
     if (const ProgramAction &action = transition.action; action.kind == ActionKind::Constraint) {
-      if (!system.monitor->partial) // The constraints of a property cover all values.
+      if (!system.monitor->partial) // A property always has an enabled constraint.
         return terms.boolean(false);
       fails.push_back(terms.notOf(action.guard));
       if (action.defined)
@@ -142,7 +143,8 @@ bool tenon::leadsSteps(const ProgramSystem &system, uint32_t component, const Pr
     return !isSharedChannel(system, action.label);
   if (action.kind != ActionKind::Event || action.label == LabelTable::Tau)
     return true;
-  // An event is counted as that of the first component, or belongs to a communication.
+  // An event is led by the first component that has it, unless its label is a channel, in which case the communication
+  // leads.
   for (auto [i, other] : llvm::enumerate(system.components))
     if (has(other.channels, action.label) || (i < component && has(other.events, action.label)))
       return false;
@@ -199,7 +201,8 @@ private:
            (has(system.monitor->program.events, label) || has(system.monitor->program.channels, label));
   }
 
-  /// Adds the step once for each way in which the monitor can watch it.
+  /// Adds a copy of the step for each monitor transition that can synchronize with it. A property goes to ERROR where
+  /// there is none.
   void addWatched(LabelId label, SystemStep step) {
     if (!isWatched(label))
       return add(std::move(step));
@@ -218,7 +221,7 @@ private:
   }
 
   //===--------------------------------------------------------------------===//
-  // Conditions. Most are constants, for which the context need not be asked.
+  // Conditions. Most are constants, so these helpers avoid calling the TermContext.
   //===--------------------------------------------------------------------===//
 
   Term orTrue(Term condition) const { return condition ? condition : truth; }
@@ -230,7 +233,7 @@ private:
   }
   Term negated(Term a) const { return a == truth ? never : a == never ? truth : terms.notOf(a); }
 
-  /// When the action gets to its communication; and when it does so or fails on the way.
+  /// begins() is the condition that the action reaches its communication. isReady() also holds if it fails before that.
   Term begins(const ProgramAction &action) const { return both(orTrue(action.defined), orTrue(action.guard)); }
   Term isReady(const ProgramAction &action) const {
     return either(negated(orTrue(action.defined)), orTrue(action.guard));
@@ -244,7 +247,7 @@ private:
     return transition.action.kind == ActionKind::Event && transition.action.label == label;
   }
 
-  /// When an event does not keep the step from happening.
+  /// Returns the condition under which an event does not block the step.
   Term joins(const ProgramAction &event, const SystemStep &step) const {
     if (step.delivery != Delivery::Whole)
       return event.takesUndefined ? isReady(event) : never;
@@ -334,7 +337,7 @@ private:
       keep(std::move(step));
   }
 
-  /// The step without the part of the monitor, where a condition holds.
+  /// Returns the step without the monitor's move, and restricted to `condition`.
   SystemStep unwatched(SystemStep step, Term condition) const {
     step.guard = both(step.guard, condition);
     if (step.movers.back().first == monitorPosition())
@@ -342,7 +345,7 @@ private:
     return step;
   }
 
-  /// Where the step leaves the variables of a condition within their ranges.
+  /// Returns the condition that the step keeps all variables of `condition` within their ranges.
   Term keepsRangesOf(Term condition, const SystemStep &step) const {
     std::vector<VariableId> read = variablesOf(condition);
     std::vector<Term> ranges;
@@ -353,8 +356,8 @@ private:
     return conditionAfter(terms.andOf(ranges), step, system);
   }
 
-  /// Adds the steps in which the monitor fails because of the state that a cut step would lead to. They store nothing,
-  /// since that state may have no encoding.
+  /// Adds the steps in which the monitor detects a violation in the state after a step that the bound cuts. These steps
+  /// store nothing, since that state may have no encoding.
   void testCutStep(const SystemStep &step, Term isCut) {
     if (isCut == never || leadsToError(step))
       return;
@@ -372,7 +375,8 @@ private:
     }
   }
 
-  /// Leaves the step only where it stays within the bound and the ranges, and adds steps for the other cases.
+  /// Restricts the step to the cases where it stays within the bound and the ranges, and adds separate steps for the
+  /// other cases.
   void applyBound(SystemStep &step) {
     auto instead = [&](Term condition, std::optional<uint32_t> failing) {
       SystemStep other = unwatched(step, condition);
@@ -396,14 +400,14 @@ private:
         size_t sent = action.kind == ActionKind::Write ? action.sent.size() : 0;
         Term fits =
             withoutKnownConjuncts(given(action.fits, llvm::ArrayRef(step.message).drop_front(sent)), step.guard, terms);
-        if (!system.monitor || system.monitor->role != Monitor::Role::Target) // A failure reaches no target.
+        if (!system.monitor || system.monitor->role != Monitor::Role::Target) // Targets ignore failures.
           keepFailure(instead(negated(fits), mover.first));
         step.guard = both(step.guard, fits);
       }
   }
 
-  /// Notes that the component goes to ERROR where the step has got so far and `condition` holds, and that nothing else
-  /// happens then.
+  /// Records a failing variant of the step built so far: where `condition` holds, the component goes to ERROR and
+  /// nothing else changes.
   void mayFail(const SystemStep &step, Term condition, uint32_t component, Delivery delivery = Delivery::Whole) {
     Term guard = both(step.guard, condition);
     if (guard == never)
@@ -416,7 +420,8 @@ private:
     failure.target[component] = ErrorLocation;
   }
 
-  /// Adds to the step what a part does with the values that it receives. `hasBegun`: it has sent its own already.
+  /// Adds a part's conditions and stores to the step, given the values that it receives. With `hasBegun`, its
+  /// conditions before the communication are already in the guard.
   void finish(SystemStep &step, const Part &part, llvm::ArrayRef<Term> inputs, bool hasBegun = false) {
     const ProgramAction &action = actionOf(part);
     Term defined = given(action.definedAfter, inputs);
@@ -481,7 +486,8 @@ private:
           communicate(&writer, &reader);
   }
 
-  /// The environment stands in for the one that is null.
+  /// Adds the steps in which the writer and the reader communicate. If one of them is null, the environment takes its
+  /// role.
   void communicate(const Part *writer, const Part *reader) {
     const Part &first = writer ? *writer : *reader;
     const ProgramAction &action = actionOf(first);
@@ -516,8 +522,8 @@ private:
            !llvm::is_contained(llvm::make_first_range(step.movers), component);
   }
 
-  /// Adds a step with this label, once for each way in which the components that have it among their events, and the
-  /// monitor, can take part; then its failures.
+  /// Adds the step for each combination of transitions with which the monitor and the components that have the label as
+  /// an event can join it. Then adds its failing variants.
   void addJoint(LabelId label, const SystemStep &step) {
     std::vector<SystemStep> joint{step};
     for (uint32_t i = 0; i < system.components.size() && !joint.empty(); ++i) {
@@ -539,7 +545,8 @@ private:
           longer.guard = both(longer.guard, both(begins(event), given(event.guardAfter, step.message)));
           for (const ProgramAction::Store &store : event.stores)
             longer.updates.push_back({store.variable, store.value});
-          // Processes that name different values would multiply otherwise. One step stays for the failures of others.
+          // Drop contradictory combinations early, or processes that accept different values would multiply the steps.
+          // The first one is kept, so that failures of later components are still found.
           if (event.guardAfter && next.size() > 1 && (longer.guard == never || isContradictory(longer.guard)))
             next.pop_back();
         }
@@ -552,7 +559,7 @@ private:
 
   void addFailures(LabelId label) {
     LabelId seen = system.visible(label);
-    for (SystemStep &failure : std::exchange(failures, {})) { // What is blocked does not fail.
+    for (SystemStep &failure : std::exchange(failures, {})) { // A blocked step cannot fail.
       for (uint32_t i = 0; i < system.components.size(); ++i)
         if (follows(i, label, failure))
           failure.guard = both(failure.guard, anyJoins(system.components[i].from(place[i]), label, failure));
@@ -562,7 +569,8 @@ private:
     }
   }
 
-  /// Whether a mover so far, or an event that could follow them, has halves.
+  /// Returns true if the order of the partners may matter, because a mover or an event that could join has
+  /// ProgramAction::halves.
   bool needsOrder(LabelId label, const SystemStep &step) const {
     auto hasHalves = [&](const ProgramTransition &t) { return isEvent(t, label) && !t.action.halves.empty(); };
     for (uint32_t i = 0; i < system.components.size(); ++i)
@@ -571,7 +579,8 @@ private:
     return llvm::any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).action.halves.empty(); });
   }
 
-  /// Adds the steps of the movers so far, for each way in which the others can follow and for each order.
+  /// Adds the step for each combination of events with which the other components can join it, and for each distinct
+  /// order of the partners.
   void addOrdered(LabelId label, const SystemStep &step) {
     for (uint32_t i = 0; i < system.components.size(); ++i) {
       if (!follows(i, label, step))
@@ -592,7 +601,7 @@ private:
     }
   }
 
-  /// Whether a conjunction equates one term with two constants.
+  /// Returns true if a conjunction equates one term with two different constants.
   static bool isContradictory(Term guard) {
     llvm::SmallDenseSet<Term, 8> fixed;
     return guard->op() == TermOp::And && llvm::any_of(guard->operands(), [&](Term part) {
@@ -606,12 +615,12 @@ private:
   TermContext &terms;
   PendingChoices choices{system};
   Term truth, never;
-  Term mayMove; ///< Where the monitor lets the components move.
+  Term mayMove; ///< The condition under which the monitor lets the components move.
   bool hasBreaches = llvm::any_of(monitorTransitions(), [](const ProgramTransition &t) { return t.breach != nullptr; });
   std::optional<uint32_t> onlyReader;
   llvm::ArrayRef<const ProgramTransition *> knownReads;
   std::vector<SystemStep> steps;
-  std::vector<SystemStep> failures; ///< Of the step that is being made.
+  std::vector<SystemStep> failures; ///< The failing variants of the step under construction.
 };
 
 } // namespace
@@ -654,7 +663,7 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
          asideOf(step);
 }
 
-/// Takes the single values of one of this type off the front of `rest`.
+/// Removes the scalars of one value of this type from the front of `rest`, and returns the value's text.
 static std::string takeValue(const DataType &type, llvm::ArrayRef<Rational> &rest, ValueWriter write) {
   return write(type, std::exchange(rest, rest.drop_front(type.scalarCount())).take_front(type.scalarCount()));
 }
@@ -671,7 +680,7 @@ MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<Dat
           action.isOperation() && !rest.empty() ? takeValue(*action.message->result, rest, write) : ""};
 }
 
-/// `n.0.gossip(1)`. A step that fails may lack its arguments.
+/// Formats a named step with its arguments, such as `n.0.gossip(1)`. A step that fails may lack its arguments.
 static std::string describeNamed(const ProgramSystem &system, const ProgramAction &action,
                                  llvm::ArrayRef<DataValue> message, ValueWriter write = textOf) {
   std::vector<Rational> scalars = scalarsOfRow(message, action.signature->parameters);

@@ -18,7 +18,7 @@ namespace {
 
 using Mover = std::pair<uint32_t, uint32_t>;
 
-/// Whether a single number is a value of the sort.
+/// Returns true if the number is a value of a scalar sort.
 bool hasSort(const Sort &sort, const Rational &number) {
   bool isInteger = number.denominator == 1;
   switch (sort.kind) {
@@ -44,14 +44,15 @@ bool isBetween(const std::optional<Rational> &low, const std::optional<Rational>
   return (!low || !(number < *low)) && (!high || !(*high < number));
 }
 
-/// Whether a value is one of a variable's sort (its element's sort) and range.
+/// Returns true if the value has the variable's sort and lies within its range. With `element`, it must have the sort
+/// of one element.
 bool fits(const ProgramVariable &variable, bool element, const DataValue &value) {
   Sort sort = element ? variable.sort.elementSort() : variable.sort;
   bool isArray = sort.kind == SortKind::Array;
   if (value.sort != sort || value.elements.size() != (isArray ? sort.length : 1))
     return false;
   Sort scalar = isArray ? sort.elementSort() : sort;
-  // The free places of a list are all alike, so one of them is tested.
+  // Skip repeated elements, since the unused elements of a list are all equal.
   const Rational *previous = nullptr;
   for (const Rational &number : value.elements) {
     if (previous && number == *previous)
@@ -63,7 +64,8 @@ bool fits(const ProgramVariable &variable, bool element, const DataValue &value)
   return true;
 }
 
-/// One move in one state. The methods that answer a sentence say why the move is impossible; an empty one is no reason.
+/// Executes one move in one state. A method that returns a Reason gives the reason why the move is impossible, or an
+/// empty string on success.
 class Interpreter {
 public:
   using Reason = std::string;
@@ -78,7 +80,8 @@ public:
         (transitionOf(move.movers.back()).breach || transitionOf(move.movers.back()).testsCutSteps))
       breach = &transitionOf(move.movers.pop_back_val());
     bool isWatched = !move.movers.empty() && move.movers.back().first == monitorNumber();
-    // The monitor has no part in a step that passes the bound or a range, and that shows only at its end.
+    // The monitor takes no part in a step that exceeds the bound or a range. That is known only after the step, so try
+    // it without the monitor first.
     if (system.bound && !isWatched && !breach) {
       Interpreter unseen(system, state, next);
       unseen.ignoresMonitor = true;
@@ -106,7 +109,7 @@ public:
 
 private:
   //===--------------------------------------------------------------------===//
-  // Who is who
+  // Lookups and queries
   //===--------------------------------------------------------------------===//
 
   uint32_t monitorNumber() const { return static_cast<uint32_t>(system.components.size()); }
@@ -144,7 +147,7 @@ private:
 
   LabelId labelFor(uint32_t number) const { return number == monitorNumber() ? system.visible(label) : label; }
 
-  /// Whether this is an event that goes with the label and the message of the move.
+  /// Returns true if the action is an event that accepts the label and the message of the current move.
   bool joins(uint32_t number, const ProgramAction &action) const {
     return action.kind == ActionKind::Event && action.label == labelFor(number) && isReady(action) &&
            (isWhole ? holds(action.guardAfter, message) : action.takesUndefined);
@@ -178,7 +181,7 @@ private:
   // The move
   //===--------------------------------------------------------------------===//
 
-  /// Gives each mover the copy of its action that the last inputs choose, and takes these off.
+  /// Instantiates each mover's choices with the last inputs of the move, and removes these inputs.
   Reason choose(ConcreteMove &move) {
     size_t count = choiceCountOf(system, move.movers);
     if (move.inputs.size() < count)
@@ -247,7 +250,8 @@ private:
     return llvm::is_contained(llvm::ArrayRef(next.place).take_front(monitorNumber()), ErrorLocation);
   }
 
-  /// Tests the bound behind a move, and then the ranges. If one of them is passed, it undoes the move.
+  /// Returns true if the executed move has exceeded the bound or, failing that, a range. The move is then undone, and
+  /// may send a component to ERROR instead.
   bool isTurnedAway(const ConcreteMove &move) {
     if (hasFailedComponent(system, next.place))
       return false;
@@ -275,7 +279,8 @@ private:
     return {};
   }
 
-  /// The monitor tests the state that a cut step leads to, and then only the monitor moves.
+  /// Takes the monitor's test on the state after a step that the bound cuts. The step itself is undone, so only the
+  /// monitor moves.
   Reason takeTestAfterCut() {
     Term test = testAfterCut(*breach, *system.terms);
     auto isInRange = [&](VariableId id) {
@@ -298,7 +303,7 @@ private:
     return {};
   }
 
-  /// The component goes to ERROR instead, and nothing else happens.
+  /// Undoes the move, and sends the mover's component to ERROR instead.
   Reason fail(const Mover &mover) {
     failed = true;
     next = state;
@@ -306,7 +311,7 @@ private:
     return {};
   }
 
-  /// All that one transition does, with the values that it receives.
+  /// Executes one transition, given the values that it receives.
   Reason perform(const Mover &mover, llvm::ArrayRef<DataValue> inputs = {}) {
     const ProgramAction &action = actionOf(mover);
     for (auto [defined, guard] :
@@ -323,7 +328,8 @@ private:
     return {};
   }
 
-  /// Returns false if the value does not fit. Under a bound, that is left to ProgramAction::fits.
+  /// Executes a store, and returns false if the value is out of range. Under a bound, ProgramAction::fits checks the
+  /// range instead.
   bool store(const ProgramAction::Store &where, DataValue value, DataValue &target) const {
     if (!system.bound && !fits(system.variables[where.variable], where.index != nullptr, value))
       return false;
@@ -335,7 +341,8 @@ private:
     return true;
   }
 
-  /// Definition 6, for a writer and a reader, or one of them and the environment.
+  /// Executes a communication between a writer and a reader, or between one of them and the environment (Definition 6
+  /// of the paper cited in Program.h).
   Reason communicate(llvm::ArrayRef<Mover> parts, llvm::ArrayRef<DataValue> inputs) {
     const ProgramAction &writer = actionOf(parts.front()), &reader = actionOf(parts.back());
     if (!isReady(writer) || !isReady(reader))
@@ -359,7 +366,8 @@ private:
                : "";
   }
 
-  /// Those behind the first `count` parts have the label as an event; the monitor is one of them (Definition 9).
+  /// Executes the parts after the first `count`, which have the label as an event, and checks that no required partner
+  /// is missing. The monitor is such a partner too (Definition 9 of the paper cited in Program.h).
   Reason follow(llvm::ArrayRef<Mover> parts, size_t count) {
     for (const Mover &mover : parts.drop_front(count)) {
       if (!hasEvent(mover.first))
@@ -382,7 +390,7 @@ private:
       if (failed && number < parts.front().first && !actionOf(parts.front()).communicates())
         return programOf(number).name + " comes first";
       if (!failed)
-        next.place[number] = ErrorLocation; // A property that does not list it.
+        next.place[number] = ErrorLocation; // Only a property that cannot take the label gets here.
     }
     return {};
   }
@@ -459,7 +467,8 @@ private:
       storeAll(turn, half);
   }
 
-  /// Runs all first halves, with an operation as a whole, and then all second halves.
+  /// Runs the first halves of all partners, and then their second halves. A called operation is atomic, so it runs
+  /// completely in the first pass.
   void runHalves(llvm::ArrayRef<Mover> partners, llvm::ArrayRef<DataValue> inputs) {
     std::vector<Turn> unfinished;
     for (const Mover &mover : partners) {
@@ -483,7 +492,8 @@ private:
       runSecondHalf(turn);
   }
 
-  /// The first `count` parts communicate. All partners are movers, also if one of them fails.
+  /// Executes a move whose partners access the same shared variables. The first `count` parts communicate. Every
+  /// partner must be among the parts, even if one of them fails.
   Reason runInOrder(llvm::ArrayRef<Mover> parts, size_t count, llvm::ArrayRef<DataValue> inputs) {
     llvm::ArrayRef<Mover> partners = parts.take_while([&](const Mover &m) { return m.first != monitorNumber(); });
     for (uint32_t number = 0; number < monitorNumber(); ++number)
@@ -506,14 +516,15 @@ private:
   ConcreteState &next;
   const ConcreteState &state;
   LabelId label = LabelTable::Tau;
-  std::map<uint32_t, ProgramAction> chosen; ///< By component.
+  std::map<uint32_t, ProgramAction> chosen; ///< For each component with choices, its action with the chosen values.
   std::vector<DataValue> message;
-  bool isWhole = true; ///< All of the message could be computed.
-  bool failed = false; ///< By leaving a range or being undefined, not by a transition into ERROR.
+  bool isWhole = true; ///< True if the whole message could be computed.
+  /// True after an out-of-range or undefined value. An explicit transition to ERROR does not count.
+  bool failed = false;
   const ProgramTransition *breach = nullptr;
   bool ignoresMonitor = false, isCut = false;
   std::optional<Mover> culprit; ///< The first partner that has failed in one of its halves.
-  bool waits = false;           ///< Some partner has to wait in one of its halves.
+  bool waits = false; ///< True if some partner blocks in one of its halves.
 };
 
 } // namespace
@@ -543,7 +554,8 @@ bool tenon::isInitialValuation(const ProgramSystem &system, llvm::ArrayRef<DataV
 // Runs
 //===----------------------------------------------------------------------===//
 
-/// Definition 9: F = F_M × B_P, and ERROR of a component by itself.
+/// Returns true if the place is a violation: a component is in ERROR, or all components accept and the monitor rejects
+/// (F = F_M × B_P in Definition 9 of the paper cited in Program.h).
 static bool endsBadly(const ProgramSystem &system, const Place &place) {
   size_t accepting = 0;
   for (size_t i = 0; i < system.components.size(); ++i) {

@@ -30,7 +30,7 @@ CarriedValue carriedBy(Term result) {
   return LoopParts(result->operand(0)).values[positionOfResult(result)];
 }
 
-/// The indices of a binder or a loop. Other terms have none.
+/// Returns the indices that a binder or a loop binds, and none for any other term.
 static SmallVector<Term, 8> indicesOf(Term term) {
   SmallVector<Term, 8> indices;
   if (isBinder(term->op()))
@@ -40,7 +40,8 @@ static SmallVector<Term, 8> indicesOf(Term term) {
   return indices;
 }
 
-/// Whether an operand of a binder or a loop is an index of it, or is evaluated in each round.
+/// Returns true if this operand of a binder or a loop is in the scope of its indices: it is an index, or is evaluated
+/// in each iteration.
 static bool isWithinRounds(TermOp op, size_t position) {
   if (op == TermOp::Loop)
     return position < FirstCarried || (position - FirstCarried) % OperandsOfCarried != 1;
@@ -51,7 +52,8 @@ bool bindsIndex(Term term, size_t position, Term index) {
   return is_contained(indicesOf(term), index) && isWithinRounds(term->op(), position);
 }
 
-/// The value of a binder or a result without variables and free indices, if a short loop finds it.
+/// Folds a binder or a loop result without variables and free indices to a constant, if that takes few iterations.
+/// Otherwise returns it unchanged.
 static Term foldedBinder(Term binder, TermContext &terms) {
   constexpr uint64_t FewRounds = 1 << 17;
   if (binder->hasVariables() || !binder->freeIndices().empty() || hasMark(binder, OrderMark::Sorts) ||
@@ -122,7 +124,8 @@ Term TermContext::resultOf(Term loop, Term position) {
   return foldedBinder(unfolded(TermOp::Result, {loop, position}, value.index->sort()), *this);
 }
 
-/// The term is returned as it is unless it binds one of these indices.
+/// Renames the bound indices of a binder that are in `taken`, to avoid capture. Returns the same term if there are
+/// none.
 Term TermContext::withIndicesOtherThan(Term binder, ArrayRef<Term> taken) {
   SmallVector<Term, 8> own = indicesOf(binder), old, fresh;
   copy_if(own, std::back_inserter(old), [&](Term index) { return is_contained(taken, index); });
@@ -143,7 +146,7 @@ Term TermContext::withIndicesOtherThan(Term binder, ArrayRef<Term> taken) {
 
 class TermContext::Instantiation {
 public:
-  /// `earlier` has the results of other instantiations with the same arguments, and gets the new ones.
+  /// `earlier`, if given, is a cache shared with other instantiations of the same indices and values.
   Instantiation(TermContext &terms, ArrayRef<Term> indices, ArrayRef<Term> values, TermInstances *earlier = nullptr)
       : terms(terms), indices(indices), values(values), results(earlier ? *earlier : own) {
     for (auto [index, value] : zip_equal(indices, values)) {
@@ -163,7 +166,7 @@ public:
   }
 
 private:
-  /// An operand of a binder that hides some of the indices.
+  /// Instantiates an operand of a binder, except for the `hidden` indices, which the binder shadows.
   Term withoutHidden(Term operand, ArrayRef<Term> hidden) {
     SmallVector<Term, 8> visible, theirValues;
     for (auto [index, value] : zip(indices, values))
@@ -185,7 +188,7 @@ private:
     SmallVector<Term, 6> operands;
     for (auto [position, operand] : enumerate(term->operands()))
       operands.push_back(hidesSome && isWithinRounds(op, position) ? withoutHidden(operand, bound) : of(operand));
-    // With this value, a store may put back what the array has.
+    // Drop a store that, after the substitution, writes back the element that the array already has.
     if (op == TermOp::Store && operands[2]->op() == TermOp::Select && operands[2]->operand(1) == operands[1] &&
         operands[2] == terms.select(operands[0], operands[1]))
       return operands[0];
@@ -194,7 +197,7 @@ private:
 
   TermContext &terms;
   ArrayRef<Term> indices, values;
-  SmallVector<Term, 4> brought; ///< These indices are free in the values.
+  SmallVector<Term, 4> brought; ///< The indices that are free in `values`, which no binder may capture.
   TermInstances own, &results;
 };
 
@@ -203,7 +206,8 @@ Term TermContext::instantiate(Term term, Term index, Term value) {
 }
 
 void TermContext::instantiate(MutableArrayRef<Term> terms, ArrayRef<Term> indices, ArrayRef<Term> values) {
-  // Each way through a `choose` gives the same name to its index, in terms that have most of their parts in common.
+  // Cache pure renamings across calls. Each path through a `choose` renames its index in the same way, in terms that
+  // share most of their subterms.
   bool renames = values.size() == 1 && is_contained({TermOp::Variable, TermOp::Index}, values.front()->op());
   Instantiation instantiation(*this, indices, values,
                               renames ? &storage->renamings[{indices.front(), values.front()}] : nullptr);

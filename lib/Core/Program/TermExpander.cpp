@@ -47,7 +47,8 @@ SmallDomain TermExpander::valuesOf(Term index, Term low, Term high, uint64_t &al
 
 std::vector<TermExpander::Instance> TermExpander::instancesOf(Term binder) {
   BinderParts parts(binder);
-  // What a loop comes to may have bounds only when it is written out.
+  // Expand the bounds first, because interval arithmetic may be able to bound the result of a loop only after
+  // unrolling.
   parts.low = expanded(parts.low);
   parts.high = expanded(parts.high);
   SmallDomain values = valuesOf(parts.index, parts.low, parts.high, instancesLeft);
@@ -63,7 +64,8 @@ std::vector<TermExpander::Instance> TermExpander::instancesOf(Term binder) {
   return instances;
 }
 
-/// The instance that Minimum, Maximum or First picks. Halving keeps the term shallow.
+/// Combines the instances into the one that Minimum, Maximum or First selects. Splitting them in halves keeps the term
+/// shallow.
 TermExpander::Instance TermExpander::bestOf(TermOp op, ArrayRef<Instance> instances) {
   if (instances.size() == 1 || !goesOn(WorkOfNewTerm * instances.size()))
     return instances.front();
@@ -76,7 +78,8 @@ TermExpander::Instance TermExpander::bestOf(TermOp op, ArrayRef<Instance> instan
           terms.ifThenElse(terms.andOf({a.counts, terms.implies(b.counts, wins)}), a.value, b.value)};
 }
 
-/// A negated Exists becomes a conjunction, because the reductions look at the conjuncts of a guard one by one.
+/// Expands a binder, or with `isNegated` the negation of an Exists. The latter becomes a conjunction, because the
+/// reductions examine the conjuncts of a guard one by one.
 Term TermExpander::ofBinder(Term binder, bool isNegated) {
   std::vector<Instance> instances = instancesOf(binder);
   if (failure)
@@ -166,7 +169,7 @@ Term TermExpander::rebuilt(Term term) {
   Term result = terms.make(term->op(), operands, term->sort());
   if (failure || !options.arithmetic || !result->hasWideArithmetic())
     return result;
-  // The operands as they were written have the narrower bounds.
+  // Take the bounds from the unexpanded operands, for which interval arithmetic is more precise.
   Term plain =
       withoutWideArithmetic(result, ranges.bounds(term->operand(0)), ranges.bounds(term->operands().back()), terms);
   if (!plain)

@@ -17,7 +17,8 @@ DataValue TermInterpreter::valueOf(Term term) {
       array.elements.edit()[static_cast<size_t>(static_cast<int64_t>(position))] = elementOf(term, position);
     return array;
   };
-  // Most arrays differ in a few elements from another, which is taken as a whole.
+  // Most array terms change a few elements of a base array. Evaluate the base as a whole, and then only the changed
+  // ranges.
   SmallVector<std::pair<Integer, Integer>, 4> changes;
   Term base = term;
   while (needsInterpreter(base) && is_contained({TermOp::Store, TermOp::Copy, TermOp::IfThenElse}, base->op())) {
@@ -37,7 +38,7 @@ DataValue TermInterpreter::valueOf(Term term) {
   return array;
 }
 
-/// The innermost scope whose index the term mentions. The reference lasts until another scope is opened.
+/// Returns the innermost scope whose index the term mentions. The reference is valid until another scope is opened.
 TermInterpreter::Scope &TermInterpreter::scopeOf(Term term) {
   size_t level = scopes.size() - 1;
   while (level != 0 && !term->mentionsIndex(scopes[level].index))

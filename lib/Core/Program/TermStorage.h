@@ -45,7 +45,8 @@ struct TableEntry {
 
 struct HashedTermKey {
   explicit HashedTermKey(const TermKey &given) : shape(given) {
-    // llvm::hash_combine would take a third of the time that lowering a component takes.
+    // Use a simple multiplicative hash, because llvm::hash_combine would take a third of the time of lowering a
+    // component.
     constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
     uint64_t sum = 0;
     auto add = [&](uint64_t part) { sum = ((sum >> 32 ^ sum) + part) * GoldenRatio; };

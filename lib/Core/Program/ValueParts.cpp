@@ -22,7 +22,7 @@ std::optional<ContainerMembers> membersOfValue(DataType type, ArrayRef<Rational>
   }
   if (!type.is(DataType::Kind::Queue) && !type.isSequence())
     return std::nullopt;
-  // The length comes first, and the members follow it.
+  // A queue or sequence is stored as its length, followed by its members.
   members.isOrdered = !type.isSortedSet();
   uint64_t width = type.element().scalarCount();
   for (uint32_t i = 0; i < type.size() && value.front().numerator > int64_t(i); ++i)

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::detail {
 
-/// Makes room for all states of the source and of the automaton that are known.
+/// Grows `records` to cover all known states of the system and of the automaton. Returns false if memory runs out.
 bool AutomatonProduct::fitRecords() {
   size_t wanted = std::min(MaxWidth, moves.size() + 1);
   if (numbered.bound() <= capacity && wanted <= width) [[likely]]
@@ -36,7 +36,7 @@ bool AutomatonProduct::expand(StateId state) {
 }
 
 std::optional<AutomatonProduct::Pair> AutomatonProduct::initial() {
-  // There may be a great many initial states, which are to be listed only once.
+  // Store the successors of the zero vector. They are the initial states, which may be too many to generate twice.
   limit = numbered.storeRows(1, UINT64_MAX);
   if (limit != Budget::Limit::None)
     return std::nullopt;

@@ -29,7 +29,8 @@ public:
     numbered.storeActions();
   }
 
-  /// These two set `limit` if they fail. The edges are valid until the next call.
+  /// Return the initial pair, and the edges of a pair. Both set `limit` if they fail. The edges are valid until the
+  /// next call.
   std::optional<Pair> initial();
   std::optional<llvm::ArrayRef<Edge>> edgesOf(Pair pair);
   /// Returns the mark of a pair, which is initially 0. The reference is valid until the next call of any function.
@@ -47,7 +48,7 @@ public:
   bool reachesError = false;
 
 private:
-  /// A record fits into a cache line.
+  /// The maximum number of words in a record, so that it fits into a cache line.
   static constexpr size_t MaxWidth = 16;
   static constexpr uint32_t IsExpanded = uint32_t(1) << 31;
   using Moves = std::vector<RunAutomaton::Move>;
@@ -73,8 +74,9 @@ private:
   size_t width = 1, capacity = 0;
   llvm::DenseMap<uint64_t, uint32_t> otherMarks;
   uint64_t expanded = 0;
-  std::vector<std::optional<RunAutomaton::StepKind>> kinds; ///< By action.
-  std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1};    ///< By state of the automaton, and by letter and valuation.
+  std::vector<std::optional<RunAutomaton::StepKind>> kinds; ///< The cached kind of each action.
+  /// The cached moves of each automaton state, by letter and valuation.
+  std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1};
   std::vector<Edge> edges;
 };
 

@@ -4,7 +4,8 @@
 
 namespace tenon::detail {
 
-/// Shorter keys would save too little to pay for codes, or for rebuilding the table as they get longer.
+/// Keys of up to this many bits are stored as they are. Shortening them would save too little to pay for the encoding,
+/// or for rebuilding the table as the codes grow.
 constexpr unsigned ShortKeyBits = 32;
 
 CompactStore::CompactStore(const Product &product, unsigned workers)
@@ -35,10 +36,11 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::drain(SuccessorBuffer &buffer) {
   return keys;
 }
 
-/// What the table knows the keys by.
+/// Returns the shortened keys under which the table stores these states.
 llvm::ArrayRef<uint64_t> CompactStore::Worker::shorten(llvm::ArrayRef<uint64_t> whole) {
   shortKeys.resize_for_overwrite(whole.size());
-  // A root is a pair of numbers. Pairs are counted in growing squares, so that small numbers give few bits.
+  // The root of a tree is a pair of numbers. Number the pairs in growing squares (a pairing function), so that two
+  // small numbers give a short key.
   auto count = [](uint64_t root) {
     uint64_t left = static_cast<uint32_t>(root), right = root >> 32, side = std::max(left, right);
     return side * side + side + left - right;
@@ -52,12 +54,13 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::shorten(llvm::ArrayRef<uint64_t> 
   return shortKeys;
 }
 
-/// Neighbors in the queue share many successors. A small cache tells that for a fraction of what the table takes.
+/// Removes the keys that this worker has inserted recently. Adjacent states in the queue share many successors, and a
+/// small cache finds these much faster than the table.
 void CompactStore::Worker::dropRecent() {
   constexpr unsigned Bits = 13;
   if (store.size(number) >> Bits == 0)
     return;
-  recent.resize(size_t(1) << Bits); // The key 0 is that of the initial state.
+  recent.resize(size_t(1) << Bits); // Empty entries are 0, the key of the known initial state.
   uint64_t *cache = recent.data(), *kept = keys.data();
   for (uint64_t key : keys) {
     *kept = key;

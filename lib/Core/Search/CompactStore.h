@@ -81,7 +81,8 @@ public:
   void beginLevel();
   /// Releases the keys of these states of a worker, which must not be asked for again.
   void forget(unsigned worker, size_t first, size_t last);
-  /// Threads insert many successors at once, so that they seldom lock.
+  /// Returns how many successors to insert at once. With several threads the batches are larger, so that they seldom
+  /// lock.
   size_t batchSize() const { return queues.size() == 1 ? 512 : 8192; }
 
   /// Returns true if the search has ended, as if out of memory, because the vectors are too varied for codes.

@@ -21,12 +21,14 @@ using namespace detail;
 
 namespace {
 
-/// Lets the strategies take turns until `step` says that one has finished, and returns that one. The next turn goes to
-/// the one that has worked least. Returns null at a limit, which includes that each has composed more than `maxStates`.
+/// Lets the strategies take turns until `step` returns true for one, and returns its reducer. The next turn goes to the
+/// strategy that has worked least. Returns null if a limit is reached, or if each strategy has composed more than
+/// `maxStates` states.
 std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::ArrayRef<Strategy> strategies,
                                                 uint64_t maxStates,
                                                 llvm::function_ref<bool(CompositionalReducer &)> step) {
-  // Most systems are easy for any strategy, and should not pay for several.
+  // The first strategy gets a head start, because most systems are easy for any strategy and should not pay for
+  // several.
   constexpr Work HeadStart = 10 * WorkPerMillisecond;
   struct Runner {
     Strategy strategy;
@@ -68,7 +70,8 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
   return nullptr;
 }
 
-/// The groups as components. A mark that is not shared becomes a silent loop, so that it too rules out a deadlock.
+/// Returns a network whose components are the reducer's groups. An end or divergence mark that is not shared becomes a
+/// silent self-loop, so that it still rules out a deadlock.
 Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
   const Alphabet &numbers = builder.common.alphabet();
   Network network;
@@ -98,11 +101,13 @@ Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
   return network;
 }
 
-/// Searches the product of the groups for as long as their cap says. It drops each goal that it decides.
+/// Searches the product of the groups directly, with a state limit derived from the strategy's cap. Each goal that the
+/// search decides is removed from `builder.wants`.
 void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, const SafetyOptions &options,
                   SafetySearch &result) {
   ReductionGoals &wants = builder.wants;
-  // A state costs the more, the more groups there are. With the last two, there is nothing else to do.
+  // Allow fewer states if there are more groups, since each state costs more. The last two groups get the full limit,
+  // because no other composition is left to try.
   size_t groups = reducer.groupCount();
   uint64_t maxStates = 8 * reducer.strategy.cap / (groups <= 2 ? 1 : groups) + 1;
   Work work = 0;
@@ -167,8 +172,8 @@ void keepShorter(SafetySearch &result) {
     result.deadlock.reset();
 }
 
-/// The last of the groups has all components. The cycle is done again and again, until they are where they have been
-/// before.
+/// Lifts a lasso of the last group in `history`, which contains all components, to a lasso of the components. The cycle
+/// is repeated until the components return to an earlier state.
 std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<GroupRef> history, const Lasso &run,
                                const Budget &budget) {
   WorkMeter meter(budget);
@@ -212,7 +217,7 @@ std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<Grou
   return result;
 }
 
-/// The group of all components, over the labels of the network and without the marks.
+/// Converts the LTS of the final group back to the network's labels. Its marks become silent steps, idle states or END.
 Lts projectionOf(const CommonAlphabet &common, const Lts &whole) {
   const Network &network = common.network();
   LtsBuilder builder(network.table);
@@ -264,7 +269,7 @@ SafetySearch searchCompositional(const Network &network, const SafetyOptions &op
                                  llvm::ArrayRef<Strategy> strategies, const Budget &budget,
                                  CompositionalStatistics *statistics) {
   SafetySearch result = reduceAndSearch(CommonAlphabet(network), options, goals, strategies, budget, statistics);
-  // The end mark tells of one condition for a rest, so each further one takes a search of its own.
+  // The end mark can encode only one clause of the RestRule, so search for deadlocks again for each further clause.
   RestRule rule = network.restRule();
   goals.error = false;
   for (const RestRule::Cover &cover : rule.covers()) {

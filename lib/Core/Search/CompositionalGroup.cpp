@@ -15,7 +15,8 @@ namespace tenon::detail {
 // CommonAlphabet
 //===----------------------------------------------------------------------===//
 
-/// The labels are replaced by their numbers, so that the table of the network does not get new ones.
+/// The actions are named by their numbers in a private label table, so that the marks add no labels to the network's
+/// table.
 CommonAlphabet::CommonAlphabet(const Network &source, RestRule::Cover cover)
     : net(source), rule(source.restRule()), cover(std::move(cover)) {
   names = net.rules();
@@ -107,14 +108,14 @@ class PairProduct {
 public:
   PairProduct(const Group &group, const PairSteps &pairSteps, size_t sizeLimit, WorkMeter &workMeter)
       : steps(pairSteps), cap(sizeLimit), meter(workMeter), width(group.right ? group.right->lts.stateCount() : 1) {
-    // A table of all pairs is faster than hashing.
+    // If there are few pairs, index a table of all of them, which is faster than hashing.
     if (size_t all = width * group.left->lts.stateCount(); all <= std::min(2 * cap, size_t(1) << 24))
       table.resize(all, None);
     meter.spend(2000 + table.size());
     numberOf(Lts::initial(), Lts::initial());
   }
 
-  /// Returns nullopt if it is larger than the cap, or if the budget runs out.
+  /// Builds the product. Returns nullopt if it exceeds the cap, or if the budget runs out.
   std::optional<Lts> build(NeighborConstraint &restraint, const Alphabet &alphabet);
 
   std::vector<std::pair<StateId, StateId>> states;
@@ -145,10 +146,11 @@ private:
   size_t width;
   std::vector<StateId> table;
   llvm::DenseMap<uint64_t, StateId> hashed;
-  std::vector<NeighborConstraint::Places> places; ///< By state: where the neighbors may be.
+  std::vector<NeighborConstraint::Places> places; ///< For each state, the abstract states that the neighbors may be in.
 };
 
-/// A state is expanded again whenever it has got further places.
+/// Computes `places` as a fixpoint: a state is expanded again whenever its set of places has grown. Returns false at a
+/// limit.
 bool PairProduct::findPlaces(NeighborConstraint &restraint) {
   places = {restraint.initial()};
   std::vector<NeighborConstraint::Places> expandedWith{0};
@@ -245,7 +247,8 @@ GroupRef GroupBuilder::combine(GroupRef left, GroupRef right, std::vector<LabelM
   return group;
 }
 
-/// Twins are found by hashing the transitions of each label, and then checked.
+/// Fills in the group's flags, and each label's transition count and Group::Label::twin. Labels with the same
+/// transitions are found by hashing, and then verified.
 void GroupBuilder::describe(Group &group) {
   const Lts &lts = group.lts;
   meter.spend(10 * group.size() + 40 * group.labels.size());

@@ -156,7 +156,7 @@ public:
 
 private:
   const Lts *left = nullptr, *right = nullptr;
-  std::vector<LabelMapping> fates; ///< By action.
+  std::vector<LabelMapping> fates; ///< The mapping of each action.
 };
 
 /// The other groups that share labels with a group under construction.
@@ -177,7 +177,7 @@ public:
                    size_t cap);
 
   const CommonAlphabet &common;
-  ReductionGoals wants; ///< A goal may be dropped at any time.
+  ReductionGoals wants; ///< The goals that are still undecided. A goal may be dropped at any time.
   WorkMeter meter;
   CompositionalStatistics statistics;
   SearchStatistics totals;

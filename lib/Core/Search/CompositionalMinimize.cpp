@@ -23,7 +23,8 @@ namespace tenon::detail {
 
 namespace {
 
-/// Silent steps lead to the same or to a lower number.
+/// Returns the strongly connected components of the silent steps. A silent step never leads to a component with a
+/// higher number.
 Components silentCyclesOf(const Lts &lts) {
   return findComponents(lts.stateCount(), [&](StateId s, size_t i) -> std::optional<uint32_t> {
     llvm::ArrayRef<Transition> row = lts.successors(s);
@@ -33,8 +34,8 @@ Components silentCyclesOf(const Lts &lts) {
   });
 }
 
-/// Contracts silent cycles, and marks those that have no silent way out. A state with one cannot be stable whether it
-/// has a silent loop or not. If only ERROR is wanted, silent ways to ERROR hide everything else.
+/// Contracts each silent cycle to one state, and gives it the divergence mark if no silent step leaves it. Otherwise
+/// the state is unstable anyway. If deadlock is not a goal, states that reach ERROR silently are replaced by ERROR.
 Lts contracted(const Lts &lts, const CommonAlphabet &common, const ReductionGoals &wants) {
   Components cycles = silentCyclesOf(lts);
   std::vector<StateId> firstMember(cycles.count(), None), nextMember(lts.stateCount());
@@ -91,9 +92,9 @@ Lts withCyclesMarked(const Lts &lts, const CommonAlphabet &common) {
                               LtsBuilder::Keep::All);
 }
 
-/// The subset construction, as in the normal form of Roscoe ("Model-checking CSP", 1994). It keeps the traces and, if
-/// deadlock is wanted, the least sets of labels that can be on offer in a stable state after each. A subset has a
-/// silent step to a state for each of these sets, unless it can only offer all of its labels.
+/// Builds the normal form of Roscoe ("Model-checking CSP", 1994) by the subset construction. It preserves the traces
+/// and, if deadlock is a goal, the minimal acceptance sets (*offers*) after each trace. A subset has a silent step to a
+/// stable state for each offer, unless its only offer has all of its labels.
 class NormalForm {
 public:
   NormalForm(const Lts &source, const CommonAlphabet &alphabet, bool wantsDeadlock, const Budget &budget)
@@ -125,7 +126,7 @@ private:
   WorkMeter meter;
   LtsBuilder result;
   Subsets subsets;
-  std::vector<StateId> stateOf; ///< By subset: its state in the result.
+  std::vector<StateId> stateOf; ///< The state in the result for each subset.
 };
 
 StateId NormalForm::stateOfClosure(llvm::ArrayRef<StateId> states) {
@@ -137,7 +138,8 @@ StateId NormalForm::stateOfClosure(llvm::ArrayRef<StateId> states) {
   return stateOf[set];
 }
 
-/// The marks are no steps here. What follows beside ERROR matters only for deadlock.
+/// Returns the transitions of a subset, without the marks. If an action can lead to ERROR, its other targets are kept
+/// only if deadlock is a goal.
 std::vector<Transition> NormalForm::stepsOf(Subsets::Id set) {
   llvm::ArrayRef<Subsets::Move> moves =
       subsets.movesOf(set).take_while([&](const Subsets::Move &move) { return move.action < common.endMark(); });
@@ -201,7 +203,8 @@ void NormalForm::addState(StateId state, llvm::ArrayRef<Transition> steps, llvm:
 
 } // namespace
 
-/// A run may later be led into a given state, so where runs are kept, the states are numbered as their classes are.
+/// Replaces the group's LTS by its quotient. If infinite runs are preserved, each state keeps the number of its class,
+/// because RunRefiner must later reach given states.
 bool GroupBuilder::divide(Group &group, llvm::Expected<Partition> classes) {
   std::optional<Partition> found = llvm::expectedToOptional(std::move(classes));
   if (!found)

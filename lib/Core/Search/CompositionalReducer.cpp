@@ -9,7 +9,7 @@
 
 namespace tenon::detail {
 
-/// Of a label that more groups have, only those in neighboring slots count as linked.
+/// If more than this many groups have a label, it links only the groups in adjacent slots.
 static constexpr size_t ManyHolders = 16;
 
 CompositionalReducer::CompositionalReducer(GroupBuilder &groupBuilder)
@@ -38,7 +38,7 @@ static uint64_t effectOn(uint32_t slot, const Group::Label &label) {
   return hashForSums(pairOf(slot, label.twin));
 }
 
-/// A key of a DenseMap, which keeps the two greatest values for itself.
+/// Turns a hash into a DenseMap key, avoiding the two largest values, which DenseMap reserves.
 static uint64_t keyOf(uint64_t hash) {
   return hash >> 1;
 }
@@ -57,8 +57,9 @@ bool CompositionalReducer::areEquivalentOutside(Action a, Action b, uint32_t lef
          });
 }
 
-/// A label that no other group has is hidden. Labels that do the same to each other group become one, so that states
-/// which differ only in who acts, such as which client holds a lock, can be merged.
+/// Decides how the composition of two slots relabels each of their labels. A label that no other group has is hidden.
+/// Labels with the same effect on all other groups are merged, which lets minimization merge states that differ only in
+/// who acts, such as which client holds a lock.
 std::vector<LabelMapping> CompositionalReducer::fatesOf(uint32_t left, uint32_t right) {
   llvm::ArrayRef<Group::Label> ofLeft = slots[left].group->labels, ofRight;
   if (right != NoSlot)
@@ -90,7 +91,8 @@ std::vector<LabelMapping> CompositionalReducer::fatesOf(uint32_t left, uint32_t 
   return fates;
 }
 
-/// Also drops a goal that the group alone excludes.
+/// Puts a group into a slot, and registers its labels. If the group has no stable state, deadlock is impossible, and
+/// that goal is dropped.
 void CompositionalReducer::enter(uint32_t slot, GroupRef group) {
   slots[slot] = {std::move(group), made.size()};
   const Group &entered = *slots[slot].group;
@@ -124,7 +126,8 @@ void CompositionalReducer::leave(uint32_t slot) {
   std::erase_if(tooLarge, [&](const auto &pair) { return pair.first == slot || pair.second == slot; });
 }
 
-/// A group is minimized again when it has lost a good share of its labels, so that this happens only a few times.
+/// Marks an action as impossible in all groups. A group is minimized again only once it has lost about a quarter of its
+/// labels, so that this happens only a few times.
 void CompositionalReducer::block(Action action) {
   blocked.set(action);
   for (uint32_t slot : std::exchange(holders[action], {})) {
@@ -153,7 +156,8 @@ void CompositionalReducer::replace(uint32_t left, uint32_t right, GroupRef group
 }
 
 void CompositionalReducer::refreshStale() {
-  // Going round, as against always taking the first, lets a group with many neighbors wait for all of them.
+  // Visit the stale slots in round-robin order, so that a group with many neighbors is minimized once after all of
+  // them.
   for (uint32_t slot = 0; !stale.empty() && !builder.meter.isStopped(); ++slot) {
     auto next = stale.lower_bound(slot);
     slot = next != stale.end() ? *next : *stale.begin();
@@ -168,14 +172,15 @@ void CompositionalReducer::refreshStale() {
 
 /// What two groups have in common: the labels that they share, and those that will become one.
 struct CompositionalReducer::Link {
-  /// A label with h holders counts 1/(h - 1)^2, so that a global `reset` is next to no reason to compose two of them.
+  /// The strength of the link. A label in h groups adds 1/(h - 1)^2, so a global `reset` hardly counts.
   double weight = 0;
-  double savedLabels = 0; ///< So many fewer labels has the product than the two groups together.
-  /// The shared labels give at most so many transitions, and would give so many if they were not shared.
+  double savedLabels = 0; ///< How many fewer labels the product has than the two groups together.
+  /// An upper bound on the product's transitions with shared labels, and their number if these labels were interleaved
+  /// instead.
   double jointSteps = 0, boundSteps = 0;
 };
 
-/// The least is the best.
+/// Rates the composition of two slots by the strategy's order. A lower score is better.
 double CompositionalReducer::scoreOf(uint32_t left, uint32_t right, const Link &link) const {
   auto [fewer, more] = std::minmax<double>({double(slots[left].openLabels), double(slots[right].openLabels)});
   if (strategy.order == Strategy::Order::CloseLink)
@@ -186,8 +191,8 @@ double CompositionalReducer::scoreOf(uint32_t left, uint32_t right, const Link &
     return double(l.stateCount()) * r.stateCount() * labels / closeness;
   double freeSteps = double(l.transitionCount()) * r.stateCount() + double(r.transitionCount()) * l.stateCount();
   double steps = std::max(0.0, freeSteps - link.boundSteps) + link.jointSteps + 1;
-  // What a group shows cannot be minimized away, and all later products pay for it. So the growth of the interface
-  // counts with its eighth power: a tenth more labels is as bad as twice as many transitions.
+  // Visible labels cannot be minimized away, and make all later products larger. So the growth of the interface counts
+  // with its eighth power: a tenth more labels is as bad as twice as many transitions.
   double growth = labels / (more + 1);
   for (int i = 0; i < 3; ++i)
     growth *= growth;
@@ -233,7 +238,8 @@ void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {
   builder.meter.spend(work + 300 * links.size());
 }
 
-/// A merge changes the ratings of other pairs a little. They are all rated anew whenever that adds little to the work.
+/// Rates all linked pairs of groups from scratch. A merge changes the ratings of other pairs a little, so this is
+/// repeated whenever its cost is small compared to the compositions.
 void CompositionalReducer::findCandidates() {
   Work before = builder.meter.spent();
   candidates.clear();
@@ -254,8 +260,8 @@ void CompositionalReducer::findCandidates() {
   credit = 8 * (builder.meter.spent() - before);
 }
 
-/// Those with the most labels in common come first. One that is far larger than the parts would cost more than it
-/// saves.
+/// Returns the groups that should restrain the product of two slots, those with the most shared labels first. A group
+/// that is far larger than the two would cost more than it saves, and is skipped.
 Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelMapping> fates) {
   constexpr size_t MostNeighbors = 16;
   double product = double(slots[left].group->size()) * slots[right].group->lts.stateCount();
@@ -277,7 +283,8 @@ Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm:
   return neighbors;
 }
 
-/// A restrained result serves only the copy that made it, because in another a label may stand for further ones.
+/// Composes two slots, or returns null if the product exceeds the cap. The result is cached for all copies of the
+/// reducer unless it was restrained, because another copy may have merged different labels.
 GroupRef CompositionalReducer::attempt(uint32_t left, uint32_t right) {
   if (tooLarge.contains({left, right}))
     return nullptr;
@@ -299,8 +306,8 @@ void CompositionalReducer::raiseCap() {
   tooLarge.clear();
 }
 
-/// Takes the best candidate that fits. To look far down the list would cost much, and find pairs that only postpone the
-/// large product and make it larger.
+/// Only the few best candidates are tried. Going further down the list would be expensive, and would find pairs that
+/// only postpone the large product and make it larger.
 bool CompositionalReducer::composeTwo() {
   constexpr unsigned MostFailures = 6;
   auto isCurrent = [&](const Candidate &c) {

@@ -84,16 +84,16 @@ private:
   std::vector<Slot> slots;
   size_t alive = 0, failing = 0; ///< The numbers of groups, and of those with ERROR.
   std::vector<GroupRef> made;
-  std::vector<std::vector<uint32_t>> holders; ///< By action: the slots that have it, ascending.
-  /// By action: a hash of its holders and of its twin in each. Labels with the same hash have the same effect on all
-  /// groups.
+  std::vector<std::vector<uint32_t>> holders; ///< For each action, the slots that have it, in ascending order.
+  /// For each action, a hash of the slots that have it and of its Group::Label::twin in each. Labels with the same hash
+  /// have the same effect on all groups.
   std::vector<uint64_t> effects;
   llvm::BitVector blocked;
   std::set<uint32_t> stale; ///< Slots whose groups are to be minimized again, because they have lost many labels.
 
   std::set<Candidate> candidates;
   llvm::DenseMap<uint64_t, uint32_t> lastWithEffect; ///< A slot that has a label with this effect on the other groups.
-  Work credit = 0; ///< Once compositions have taken this much more work, all candidates are rated anew.
+  Work credit = 0; ///< The work that compositions may still take before all candidates are rated again.
   std::set<std::pair<uint32_t, uint32_t>> tooLarge; ///< The pairs of slots whose products exceed the cap.
   /// The compositions that any copy of this reducer has made, by their parts.
   std::shared_ptr<llvm::DenseMap<std::pair<const Group *, const Group *>, std::weak_ptr<const Group>>> known;

@@ -53,7 +53,8 @@ private:
   Places start = 1;
   unsigned placeCount = 1;
   Action firstAction = 0;
-  std::vector<uint32_t> effectOf; ///< By action from `firstAction` on: 0, or 1 more than its index in `effects`.
+  /// For each action from `firstAction` on, its index in `effects` plus 1, or 0 if it has no effect.
+  std::vector<uint32_t> effectOf;
   std::vector<Effect> effects;
 };
 

@@ -67,7 +67,8 @@ bool RunRefiner::isEnd(const Group &group, const Node &node, Ending ending) {
   return isStuck;
 }
 
-/// Breadth first over the states of the parts and how many events of the group have been done.
+/// Finds a path of the group's two parts that performs the group's events and ends as `ending` requires. The search is
+/// breadth-first over the parts' states and the number of events done.
 std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group &group, Ending ending) {
   const std::vector<EventRef> &wanted = roleOf(&group).events;
   std::vector<Node> nodes{{roleOf(group.left.get()).first, roleOf(group.right.get()).first}};
@@ -92,7 +93,8 @@ std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group
           Action outside = steps.becomes(a);
           if (outside != TauAction && outside != awaited)
             return;
-          // A silent step of a minimized part need not stand for any step of a component.
+          // Advance if this step performs the awaited event. A silent step of a minimized part does not count as
+          // divergence, because it may not correspond to any step of a component.
           bool counts = outside == awaited || (awaited == common.divergenceMark() &&
                                                (a != TauAction || (leftMoves ? group.left : group.right)->component));
           work += 80;
@@ -106,8 +108,9 @@ std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group
                            "Tenon, and --method=direct may still answer");
 }
 
-/// Hidden steps concern no other group, so they are put just before the next event of this one. The other events get
-/// the labels that the parts have for them, which the other groups can do just as well.
+/// Distributes a path of the group's parts over the events of the run. Hidden steps concern no other group, so they are
+/// inserted just before this group's next event. The other events get the parts' own labels, which are equivalent for
+/// the other groups.
 void RunRefiner::distributeToParts(const Group &group, llvm::ArrayRef<Node> path) {
   const std::vector<EventRef> &own = roleOf(&group).events;
   for (size_t i = 1; i < path.size(); ++i) {

@@ -67,8 +67,9 @@ private:
   PairSteps steps;
   std::vector<const Group *> outermost;
   std::list<Event> events;
-  llvm::DenseMap<const Group *, Role> roles; ///< Null stands for each missing right part.
-  std::vector<int> refusals;                 ///< By action: how many groups refuse it at the end of the run.
+  /// The role of each group. The null key stands for any missing right part.
+  llvm::DenseMap<const Group *, Role> roles;
+  std::vector<int> refusals; ///< For each action, the number of groups that refuse it at the end of the run.
 };
 
 } // namespace tenon::detail

@@ -19,7 +19,8 @@ namespace tenon {
 
 namespace {
 
-/// The steps among some states, which are numbered from 0.
+/// A graph over states numbered from 0, which can be split into maximal end components. A forced step is one that fair
+/// choice must eventually take.
 class StepsAmong {
 public:
   explicit StepsAmong(size_t count) : next(count), forcedFrom(count), isOut(count) {}
@@ -29,13 +30,13 @@ public:
     if (isForced)
       forcedFrom[to].push_back(from);
   }
-  /// Says that a state has to take a step which leads to none of these states.
+  /// Excludes a state, because it has a forced step that leaves its candidate component.
   void mustLeave(uint32_t state) {
     if (!isOut[state])
       leaving.push_back(state);
     isOut.set(state);
   }
-  /// The largest end components.
+  /// Returns the maximal end components.
   std::vector<std::vector<uint32_t>> split();
 
 private:
@@ -79,7 +80,7 @@ protected:
   Lasso lassoInto(function_ref<const StateSet *(StateId)> setAt, const StateSet *&reached);
 };
 
-/// The largest end components whose steps are all allowed.
+/// Returns the maximal end components within a strongly connected component, using only allowed actions.
 auto EndComponentSearch::endComponentsIn(const detail::ComponentView &component, function_ref<bool(Action)> isAllowed)
     -> std::vector<StateSet> {
   DenseMap<StateId, uint32_t> positions;
@@ -101,7 +102,8 @@ auto EndComponentSearch::endComponentsIn(const detail::ComponentView &component,
   return sets;
 }
 
-/// A shortest run to a state for which `setAt` gives a set, and a shortest cycle within that set, if it has one.
+/// Returns a shortest run to a state for which `setAt` returns a set, followed by a shortest cycle within that set if
+/// there is one. Sets `reached` to that set.
 Lasso EndComponentSearch::lassoInto(function_ref<const StateSet *(StateId)> setAt, const StateSet *&reached) {
   Lasso run;
   StateId start = goTo(
@@ -194,15 +196,18 @@ private:
   const bool hasSpuriousSteps = threads.hasSpuriousSteps();
   bool staysWithinBound = false;
   std::vector<StateSet> sets;
-  std::vector<std::vector<uint32_t>> violating; ///< For each requirement, positions in `sets`.
+  /// For each requirement, the indices in `sets` of those that violate it.
+  std::vector<std::vector<uint32_t>> violating;
 };
 
-/// A set for a `conditional` requirement has no step with its labels, and any other set has no spurious step.
+/// Returns true if a violating set may contain a step with this action. For a `conditional` requirement, its own labels
+/// are excluded. If that is null, spurious steps are.
 bool StarvingSets::isAllowed(Action action, const ProgressRequirement *conditional) const {
   return conditional ? !is_contained(conditional->labels, product.visible(action)) : !byAction[action]->isSpurious;
 }
 
-/// A spurious step counts only if it is allowed, and stays within the set.
+/// Returns the visible labels of the steps from a set. A spurious step counts only if it is allowed and stays within
+/// the set.
 DenseSet<LabelId> StarvingSets::labelsIn(const StateSet &set, const ProgressRequirement *conditional) {
   BitVector actions(byAction.size());
   DenseSet<StateId> members(set.begin(), conditional ? set.end() : set.begin());
@@ -243,7 +248,8 @@ std::optional<uint32_t> StarvingSets::complete(const detail::ComponentView &comp
   }
   for (StateSet &set : endComponentsIn(component, [&](Action action) { return isAllowed(action, nullptr); }))
     judge(std::move(set), nullptr, [&](size_t number) { return !requirements[number].conditional; });
-  // The condition of a requirement may recur only thanks to spurious steps.
+  // Conditional requirements need end components that include spurious steps, since only these may make the condition
+  // recur.
   for (const ProgressRequirement &own : requirements)
     if (own.conditional)
       for (StateSet &set : endComponentsIn(component, [&](Action action) { return isAllowed(action, &own); }))

@@ -14,7 +14,8 @@ Interpreter::Interpreter(const Network &network) : network(network), rest(networ
   for (auto [i, component] : llvm::enumerate(network.components))
     for (Action action = 1; action <= component.lts->alphabet().size(); ++action)
       owners[component.lts->alphabet().label(action)].emplace_back(i, action);
-  // A property offers nearly everything in each state, so a label is looked for in its owner with the fewest choices.
+  // Each label is looked for first in the component that has it and the fewest transitions per state. A property would
+  // be a bad choice, since it offers nearly everything.
   auto choicesOf = [&](auto owner) {
     const Lts &lts = *network.components[owner.first].lts;
     return lts.transitionCount() / std::max<size_t>(lts.stateCount(), 1);
@@ -27,7 +28,7 @@ Interpreter::Interpreter(const Network &network) : network(network), rest(networ
   }
 }
 
-/// The labels that all who have them offer, sorted, and tau if anybody has a silent step.
+/// Returns the labels that all their components offer, sorted, including tau if any component has a silent step.
 llvm::SmallVector<LabelId, 32> Interpreter::offeredRules(const Configuration &c) const {
   llvm::SmallVector<LabelId, 32> offered;
   auto offers = [&](auto owner) {
@@ -70,7 +71,7 @@ std::vector<Interpreter::Move> Interpreter::moves(const Configuration &c) const 
   return result;
 }
 
-/// Every component with the label in its alphabet moves.
+/// Adds the moves with this label, in which every component that has it in its alphabet takes part.
 void Interpreter::addSynchronized(const Configuration &c, LabelId label, std::vector<Move> &moves) const {
   const auto &all = owners.at(label);
   auto extend = [&](auto &self, size_t done, Configuration target) -> void {
@@ -86,7 +87,7 @@ void Interpreter::addSynchronized(const Configuration &c, LabelId label, std::ve
   extend(extend, 0, c);
 }
 
-/// What is low is not possible where something that is not low is.
+/// Removes the low-priority moves, unless all moves have low priority.
 void Interpreter::applyPriority(std::vector<Move> &moves) const {
   if (!network.priority)
     return;

@@ -16,14 +16,14 @@ namespace tenon::detail {
 
 constexpr unsigned BucketBytes = 64, BucketsInPage = PagePool::PageBytes / BucketBytes;
 constexpr unsigned CountByte = BucketBytes - 1, MaxTags = 31, TagBits = 8;
-/// Attempt i to place an entry is made i * i buckets behind its home.
+/// Quadratic probing: attempt i tries the bucket i * i after the home bucket.
 constexpr unsigned AttemptBits = 2, BucketAttempts = 1 << AttemptBits;
-/// One load of a word reaches so many bits, wherever in a byte they begin.
+/// The number of bits that one 64-bit load is sure to cover, at any bit offset within a byte.
 constexpr unsigned MaxFieldBits = 57;
 constexpr uint64_t KeyFactor = 0x9e3779b97f4a7c15, InverseKeyFactor = 0xf1de83e19937733d;
 static_assert(KeyFactor * InverseKeyFactor == 1);
 
-/// A bit for each byte in the second half of a bucket that equals the tag.
+/// Returns a bit mask of the bytes in the second half of a bucket that equal the tag.
 static uint32_t matchingTags(const uint8_t *bucket, uint8_t tag) {
   const uint8_t *tags = bucket + CountByte - MaxTags;
 #ifdef __SSE2__
@@ -55,8 +55,9 @@ inline void LevelTable::Segment::flip(const Slot &slot, uint64_t bits) const {
   llvm::support::endian::write64le(word, llvm::support::endian::read64le(word) ^ bits << at % 8);
 }
 
-/// The hash is read as a fraction and multiplied by the number of buckets. The remainder has just enough of the digits
-/// behind the point to tell neighboring hashes apart.
+/// Returns the home bucket and the remainder of a key. The hash is read as a fraction and multiplied by the number of
+/// buckets. The integer part is the bucket, and the remainder has just enough fractional bits to distinguish adjacent
+/// hashes.
 inline LevelTable::Segment::Place LevelTable::Segment::placeOf(uint64_t key) const {
   Wide scaled = wideProduct(key * KeyFactor << (64 - keyBits), buckets);
   return {static_cast<uint64_t>(scaled >> 64), static_cast<uint64_t>(scaled) >> (64 - remainderBits)};
@@ -67,7 +68,8 @@ inline uint64_t LevelTable::Segment::keyAt(Place place) const {
   return static_cast<uint64_t>((scaled + buckets - 1) / buckets) * InverseKeyFactor & ((uint64_t(1) << keyBits) - 1);
 }
 
-/// Whether the first entry with the right tag is the one sought, in its home. Reads ahead behind a full bucket.
+/// Returns true if the first entry with a matching tag in the home bucket is the wanted one. If the bucket is full, it
+/// prefetches the next.
 inline bool LevelTable::Segment::isFirstMatch(const uint8_t *bucket, uint64_t remainder) const {
   unsigned used = bucket[CountByte];
   __builtin_prefetch(bucket + size_t(used == perBucket) * BucketBytes);
@@ -115,7 +117,7 @@ template <bool MayBeThere>
   return true;
 }
 
-/// Finds the fewest buckets in which `limit` entries take at most seven slots in eight.
+/// Chooses the layout with the fewest buckets in which `limit` entries fill at most 7/8 of the slots.
 void LevelTable::Segment::layOut() {
   for (unsigned homeBits = llvm::Log2_64(limit / MaxTags | 1);; ++homeBits) {
     keyBits = std::max(keyBits, homeBits + TagBits);
@@ -130,7 +132,7 @@ void LevelTable::Segment::layOut() {
 }
 
 void LevelTable::Segment::copyTo(Segment &other) const {
-  // A bucket is decoded before any of it is inserted, so that the divisions overlap.
+  // Decode a whole bucket before inserting any of its entries, so that the processor can overlap the divisions.
   std::array<std::pair<uint64_t, uint64_t>, MaxTags> entries;
   for (uint64_t number = 0; number < buckets; ++number) {
     const uint8_t *bucket = bucketAt(number);
@@ -155,14 +157,17 @@ LevelTable::LevelTable(PagePool &source, unsigned keyBits, bool isShared) : pool
     segment.keyBits = std::max(keyBits, SegmentBits + TagBits) - SegmentBits;
 }
 
-/// The segment and the other bits of a key determine its lowest bits.
+/// Returns the segment of a key. The key's lowest bits follow from the segment and its other bits, so they need not be
+/// stored.
 inline unsigned LevelTable::segmentOf(uint64_t key) {
   return (key ^ (key >> SegmentBits) * 0xd6e8feb86659fd93 >> (64 - SegmentBits)) % Segments;
 }
 
-/// Gives a segment room for one more entry, and bits enough for this one.
+/// Rebuilds a segment with room for one more entry, and with enough bits for this key and level. Returns false if
+/// memory runs out.
 bool LevelTable::rebuild(unsigned number, uint64_t key, uint64_t level, const Budget &budget) {
-  // Small segments grow fast, since their memory does not matter. The first limits are spread over one step of growth.
+  // Small segments grow fast, since their memory is negligible. The initial limits are staggered, so that the segments
+  // grow at different times.
   constexpr size_t First = 32, Small = 8192;
   Segment &old = segments[number], fresh;
   fresh.limit = old.limit;
@@ -209,7 +214,7 @@ bool LevelTable::insertSome(const uint64_t *keys, size_t count, IndexAt indexAt,
                    place.remainder};
       __builtin_prefetch(probes[k].bucket);
     }
-    // Most keys are known and at home. They are sorted out without branches, which nobody could predict.
+    // Most keys are already in their home bucket. Filter these out without branches, which would be unpredictable.
     for (size_t k = 0; k < size; ++k) {
       auto [segment, bucket, remainder] = probes[k];
       open[openCount] = indexAt(first + k);
@@ -232,7 +237,7 @@ bool LevelTable::insertSome(const uint64_t *keys, size_t count, IndexAt indexAt,
 bool LevelTable::insert(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *isNew, const Budget &budget) {
   if (!needsLocks)
     return insertSome(keys.data(), keys.size(), std::identity(), level, isNew, budget);
-  // The keys are sorted by segments, so that each is locked once.
+  // Sort the keys by segment, so that each segment is locked only once.
   std::array<uint32_t, Segments + 1> start{};
   uint64_t waiting = 0;
   for (uint64_t key : keys) {

@@ -137,7 +137,8 @@ private:
   std::vector<StateId> fresh;
 
   std::vector<Block> ring{1};
-  size_t issued = 0, taken = 0, delivered = 0; ///< Counts of blocks.
+  /// The numbers of blocks handed out, claimed by a thread, and passed to the visitor.
+  size_t issued = 0, taken = 0, delivered = 0;
   bool isOver = false;
   std::atomic<bool> hasFailed = false;
   std::mutex mutex;
@@ -149,7 +150,7 @@ private:
 /// Starts the worker threads. No block may be in progress, because the ring grows.
 template <unsigned Words> void OrderedSearch<Words>::startWorkers() {
   ring.resize(jobs * BlocksForJob);
-  // Each thread makes its own copy, which avoids false sharing.
+  // Each thread makes its own copy of the successor function, which avoids false sharing.
   auto pattern = std::make_shared<const SuccessorFunction<Words>>(caller.successors);
   threads = startThreads(jobs, [this, pattern](unsigned number) {
     Job job(product, number, *pattern);
@@ -266,7 +267,7 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
       if (Budget::Limit limit = budget.spend(std::exchange(unpaid, 0)); limit != Budget::Limit::None)
         return limit;
     }
-    // A small search is over before threads would have started.
+    // Start the threads only after some work, so that small searches do not pay for them.
     if (jobs > 1 && ring.size() == 1 && frontier.transitions >= BlocksForJob * BlockSuccessors)
       startWorkers();
     issue(frontier);
@@ -282,7 +283,8 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
       break;
     blockSize = 1 + BlockSuccessors * block.sources.size() / (block.sources.size() + block.transitions.size());
   }
-  // A block that nobody waits for can still fail to grow the table.
+  // Join the workers before reading `hasFailed`, because a block that is no longer needed can still fail to grow the
+  // table.
   dismiss();
   budget.spend(unpaid);
   return hasFailed ? budget.causeOfFailure() : Budget::Limit::None;

@@ -10,7 +10,7 @@ inline bool RowSweeps::leadsTo(Row row, Mark value) const {
   return std::ranges::any_of(row, [&](StateId target) { return mark(target) == value; });
 }
 
-/// Gives each state with the mark `from` the mark `rule(s, row)`, and counts the changes.
+/// Replaces the mark of each state that has the mark `from` by `rule(s, row)`. Returns the number of changes.
 template <typename Rule> uint64_t RowSweeps::sweep(Mark from, Rule rule) {
   hasGivenUp = hasGivenUp || work > MaxReadings * marks.size() || budget.exceeded() != Budget::Limit::None;
   if (hasGivenUp)
@@ -33,7 +33,7 @@ template <typename Rule> uint64_t RowSweeps::sweep(Mark from, Rule rule) {
       allChanged += changed;
     }
   });
-  // Passing over a state costs something, too.
+  // A skipped state counts as an eighth of a row that is read.
   work += allRead + marks.size() / 8;
   return allChanged;
 }
@@ -44,15 +44,17 @@ template <typename Rule> void RowSweeps::repeat(Mark from, Rule rule) {
     backwards = !backwards;
 }
 
-/// A terminal set has all successors of its states. So what leads to a cleared state is in no violating one.
+/// Clears the dead ends, and all states that can reach a cleared state. A terminal set is closed under successors, so
+/// none of these is in a violating one.
 void RowSweeps::clearPredecessors() {
   repeat(Open, [&](StateId, Row row) { return row.empty() || leadsTo(row, Cleared) ? Cleared : Open; });
 }
 
-/// Marks the waiting states as reached, and all that they reach through open ones.
+/// Marks the waiting states as reached, along with all undecided states that are reachable from them through undecided
+/// ones.
 void RowSweeps::spread() {
   repeat(Waiting, [&](StateId, Row row) {
-    // A race can make a state wait once more, which does no harm.
+    // A data race can mark a reached state as waiting again, which is harmless.
     for (StateId target : row)
       if (mark(target) == Open)
         set(target, Waiting);
@@ -60,7 +62,7 @@ void RowSweeps::spread() {
   });
 }
 
-/// Clears the states without a path of open states from an accepting one.
+/// Clears the states that are not reachable from an accepting state through undecided states.
 void RowSweeps::clearUnlessBehind(StateTest isAccepting) {
   sweep(Open, [&](StateId s, Row) { return isAccepting(s) ? Waiting : Open; });
   spread();
@@ -68,7 +70,7 @@ void RowSweeps::clearUnlessBehind(StateTest isAccepting) {
   sweep(Reached, [](StateId, Row) { return Open; });
 }
 
-/// Clears the states without a path of open states to an accepting one.
+/// Clears the states that cannot reach an accepting state through undecided states.
 void RowSweeps::clearUnlessAhead(StateTest isAccepting) {
   sweep(Open, [&](StateId s, Row) { return isAccepting(s) ? Open : Waiting; });
   repeat(Waiting, [&](StateId, Row row) { return leadsTo(row, Open) ? Open : Waiting; });
@@ -82,7 +84,8 @@ std::optional<StateId> RowSweeps::findUndecided() const {
   return std::nullopt;
 }
 
-/// A random path, which is likely to enter a terminal set. Neither a dead end nor ERROR may be reachable.
+/// Returns a random path from `start`, which is likely to enter a terminal set. Neither a dead end nor ERROR may be
+/// reachable from `start`.
 std::vector<StateId> RowSweeps::walk(StateId start) const {
   std::minstd_rand random(start);
   std::vector<StateId> path{start};
@@ -93,7 +96,7 @@ std::vector<StateId> RowSweeps::walk(StateId start) const {
   return path;
 }
 
-/// All that a state reaches, which must be open.
+/// Returns all states that are reachable from `start`. They must all be undecided.
 std::vector<StateId> RowSweeps::closure(StateId start) {
   set(start, Waiting);
   spread();
@@ -107,7 +110,8 @@ std::vector<StateId> RowSweeps::closure(StateId start) {
   return members;
 }
 
-/// If a pivot is in a terminal set at all, that set is its closure. A path from it often shows enough of that.
+/// Repeatedly picks a pivot at the end of a random path. A terminal set that contains the pivot consists of its
+/// reachable states, and a second random path often suffices to show that this set is harmless.
 bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
   bool stops = sweep(Open, [](StateId, Row row) { return row.empty() ? Cleared : Open; }) != 0;
   if (stops && !mayStop)
@@ -138,7 +142,8 @@ bool RowSweeps::excludeAcceptingSets(StateTest isAccepting) {
   return !hasGivenUp && !findUndecided();
 }
 
-/// This is OWCTY (Fisler, Fraer, Kamhi, Vardi, Yang, "Is There a Best Symbolic Cycle-Detection Algorithm?", 2001).
+/// Uses the OWCTY algorithm (Fisler, Fraer, Kamhi, Vardi, Yang, "Is There a Best Symbolic Cycle-Detection Algorithm?",
+/// 2001).
 bool RowSweeps::excludeAcceptingCycles(StateTest isAccepting) {
   auto trim = [&](StateId, Row row) { return leadsTo(row, Open) ? Open : Cleared; };
   clearUnlessBehind(isAccepting);

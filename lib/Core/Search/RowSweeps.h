@@ -27,8 +27,11 @@ public:
 
 private:
   using Row = llvm::ArrayRef<StateId>;
+  /// A state is undecided (`Open`) until it is `Cleared`. The other two marks are temporary, within a reachability
+  /// pass.
   enum Mark : uint8_t { Open, Cleared, Waiting, Reached };
-  /// Reading each row this often takes about as long as the depth-first search.
+  /// The sweeps give up after reading each row this often on average, which takes about as long as the depth-first
+  /// search.
   static constexpr uint64_t MaxReadings = 32;
 
   Mark mark(StateId s) const { return s == ErrorState ? Cleared : marks[s].load(std::memory_order_relaxed); }

@@ -21,17 +21,18 @@ private:
   using Pair = detail::AutomatonProduct::Pair;
   using Edge = detail::AutomatonProduct::Edge;
   static constexpr Duties AllDuties = UINT64_MAX;
-  /// Any other mark of a visited pair is the size that `active` had once it was put there.
+  /// The mark of a pair whose component is complete. Any other visited pair is marked with its index in `active` plus
+  /// 1.
   static constexpr uint32_t Finished = UINT32_MAX;
 
   struct Frame {
     uint32_t mark, pendingCount;
   };
-  /// A strongly connected set on the path.
+  /// The root of a strongly connected set on the search path.
   struct Root {
     uint32_t mark;
-    Duties entering; ///< What the step into it leaves open.
-    Duties open;     ///< What all its steps leave open.
+    Duties entering; ///< The duties that the step into the set leaves pending.
+    Duties open; ///< The duties that all steps within the set leave pending.
   };
 
   bool mayGoOn();
@@ -49,14 +50,15 @@ private:
   std::vector<Edge> pending;
   std::vector<Frame> frames;
   std::vector<Root> roots;
-  Duties neglected = AllDuties; ///< What the latest steps of the search have all left open.
+  Duties neglected = AllDuties; ///< The duties that all recent steps of the search have left pending.
   SearchStatistics counts;
   bool isFound = false;
 };
 
 } // namespace
 
-/// Asks the budget now and then, and has transitions computed ahead in proportion to the pairs so far.
+/// Returns false once a limit is reached. Periodically it charges the budget, and precomputes transitions in proportion
+/// to the pairs visited so far.
 bool DutySearch::mayGoOn() {
   constexpr uint64_t CheckInterval = 4096, RowsForVisit = 16;
   if (!budget.allowsStates(counts.states) || active.size() + 1 == Finished)
@@ -74,7 +76,8 @@ bool DutySearch::mayGoOn() {
   return product.limit == Budget::Limit::None;
 }
 
-/// A step has closed a cycle.
+/// Merges the sets on the cycle that a step to the pair with this mark has closed. The step leaves the duties `open`
+/// pending.
 void DutySearch::merge(uint32_t mark, Duties open) {
   for (; roots.back().mark > mark; roots.pop_back())
     open &= roots.back().entering & roots.back().open;
@@ -82,8 +85,8 @@ void DutySearch::merge(uint32_t mark, Duties open) {
   isFound |= roots.back().open == 0;
 }
 
-/// The step that does most for the neglected duties goes first. So the threads move in turn, where a fixed order would
-/// go through all states of the others before the last one moves.
+/// Pushes a new pair and its edges. The edge that serves the neglected duties best is tried first, so that threads move
+/// in turn. A fixed order would explore all states of the other threads before the last one moves.
 bool DutySearch::visit(Edge edge) {
   ++counts.states;
   std::optional<ArrayRef<Edge>> edges = mayGoOn() ? product.edgesOf(edge.target) : std::nullopt;
@@ -143,14 +146,14 @@ void DutySearch::search(Pair start) {
   }
 }
 
-/// Appends a short way that ends with a goal, which the active pairs must lead to. Some pairs that the search has not
-/// visited are tried as shortcuts. It is false after a limit.
+/// Extends `path` by a short path whose last edge satisfies `isGoal`. Such an edge must be reachable through active
+/// pairs, and some unvisited pairs are tried as shortcuts. Returns false if a limit is reached.
 bool DutySearch::extend(std::vector<Edge> &path, function_ref<bool(const Edge &)> isGoal) {
   constexpr size_t MaxShortcuts = 20'000, CheckInterval = 4096;
   std::vector<Edge> queue{path.back()};
   DenseMap<uint64_t, uint32_t> parents{{path.back().target.key(), 0}};
   for (size_t next = 0, shortcuts = 0; product.limit == Budget::Limit::None; ++next) {
-    // A source that has given up leaves out successors that it had before.
+    // The goal is unreachable only if the system has hit a limit, and now omits successors that it had before.
     if (next == queue.size()) {
       product.limit = Budget::Limit::States;
       break;
@@ -179,7 +182,8 @@ bool DutySearch::extend(std::vector<Edge> &path, function_ref<bool(const Edge &)
   return false;
 }
 
-/// The run goes to the set that was found, then again and again to the nearest step that serves a duty, and back.
+/// Returns the states of an accepting lasso. It leads to the set that was found, then repeatedly to the nearest step
+/// that serves a pending duty, and finally back to the start of the cycle.
 std::vector<StateId> DutySearch::statesOfRun(Pair start) {
   std::vector<Edge> path{{start, AllDuties}};
   if (!isInFoundSet(start) && !extend(path, [&](const Edge &edge) { return isInFoundSet(edge.target); }))

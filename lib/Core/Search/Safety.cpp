@@ -17,7 +17,7 @@ namespace {
 
 constexpr size_t NotSighted = SIZE_MAX;
 
-/// The least action to ERROR among the successors from `first` on.
+/// Returns the least action that leads to ERROR, among the successors from index `first` on.
 std::optional<Action> leastErrorAction(const SuccessorBuffer &successors, size_t first) {
   for (size_t i = first; i < successors.size(); ++i)
     if (successors.isError(i))
@@ -48,14 +48,14 @@ public:
     return !isTooLarge;
   }
 
-  /// The first levels in which a state moves to ERROR, and in which one deadlocks.
+  /// The first level with a step to ERROR, and the first with a deadlock, or NotSighted.
   std::atomic<size_t> error{NotSighted}, deadlock{NotSighted};
   bool isTooLarge = false;
 
 private:
   bool awaitsError() const { return canError && error == NotSighted; }
   bool awaitsDeadlock() const { return options.wantDeadlock && deadlock == NotSighted; }
-  /// Whether no deeper level can matter.
+  /// Returns true if deeper levels cannot change the result.
   bool isSettled() const {
     return (error != NotSighted || deadlock != NotSighted) &&
            (options.stopAtFirst || (!awaitsError() && !awaitsDeadlock()));
@@ -67,10 +67,11 @@ private:
   bool canError;
 };
 
-/// Lets a TraceFinder read uncompressed states as it reads a CompactStore. The keys are the numbers of the states.
+/// Gives uncompressed states the interface of a CompactStore, for a TraceFinder. The keys are the state numbers.
 class NumberedLevels {
 public:
-  /// The levels behind `deepest` are left out: they may have filled the memory.
+  /// Records the level of each state up to the level `deepest`. Deeper levels are skipped, because they may have filled
+  /// the memory.
   NumberedLevels(Explorer<PlainStore<0>> &explorer, size_t deepest) : table(explorer.store().states()) {
     std::atomic<StateId> largest{0};
     for (size_t level = 0; level <= deepest; ++level)
@@ -115,15 +116,15 @@ struct FaultPaths {
   std::optional<StatePath> error, deadlock;
 };
 
-/// Finds the least among the shortest traces, given only the level of each state. It searches depth first in the order
-/// of actions, along the steps from one level to the next. So it comes to each state by its least trace first, and need
-/// not come again. States with the same least trace form a group and are expanded together.
+/// Finds the lexicographically least shortest trace, given only the breadth-first level of each state. It searches
+/// depth first in the order of actions, along steps from one level to the next. So it reaches each state by its least
+/// trace first, and never revisits it. States with the same least trace form a group, and are expanded together.
 template <typename Levels, unsigned Words> class TraceFinder {
 public:
   TraceFinder(const Product &source, Levels &known, const Budget &limits)
       : product(source), budget(limits), reader(known, 0), expander(source), buffer(source.words()) {}
 
-  /// Fills in the paths to the faults that were sighted in these levels; false if the budget ends before.
+  /// Fills in the paths to the faults that were found in these levels. Returns false if the budget runs out first.
   bool find(size_t errorLevel, size_t deadlockLevel, FaultPaths &result);
 
 private:
@@ -155,7 +156,7 @@ private:
 
 template <typename Levels, unsigned Words>
 bool TraceFinder<Levels, Words>::find(size_t errorLevel, size_t deadlockLevel, FaultPaths &result) {
-  // Several groups are expanded at once, so that memory is read ahead.
+  // Expand several groups at once, so that the lookups can be prefetched.
   constexpr size_t Batch = 64;
   error = errorLevel;
   deadlock = deadlockLevel;
@@ -178,13 +179,14 @@ bool TraceFinder<Levels, Words>::find(size_t errorLevel, size_t deadlockLevel, F
   return !isWantedFrom(0);
 }
 
-/// Looks for the findings in the next group, and appends its successors as a group for each action.
+/// Expands the next group of `range`: records any wanted fault in it, and appends its successors as one group for each
+/// action. Returns false at a limit.
 template <typename Levels, unsigned Words>
 bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPaths &result) {
   size_t first = nodes.size(), firstParent = range.next;
   std::optional<std::pair<Action, size_t>> toError;
   do {
-    // What has been sighted is still wanted when the share of work is used up.
+    // Ignore the work limit (Limit::States), because a fault that has been found still needs its trace.
     if (++expansions % 4096 == 0 &&
         !llvm::is_contained({Budget::Limit::None, Budget::Limit::States}, budget.exceeded()))
       return false;
@@ -203,7 +205,7 @@ bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPa
       buffer.truncate(before);
     if (reader.stage(buffer, before, budget) != Room::Enough)
       return false;
-    // Until keepNew(), a node has its position among the successors in the place of its key.
+    // Until keepNew() runs, a node's `key` holds its index among the successors.
     for (size_t i = before; i < buffer.size(); ++i)
       if (!buffer.isError(i)) {
         size_t position = nodes.size() - range.end;
@@ -221,7 +223,7 @@ bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPa
   return true;
 }
 
-/// Of the nodes from `first` on, keeps those that are of the level and come for the first time.
+/// Removes the nodes from `first` on that are not in this level or have been visited before.
 template <typename Levels, unsigned Words> void TraceFinder<Levels, Words>::keepNew(size_t first, size_t level) {
   llvm::ArrayRef<uint64_t> unsorted = reader.drain(buffer);
   llvm::SmallVector<uint64_t, 128> keys;
@@ -264,7 +266,7 @@ template <unsigned Words> CompactStore &levelsOf(Explorer<CompactStoreOf<Words>>
   return explorer.store();
 }
 
-/// Finds the paths to what was sighted in these levels; false if the budget ends before.
+/// Finds the paths to the faults in these levels. Returns false if the budget runs out first.
 template <typename Store>
 bool findPaths(Explorer<Store> &explorer, size_t errorLevel, size_t deadlockLevel, const Budget &budget,
                FaultPaths &paths) {
@@ -275,7 +277,7 @@ bool findPaths(Explorer<Store> &explorer, size_t errorLevel, size_t deadlockLeve
   return finder.find(errorLevel, deadlockLevel, paths);
 }
 
-/// There is no result if the store turns out not to suit the product.
+/// Runs the safety search with this kind of store. Returns nullopt if the store cannot encode the product's states.
 template <typename Store>
 std::optional<SafetySearch> searchWithStore(const Product &product, const SafetyOptions &options,
                                             const Budget &budget) {
@@ -291,7 +293,7 @@ std::optional<SafetySearch> searchWithStore(const Product &product, const Safety
   result.statistics = explorer.statistics();
   if (visitor.error == NotSighted && visitor.deadlock == NotSighted)
     return result;
-  // A move to ERROR from a level is a step longer than a deadlock in it.
+  // Prefer the deadlock: a trace to ERROR from the same level is one step longer.
   if (options.stopAtFirst && visitor.deadlock != NotSighted)
     visitor.error = NotSighted;
   FaultPaths paths;
@@ -319,7 +321,8 @@ std::optional<SafetySearch::Finding> Product::findingOf(const std::optional<Stat
   return finding;
 }
 
-/// Looks for the first wanted fault, notes the other, and pauses when a thread has used up its part of a portion.
+/// The resumable search behind StateSearch. It stops at the first wanted fault, and also records the other kind. It
+/// pauses when a thread has used up its share of the transitions.
 template <typename Store> struct PortionedSearch {
   PortionedSearch(const Product &product, const SafetyOptions &options, const Budget &budget)
       : explorer(product, budget, options.jobs), wantsError(options.wantError), wantsDeadlock(options.wantDeadlock),

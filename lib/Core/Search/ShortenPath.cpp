@@ -21,12 +21,12 @@ namespace {
 /// A path to a fault.
 struct Route {
   Walkable::Path moves;
-  std::vector<uint64_t> keys; ///< The state before each move, and after the last.
+  std::vector<uint64_t> keys; ///< The hash of the state before each move, and of the final state.
 
   size_t size() const { return moves.size(); }
 };
 
-/// The hash of the present state, as a key that a DenseMap takes.
+/// Returns the hash of the current state, as a valid DenseMap key.
 uint64_t keyOf(const Walkable &system) {
   return system.hash() >> 1;
 }
@@ -37,22 +37,24 @@ void goAlong(Walkable &system, llvm::ArrayRef<Walkable::Move> moves) {
     system.take(move);
 }
 
-/// A best-first search from one state of a route for a fault, or for a later state, that it reaches in fewer steps.
+/// A best-first search for a shortcut from one state of a route, either to a fault or to a later state of the route.
 class ShortcutSearch {
 public:
-  /// The search is drawn toward the state at `to`, with a weight in halves. It is breadth first if that is 0.
+  /// Prepares a search from position `from` toward position `to`. The estimated distance counts `weight / 2` times, so
+  /// weight 0 gives a breadth-first search.
   ShortcutSearch(Walkable &system, const Route &route, size_t from, size_t to, unsigned weight);
 
-  /// Returns the shortest path that it finds before the system has counted this much work, if that is an improvement.
+  /// Searches until the system's work reaches `until`. Returns the shortest path to a fault found, or nullopt if it is
+  /// no shorter than the route.
   std::optional<Walkable::Path> run(Work until);
-  /// Whether it has seen all states that are near enough to matter.
+  /// Returns true if the search was exhaustive, so that no better shortcut exists.
   bool isComplete() const { return isExact && open.empty(); }
 
 private:
   struct Node {
     Walkable::Move move;
     uint32_t parent, steps, estimate;
-    uint32_t stored = 0; ///< Its index in `states`, once it is expanded.
+    uint32_t stored = 0; ///< The index of the node's state in `states`, once it is expanded.
   };
 
   void expand(uint32_t node);
@@ -67,7 +69,7 @@ private:
   llvm::DenseMap<uint64_t, uint32_t> onRoute, stepsTo;
   std::vector<Node> nodes;
   std::vector<Walkable::State> states;
-  /// Pairs of a rank and a node. The rank is least for the least cost, and then for the least estimate.
+  /// A queue entry: a rank and a node. Ranks order by cost, and then by estimate.
   using Entry = std::pair<uint64_t, uint32_t>;
   std::priority_queue<Entry, std::vector<Entry>, std::greater<>> open;
   bool isExact = true;
@@ -132,7 +134,8 @@ void ShortcutSearch::propose(uint32_t node, size_t rejoins) {
   }
 }
 
-/// The system has just taken the move.
+/// Records the state that the system has just reached from `parent` by `move`, and queues it unless it is known or has
+/// failed.
 void ShortcutSearch::visit(uint32_t parent, Walkable::Move move) {
   Node node{move, parent, nodes[parent].steps + 1, nodes[parent].estimate};
   auto number = static_cast<uint32_t>(nodes.size());
@@ -201,7 +204,8 @@ std::optional<Walkable::Path> ShortcutSearch::run(Work until) {
   return path;
 }
 
-/// Says whether the search was complete.
+/// Searches for a shortcut from position `from`, and applies it to the route. Returns true if the search was
+/// exhaustive.
 bool Shortener::shortcut(Route &route, size_t from, size_t to, unsigned weight, Work share) {
   allow(share);
   if (!mayGoOn())
@@ -213,7 +217,8 @@ bool Shortener::shortcut(Route &route, size_t from, size_t to, unsigned weight, 
   return search.isComplete();
 }
 
-/// The windows overlap by half, and go backward, so that a shortcut does not move those that are yet to come.
+/// Searches for shortcuts within windows of the route that overlap by half. The windows go backward, so that a shortcut
+/// does not shift the remaining ones.
 void Shortener::shortcutWindows(Route &route, size_t window, Work share) {
   Work each = share / (2 * route.size() / window + 1), last = system.work() + 2 * share;
   for (size_t to = route.size(); to > window / 2 && system.work() < last; to -= window / 2) {
@@ -224,11 +229,11 @@ void Shortener::shortcutWindows(Route &route, size_t window, Work share) {
 }
 
 //===----------------------------------------------------------------------===//
-// Leaving out
+// Removing moves
 //===----------------------------------------------------------------------===//
 
-/// Runs those of the moves that are possible, up to the first fault, and cuts the loops. If there is a fault, and the
-/// way there is no longer than the route, or there is no route yet, it takes the route's place.
+/// Replays the moves up to the first fault, skipping impossible ones and cutting out loops. The result replaces the
+/// route if it ends in a fault, and the route is empty or at least as long. Returns true in that case.
 bool Shortener::adopt(Route &route, llvm::ArrayRef<Walkable::Move> moves) {
   system.restart();
   Route found{{}, {keyOf(system)}};
@@ -256,7 +261,8 @@ bool Shortener::adopt(Route &route, llvm::ArrayRef<Walkable::Move> moves) {
   return true;
 }
 
-/// An ERROR depends on the moves that have changed a part which it, or another such move, looks at later.
+/// Reduces a route to ERROR to its causal past: the last move, and each move that changes a part which a later kept
+/// move uses.
 void Shortener::keepCauses(Route &route) {
   std::vector<uint32_t> changed;
   std::vector<size_t> starts;
@@ -283,8 +289,9 @@ void Shortener::keepCauses(Route &route) {
   adopt(route, causes);
 }
 
-/// The system is before the move `first`. This leaves out `count` moves, and the later ones that become impossible. It
-/// succeeds if the system is back on the route within the horizon, or ends in a fault. Then it marks what is out.
+/// Tries to remove `count` moves from index `first` on, along with later moves that become impossible. The system must
+/// be in the state before `first`. If it rejoins the route within `horizon` moves or ends in a fault, this marks the
+/// removed moves in `isOut` and returns true.
 bool Shortener::leaveOut(Route &route, llvm::BitVector &isOut, size_t first, size_t count, size_t horizon) {
   llvm::SmallVector<size_t, 64> impossible;
   llvm::SmallVector<uint64_t, 64> keys(count, keyOf(system));
@@ -330,7 +337,8 @@ void Shortener::leaveOutPieces(Route &route, size_t piece, size_t horizon) {
     adopt(route, kept);
 }
 
-/// Large pieces go first, because that soon makes a long route cheap to run.
+/// Removes ever smaller pieces from the route. Large pieces come first, because they quickly make a long route cheap to
+/// replay.
 void Shortener::prune(Route &route, size_t horizon) {
   for (size_t piece = route.size() / 2; piece > 1 && mayGoOn(); piece = std::min(piece, route.size()) / 2)
     leaveOutPieces(route, piece, horizon + 4 * piece);
@@ -342,10 +350,11 @@ void Shortener::prune(Route &route, size_t horizon) {
 }
 
 //===----------------------------------------------------------------------===//
-// All together
+// The main loop
 //===----------------------------------------------------------------------===//
 
-/// Another fault, or another way, may be nearer. A walk has to be pruned before that shows.
+/// Takes new random walks from points of the route, in search of a nearer fault or a shorter path. Each walk is pruned
+/// before it is compared with the route.
 void Shortener::walkAnew(Route &route) {
   constexpr size_t Slack = 4, Horizon = 64;
   for (size_t turn = 0; mayGoOn(); ++turn) {
@@ -384,7 +393,7 @@ Walkable::Path Shortener::run(const Walkable::Path &path) {
     allow(2 * share);
     walkAnew(route);
   }
-  // Two states with the same hash must not make for a wrong path.
+  // Replay the result, since a hash collision could have produced an invalid path.
   system.restart();
   bool isValid = llvm::all_of(route.moves, [&](Walkable::Move move) { return system.take(move); }) && system.isFault();
   return isValid ? route.moves : path;

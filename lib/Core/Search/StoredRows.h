@@ -112,7 +112,8 @@ template <unsigned Words> void StoredRows::beginRound(const StateTable<Words> &t
     for (size_t end = std::min<size_t>(table.size(writer), share.queued + RoundForJob); share.queued < end;) {
       StateId first = table.state(writer, share.queued),
               count = std::min<size_t>(end - share.queued, Span - first % Span);
-      // With very long vectors, a chunk of the arena is shorter than a span.
+      // Shorten the segment until its state numbers are consecutive. With very long vectors, a chunk of the arena is
+      // shorter than a span.
       while (table.state(writer, share.queued + count - 1) != first + count - 1)
         --count;
       spans.resize(std::max(spans.size(), first / Span + 1));
@@ -161,7 +162,7 @@ Budget::Limit StoredRows::extend(const Product &product, StateTable<Words> &tabl
                                  const SuccessorFunction<Words> &successors, const Budget &budget, uint64_t count,
                                  uint64_t maxStates, llvm::function_ref<Budget::Limit(const SearchProgress &)> pay) {
   std::vector<std::optional<SuccessorJob<Words>>> jobs(shares.size());
-  // Most of the memory is left to the depth-first search, which needs it.
+  // Stop well before memory is full, because the depth-first search needs most of it.
   while (size() < std::min<uint64_t>(count, table.size()) && table.size() <= maxStates &&
          rounds.size() < 1024 + size() / Span &&
          budget.allows(2 * (bytes() + table.bytes()) + shares.size() * 8 * PageLength * sizeof(uint32_t))) {
@@ -173,7 +174,7 @@ Budget::Limit StoredRows::extend(const Product &product, StateTable<Words> &tabl
       divide(segments.size() - begin, 1, [&](unsigned job, size_t i) {
         if (segments[begin + i].data || hasFailed || table.wantsGrowth())
           return;
-        // Each thread makes its own copy, which avoids false sharing.
+        // Each thread makes its own copy of the successor function, which avoids false sharing.
         if (!jobs[job])
           jobs[job].emplace(product, job, successors);
         if (((begin + i) % 32 == 0 && budget.exceeded() != Budget::Limit::None) ||

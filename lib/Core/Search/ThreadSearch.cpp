@@ -91,15 +91,16 @@ private:
   bool hasStronglyFairPart(ArrayRef<StateId> members);
 
   const std::vector<bool> &accepting;
-  /// A thread is able to move even where the observer blocks it. The observer's field is the last, so the vectors of
-  /// the product are those of this one, too.
+  /// The network without its observer, for dueAt(): a thread counts as able to move even where the observer blocks it.
+  /// The observer's field comes last, so the product's state vectors are valid here too.
   Network unobserved;
   detail::Product bare;
   detail::Expander<0> expander;
   SuccessorBuffer buffer;
   BitVector isMember;
   bool hasFound = false;
-  /// Under strong fairness, the cycle has to stay within these states, where the `owed` threads are able to move.
+  /// Under strong fairness, the states that the cycle must stay within. `owed` has the strong threads that are able to
+  /// move in any of them.
   std::vector<bool> fairPart;
   BitVector owed;
 };
@@ -113,8 +114,9 @@ BitVector FairCycles::dueAt(StateId s) {
   return due;
 }
 
-/// A cycle has to avoid the states where a strong thread is able to move, unless it moves. So these are taken out, and
-/// what is left falls into smaller components (Emerson and Lei, "Modalities for Model Checking", 1987).
+/// Returns true if the states contain an accepting cycle that is also strongly fair, and sets `fairPart`. If a strong
+/// thread never moves in a component, the states where it is able to are removed, and the rest is decomposed again
+/// (Emerson and Lei, "Modalities for Model Checking", 1987).
 bool FairCycles::hasStronglyFairPart(ArrayRef<StateId> members) {
   struct Part {
     std::vector<StateId> states;
@@ -202,7 +204,8 @@ AcceptanceSearch FairCycles::run() {
 // Stuck threads
 //===----------------------------------------------------------------------===//
 
-/// The tag of a terminal set with stuck threads is its number plus 2, because 1 is for a set that ends the search.
+/// Finds terminal sets with stuck threads. Each is tagged with its index in `sets` plus 2, because tag 1 marks a set
+/// that ends the search.
 class StuckSets : public ThreadedProduct {
 public:
   using ThreadedProduct::ThreadedProduct;
@@ -226,8 +229,8 @@ private:
   uint64_t completed = 0;
 };
 
-/// Takes out the threads that the steps which are cut in a terminal set could free. All its states lead to each other,
-/// so one of them can be asked for all.
+/// Removes from `stuck` the threads that could be freed by the steps that the bound cuts in a terminal set. All states
+/// of the set reach each other, so it suffices to examine one.
 void StuckSets::excuseAtBound(ArrayRef<StateId> members, BitVector &stuck) {
   const Lts &lts = *product.network().components.front().lts;
   std::optional<StateId> first;
@@ -242,7 +245,8 @@ void StuckSets::excuseAtBound(ArrayRef<StateId> members, BitVector &stuck) {
   }
   if (!first)
     return;
-  // It takes long to leave a thread undecided. So it is asked about again only for a set that will be reported.
+  // A query that leaves a thread undecided is slow. So repeat it for such a thread only if the set will be reported
+  // anyway.
   BitVector askedLast = stuck;
   askedLast &= undecided;
   stuck.reset(askedLast);
@@ -318,8 +322,8 @@ AcceptanceSearch searchFairCycle(const Network &network, const std::vector<bool>
   return FairCycles(network, accepting, threads, budget, options).run();
 }
 
-/// One more component allows crashes and spurious wakeups until it silently forbids them for ever. All terminal sets
-/// lie behind that step. It never allows a step that is cut.
+/// Adds a component that allows crashes and spurious wakeups until a silent step forbids them forever, so that all
+/// terminal sets come after that step. The component also blocks the steps that the bound cuts.
 StuckSearch searchStuck(const Network &network, const ThreadRoles &threads, const Budget &budget,
                         const LivenessOptions &options) {
   LtsBuilder calm(network.table);

@@ -6,7 +6,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Appends a shortest path to a goal, and returns that.
+/// Appends to `steps` a shortest path from `from` to a goal state, and returns that state. The path may be empty only
+/// with `mayStay`.
 StateId ThreadedProduct::goTo(StateId from, function_ref<bool(StateId)> isGoal, std::vector<Step> &steps,
                               bool mayStay) {
   if (limit != Budget::Limit::None || (mayStay && isGoal(from)))
@@ -20,7 +21,8 @@ StateId ThreadedProduct::goTo(StateId from, function_ref<bool(StateId)> isGoal, 
   return last;
 }
 
-/// A cycle within the component of `start` on which each `open` thread moves or is not due. Its prefix is left empty.
+/// Returns a cycle through `start` within its strongly connected component, on which each thread in `open` moves or is
+/// at some point unable to. The lasso's prefix is left empty.
 Lasso ThreadedProduct::lassoThrough(StateId start, BitVector open, function_ref<BitVector(StateId)> dueAt) {
   auto isInside = [&](StateId s) {
     return s != ErrorState && components.tag(s) == components.tag(start) && (paths.allowed.empty() || paths.allowed[s]);

@@ -15,7 +15,7 @@ VectorTree::VectorTree(unsigned wordsPerState, unsigned workerCount) : words(wor
 
 VectorTree::Worker::Worker(VectorTree &owner, unsigned ownNumber)
     : number(ownNumber), tree(owner), loaded(owner.parts.size()), vectorWords(owner.words) {
-  constexpr size_t RecentParts = 16384; // They fit into the processor's cache.
+  constexpr size_t RecentParts = 16384; // The size of `recent`, which fits into the processor's cache.
   recentBits = llvm::Log2_64(RecentParts / loaded.size() | 16);
 }
 
@@ -61,7 +61,8 @@ Room VectorTree::Worker::lookUp(size_t part, llvm::MutableArrayRef<Change> chang
   return Room::Enough;
 }
 
-/// Only the parts in which a vector differs from its parent are looked up.
+/// Compresses a batch of successor vectors to keys. Only the parts in which a vector differs from its predecessor are
+/// looked up.
 Room VectorTree::Worker::compressBatch(const uint64_t *vectors, llvm::ArrayRef<uint32_t> origins,
                                        const Budget &budget) {
   size_t words = tree.words;
@@ -70,7 +71,7 @@ Room VectorTree::Worker::compressBatch(const uint64_t *vectors, llvm::ArrayRef<u
         [left = &numbers[2 * (node - words) * Batch]](size_t i) { return left[i] | uint64_t(left[Batch + i]) << 32; };
   };
   std::array<Change, Batch> changes;
-  bool isBlank = parents[origins.front()].number == ErrorState; // Nothing had been unfolded.
+  bool isBlank = parents[origins.front()].number == ErrorState; // True if no state was unfolded yet.
   for (size_t part = 0; part < loaded.size(); ++part) {
     auto compare = [&, before = &parents[part], own = &numbers[part * Batch]](auto contentOf) {
       Change *end = changes.data();
@@ -94,7 +95,7 @@ Room VectorTree::Worker::compressBatch(const uint64_t *vectors, llvm::ArrayRef<u
   return Room::Enough;
 }
 
-/// After growth the call is repeated and goes on where it stopped.
+/// If a table must grow, the caller repeats this call afterward, and it resumes at the failed batch.
 Room VectorTree::Worker::compress(SuccessorBuffer &buffer, const Budget &budget) {
   numbers.resize(loaded.size() * Batch);
   recent.resize(loaded.size() << recentBits);
@@ -114,7 +115,7 @@ Room VectorTree::Worker::compress(SuccessorBuffer &buffer, const Budget &budget)
 Room VectorTree::Worker::stage(SuccessorBuffer &buffer, size_t, const Budget &budget) {
   for (size_t i = keys.size() + waiting.size(); i < buffer.size(); ++i) {
     waiting.push_back(parents.size());
-    if (buffer.isError(i)) // Its vector means nothing, and must not take room.
+    if (buffer.isError(i)) // Overwrite the garbage vector of an ERROR, so that it adds no entries.
       llvm::copy(vectorWords, buffer.vector(i));
   }
   if (!waiting.empty() && waiting.back() == parents.size())
@@ -129,7 +130,8 @@ size_t VectorTree::bytes() const {
   return total;
 }
 
-/// Each table is filled again before the next is emptied, so that a trace can be found after memory has run out.
+/// Grows the tables one at a time, refilling each before the next is emptied. A trace can then still be found if memory
+/// runs out.
 bool VectorTree::grow(const Budget &budget) {
   for (const auto &part : parts) {
     if (!part->wantsGrowth())

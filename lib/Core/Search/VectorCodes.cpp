@@ -8,7 +8,8 @@ unsigned bitsOfVectors(const Product &product) {
   return (product.words() - 1) * 64 + llvm::bit_width(product.endsOfFields().back() | 1);
 }
 
-/// A piece ends where a field does, unless that field alone is too long for a table in the cache.
+/// Cuts the vector into pieces of at most 16 bits, so that their tables fit into the cache. A piece ends at a field
+/// boundary, unless a single field is longer.
 VectorCodes::VectorCodes(const Product &product) : words(product.words()) {
   constexpr unsigned MaxPieceBits = 16;
   std::vector<uint64_t> ends = product.endsOfFields();
@@ -39,14 +40,14 @@ uint64_t VectorCodes::add(Piece &piece, uint64_t value) {
     piece.ownBits |= uint64_t(1) << usedBits++;
   }
   piece.values.as<uint16_t>()[piece.count++] = value;
-  // This counts within the bits of the piece.
+  // Increment `last` as a counter that uses only the bits in `ownBits`.
   piece.last = (piece.last - piece.ownBits) & piece.ownBits;
   __atomic_store_n(&part, ~piece.last, __ATOMIC_RELEASE);
   return ~piece.last;
 }
 
 void VectorCodes::encode(const uint64_t *vectors, size_t count, uint64_t *codes) {
-  constexpr size_t Batch = 512; // So many vectors stay in the cache for all pieces.
+  constexpr size_t Batch = 512; // This many vectors stay in the cache while all pieces are encoded.
   std::fill_n(codes, count, 0);
   for (size_t first = 0; first < count && !exhausted; first += Batch)
     for (Piece &piece : pieces) {
@@ -80,7 +81,7 @@ const uint64_t *VectorCodes::decode(uint64_t code, Decoded &last) const {
   return vector;
 }
 
-/// Only the pages that have been written take memory.
+/// Estimates the memory in use, counting only the pages that may have been written.
 size_t VectorCodes::bytes() const {
   size_t total = 0;
   for (const Piece &piece : pieces)

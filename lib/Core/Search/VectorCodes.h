@@ -30,7 +30,7 @@ public:
   /// The last code that a thread has decoded.
   struct Decoded {
     uint64_t code = 0;
-    llvm::SmallVector<uint32_t, 32> numbers; ///< By piece.
+    llvm::SmallVector<uint32_t, 32> numbers; ///< The number of each piece's value.
     llvm::SmallVector<uint64_t, 4> vector;
   };
   /// Returns the vector of a code, valid until the next call. This is fast if the code differs from the last one in few
@@ -44,9 +44,9 @@ private:
   struct Piece {
     unsigned word, shift;
     uint64_t mask;
-    /// By value: the complement of its part of the code, or 0 if the value has not occurred.
+    /// For each value, the complement of its bits in the code, or 0 if the value has not occurred.
     PageBuffer parts;
-    PageBuffer values; ///< By number, with 16 bits each.
+    PageBuffer values; ///< The value for each number, in 16 bits.
     uint64_t ownBits = 0, count = 0, last = 0;
   };
   uint64_t add(Piece &piece, uint64_t value);

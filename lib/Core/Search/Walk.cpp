@@ -18,7 +18,7 @@ namespace {
 
 class WalkedNetwork final : public Walkable {
 public:
-  /// If the budget ends meanwhile, goesOn() says so, and nothing else may be called.
+  /// Sets up the rules. If the budget runs out meanwhile, goesOn() returns false, and no other method may be called.
   WalkedNetwork(const Network &network, const Budget &budget);
 
   llvm::ArrayRef<uint32_t> enabled() override;
@@ -29,12 +29,13 @@ public:
   LabelPath labelOf(uint32_t rule) const override { return network.table->path(rules[rule].label); }
   uint32_t distance(uint32_t cell, uint32_t from, uint32_t to) override;
 
-  /// Says what is a fault. With a culprit, only its ERROR and that of the first component count.
+  /// Selects the faults to look for. If `culprit` is given, only ERROR of that component or of the first one counts.
   void lookFor(bool error, bool deadlock, std::optional<uint32_t> culprit = std::nullopt);
   bool hasError() const { return llvm::any_of(rules, std::mem_fn(&Rule::mayFail)); }
-  /// The trace of a path to a fault.
+  /// Converts a path to a fault into a trace.
   SafetySearch::Finding findingOf(const Path &path);
-  /// The opposite. It is nullopt if a step is impossible, or has more choices than a move can tell.
+  /// Converts a trace into a path. Returns nullopt if a step is impossible, or has more alternatives than a Move can
+  /// encode.
   std::optional<Path> pathOf(const Trace &trace);
 
 private:
@@ -46,21 +47,21 @@ private:
   struct Rule {
     LabelId label = LabelTable::Tau;
     bool isLow = false, mayFail = false;
-    bool isInert = true; ///< It never changes the state, as is common for the transitions of nets that only test.
+    bool isInert = true; ///< True if the rule never changes the state, like a Petri net transition that only tests.
     llvm::SmallVector<Holder, 2> holders = {};
-    /// Those that are not passive, and the observer. A passive one can always take part, and never moves by it.
+    /// The holders that can block the rule or change state by it, including the observer if it can.
     llvm::SmallVector<Holder, 2> active = {};
     llvm::SmallVector<uint32_t, 2> parts = {};
   };
   struct Readiness {
     uint32_t missing = 0;  ///< The number of components that do not offer the rule.
-    uint32_t position = 0; ///< In its list of ready rules, if that number is 0.
+    uint32_t position = 0; ///< The rule's index in its list in `ready`, if `missing` is 0.
   };
   struct Part {
     const Lts *lts;
-    std::vector<uint32_t> blocks = {}; ///< For each action its rule, or None if every state offers it.
+    std::vector<uint32_t> blocks = {}; ///< The rule of each action, or None if every state offers the action.
     bool blocksAny = false;
-    StateId counted = 0; ///< The state whose offers are in the counts.
+    StateId counted = 0; ///< The component's state at the last update of the `missing` counts.
     StateId goal = ErrorState;
     std::vector<uint32_t> toGoal = {};
   };
@@ -90,10 +91,10 @@ private:
   std::vector<Part> parts;
   std::vector<Rule> rules;
   llvm::DenseMap<LabelId, uint32_t> ruleOfLabel;
-  std::vector<uint32_t> silentRule; ///< For each component.
-  uint32_t stutter = None;          ///< The rule by which the observer goes on alone.
+  std::vector<uint32_t> silentRule; ///< The rule for the silent steps of each component, or None.
+  uint32_t stutter = None; ///< The rule by which the observer stutters when the system cannot move.
   std::vector<Readiness> readiness;
-  /// The rules that all their components offer, by whether they are low and whether they are inert.
+  /// The rules that all their components offer, indexed by Rule::isLow and Rule::isInert.
   std::vector<uint32_t> ready[2][2];
   uint32_t failing = None;
   bool wantsError = false, wantsDeadlock = false;
@@ -235,13 +236,14 @@ void WalkedNetwork::update() {
   stale.clear();
 }
 
-/// Whether a rule of this priority is ready. The observer has not looked yet.
+/// Returns true if the components offer a rule of this priority, whether or not the observer allows it.
 bool WalkedNetwork::hasReady(bool isLow) {
   update();
   return !ready[isLow][false].empty() || !ready[isLow][true].empty();
 }
 
-/// The first component that a ready rule can take to ERROR, or None. An observer sees only steps that need not fail.
+/// Returns the first component that a ready rule can take to ERROR, or None. With an observer, a component counts only
+/// if ERROR is its only target.
 uint32_t WalkedNetwork::culpritOf(uint32_t rule) {
   for (Holder holder : rules[rule].active) {
     llvm::ArrayRef<Transition> row = rowOf(holder);
@@ -308,7 +310,8 @@ bool WalkedNetwork::apply(Move move) {
   return true;
 }
 
-/// The length of a shortest way within the component, unless it is too large to be searched for each goal.
+/// Returns the length of a shortest path between two states of a component. For a large component, it only returns
+/// whether they differ.
 uint32_t WalkedNetwork::distance(uint32_t cell, uint32_t from, uint32_t to) {
   constexpr size_t MaxTransitions = size_t(1) << 16;
   constexpr uint32_t Unreachable = 1 << 16;
@@ -383,7 +386,7 @@ std::optional<Walkable::Path> WalkedNetwork::pathOf(const Trace &trace) {
     }
     if (!take(path.emplace_back(move)))
       return std::nullopt;
-    if (hasFailed()) // The trace may have passed a chance to fail.
+    if (hasFailed()) // The path takes the first wanted ERROR, which may come before the end of the trace.
       break;
   }
   return path;

@@ -15,7 +15,7 @@ void Walkable::addCells(size_t count) {
 void Walkable::write(uint32_t cell, uint32_t value) {
   cellHash ^= hashOf(cell, cells[cell]) ^ hashOf(cell, value);
   cells[cell] = value;
-  // A system that only repeats a path never empties the list.
+  // Bound the list by replacing it with all cells. It would otherwise grow forever when paths are only replayed.
   if (stale.size() >= 2 * cells.size()) {
     stale.resize(cells.size());
     std::iota(stale.begin(), stale.end(), 0);

@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// The walks watch for new states only until they have seen so many.
+/// The walks stop recording visited states once they have seen this many.
 static constexpr size_t FewWalkedStates = size_t(1) << 14;
 
 std::string WalkCounts::text() const {
@@ -16,7 +16,7 @@ std::string WalkCounts::text() const {
          (steps == 1 ? " step" : " steps");
 }
 
-/// The sequence 1, 1, 2, 1, 1, 2, 4, 1, ..., whose first member has the index 1.
+/// Returns an element of the Luby sequence 1, 1, 2, 1, 1, 2, 4, 1, ..., counting from index 1.
 static uint64_t lubyAt(uint64_t index) {
   while (!llvm::isPowerOf2_64(index + 1))
     index -= llvm::bit_floor(index) - 1;
@@ -34,7 +34,8 @@ void Walker::drawBias() {
   stretch = random();
 }
 
-/// Weights differ by orders of magnitude, so that one trait of a rule often outweighs all others.
+/// Returns the pseudo-random weight of a rule, part or word in the current stretch. Weights differ by orders of
+/// magnitude, so that one trait of a rule often outweighs all others.
 int64_t Walker::weightOf(uint64_t trait) const {
   uint64_t bits = splitMix64(stretch + trait);
   return (static_cast<int64_t>(bits) >> 32) >> (bits & 7);
@@ -55,7 +56,8 @@ int64_t Walker::scoreOf(uint32_t rule) {
       info.score += weightOf(part);
     system.count(3 * system.partsOf(rule).size());
   }
-  // Without their numbers, the words of a label tell a family of components, such as the producers, and an operation.
+  // Weigh the words of the label without their digits, so that a family of components, such as all producers, or an
+  // operation gets one weight.
   if (bias == Bias::Words) {
     for (const PathPart &word : system.labelOf(rule)) {
       uint64_t hash = 0;
@@ -68,7 +70,8 @@ int64_t Walker::scoreOf(uint32_t rule) {
   return info.score;
 }
 
-/// A tournament takes a bounded time, and leaves every rule a chance.
+/// Picks a rule by tournament selection: the best-scoring of a few random ones. This takes bounded time, and gives
+/// every rule a chance.
 uint32_t Walker::choose(llvm::ArrayRef<uint32_t> rules) {
   uint32_t best = rules[below(rules.size())];
   int64_t bestScore = scoreOf(best);
@@ -112,7 +115,7 @@ void Walker::noteRareValues(uint32_t rule) {
 }
 
 bool Walker::walk(size_t length) {
-  // So many tries in a row that change nothing end a walk, because it is probably trapped.
+  // A walk ends after this many consecutive tries that change nothing, because it is probably trapped.
   constexpr unsigned MaxIdleTries = 64;
   ++counted.walks;
   taken.clear();
@@ -126,7 +129,7 @@ bool Walker::walk(size_t length) {
       stretchEnd += 1 + longestStretch / 2 + below(longestStretch + 1);
     }
     ++counted.steps;
-    // The bias may prefer a rule that gets nowhere.
+    // After a try without effect, choose uniformly, because the bias may keep preferring the same useless rule.
     Walkable::Move move{idle == 0 ? choose(rules) : rules[below(rules.size())], random() | Walkable::RandomChoice};
     idle = system.take(move) && !system.changes().empty() ? 0 : idle + 1;
     if (idle != 0)

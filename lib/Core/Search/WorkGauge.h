@@ -25,7 +25,7 @@ public:
     constexpr Work Warming = 20 * WorkPerMillisecond;
     if (!measures)
       return;
-    if (total < Warming || earlier.states == 0) // The initial values are made only once.
+    if (total < Warming || earlier.states == 0) // Exclude one-time setup from the sample.
       earlier = latest;
     latest = {states, work};
     total = work + other;

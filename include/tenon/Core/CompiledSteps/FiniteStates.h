@@ -56,8 +56,8 @@ public:
   struct Successor {
     const ProgramAction &action;      ///< The action of the first mover.
     uint32_t position;                ///< The index of the step in stepsFrom().
-    llvm::ArrayRef<DataValue> inputs; ///< As in SystemStep.
-    llvm::ArrayRef<Term> message;     ///< As in SystemStep, for evaluator().
+    llvm::ArrayRef<DataValue> inputs; ///< The values of SystemStep::inputs.
+    llvm::ArrayRef<Term> message; ///< The terms of SystemStep::message, which evaluator() can evaluate.
     Delivery delivery;
     uint32_t state;
     const SystemStep &step; ///< The step. Its target is valid only for its movers.
@@ -78,7 +78,8 @@ public:
     uint64_t name;                                        ///< Identifies the step across states.
     uint32_t position;                                    ///< The index of the step in stepsFrom().
     llvm::ArrayRef<StepInput> inputs;                     ///< The inputs, without the choices.
-    llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers; ///< As in SystemStep.
+    /// The components that move, each with the index of its transition.
+    llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers;
     bool isFiltered;                                      ///< True if the guard may reject some inputs.
     bool fails;                                           ///< True if the step takes a component to ERROR.
     const PackedStep *step;

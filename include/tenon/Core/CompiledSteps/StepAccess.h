@@ -98,7 +98,8 @@ private:
   RowLayout rows;
   size_t locationCount;
   std::vector<ProgramVariable> narrowed;
-  std::vector<std::vector<llvm::SmallVector<StaticStep::Bounds, 2>>> known; ///< By component and location.
+  /// The bounds of variables, indexed by component and location.
+  std::vector<std::vector<llvm::SmallVector<StaticStep::Bounds, 2>>> known;
 };
 
 } // namespace tenon

@@ -30,7 +30,8 @@ struct StepPasses {
   bool resetDead = true;   ///< Reset a variable where it is dead, that is, written before it is read.
   bool dropUnused = false; ///< With resetDead, also reset a variable that is read only to compute dead ones.
   bool mergeLocal = false; ///< Treat steps without a partner as safe.
-  /// Treat as safe the only reader of a nonempty queue, and the only writer of a queue that has room.
+  /// Treat as safe the steps by which a queue's only reader takes from it while it is not empty, and those by which its
+  /// only writer adds to it while it has room.
   bool orderBuffers = false;
   /// With mergeLocal, also treat as safe the calls and shared accesses that conflict with no step of another component.
   bool mergePrivate = false;

@@ -28,7 +28,7 @@ struct SystemRule {
   uint32_t component; ///< The leader. The monitor counts as the last component.
   const ProgramTransition *transition;
   std::optional<uint32_t> reader;
-  llvm::SmallVector<const Partner *, 1> partners; ///< The reader comes first.
+  llvm::SmallVector<const Partner *, 1> partners; ///< The other components that take part, with the reader first.
   bool isWatched;                                 ///< True if the location of the monitor matters.
 
   bool isReadyAt(const Place &place) const;

@@ -43,7 +43,7 @@ struct ControlProblem {
   /// The controller cannot forbid these actions, and must not wait for them if it has a move of its own.
   llvm::DenseSet<LabelId> disturbances;
 
-  /// Allow one controllable action at a time, also where there is a most permissive controller.
+  /// True to allow only one controllable action at a time, even if a most permissive controller exists.
   bool wantsDirector = false;
 };
 

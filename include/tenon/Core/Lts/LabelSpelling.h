@@ -48,13 +48,14 @@ private:
   struct Traits {
     explicit Traits(llvm::StringRef name);
     uint64_t letters = 0; ///< A bit for each character of the name, ignoring case.
+    /// The name without digits and single-letter words, so that `door1` and `doorB` have the same stem.
     std::string stem;
   };
   static Likeness likenessOf(llvm::StringRef shorter, llvm::StringRef longer, bool haveOneStem);
 
   llvm::StringSet<> prefixes;
   llvm::StringMap<Traits> names;
-  mutable size_t resembling = 0; ///< How many parts were found to resemble a name.
+  mutable size_t resembling = 0; ///< The number of label parts so far that resembled some name.
   mutable llvm::StringMap<std::vector<std::pair<Likeness, llvm::StringRef>>> namesLike;
 };
 

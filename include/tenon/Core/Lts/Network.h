@@ -17,7 +17,7 @@ namespace tenon {
 struct ComponentOrigin;
 
 struct Component {
-  std::string name; ///< As LTSA names machines: `x:S.P(2)`.
+  std::string name; ///< The name in LTSA's notation, such as `x:S.P(2)`.
   LtsRef lts;
   std::shared_ptr<const RestProfile> rest = {}; ///< The data for RestRule, or null if it follows from the LTS.
   /// In a system with data, the meaning of the states (Lower/Finite/FiniteProgram.h).
@@ -44,13 +44,13 @@ struct Network {
   std::string name;
   std::shared_ptr<LabelTable> table;
   std::vector<Component> components;
-  std::optional<Priority> priority; ///< Evaluated on names before hiding.
+  std::optional<Priority> priority; ///< Priority applies to the labels before hiding.
   std::optional<Hiding> hiding;
-  /// Whether a component that is END in its initial state counts as terminating for the END rule; LTSA says no
-  /// (a quirk: `P = END.` alone is then a deadlock there).
+  /// True to follow LTSA, where a component whose initial state is END does not count as terminated. `P = END.` alone
+  /// is then a deadlock.
   bool ltsaEndRule = false;
   std::optional<Observer> observer = {};
-  /// The label that a rule shows, where that is not its own. It is tau for a rule that a nested composition hides.
+  /// The label of each rule that is not its own label. A rule that a nested composition hides maps to tau.
   llvm::DenseMap<LabelId, LabelId> seenAs{};
 
   /// Returns the label of a rule before the network's own hiding.

@@ -21,7 +21,7 @@ namespace tenon {
 struct RestProfile {
   bool hasEnd = false;
   bool hasIdle = false;
-  /// True if it uses a buffer or an operation, so that it may not rest just because others have ended.
+  /// True if the leaf uses a buffer or an operation, so that it may not rest just because others have ended.
   bool needsMark = false;
   bool endCounts = true;        ///< False for LTSA's reading of a process that is nothing but END.
   std::vector<LabelId> labels;  ///< Once the leaf is at END, other leaves may rest while they wait for these labels.
@@ -29,7 +29,8 @@ struct RestProfile {
   /// The awaited labels that are internal to a server, sorted. A server is a nested composition that hides them, and
   /// whose processes have neither END nor idle states.
   std::vector<LabelId> inner;
-  std::vector<bool> serves; ///< For each state, true if this part of a server offers an action to the outside there.
+  /// For each state of a leaf in a server, true if the leaf offers an action to the outside there.
+  std::vector<bool> serves;
 };
 
 /// Returns the profile of a process that is not part of a server.

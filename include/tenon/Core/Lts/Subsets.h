@@ -83,7 +83,7 @@ private:
   const Lts &lts;
   OnError onError;
   llvm::BitVector silent;     ///< A flag for each action, up to the last silent one.
-  std::vector<Status> status; ///< By state.
+  std::vector<Status> status; ///< The status of each state of the LTS.
   SetStore<StateId> sets;
 
   std::vector<StateId> members; ///< The members of the set under construction.

@@ -74,7 +74,7 @@ std::vector<Term> unrollLoop(Term loop, TermContext &terms, llvm::function_ref<T
 struct ExpansionSize {
   double copies = 0, instances = 0;
 };
-/// Takes time linear in the unexpanded system.
+/// Estimates the size of the expansion, in time linear in the unexpanded system.
 ExpansionSize sizeOfExpansion(const ProgramSystem &system);
 /// Estimates the number of copies that the choices need if the variables have these narrower ranges.
 double countCopies(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> narrowed);

@@ -28,11 +28,11 @@ namespace tenon {
 
 /// A variable of one component.
 struct ProgramVariable {
-  std::string name; ///< Qualified within a system: `Client.pw`, `c[1].pw`.
+  std::string name; ///< The name, which is qualified within a system: `Client.pw`, `c[1].pw`.
   Sort sort;
   std::optional<Rational> low, high; ///< The bounds of a range, or of an array's elements. Both are set or neither.
   Term initial = nullptr;            ///< The initial value, or null for any value within the sort and the range.
-  llvm::SMRange range;               ///< Its declaration.
+  llvm::SMRange range; ///< The source range of the declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
   DataType item = {};                ///< The type of the scalars or the sets that it holds.
   /// True if declared `shared`. A single component lists these after its own variables, and in a system a memory
@@ -72,7 +72,7 @@ constexpr VariableId declaredVariable(VariableId id) {
 /// A value that a step receives.
 struct StepInput {
   Term name = nullptr;
-  /// These bound the value that the environment sends, or each element of an array. Both are set or neither.
+  /// The bounds on the value that the environment sends, or on each element of an array. Both are set or neither.
   std::optional<Rational> low, high;
 
   /// Narrows the bounds to the range of the variable, if it has one.
@@ -143,11 +143,14 @@ struct SharedAccess {
 struct ProgramAction {
   ActionKind kind = ActionKind::Event;
   LabelId label = LabelTable::Tau; ///< The channel or operation of a Read or Write, or the label of an Event.
-  Term guard = nullptr;            ///< Not null for a Constraint.
-  Term defined = nullptr; ///< Divisors are not zero, indices are inside, what is sent is within the channel's range.
-  std::vector<Term> sent; ///< Write: the value or the arguments. Read: the result of an operation.
-  std::vector<StepInput> inputs; ///< Read: the value or the arguments. Write: the result of an operation.
-  /// For an event that is named like a channel, the inputs are the whole message, and the guard picks some values.
+  Term guard = nullptr; ///< The condition for the step to begin. It is never null for a Constraint.
+  /// The condition that divisors are not zero, indices are in bounds, and sent values are within the channel's range.
+  Term defined = nullptr;
+  std::vector<Term> sent; ///< The value or arguments of a Write, or the result of an operation for a Read.
+  /// The value or arguments that a Read receives, or the result of an operation for a Write.
+  std::vector<StepInput> inputs;
+  /// Like `guard` and `defined`, for the part after the communication. For an event that is named like a channel, the
+  /// inputs are the whole message, and `guardAfter` selects the values that it accepts.
   Term guardAfter = nullptr, definedAfter = nullptr;
   struct Store {
     VariableId variable = 0;
@@ -155,14 +158,15 @@ struct ProgramAction {
     Term value = nullptr;
     friend bool operator==(const Store &, const Store &) = default;
   };
-  std::vector<Store> stores; ///< At most one for each variable. They happen at once.
+  std::vector<Store> stores; ///< The assignments, at most one for each variable. They happen simultaneously.
   /// True if the action is more than a single read, write, assignment, constraint or event of the paper. Its conditions
   /// then check the ranges of the variables. Otherwise a store outside a range goes to ERROR implicitly.
   bool isCompound = false;
   bool takesUndefined = true; ///< True if an Event also synchronizes with a message that cannot be computed.
   bool blocksOutOfRange =
       false; ///< True if a Read blocks on a value outside the bounds of its inputs, instead of failing.
-  std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
+  /// The type of the message. It is null for a channel of numbers, whose value is a single term.
+  std::shared_ptr<const MessageType> message;
   FailureCauses causes = {};
   /// For a read of numbers, the input with only the bounds of the receiving variable, and not those of the channel.
   std::optional<StepInput> storable = {};
@@ -269,9 +273,9 @@ struct ProgramTransition {
 };
 
 struct ProgramLocation {
-  std::string name; ///< A local process name, unique in the program; what it prints as.
+  std::string name; ///< The location's printed name: a local process name that is unique in the program.
   bool accepting = true;
-  bool end = false; ///< Successful termination.
+  bool end = false; ///< True if the component has terminated successfully here.
   llvm::SMRange range;
   bool idle = false; ///< True if the component may wait here forever.
   /// What the steps from here read before they block, fail or synchronize with a partner.
@@ -308,17 +312,19 @@ struct Program {
   std::vector<ProgramVariable> variables;
   std::vector<ProgramLocation> locations;
   std::vector<ProgramTransition> transitions;
-  Location initial = 0;          ///< May be ErrorLocation.
-  std::vector<LabelId> channels; ///< Sorted. Also those that no transition uses.
-  std::vector<LabelId> events;   ///< Sorted: the alphabet of plain labels, also those that no transition uses.
+  Location initial = 0; ///< The initial location, which may be ErrorLocation.
+  std::vector<LabelId> channels; ///< The channels, sorted, including those that no transition uses.
+  std::vector<LabelId> events; ///< The alphabet of plain labels, sorted, including those that no transition uses.
   bool isLibrary = false;        ///< True for a component of the built-in library.
   bool isBuffer = false;         ///< True for the buffer of a channel. Its first variable counts the messages.
   std::string process = {};      ///< The name of the LTS that the program was made from, if any.
   bool isShared = false;         ///< True for a memory: it has one idle location, and other programs use its variables.
   std::string shownName = {};    ///< The user-visible name, as in SystemLeaf. Empty if that is `name`.
   bool isSpawned = false;        ///< True if it waits at `initial` until it is started, and never returns there.
-  std::vector<JointStep> jointSteps = {}; ///< Checked and then dropped when a system is built.
-  bool mayPoll = false;                   ///< As in ComponentModel.
+  /// The synchronizing steps that use shared variables. They are checked and then dropped when a system is built.
+  std::vector<JointStep> jointSteps = {};
+  /// True if a loop of this component may busy-wait for another thread (see ComponentModel::mayPoll).
+  bool mayPoll = false;
 
   /// Returns the transitions that leave a location, in O(log transitions) time.
   llvm::ArrayRef<ProgramTransition> from(Location location) const;
@@ -353,7 +359,7 @@ struct ConditionReason {
   bool isTrue = false;
   std::vector<std::string> indices;
   std::vector<std::pair<VariableId, size_t>> reads = {}; ///< Variables and their elements, sorted.
-  llvm::StringRef failure = {};                          ///< As in FailureCauses::Cause::detail.
+  llvm::StringRef failure = {}; ///< The text of a failure in the condition, like FailureCauses::Cause::detail.
 };
 
 /// A `property` or `observer` that watches a system. Its program has no variables of its own; its constraints are over

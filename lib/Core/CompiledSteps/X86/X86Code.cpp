@@ -22,7 +22,8 @@ using x86::CondCode, x86::Inst::Id, x86::qword_ptr, x86::rax, x86::rcx, x86::rdi
 
 constexpr x86::Gp FramePointer = x86::rbx, Registers = x86::r12, Before = x86::r13, After = x86::r14, Count = x86::r15,
                   Noted = x86::rbp;
-/// With two return addresses, their even number aligns the stack within a routine.
+/// The callee-saved registers. An even number of them, plus two return addresses, keeps the stack aligned within a
+/// routine.
 constexpr std::array SavedRegisters{FramePointer, Registers, Before, After, Count, Noted};
 
 class X86Writer : asmjit::ErrorHandler {
@@ -35,7 +36,7 @@ public:
     refreshers.resize(starts.size());
     findBlocks();
   }
-  /// Returns the offsets of the routines, or none after an error.
+  /// Emits all code, and returns the offset of each routine's entry point. The result is empty after an error.
   std::vector<size_t> run();
 
 private:
@@ -75,10 +76,10 @@ private:
   llvm::ArrayRef<uint32_t> starts;
   const PackedLayout &layout;
   bool recordsAccesses;
-  llvm::BitVector beginsBlock;           ///< The instructions up to the next of these run one after the other.
-  std::vector<asmjit::Label> labels;     ///< They are valid where a block begins, and behind a slow way.
-  std::vector<asmjit::Label> refreshers; ///< They are valid for the routines that are demanded.
-  std::vector<std::pair<size_t, asmjit::Label>> slowWays; ///< By the position of their instruction.
+  llvm::BitVector beginsBlock; ///< The instructions that start a basic block.
+  std::vector<asmjit::Label> labels; ///< For each instruction, a label if it starts a block or follows a slow path.
+  std::vector<asmjit::Label> refreshers; ///< For each demanded routine, the label of its writeRefresher() code.
+  std::vector<std::pair<size_t, asmjit::Label>> slowWays; ///< The slow paths, with their instructions' positions.
   size_t position = 0;
   bool hasFailed = false;
 };
@@ -127,7 +128,7 @@ void X86Writer::leave(const Instruction &i) {
   out.ret();
 }
 
-/// It changes rcx.
+/// Emits code that records these bits as accessed. Clobbers rcx.
 void X86Writer::note(uint32_t word, uint64_t mask) {
   if (!recordsAccesses)
     return;
@@ -135,7 +136,8 @@ void X86Writer::note(uint32_t word, uint64_t mask) {
   out.or_(wordAt(Noted, word), rcx);
 }
 
-/// Runs a routine and keeps its result. All demands for it share this code, which leaves MachineFrame::known in rdx.
+/// Emits the code that runs a routine and caches its result, which all Demand instructions for it share. That code
+/// leaves MachineFrame::known in rdx.
 void X86Writer::writeRefresher(size_t routine) {
   x86::Mem isExact = x86::byte_ptr(FramePointer, offsetof(MachineFrame, isExact));
   asmjit::Label end = out.newLabel();
@@ -173,7 +175,7 @@ void X86Writer::demand(const Instruction &i) {
   out.mov(valueOf(i.to), rax);
 }
 
-/// It changes rax.
+/// Emits code that advances a clock. Clobbers rax.
 void X86Writer::tick(unsigned clock) {
   x86::Mem epoch = member(offsetof(MachineFrame, epoch));
   out.mov(rax, epoch);
@@ -182,7 +184,8 @@ void X86Writer::tick(unsigned clock) {
   out.mov(wordAt(FramePointer, offsetof(MachineFrame, changedAt) / 8 + clock), rax);
 }
 
-/// The machine takes over for a scan, for numbers beyond 32 bits, and when the rounds have run out.
+/// Emits an IfNext. It calls the interpreter for a scan, for numbers beyond 32 bits, and when the iteration limit is
+/// reached.
 void X86Writer::advance(const Instruction &i) {
   asmjit::Label isHard = out.newLabel();
   if (i.x == 0) {
@@ -214,13 +217,14 @@ void X86Writer::call(const Instruction &i) {
   out.mov(rax, valueOf(i.a));
   out.mov(valueOf(i.x), rax);
   out.add(Count, WorkOfRoutine);
-  out.push(rdx); // It aligns the stack.
+  out.push(rdx); // Keeps the stack aligned.
   out.call(labels[starts[i.b]]);
   out.pop(rdx);
   out.mov(valueOf(i.to), rax);
 }
 
-/// Loops add, and take the positions of members apart.
+/// Emits an Operate. Only the operators that are common in loops get native code: sums, bounds, and the divisions that
+/// decompose the position of a set member.
 void X86Writer::operate(const Instruction &i) {
   if (i.bits != 0 ||
       !llvm::is_contained({TermOp::Add, TermOp::Minimum, TermOp::Maximum, TermOp::Divide, TermOp::Remainder}, i.op))
@@ -236,14 +240,14 @@ void X86Writer::operate(const Instruction &i) {
   } else {
     out.lea(rdx, qword_ptr(rcx, -1));
     out.or_(rdx, rax);
-    out.shr(rdx, 31); // It is 0 if the divisor is positive, and both numbers fit a short division.
+    out.shr(rdx, 31); // Gives 0 if the divisor is positive and a 32-bit division suffices.
     out.jnz(slowWay());
     out.div(x86::ecx);
   }
   out.mov(valueOf(i.to), i.op == TermOp::Remainder ? rdx : rax);
 }
 
-/// A long constant goes through rcx.
+/// Emits an operation with a constant operand. Clobbers rcx if the constant needs more than 32 bits.
 void X86Writer::withConstant(Id operation, const x86::Gp &target, int64_t constant) {
   if (llvm::isInt<32>(constant)) {
     out.emit(operation, target, constant);
@@ -263,7 +267,8 @@ void X86Writer::branch(const Instruction &i, CondCode condition) {
     out.jmp(labelAt(i.no));
 }
 
-/// The machine runs the present instruction there, for an overflow or a value out of range. Nothing may be stored yet.
+/// Returns the label of a slow path that interprets the current instruction, for an overflow or a value out of range.
+/// The instruction must not have stored anything before jumping there.
 asmjit::Label X86Writer::slowWay() {
   if (slowWays.empty() || slowWays.back().first != position)
     slowWays.emplace_back(position, out.newLabel());
@@ -285,7 +290,7 @@ void X86Writer::loadBits(const Instruction &i) {
   out.and_(rax, wordAt(Before, i.b));
 }
 
-/// Points rdx to the BitField of an element, and loads its word into rsi and its shift into rcx.
+/// Emits code that points rdx to the BitField of an element, and loads its word index into rsi and its shift into rcx.
 void X86Writer::findCell(uint32_t index, size_t first, int64_t count) {
   out.mov(rdx, valueOf(index));
   withConstant(Id::kIdCmp, rdx, count);
@@ -454,7 +459,7 @@ void X86Writer::write(const Instruction &i) {
 
 std::vector<size_t> X86Writer::run() {
   std::vector<size_t> offsets;
-  // All entries share the code that saves the registers. They pass their routine to it in rsi.
+  // All entry points share the code that saves the registers, and pass it their routine's address in rsi.
   asmjit::Label common = out.newLabel();
   for (uint32_t start : starts) {
     offsets.push_back(out.offset());

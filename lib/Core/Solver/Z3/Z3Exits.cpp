@@ -22,7 +22,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// It is null outside of callWithoutEnding().
+/// The target of the long jump out of Z3, or null outside of callWithoutEnding().
 static thread_local std::jmp_buf *wayBack = nullptr;
 
 [[noreturn]] static void exitOfZ3(int code) {
@@ -39,7 +39,8 @@ static thread_local std::jmp_buf *wayBack = nullptr;
 
 namespace {
 
-/// While it lives, Z3 calls the two functions above. Where the system does not allow that, nothing changes.
+/// Redirects Z3's calls of exit() and abort() to the two functions above, for the lifetime of this object. It has no
+/// effect where the system does not allow that.
 class RedirectedExits {
 public:
   RedirectedExits() {
@@ -47,7 +48,7 @@ public:
                        void *self) { return int(static_cast<RedirectedExits *>(self)->visit(*object)); },
                     this);
   }
-  /// The library of Tenon may be unloaded while Z3 stays.
+  /// Restores the original entries, because Tenon's shared library may be unloaded while Z3 stays loaded.
   ~RedirectedExits() {
     for (auto [entry, target] : originals)
       replace(entry, target);
@@ -60,13 +61,15 @@ private:
   void redirect(uintptr_t base, const ElfW(Dyn) * tags);
   void replace(uintptr_t entry, uintptr_t target) const;
 
-  uintptr_t protectedBegin = 0, protectedEnd = 0; ///< The loader has made the whole pages in between read-only.
+  /// The RELRO segment, whose whole pages the loader has made read-only.
+  uintptr_t protectedBegin = 0, protectedEnd = 0;
   std::vector<std::pair<uintptr_t, uintptr_t>> originals;
 };
 
 } // namespace
 
-/// Returns whether the object is Z3, which is where the text of its version lies.
+/// Redirects the exits of a loaded object if it is Z3, and returns true in that case. Z3 is recognized by the address
+/// of its version string.
 bool RedirectedExits::visit(const dl_phdr_info &object) {
   auto version = reinterpret_cast<uintptr_t>(Z3_get_full_version());
   const ElfW(Dyn) *tags = nullptr;
@@ -92,13 +95,13 @@ void RedirectedExits::redirect(uintptr_t base, const ElfW(Dyn) * tags) {
       ++tag;
     return tag->d_tag == wanted ? tag->d_un.d_val : 0;
   };
-  // Only some loaders turn the offsets in the tags into addresses.
+  // A dynamic tag holds an offset or an absolute address, depending on the loader.
   auto addressOf = [&](int wanted) { return valueOf(wanted) + (valueOf(wanted) < base ? base : 0); };
   const auto *symbols = reinterpret_cast<const ElfW(Sym) *>(addressOf(DT_SYMTAB));
   const auto *names = reinterpret_cast<const char *>(addressOf(DT_STRTAB));
   if (sizeof(void *) != 8 || valueOf(DT_PLTREL) == DT_REL)
     return;
-  // Calls go through the second table if Z3 is compiled with -fno-plt.
+  // Search both relocation tables, because the calls use DT_RELA if Z3 is compiled with -fno-plt.
   for (auto [table, size] : {std::pair(DT_JMPREL, DT_PLTRELSZ), std::pair(DT_RELA, DT_RELASZ)})
     for (const Elf64_Rela &relocation :
          ArrayRef(reinterpret_cast<const Elf64_Rela *>(addressOf(table)), valueOf(size) / sizeof(Elf64_Rela))) {
