@@ -19,10 +19,10 @@ static std::atomic<unsigned> latestReachedLine = 0;
 
 namespace {
 
-/// What the log says about each activity.
+/// The time and the work of each activity, for the log.
 class ActivityAccounts {
 public:
-  /// Books the time since the last call.
+  /// Charges `work` and the time since the last call to the named activity.
   void book(const char *name, Work work) {
     if (!isLogged(LogTopic::Work))
       return;
@@ -81,7 +81,7 @@ void Activity::publish() const {
   latestReachedLine.store(line, std::memory_order_relaxed);
 }
 
-/// The line of an included file would be taken for one of the file that the user has named.
+/// Lines of included files are ignored, since the user would take them for lines of the main file.
 void Activity::reach(llvm::SMLoc place) {
   Activity *own = innermostActivity;
   if (!own || !own->sources)

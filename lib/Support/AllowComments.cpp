@@ -1,6 +1,6 @@
 //===- AllowComments.cpp - Comments that silence warnings -----------------===//
 //
-// Models, C, Graphviz and HOA write comments and strings alike, so one scan of the text serves them all.
+// Models, C, Graphviz and HOA have the same syntax for comments and strings, so one scanner serves them all.
 //
 //===----------------------------------------------------------------------===//
 
@@ -36,10 +36,10 @@ static std::vector<StringRef> commentsIn(StringRef text) {
   return comments;
 }
 
-/// Returns the offsets of what a comment at `at` covers, in a text whose comments are blanked out. Returns nullopt if
-/// that is the whole file.
+/// Returns the start and end offsets of the text that an `allow` comment at offset `at` covers, or nullopt if it covers
+/// the whole file. `code` is the text with its comments blanked out.
 static std::optional<std::pair<size_t, size_t>> coveredBy(size_t at, StringRef code) {
-  auto lineBegin = [&](size_t offset) { return code.find_last_of(LineBreaks, offset) + 1; }; // npos counts as -1.
+  auto lineBegin = [&](size_t offset) { return code.find_last_of(LineBreaks, offset) + 1; }; // npos + 1 wraps to 0.
   auto lineEnd = [&](size_t offset) { return code.find_first_of(LineBreaks, offset); };
   size_t first = code.find_first_not_of(WhiteSpace, lineBegin(at));
   if (first < lineEnd(at))
@@ -79,7 +79,7 @@ std::vector<StringRef> AllowComments::namesIn(StringRef comment) {
     StringRef word = nextWord();
     if (is_contained(WarningNames, word))
       names.push_back(word);
-    else if (!needsName) // The rest gives the reason.
+    else if (!needsName) // The rest of the comment is free text.
       return names;
     else if (word.empty())
       warn(comment, "the name of a warning is missing here").note("write it as in `// tenon: allow lone-action`");
@@ -110,7 +110,7 @@ AllowComments::AllowComments(const SourceMgr &sources) : diagnostics(sources) {
     size_t mark = diagnostics.all().size();
     if (buffer.getBuffer().contains(AllowMark))
       read(buffer.getBuffer(), id == sources.getMainFileID());
-    // Headers and automata can be read more than once.
+    // Headers and automata can be read more than once, so drop the repeated diagnostics.
     if (!files.insert(buffer.getBufferIdentifier()).second)
       diagnostics.takeSince(mark);
   }

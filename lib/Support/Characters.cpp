@@ -28,14 +28,14 @@ TextCharacter firstCharacter(llvm::StringRef text) {
   case UTF8PROC_CATEGORY_CF:
     return {TextCharacter::Invisible, bytes};
   default:
-    constexpr utf8proc_int32_t BrailleBlank = 0x2800; // Unicode counts it among the symbols.
+    constexpr utf8proc_int32_t BrailleBlank = 0x2800; // Looks blank, but Unicode classifies it as a symbol.
     if (code == BrailleBlank)
       return {TextCharacter::Blank, bytes};
     return {property->ignorable ? TextCharacter::Invisible : TextCharacter::Other, bytes};
   }
 }
 
-/// Normalization form C, or KC with `compatible`.
+/// Returns the text in Unicode's normalization form C, or KC if `compatible` is set.
 static std::string normalForm(llvm::StringRef text, bool compatible) {
   auto options =
       static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE | (compatible ? UTF8PROC_COMPAT : 0));
@@ -53,7 +53,7 @@ std::string canonicalName(llvm::StringRef name) {
   while (!name.empty()) {
     auto [kind, bytes] = firstCharacter(name);
     name = name.drop_front(bytes.size());
-    // Form KC for all characters would also join names that look different, such as x² and x2.
+    // Apply form KC only to these characters. It would also merge names that look different, such as x² and x2.
     if (bytes == "µ" || (bytes >= "ﬀ" && bytes <= "ﬆ"))
       seen += normalForm(bytes, /*compatible=*/true);
     else if (kind != TextCharacter::Invisible)
@@ -66,7 +66,7 @@ std::string asciiSpelling(llvm::StringRef character) {
   if (llvm::isASCII(character))
     return "";
   std::string spelling = llvm::StringSwitch<std::string>(character)
-                             // The last one is the arrow of the font Symbol, as it is copied from slides.
+                             // U+F0AE is the arrow of the Symbol font, which appears in text copied from slides.
                              .Cases({"→", "⟶", "⇒", "⟹", "➔", "➝", "➞", "➜", "⇾", "\uf0ae"}, "->")
                              .Cases({"↔", "⟷", "⇔", "⟺"}, "<->")
                              .Cases({"‘", "’", "‚", "′", "´"}, "'")

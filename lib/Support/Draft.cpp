@@ -27,12 +27,12 @@ Draft::~Draft() {
 }
 
 std::error_code Draft::open() {
-  // Nobody may read the draft who may not read the target.
+  // The draft of an existing file starts out private, so that it is never more readable than the target.
   ErrorOr<sys::fs::perms> existing = sys::fs::getPermissions(target);
   unsigned permissions = existing ? sys::fs::owner_read | sys::fs::owner_write : sys::fs::all_read | sys::fs::all_write;
   std::error_code error;
   do {
-    // Only the name is made from a pattern. LLVM's temporary files would replace each `%` in the folder, too.
+    // Apply the random pattern only to the file name. LLVM's temporary files would also replace a `%` in the folder.
     SmallString<32> unique;
     sys::fs::createUniquePath(".tenon-%%%%%%%%.tmp", unique, /*MakeAbsolute=*/false);
     name = sys::path::parent_path(target);
@@ -44,7 +44,7 @@ std::error_code Draft::open() {
   return error;
 }
 
-/// Some file systems cannot synchronize, which is no failure of the write.
+/// Flushes a file to disk. A file system that does not support this is not an error.
 static std::error_code synchronize(int file) {
   return fsync(file) == 0 || errno == EINVAL || errno == ENOTSUP ? std::error_code() : errnoAsErrorCode();
 }
@@ -57,7 +57,8 @@ std::error_code Draft::finish() {
   return {};
 }
 
-/// Says whether the draft now differs from the target in nothing but its content.
+/// Copies the target's owner and permissions to the draft. Returns whether renaming the draft would preserve all of the
+/// target's metadata.
 bool Draft::takeOverMetadata() {
   sys::fs::file_status status;
   if (sys::fs::status(target, status))
@@ -77,7 +78,7 @@ std::error_code Draft::copyOverTarget() {
     return error;
   if (std::error_code error = sys::fs::file_size(name, newSize))
     return error;
-  // A full disk shows here, before the first byte of the old content is overwritten.
+  // Reserve the space first, so that a full disk is detected before any old content is overwritten.
   if (int lack = newSize > oldSize ? posix_fallocate(copy, 0, static_cast<off_t>(newSize)) : 0) {
     (void)sys::fs::resize_file(copy, oldSize);
     return {lack, std::generic_category()};

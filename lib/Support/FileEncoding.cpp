@@ -13,7 +13,7 @@ namespace tenon {
 
 namespace {
 
-/// Lets an error code say that a text does not go on as it begins.
+/// The error category for input that begins like UTF-16 but is not valid UTF-16.
 class EncodingErrors : public std::error_category {
 public:
   const char *name() const noexcept override { return "encoding"; }
@@ -47,7 +47,7 @@ std::string inUtf8(StringRef text) {
   return result += text;
 }
 
-/// Returns the number of bytes before a last character that is incomplete.
+/// Returns the number of bytes without an incomplete last character.
 static size_t lengthOfWholeCharacters(StringRef bytes, FileEncoding encoding) {
   if (isUtf16(encoding)) {
     constexpr int SurrogateMask = 0xfc, FirstOfPair = 0xd8;
@@ -60,7 +60,8 @@ static size_t lengthOfWholeCharacters(StringRef bytes, FileEncoding encoding) {
   return bytes.size();
 }
 
-/// Takes the mark off the pending bytes. The encoding stays unknown while further bytes could change it.
+/// Detects the encoding, and removes the byte order mark from the pending bytes. Leaves the encoding unknown while
+/// further bytes could change it.
 void TextDecoder::findEncoding(bool isAtEnd) {
   for (FileEncoding marked : {FileEncoding::MarkedUtf8, FileEncoding::Utf16Little, FileEncoding::Utf16Big}) {
     StringRef mark = byteOrderMarkOf(marked);
@@ -79,7 +80,7 @@ void TextDecoder::findEncoding(bool isAtEnd) {
 }
 
 void TextDecoder::append(StringRef piece, std::string &text) {
-  // Most logs are ASCII. Unlike llvm::isASCII(), this test has no branch, so it takes many bytes at once.
+  // Fast path for ASCII, which most logs are. Unlike llvm::isASCII(), this test has no branch, so it vectorizes.
   if (decoding == Decoding::Exact ||
       std::accumulate(piece.bytes_begin(), piece.bytes_end(), UTF8(0), std::bit_or<UTF8>()) < 0x80) {
     text += piece;

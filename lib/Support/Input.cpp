@@ -12,14 +12,15 @@ namespace tenon {
 
 namespace {
 
-/// What readInput() has changed in a file.
+/// The original encoding and line ends of a file that readInput() has converted.
 struct SavedForm {
   FileEncoding encoding = FileEncoding::Bytes;
-  std::string text = {}; ///< The text with its own line ends. It is empty if these were not replaced.
+  std::string text = {}; ///< The text with its original line ends. Empty if they were not replaced.
 };
 
 struct SavedForms {
-  std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it, which then writes the report.
+  /// Recursive, because a thread that runs out of memory while holding it then writes the report.
+  std::recursive_mutex mutex;
   std::map<std::string, SavedForm> byPath;
 };
 
@@ -60,7 +61,7 @@ ErrorOr<std::unique_ptr<MemoryBuffer>> readInput(StringRef path) {
 
 std::string withLineFeeds(StringRef text) {
   std::string result = text.str();
-  // A file that was converted twice ends each line with CR CR LF, which is one line end.
+  // Treat CR CR LF as one line end. It occurs in files that were converted twice.
   bool isBeforeFeed = false;
   for (size_t i = result.size(); i-- > 0;)
     if (result[i] != '\r')
@@ -76,7 +77,7 @@ std::string withSavedLineEnds(StringRef path, StringRef text) {
 }
 
 std::string withLineEndsOf(StringRef saved, StringRef text) {
-  // A file may mix line ends. Its unchanged beginning and end keep theirs, and the rest gets the most common kind.
+  // A file may mix line ends. The unchanged prefix and suffix keep their own, and the rest gets the most common kind.
   std::string read = withLineFeeds(saved);
   size_t head = 0, tail = 0, shared = std::min(read.size(), text.size());
   while (head < shared && read[head] == text[head])

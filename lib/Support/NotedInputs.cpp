@@ -19,9 +19,11 @@ namespace tenon {
 namespace {
 
 struct NotedInputs {
-  std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it, which then writes the report.
+  /// Recursive, because a thread that runs out of memory while holding it then writes the report.
+  std::recursive_mutex mutex;
   std::map<sys::fs::UniqueID, std::string> paths;
-  std::map<std::string, FileStamp> stamps; ///< By real path, because an editor may save a file by replacing it.
+  /// The stamp of each input, keyed by real path, because an editor may save a file by replacing it.
+  std::map<std::string, FileStamp> stamps;
 };
 
 } // namespace
@@ -62,7 +64,7 @@ void noteInput(StringRef path) {
 
 bool hasChangedSinceNoted(StringRef path) {
   std::scoped_lock lock(notedInputs().mutex);
-  // A hard link has another real path than the name under which the file was read.
+  // Look the file up by identity first, since a hard link has a different real path from the one that was read.
   std::optional<sys::fs::UniqueID> identity = fileIdentity(path);
   auto noted = identity ? notedInputs().paths.find(*identity) : notedInputs().paths.end();
   auto stamp = notedInputs().stamps.find(realPathOfInput(noted == notedInputs().paths.end() ? path : noted->second));

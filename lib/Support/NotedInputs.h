@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// Says whether `path` is or was a noted input that has been written, replaced or removed since it was first noted.
+/// Whether `path` is a recorded input file that has been written or replaced since noteInput() first saw it.
 bool hasChangedSinceNoted(llvm::StringRef path);
 
 } // namespace tenon

@@ -13,7 +13,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Options in a text become code, pages beside this one become links, and the rest stays text.
+/// Converts help text to Markdown. Options become code, the names of documentation pages become links, and the rest is
+/// escaped.
 static std::string markdownText(StringRef text) {
   std::vector<std::string> words;
   for (StringRef word : split(text, ' ')) {

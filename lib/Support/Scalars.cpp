@@ -40,14 +40,14 @@ Rational operator-(const Rational &a) {
 
 namespace {
 
-/// The representative of the sort.
+/// Reduces a value modulo 2^width if the sort is Bits.
 Rational inSort(const Sort &sort, Rational value) {
   if (sort.kind == SortKind::Bits)
     value = moduloPowerOfTwo(value.numerator, sort.width);
   return value;
 }
 
-/// With divisor zero: 0, and the dividend as the remainder.
+/// Returns a / b, truncated unless the sort is Real. Division by zero gives 0.
 Rational quotient(const Sort &sort, const Rational &a, const Rational &b) {
   if (b.numerator == 0)
     return {};
@@ -121,7 +121,7 @@ bool isComputable(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *
     Integer size = std::max(abs(factor->numerator), factor->denominator);
     return size > INT64_MAX && digitCountOf(size) > MaxComputedDigits;
   };
-  if (op == TermOp::Multiply && result.kind != SortKind::Bits) // Repeated squaring makes a power.
+  if (op == TermOp::Multiply && result.kind != SortKind::Bits) // Repeated squaring grows as fast as a power.
     return !llvm::all_of(operands, isLong);
   if ((op != TermOp::ShiftLeft && op != TermOp::Power) || result.kind == SortKind::Bits || operands[0]->numerator == 0)
     return true;

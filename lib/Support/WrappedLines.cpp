@@ -17,18 +17,18 @@ namespace tenon {
 size_t terminalWidth(StandardStream stream) {
   constexpr size_t Narrowest = 40;
   size_t width = 0;
-  // LLVM heeds COLUMNS only on a terminal.
+  // Read COLUMNS here, because LLVM respects it only on a terminal.
   if (const char *given = std::getenv("COLUMNS"); !given || !to_integer(given, width, 10))
     width = stream == StandardStream::Output ? sys::Process::StandardOutColumns() : sys::Process::StandardErrColumns();
   return width == 0 ? 0 : std::max(width, Narrowest);
 }
 
-/// Returns the bytes of the first character of a text that is not empty. A byte that is not UTF-8 stands alone.
+/// Returns the bytes of the first character of a nonempty text. A byte that is not valid UTF-8 counts as one character.
 static StringRef leadingCharacter(StringRef text) {
   return text.take_front(std::max(getUTF8SequenceSize(text.bytes_begin(), text.bytes_end()), 1U));
 }
 
-/// A character that cannot be printed counts as one column.
+/// Returns the display width of a character. An unprintable character counts as one column.
 static size_t columnsOfCharacter(StringRef character) {
   int columns = sys::unicode::columnWidthUTF8(character);
   return columns < 0 ? 1 : static_cast<size_t>(columns);
@@ -43,8 +43,9 @@ size_t columnsOf(StringRef text) {
   return columns;
 }
 
-/// The end of the text if it fits. Otherwise this is the best blank in the room. A word that is longer than the room
-/// breaks behind its last bracket, comma or operator there. Without one, it runs over, so that paths stay whole.
+/// Returns the offset at which to break a text that has `room` columns: its end if it fits, and otherwise the best
+/// space. An overlong word is broken after its last bracket, comma or operator that fits. Without one, it overflows, so
+/// that paths stay whole.
 static size_t placeToBreak(StringRef text, size_t room) {
   std::optional<size_t> best, withinWord;
   std::tuple<bool, bool, int, bool> leastCost;
@@ -59,7 +60,7 @@ static size_t placeToBreak(StringRef text, size_t room) {
     if (i > 0 && StringRef("([{,+*=&|").contains(text[i - 1]) && !StringRef("+*=&|").contains(text[i]))
       withinWord = i;
     if (text[i] == ' ' && i > 0) {
-      // A line that is cut early would cost another one, and a name belongs with its value.
+      // Avoid breaks in the first half of the line, next to `=`, and deep in brackets. Prefer those after punctuation.
       bool isAtEquals = text[i - 1] == '=' || text.substr(i + 1).starts_with("=");
       std::tuple cost(column < room / 2, isAtEquals, depth, !StringRef(",;:").contains(text[i - 1]));
       if (!best || cost <= leastCost || std::get<0>(leastCost))

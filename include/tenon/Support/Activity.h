@@ -28,7 +28,7 @@ public:
   Activity(const Activity &) = delete;
   Activity &operator=(const Activity &) = delete;
 
-  /// Records the source location that this thread's activity is working on, or none if it is invalid. Costs a line
+  /// Records the source line that this thread's activity is working on. An invalid location clears it. Costs a line
   /// lookup.
   static void reach(llvm::SMLoc place);
   /// Describes the activity that any thread has last begun or resumed, as in "translating line 12". May be empty.
@@ -38,8 +38,8 @@ public:
 
   /// Adds work to the current activity, for the log. Budget::spend() calls this.
   static void count(Work work);
-  /// Logs for each name the processor time, the counted work, and the longest time between two counts. The times are
-  /// those of the process, so they are right only with one job.
+  /// Logs, for each activity, the processor time, the counted work, and the longest time between two counts. The times
+  /// are those of the whole process, so they are accurate only with one job.
   static void logTotals();
 
 private:

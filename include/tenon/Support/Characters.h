@@ -23,7 +23,7 @@ struct TextCharacter {
   llvm::StringRef bytes;
 };
 
-/// Returns the first character of a UTF-8 text. Its `bytes` are empty if the text is.
+/// Returns the first character of a UTF-8 text. Its `bytes` are empty for an empty text.
 TextCharacter firstCharacter(llvm::StringRef text);
 
 /// Returns the name in Unicode's normalization form C, with invisible characters removed, blanks turned into spaces,

@@ -2,8 +2,8 @@
 //
 // All text enters Tenon through TextDecoder, so no parser knows about encodings or byte order marks.
 //
-// The decoder follows fixed rules and uses no statistical detector. Those of ICU and uchardet take some UTF-8 files
-// with a single accent for Latin-1, and a detector has to see much of a pipe before the first line can be judged.
+// The decoder follows fixed rules and uses no statistical detector. The detectors of ICU and uchardet mistake some
+// UTF-8 files with a single accent for Latin-1, and must read much of a pipe before they can decode its first line.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,15 +18,17 @@
 
 namespace tenon {
 
-/// `Bytes` stands for every encoding that extends ASCII and has no byte order mark, such as UTF-8 and Windows-1252.
+/// The encoding of a file. `Bytes` stands for every extension of ASCII without a byte order mark, such as UTF-8 and
+/// Windows-1252.
 enum class FileEncoding { Bytes, MarkedUtf8, Utf16Little, Utf16Big };
 
 enum class Decoding {
-  /// For sources, which may be written back. Only a byte order mark selects an encoding, and bytes that are not UTF-8
-  /// stay as they are, as they do for a C compiler. encodedText() restores every byte.
+  /// The mode for sources, which may be written back. Only a byte order mark selects an encoding. Bytes that are not
+  /// UTF-8 are kept, as a C compiler keeps them. encodedText() restores every byte.
   Exact,
-  /// For logs and submissions, which are only read. The text is always valid UTF-8, as inUtf8() makes it. UTF-16 needs
-  /// no mark if it begins with ASCII, and may be cut off. Any line may begin with a mark, as in files that were joined.
+  /// The mode for logs and submissions, which are only read. The result is always valid UTF-8, as with inUtf8(). UTF-16
+  /// needs no byte order mark if it begins with ASCII, and may be truncated. Any line may begin with a mark, as in
+  /// concatenated files.
   Lenient
 };
 

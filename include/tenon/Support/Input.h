@@ -14,17 +14,17 @@
 
 namespace tenon {
 
-/// Reads a text file, or standard input for `-`, and notes it as an input. The text is as decodedText() and
-/// withLineFeeds() make it, so no parser has to know about encodings, byte order marks or other line ends.
+/// Reads a text file, or standard input for `-`, and records it as an input. The text passes through decodedText() and
+/// withLineFeeds(), so no parser has to know about encodings, byte order marks or other line ends.
 llvm::ErrorOr<std::unique_ptr<llvm::MemoryBuffer>> readInput(llvm::StringRef path);
-/// Returns the encoding in which readInput() has last found a file.
+/// Returns the encoding that the file had when readInput() last read it.
 FileEncoding savedEncodingOf(llvm::StringRef path);
 
-/// Notes that this process reads a file, so that no output replaces it (Output.h). Any thread may call this.
+/// Records that this process reads a file, so that no output overwrites it (Output.h). Any thread may call this.
 void noteInput(llvm::StringRef path);
-/// Says whether the file was noted, under this or any other name.
+/// Whether noteInput() has recorded the file, under this or any other name.
 bool isInput(llvm::StringRef path);
-/// Returns one name for each file that was noted, in alphabetical order.
+/// Returns one name for each recorded input file, in alphabetical order.
 std::vector<std::string> inputPaths();
 
 /// Returns the ID that all names and links of a regular file share, or nullopt for any other path. `-` is the file that
@@ -32,10 +32,10 @@ std::vector<std::string> inputPaths();
 std::optional<llvm::sys::fs::UniqueID> fileIdentity(llvm::StringRef path);
 /// Returns the absolute path without links and dots, which is empty if there is no such file.
 std::string realPathOf(llvm::StringRef path);
-/// Says whether a real path is that of the folder or of something below it.
+/// Whether `path` is `folder` or lies below it. Both must be real paths.
 bool isWithin(llvm::StringRef path, llvm::StringRef folder);
 
-/// Replaces each CR that ends a line by itself with LF. CR LF stays, so all offsets stay. The time is linear.
+/// Replaces each CR that ends a line by itself with LF, in linear time. CR LF is kept, so no offset changes.
 std::string withLineFeeds(llvm::StringRef text);
 /// Restores, in an edited version of a file's text, the line ends that readInput() replaced. The time is linear.
 std::string withSavedLineEnds(llvm::StringRef path, llvm::StringRef text);

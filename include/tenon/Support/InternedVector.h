@@ -55,7 +55,7 @@ public:
   friend bool operator==(const InternedVector &a, const InternedVector &b) { return llvm::equal(a, b); }
 
 private:
-  /// The result has 31 bits, because a DenseMap reserves its greatest keys.
+  /// Returns a 31-bit hash, because a DenseMap reserves its greatest keys.
   static uint32_t hashOf(const T &element) {
     if constexpr (std::ranges::range<T>)
       return static_cast<uint32_t>(llvm::hash_combine_range(element.begin(), element.end())) >> 1;

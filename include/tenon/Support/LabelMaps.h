@@ -12,9 +12,9 @@
 
 namespace tenon {
 
-/// A relabelling: pairs (old, new). It is applied as one simultaneous substitution: a label maps to the new labels of
-/// its exact match, else of its longest mapped proper dot-prefix (with the rest appended), else to itself. One old with
-/// several new labels duplicates transitions; several old with one new merge.
+/// A simultaneous substitution of labels, given as pairs (old, new). A label is replaced by the new labels of its
+/// longest prefix that is an old label, with the rest appended: a -> b turns `a.1` into `b.1`. Other labels are
+/// unchanged. Mapping one label to several duplicates transitions, and mapping several to one merges them.
 class Relabelling {
 public:
   Relabelling() = default;
@@ -28,8 +28,8 @@ private:
   llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> map;
 };
 
-/// A set of label prefixes, as hiding, exposing and priority use them: a member matches itself and everything it is a
-/// dot-prefix of.
+/// A set of label prefixes, as used by hiding, exposing and priority. The member `a` matches `a` and `a.1`, but not
+/// `ab`.
 class LabelMatcher {
 public:
   LabelMatcher() = default;

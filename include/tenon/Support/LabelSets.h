@@ -11,8 +11,8 @@
 
 namespace tenon {
 
-/// Writes a set as in `{get, put}.{[2..9], eos}`, with common parts once and consecutive indices as ranges. The labels
-/// must be in label order.
+/// Formats a set of labels as in `{get, put}.{[2..9], eos}`, with common parts factored out and consecutive indices as
+/// ranges. The labels must be in label order.
 std::string compactSet(llvm::ArrayRef<LabelPath> labels);
 /// Writes a set of label texts in the same form, for a report that has outlived the label table.
 std::string compactSet(llvm::ArrayRef<std::string> labels);

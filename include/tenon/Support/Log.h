@@ -18,7 +18,7 @@ enum class LogTopic {
   Work,     ///< How much work each activity has counted, and how long it has taken.
 };
 
-/// Whether TENON_LOG names the topic. It is cheap, so ask it before putting a line together.
+/// Whether TENON_LOG names the topic. This is cheap, so check it before formatting a line.
 bool isLogged(LogTopic topic);
 
 /// Writes one line if the topic is logged. It begins with the topic and with the seconds since the program began. Any

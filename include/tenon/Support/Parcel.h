@@ -70,15 +70,15 @@ private:
   bool isReading = false, isTooShort = false;
 };
 
-/// Returns the bytes of a value, in linear time.
+/// Serializes a value, in linear time.
 template <typename Value> std::string packParcel(Value value) {
   Parcel parcel;
   parcel.carry(value);
   return parcel.takeBytes();
 }
 
-/// Reads what packParcel() has made of the same type. Returns nullopt if bytes are missing or left over, and thus for
-/// the empty answer of a worker that has crashed.
+/// Deserializes the result of packParcel() for the same type. Returns nullopt if bytes are missing or left over, as in
+/// the empty answer of a crashed worker.
 template <typename Value> std::optional<Value> unpackParcel(llvm::StringRef bytes) {
   Parcel parcel(bytes);
   Value value{};

@@ -16,13 +16,13 @@ struct PlacedDiagnostic {
     bool operator==(const Position &) const = default;
   };
 
-  /// The first four are those of Severity. The last says that a limit has ended the work.
+  /// The first four levels are those of Severity. `Undecided` means that a limit has ended the work.
   enum Level { Error, Warning, Remark, Note, Undecided };
 
   Level severity = Error;
   std::string message;
   std::string input = {}; ///< The command's input file that led to the diagnostic, if any.
-  std::string file = {};  ///< Empty if it has no position.
+  std::string file = {}; ///< The source file. Empty if the diagnostic has no position.
   Position begin = {}, end = {};
   std::vector<PlacedDiagnostic> notes = {};
   std::string name = {}; ///< The name of a warning or remark. Empty otherwise.

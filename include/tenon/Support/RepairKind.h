@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// docs/repair.md describes the kinds. Edits are ranked in this order.
+/// The kinds of repairs, in the order in which edits are ranked. docs/repair.md describes them.
 enum class RepairKind : uint8_t { Hole, Synchronization, Condition, Slip, Guess };
 
 inline llvm::StringRef repairKindName(RepairKind kind) {

@@ -15,12 +15,12 @@ namespace tenon {
 
 enum class SortKind : uint8_t { Bool, Int, Real, Bits, Array };
 
-/// What values a term has. Ranges are Int with a domain kept at the variable (Program.h).
+/// The type of a term. An integer range has the sort Int, and its bounds are stored with the variable (Program.h).
 struct Sort {
   SortKind kind = SortKind::Int;
-  SortKind element = SortKind::Int; ///< Array: of its elements, no Array itself.
-  unsigned width = 0;               ///< Bits, and arrays of Bits.
-  uint64_t length = 0;              ///< Array: indices are 0 .. length-1.
+  SortKind element = SortKind::Int; ///< The kind of an array's elements, which is never Array.
+  unsigned width = 0; ///< The number of bits, for Bits and arrays of Bits.
+  uint64_t length = 0; ///< The length of an array, whose indices start at 0.
 
   static Sort boolean() { return {SortKind::Bool}; }
   static Sort integer() { return {SortKind::Int}; }
@@ -32,10 +32,10 @@ struct Sort {
   friend bool operator==(const Sort &, const Sort &) = default;
 };
 
-/// A number as a fraction in lowest terms; denominator 1 for Int and Bits, for Bool 0 or 1.
+/// A number as a fraction in lowest terms. The denominator is 1 for Int and Bits. A Bool is 0 or 1.
 struct Rational {
   llvm::DynamicAPInt numerator = llvm::DynamicAPInt(0);
-  llvm::DynamicAPInt denominator = llvm::DynamicAPInt(1); ///< Positive.
+  llvm::DynamicAPInt denominator = llvm::DynamicAPInt(1); ///< Always positive.
 
   Rational() = default;
   /*implicit*/ Rational(llvm::DynamicAPInt numerator, llvm::DynamicAPInt denominator = llvm::DynamicAPInt(1));
@@ -53,53 +53,53 @@ Rational operator*(const Rational &a, const Rational &b);
 Rational operator/(const Rational &a, const Rational &b);
 Rational operator-(const Rational &a);
 
-/// 2 to the power of `exponent`.
+/// Returns 2 to the power of `exponent`.
 llvm::DynamicAPInt powerOfTwo(unsigned exponent);
 
 enum class TermOp : uint8_t {
-  Constant,   ///< scalar
-  Variable,   ///<
-  Not,        ///< Bool -> Bool
-  And,        ///< n-ary, n >= 2, flat, without duplicates
-  Or,         ///< likewise
-  Equal,      ///< any sort
-  Less,       ///< numeric; unsigned for Bits
-  LessEqual,  ///<
-  Add,        ///< n-ary, n >= 2
-  Multiply,   ///< binary
-  Negate,     ///<
-  Divide,     ///< truncating for Int, exact for Real, unsigned for Bits
-  Remainder,  ///< sign of the dividend for Int
-  BitAnd,     ///< Bits, or Int as two's complement of unlimited width, as are those below
-  BitOr,      ///<
-  BitXor,     ///<
-  BitNot,     ///<
-  ShiftLeft,  ///< by an Int or by Bits; 0 for a negative distance, and for Bits once it is >= width
-  ShiftRight, ///< likewise; it rounds down
-  IfThenElse, ///< condition, then, else
-  Select,     ///< array, index (Int); outside the array: unspecified, the step must exclude it
-  Store,      ///< array, index, value
-  Fill,       ///< the array whose elements all are the operand
-  Copy,       ///< array, at, count, source, shift (see TermContext::copy())
-  IntToReal,  ///<
-  BitsToInt,  ///<
-  IntToBits,  ///< modulo 2^width
-  Power,      ///< base (Int, Real or Bits), exponent (Int); 0 for a negative exponent
-  Index,      ///< a bound variable of a binder, a loop or a step's choice; only that of a loop need not be an Int
-  Exists,     ///< index, low, high, filter, body; it is the first binder (see TermContext::bind())
-  Sum,        ///< likewise
-  Minimum,    ///< likewise; 0 without a value
-  Maximum,    ///< likewise
-  First,      ///< index, low, high, filter, body, otherwise
-  Tabulate,   ///< index, element; it is the last binder
-  Loop,       ///< iterations, test, then index, first, next for each loop-carried value; occurs only in a Result
-  Result,     ///< loop, the number of one of its values
+  Constant, ///< A scalar constant.
+  Variable, ///< A variable, identified by its ID.
+  Not, ///< Boolean negation.
+  And, ///< Has two or more distinct operands, none of which is an And.
+  Or, ///< Has two or more distinct operands, none of which is an Or.
+  Equal, ///< Compares two operands of any sort.
+  Less, ///< Compares numbers. Bits are unsigned.
+  LessEqual, ///< Compares numbers. Bits are unsigned.
+  Add, ///< Has two or more operands.
+  Multiply, ///< Has exactly two operands.
+  Negate, ///< Arithmetic negation.
+  Divide, ///< Truncates for Int, is exact for Real, and is unsigned for Bits.
+  Remainder, ///< Has the sign of the dividend for Int.
+  BitAnd, ///< The bitwise operators take Bits, or an Int as two's complement of unlimited width.
+  BitOr,
+  BitXor,
+  BitNot,
+  ShiftLeft, ///< The distance is an Int or Bits. Gives 0 if it is negative, or at least the width of Bits.
+  ShiftRight, ///< Takes the same operands as ShiftLeft, and rounds down.
+  IfThenElse, ///< Operands: condition, then, else.
+  Select, ///< Operands: array, Int index. Unspecified out of bounds, which the step must exclude.
+  Store, ///< Operands: array, index, value.
+  Fill, ///< An array whose elements all equal the operand.
+  Copy, ///< Operands: array, at, count, source, shift. See TermContext::copy().
+  IntToReal,
+  BitsToInt,
+  IntToBits, ///< Converts modulo 2^width.
+  Power, ///< Operands: base (Int, Real or Bits), Int exponent. Gives 0 for a negative exponent.
+  Index, ///< A variable bound by a binder, a loop or a step's choice. Always an Int, except in a loop.
+  Exists, ///< The first binder (see TermContext::bind()). Operands: index, low, high, filter, body.
+  Sum, ///< Has the operands of Exists.
+  Minimum, ///< Has the operands of Exists. Gives 0 if no index passes the filter.
+  Maximum, ///< Has the operands of Exists. Gives 0 if no index passes the filter.
+  First, ///< Operands: index, low, high, filter, body, otherwise.
+  Tabulate, ///< The last binder. Operands: index, element.
+  Loop, ///< Occurs only in a Result. Operands: iterations, test, then index, first, next for each loop-carried value.
+  Result, ///< A value after a loop. Operands: the Loop, and the number of the value.
 };
 
-/// A shift or a power is not computed if it makes a number longer by more than about so many binary digits.
+/// A shift or a power is not computed if it would lengthen a number by more than about this many bits.
 constexpr unsigned MaxComputedDigits = 4096;
 
-/// Whether the result of an operator keeps to MaxComputedDigits.
+/// Whether an operator's result stays within the growth that MaxComputedDigits allows.
 bool isComputable(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands);
 
 /// Evaluates an operator on numbers: any TermOp except leaves, binders, IfThenElse and array operators. Division by

@@ -13,7 +13,7 @@ namespace tenon {
 struct Sizes {
   std::string constant;
   int32_t from = 1;
-  std::optional<int32_t> to = {}; ///< The range has no end if this is not set.
+  std::optional<int32_t> to = {}; ///< The upper end of the range. Unset if the range is unbounded.
 
   bool contains(int64_t size) const { return from <= size && size <= to.value_or(INT32_MAX); }
 

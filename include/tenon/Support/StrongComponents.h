@@ -10,10 +10,11 @@
 
 namespace tenon {
 
-/// Strongly connected components of a graph of `count` nodes, numbered such that edges lead to the same or to a lower
-/// number. `trivial` components have one node and no cycle.
+/// The strongly connected components of a graph, numbered so that edges lead to the same or a lower number.
 struct Components {
+  /// The component of each node.
   std::vector<uint32_t> of;
+  /// For each component, whether it is a single node without a self-loop.
   std::vector<bool> trivial;
   uint32_t count() const { return static_cast<uint32_t>(trivial.size()); }
 };

@@ -10,9 +10,9 @@
 
 namespace tenon {
 
-/// Ends the command with exit code 2, because the system has refused something that it cannot do without, such as a
-/// process or a temporary file. This is no error value, since callers would take that for a fault of the input and go
-/// on: a repair would drop a good candidate. A worker passes the failure on to the process that waits for it.
+/// Ends the command with exit code 2, because the system has refused something essential, such as a process or a
+/// temporary file. This does not return an error, since callers would blame the input and continue. A repair would then
+/// drop a good candidate. A worker passes the failure on to its parent.
 [[noreturn]] inline void reportSystemFailure(const llvm::Twine &what, std::error_code cause) {
   llvm::report_fatal_error(what + ": " + cause.message(), /*gen_crash_diag=*/false);
 }

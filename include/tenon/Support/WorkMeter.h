@@ -18,7 +18,8 @@ struct MeterOptions {
   uint64_t portion = WorkPerMillisecond / 4; ///< The batch size: the budget is polled after this many units.
   uint64_t firstBatch = portion;             ///< The size of the first batch.
   uint64_t most = UINT64_MAX;                ///< The meter stops with Limit::States after this many units.
-  /// The destructor spends what is left, unless the budget has ended. The budget must then outlive the meter.
+  /// If true, the destructor charges the last batch unless the budget has run out. The budget must then outlive the
+  /// meter.
   bool chargesRemainder = true;
 };
 
@@ -37,7 +38,7 @@ public:
   bool spend(uint64_t units) { return (total += units) < nextPoll || poll(); }
   /// Counts work without polling the budget. The next spend() polls if the batch is full.
   void count(uint64_t units) { total += units; }
-  /// Counts work that has been spent from the budget already, and stops if the budget has ended.
+  /// Counts work that has already been charged to the budget, and stops the meter if the budget has run out.
   void note(uint64_t units);
   /// Returns the total number of units counted.
   uint64_t spent() const { return total; }

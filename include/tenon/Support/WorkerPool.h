@@ -45,7 +45,8 @@ public:
   /// Waits for a job to answer or crash. Returns nullopt if the pool is idle, or once `isCancelled` says so.
   std::optional<EndedJob> wait(llvm::function_ref<bool()> isCancelled);
 
-  /// Ends all jobs, and returns them in the order of their start. One whose answer had just arrived keeps it.
+  /// Ends all jobs, and returns them in the order of their start. A job whose answer has just arrived counts as
+  /// answered.
   std::vector<EndedJob> abandonAll();
 
 private:

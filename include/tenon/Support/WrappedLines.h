@@ -17,7 +17,8 @@ size_t terminalWidth(StandardStream stream);
 size_t columnsOf(llvm::StringRef text);
 
 /// Writes the rest of a line that already has `used` columns, and wraps it into lines with this indentation. Breaks at
-/// spaces, preferably after a comma at a low bracket depth. A word is never broken, and a width of 0 disables wrapping.
+/// spaces, preferably after a comma at a low bracket depth. An overlong word is broken only after a bracket, comma or
+/// operator. A width of 0 disables wrapping.
 void writeWrapped(llvm::StringRef text, size_t used, size_t indentation, size_t width, llvm::raw_ostream &os);
 
 /// Writes a whole line, and indents its continuation lines four spaces deeper than the line itself.

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The `for` loops by the beginnings of their heads.
+/// Maps the start of each `for` loop's head to the loop.
 using ForLoops = std::map<const char *, const ast::LoopStatement *>;
 
 static ForLoops forLoopsOf(const Model &model) {
@@ -27,7 +27,7 @@ static ForLoops forLoopsOf(const Model &model) {
   return loops;
 }
 
-/// The loop whose head has this range, or null.
+/// Returns the loop whose head contains this range, or null.
 static const ast::LoopStatement *loopWithHeadAround(SMRange range, const ForLoops &loops) {
   auto behind = loops.upper_bound(range.Start.getPointer());
   if (!range.isValid() || behind == loops.begin())
@@ -36,7 +36,7 @@ static const ast::LoopStatement *loopWithHeadAround(SMRange range, const ForLoop
   return range.End.getPointer() <= loop->head.End.getPointer() ? loop : nullptr;
 }
 
-/// Where the spawns begin that pass arguments.
+/// Returns the source positions of the `spawn` calls that pass arguments.
 static std::set<const char *> spawnsWithArguments(const Model &model) {
   std::set<const char *> starts;
   for (const ast::Definition *definition : model.source.definitions)
@@ -52,13 +52,14 @@ static std::set<const char *> spawnsWithArguments(const Model &model) {
   return starts;
 }
 
-/// A test that succeeds is shown by its condition, and one that fails by the negation.
+/// Whether this test finds the loop's condition true. The text of such a test is the condition, and that of a failing
+/// test is its negation.
 static bool findsTrue(const ProgramTransition &test, const ast::LoopStatement &loop) {
   const std::string condition = loop.condition ? quoteOf(loop.condition->range) : "";
   return test.text == condition || test.text == "[" + condition + "]";
 }
 
-/// A join waits for other threads, and so is more than bookkeeping.
+/// Whether a transition starts a thread or signals its end. A join does not count, because it waits for other threads.
 static bool startsOrEndsThread(const ProgramSystem &system, const Program &program,
                                const ProgramTransition &transition) {
   if (program.isSpawned && transition.from == program.initial)
@@ -70,7 +71,8 @@ static bool startsOrEndsThread(const ProgramSystem &system, const Program &progr
 void unfoldFinalCounters(MutableArrayRef<Run::Step> trace, ArrayRef<std::vector<Run::Use>> uses,
                          ArrayRef<uint32_t> needed) {
   std::set<uint32_t> live(needed.begin(), needed.end());
-  StringSet<> inRound; // These threads go on with the body of their loop, whose first row tells the counters.
+  // The threads that continue with a loop body. The body's first row in the trace shows the counters.
+  StringSet<> inRound;
   for (size_t position = trace.size(); position-- > 0;) {
     Run::Step &step = trace[position];
     const Run::Bookkeeping role = step.bookkeeping;
@@ -98,8 +100,8 @@ static bool hasName(StringRef text, StringRef name) {
   return false;
 }
 
-/// A folded counter is told in the next row of its thread. In a function that the loop calls, its name may mean another
-/// variable, and then its step stays.
+/// Keeps the steps that update a loop counter visible if its name would be ambiguous. A folded update is shown in the
+/// thread's next row. If that row lies in a called function, the name may mean another variable there.
 static void unfoldHiddenCounters(Run &run, const ForLoops &loops) {
   struct Counter {
     Run::Step *step;
@@ -131,8 +133,8 @@ static void unfoldHiddenCounters(Run &run, const ForLoops &loops) {
   }
 }
 
-/// The parameters of a thread are constants, which no other step shows. So the spawn of the thread that fails stays if
-/// it passes any.
+/// Keeps the `spawn` of the failing thread visible if it passes arguments. A thread's parameters are constants, so no
+/// other step shows them.
 static void unfoldSpawnOfCulprit(Run &run, const Model &model) {
   const ProgramSystem &system = *run.programs;
   auto culprit = std::ranges::find(system.components, run.culprit, &Program::name);
@@ -157,7 +159,7 @@ static void unfoldSpawnOfCulprit(Run &run, const Model &model) {
   }
 }
 
-/// What the waits and the goal read in the last state of a run.
+/// Returns the variables that the waiting threads and the goal's condition read in the last state of a run.
 static std::vector<VariableId> variablesReadAtEnd(const Run &run) {
   std::vector<VariableId> read = awaitedVariables(run);
   for (auto [id, variable] : enumerate(run.programs->variables))

@@ -22,10 +22,10 @@ namespace tenon {
 
 namespace {
 
-/// The first variable of a channel, and the position of a queue among those of that channel.
+/// Identifies a queue by the first variable of its channel and its position among that channel's queues.
 using Queue = std::pair<VariableId, size_t>;
 
-/// What one step does to the queues of channels with faults.
+/// Finds the messages that one step loses or duplicates in the queues of unreliable channels.
 class SendingStep {
 public:
   SendingStep(const ProgramSystem &system, ArrayRef<VariableId> channels, const ConcreteState &before,
@@ -34,9 +34,9 @@ public:
     findDuplicates();
   }
 
-  /// Compares the step with the other ways through its statement.
+  /// Finds the lost messages, by comparing the step with the other paths through its statement.
   void findLosses(const ConcreteMove &move);
-  /// As in ` (lost)`. The queues are named if the step sends to several.
+  /// Returns remarks such as ` (lost)`. They name the queues if the step sends to several.
   std::string asides() const;
 
 private:
@@ -56,7 +56,7 @@ static int64_t lengthOf(Queue queue, const ConcreteState &state) {
   return static_cast<int64_t>(state.values[queue.first].elements[queue.second].numerator);
 }
 
-/// A doubled message is listed twice.
+/// Returns the texts of the messages in a queue. A duplicated message is listed twice.
 std::vector<std::string> SendingStep::messagesOf(Queue queue, const ConcreteState &state) const {
   return queuedMessages(*system.variables[queue.first].queues,
                         ArrayRef(state.values).drop_front(queue.first))[queue.second];
@@ -88,9 +88,9 @@ void SendingStep::compareWith(const ConcreteMove &other) {
   for (VariableId id : channels)
     for (size_t position = 0; position < after.values[id].elements.size(); ++position) {
       Queue queue{id, position};
-      if (lengthOf(queue, *reached) < lengthOf(queue, after)) // The other way sends elsewhere, or loses more.
+      if (lengthOf(queue, *reached) < lengthOf(queue, after)) // The other path sends elsewhere, or loses more.
         return;
-      // A way that leaves the queue as it was may only have done without a receive.
+      // Ignore a path that leaves the queue unchanged. Its queue may be longer only because it skips a receive.
       if (system.variables[id].queues->innermost().traits().loses &&
           lengthOf(queue, *reached) > lengthOf(queue, after) &&
           messagesOf(queue, *reached) != messagesOf(queue, before))
@@ -110,7 +110,7 @@ void SendingStep::findLosses(const ConcreteMove &move) {
         other.movers[i].second = static_cast<uint32_t>(&way - program.transitions.data());
         compareWith(other);
       }
-    // A long loop has no way for each outcome. It makes choices without names, of which 0 keeps the message.
+    // A long loop has no separate path for each outcome. It makes unnamed choices instead, where 0 keeps the message.
     ArrayRef<StepChoice> choices = taken.action.choices;
     for (auto [number, choice] : enumerate(choices))
       if (choice.name.empty() && move.movers.size() == 1) {
@@ -135,7 +135,7 @@ std::string SendingStep::asides() const {
   return describe("lost", losing) + describe("duplicated", duplicating);
 }
 
-/// The first variables of the shared channels that can lose or duplicate messages.
+/// Returns the first variable of each shared channel that can lose or duplicate messages.
 static std::vector<VariableId> channelsWithFaults(const ProgramSystem &system) {
   std::vector<VariableId> channels;
   for (auto [id, variable] : enumerate(system.variables))
@@ -146,7 +146,7 @@ static std::vector<VariableId> channelsWithFaults(const ProgramSystem &system) {
 }
 
 void markFaultsOfChannels(Run &run) {
-  // An excerpt lacks the ways that the run does not take.
+  // Use the original system, because an excerpt lacks the paths that the run does not take.
   const ProgramSystem &system = run.excerpted ? *run.excerpted : *run.programs;
   const std::vector<VariableId> channels = channelsWithFaults(system);
   if (channels.empty() || run.initialValues.empty())

@@ -11,8 +11,9 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Who waits for whom is told by the steps that are not taken, so a run gets all copies if these are few. Those for the
-/// empty places of long lists would tell nothing.
+/// Expands each transition with choices into one copy per choice, or returns nullopt if that gives too many. Explaining
+/// who waits for whom needs the steps that the run does not take. The limit is lower with long lists, since the copies
+/// for their empty slots explain nothing.
 static std::optional<ProgramSystem> withFewCopies(ProgramSystem system) {
   constexpr double FewCopies = 8192, FewBesideLists = 64;
   if (sizeOfExpansion(system).copies > (hasLongLists(system.variables) ? FewBesideLists : FewCopies) ||
@@ -37,7 +38,8 @@ class TakenChoices {
 public:
   explicit TakenChoices(const ProgramSystem &system) : states(system, /*keepsAll=*/true), layout(system.variables) {}
 
-  /// ERROR and the state beyond a bound have no locations.
+  /// Adds the moves that may lead from `from` to `to`. Skips ERROR and the state beyond a bound, which have no
+  /// locations.
   void add(const StateMeaning &from, const StateMeaning &to) {
     if (from.locations.empty())
       return;
@@ -48,13 +50,13 @@ public:
       if (offer.chosen.empty() || offer.source == settled || !mayLeadTo(offer, to))
         continue;
       moves.append({SmallVector<std::pair<uint32_t, uint32_t>, 2>(offer.movers), offer.withChosen({})});
-      // Other values with the same target matter only if they can give another label.
+      // Skip the other choices with the same target, unless they can give the step a different label.
       if (!offer.action->communicates() && !states.hasOverflowed())
         settled = offer.source;
     }
   }
 
-  InternedVector<ConcreteMove> moves; ///< They lack what the environment sends.
+  InternedVector<ConcreteMove> moves; ///< The moves found so far, without the values that the environment sends.
 
 private:
   FiniteStates::UnstoredState looseOf(const StateMeaning &meaning) const {

@@ -63,7 +63,7 @@ Extent ConcreteStates::initialStates(std::vector<ConcreteState> &found) const {
     else if (!variable.initial && watched[id])
       onlyWatched.push_back(id);
   }
-  // What only the property looks at is nearly always stored first.
+  // Variables that only the property reads are sampled less, since they are nearly always assigned first.
   size_t important = open.size();
   append_range(open, onlyWatched);
   std::vector<StepInput> inputs;
@@ -82,7 +82,7 @@ Extent ConcreteStates::initialStates(std::vector<ConcreteState> &found) const {
         found.push_back(state);
     }
   }
-  if (found.empty() && system.initially) // No sample meets it.
+  if (found.empty() && system.initially) // No sample satisfies `initially`.
     if (state = leastInitialState(system); meetsInitially(system, state.values))
       found.push_back(state);
   return choices.isSampled ? Extent::Sampled : Extent::Whole;
@@ -124,7 +124,7 @@ std::vector<ConcreteStates::Choice> ConcreteStates::choicesAt(StateId state) {
 }
 
 StateId ConcreteStates::follow(StateId state, const Choice &choice) {
-  // Such numbers only grow, and each step with them takes longer than the last.
+  // Huge numbers are charged extra work. They tend to keep growing, so that each step takes longer than the last.
   static const DynamicAPInt Huge = powerOfTwo(1024);
   constexpr Work HugeWork = 200 * WorkPerMillisecond;
   StateRow next;

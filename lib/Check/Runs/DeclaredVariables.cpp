@@ -46,7 +46,8 @@ std::vector<VariableCell> DeclaredVariable::cells() const {
   return all;
 }
 
-/// A column may have got a narrower type than its declaration gives it.
+/// Whether the program variables `ids` are exactly the columns of `type`. This can fail because a column may have been
+/// narrowed to a smaller type than the declared one.
 static bool hasColumns(DataType type, ArrayRef<VariableId> ids, const ProgramSystem &system) {
   return std::ranges::equal(type.columns(), ids, [&](const Column &column, VariableId id) {
     const ProgramVariable &variable = system.variables[id];
@@ -55,7 +56,7 @@ static bool hasColumns(DataType type, ArrayRef<VariableId> ids, const ProgramSys
   });
 }
 
-/// The type of a variable that has only this column.
+/// Returns the type of a variable that consists of only this column.
 static DataType typeOfColumn(const ProgramVariable &column) {
   DataType type = column.item;
   for (const PartStep &step : reverse(column.written->steps))
@@ -64,7 +65,7 @@ static DataType typeOfColumn(const ProgramVariable &column) {
 }
 
 DeclaredVariables::DeclaredVariables(const ProgramSystem &system) {
-  // The name of a column is that of its variable, followed by the members that lead to it.
+  // A column's name is its variable's name followed by the record members on the path to it, as in `p.id`.
   auto membersOf = [](ArrayRef<PartStep> steps) {
     std::string members;
     for (const PartStep &step : steps)

@@ -60,7 +60,8 @@ std::vector<std::pair<Term, bool>> unmetConjunctsOf(Term guard, const ConcreteSt
   return unmet;
 }
 
-/// What a part of a guard needs of the queue of a shared channel. It is empty if the part is about something else.
+/// Describes what a conjunct of a guard needs from the queue of a shared channel, such as `room in c, which is full`.
+/// Returns an empty string if the conjunct is not about a queue.
 static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &system, ConcreteState state) {
   for (auto [id, element] : decisiveReadsOf(part, state.values)) {
     const ProgramVariable &lengths = system.variables[id];
@@ -82,20 +83,20 @@ static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &syst
   return {};
 }
 
-/// Whether the variables of its own component let an action begin.
+/// Whether the part of an action's guard that reads only the component's own variables holds.
 static bool isWilling(const ProgramAction &action, const ProgramSystem &system, const ConcreteState &state) {
   return holdsIn(state, splitBySharing(action.guard, system.variables, *system.terms).own);
 }
 
 namespace {
-/// The text is empty if the partners say it all.
+/// What a component waits for. `text` is empty if naming the partners is enough.
 struct WaitReason {
   std::string text;
   std::vector<std::string> partners = {};
 };
 } // namespace
 
-/// What keeps a transition of a program from happening, unless that is its own condition.
+/// Returns what blocks an action of the program `own`, or nullopt if it is blocked by its own condition.
 static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
                                             const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
   if (!isWilling(action, system, state))
@@ -124,11 +125,11 @@ static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_
   }
   if (late.empty() && ready.empty())
     return WaitReason{"a partner, but it has none"};
-  // Where all are ready, one of them refuses the values.
+  // Blame the partners that are not ready. If all are ready, one of them refuses the message's values.
   return WaitReason{{}, late.empty() ? ready : late};
 }
 
-/// The primitive of the library for which a step waits, if it does so for one.
+/// Returns the library primitive that an action waits for, if any.
 static std::optional<WaitReason> primitiveObstacle(const ProgramAction &action, const ProgramSystem &system,
                                                    const ConcreteState &state) {
   for (auto [part, wanted] : unmetConjunctsOf(action.guard, state))
@@ -138,7 +139,8 @@ static std::optional<WaitReason> primitiveObstacle(const ProgramAction &action, 
   return std::nullopt;
 }
 
-/// What a lock, a wait or a join waits for. Only the steps of locks and waits are accesses with a remark.
+/// Returns what a blocked lock, wait or join waits for. Locks and waits are recognized as the only shared accesses that
+/// have a remark.
 static std::optional<WaitReason> builtinObstacle(const ProgramTransition &step, const ProgramSystem &system) {
   if (!step.isAccess() || !step.action.guard)
     return std::nullopt;
@@ -183,16 +185,17 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
     size_t before = leaves.size();
     for (const ProgramTransition &t :
          leaf.standing == Standing::Stopped ? transitions : ArrayRef<ProgramTransition>()) {
-      // An operation is only offered, and a step that can only fail passes the arguments of a function.
+      // Skip transitions that are no waits, such as an operation that is merely offered, or a step that can only fail
+      // while passing a function's arguments.
       if (t.isBystander || t.isRestart || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
           (t.action.defined && t.action.guard == system.terms->boolean(false)))
         continue;
-      if (isRendezvous(t.action.message.get())) // The same call has another way, which tells what it waits for.
+      if (isRendezvous(t.action.message.get())) // Another path of the same call shows what it waits for.
         continue;
       auto same = find_if(drop_begin(leaves, before),
                           [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
       bool isNew = same == leaves.end();
-      // Of the ways through one statement, the one whose condition holds tells most.
+      // Among the paths through one statement, prefer one whose condition holds, since it explains the most.
       if (!isNew && !holdsIn(state, t.action.guard) &&
           (!isWilling(t.action, system, state) || !same->waitsForCondition))
         continue;
@@ -204,8 +207,8 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       setObstacle(wait, builtin ? builtin : obstacleTo(t.action, i, system, state, nameOf));
       wait.source.range = t.range;
     }
-    // A step whose condition is constantly false has no transition, but its location is at its statement. The location
-    // of a local process is at a mere name.
+    // A statement whose condition is constantly false has no transition, so take it from the location's source range.
+    // The brackets distinguish a statement from a local process, whose range is only a name.
     if (std::string quote = quoteOf(location.range);
         leaf.standing == Standing::Stopped && quote.find_first_of("([{") != std::string::npos) {
       leaf.standing = Standing::Waits;
@@ -255,7 +258,7 @@ void describeSpin(Run::Leaf &leaf, ArrayRef<Run::Step> cycle) {
   leaf.offers.clear();
 }
 
-/// The element of a value that does not lie between the bounds, in words.
+/// Describes the first element of a value that is out of range, as in `4 is not in 0..3`.
 static std::string describeExcess(const DataValue &value, const Rational &low, const Rational &high) {
   Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;
   auto print = [&](const Rational &number) { return printValue({sort, {number}}); };
@@ -275,7 +278,7 @@ Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &tra
       detail = "a divisor is 0, or an index is out of bounds";
     return Run::Failure{kind, quoteOf(range), std::move(detail), {range}};
   };
-  // A step that fails before its communication has received nothing.
+  // A step that fails before its communication has received nothing, so terms with inputs cannot be evaluated.
   auto isKnown = [&](Term term) { return received.size() >= action.inputs.size() || !mentionsInputs(term); };
   for (const FailureCauses::Cause &cause : action.causes.all)
     if (isKnown(cause.condition) && holdsIn(state, cause.condition, received))

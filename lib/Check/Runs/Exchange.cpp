@@ -1,4 +1,4 @@
-//===- Exchange.cpp - Who does what to whom in a step ---------------------===//
+//===- Exchange.cpp - A step as a row of a sequence chart -----------------===//
 
 #include "tenon/Check/Runs/Exchange.h"
 
@@ -16,7 +16,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A buffer gives away the message at some position only if it has more than so many, so its guard tells the position.
+/// Returns the position of the message that a buffer's transition delivers. Delivering position n needs more than n
+/// messages, so this finds the least length that satisfies the guard.
 static uint32_t positionGivenBy(const ProgramSystem &system, std::pair<uint32_t, uint32_t> buffer,
                                 ConcreteState state) {
   auto length = find_if(system.variables, [&](const ProgramVariable &one) { return one.component == buffer.first; });
@@ -28,7 +29,7 @@ static uint32_t positionGivenBy(const ProgramSystem &system, std::pair<uint32_t,
   return position;
 }
 
-/// `or crash` is the place both of these transitions and of the END that they lead to.
+/// A crash leads to an END location that has the same source range, `or crash`, as the transition.
 bool isCrash(const Program &program, const ProgramTransition &transition) {
   if (transition.isRestart)
     return true;
@@ -48,7 +49,7 @@ static void describeCommunication(const ProgramSystem &system, const SystemStep 
     exchange.to = mover.first;
     exchange.fate = transition.remark.str();
   }
-  // Values that cannot be computed are shown as they are written.
+  // If the values of the message are undefined, show their source text instead.
   MessageText passed = step.delivery == Delivery::Undefined ? MessageText{first.text, {}}
                                                             : messageTextOf(first.action, message, namedTextOf);
   std::string name = system.labels->plainText(first.action.label).str();
@@ -142,7 +143,7 @@ std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
   forEachStepOf(run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const auto &) {
     exchanges[position] =
         exchangeOf(*run.programs, step, before, messageOf(before, step, moveAt(run, position).inputs));
-    // Only the run knows whether a shared channel has lost the message.
+    // Take the text of a shared access from the run, which alone knows whether a shared channel has lost the message.
     if (exchanges[position]->kind == Exchange::Kind::Read || exchanges[position]->kind == Exchange::Kind::Write)
       exchanges[position]->text = stepAt(run, position).written();
   });

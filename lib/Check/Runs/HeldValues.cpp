@@ -17,7 +17,7 @@ namespace tenon {
 
 namespace {
 
-/// One element of a variable on which a guard fails.
+/// One element of a variable that keeps a guard false, treated as a resource that threads may hold.
 class HeldValue {
 public:
   HeldValue(const Parties &parties, VariableElement element)
@@ -32,7 +32,8 @@ public:
     return owner.isShared || isOneOfMany ? valuationOf(system, id, run.stateOfLeaves.values[id]).shownName(position)
                                          : parties.all[variable.component].name;
   }
-  /// The thread needs this part of the guard of a step to have the value `wanted`.
+  /// Returns the holders of this element. `thread` is blocked until `part` of the guard of `blocked` has the value
+  /// `wanted`.
   std::vector<Run::Wait::Holder> holdersFor(uint32_t thread, const SystemStep &blocked, Term part, bool wanted);
 
 private:
@@ -61,7 +62,7 @@ private:
 
 } // namespace
 
-/// It is null if the step does not set the variable.
+/// Returns the element's value after a step, or null if the step does not set the variable.
 const Rational *HeldValue::valueAfter(const Run::Step &step) const {
   for (const Valuation &set : step.values)
     if (set.variable == variable.name)
@@ -69,13 +70,13 @@ const Rational *HeldValue::valueAfter(const Run::Step &step) const {
   return nullptr;
 }
 
-/// The last value of the run with which the thread could pass.
+/// Returns the element's most recent value on the run for which `part` evaluates to `wanted`.
 std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
   std::vector<const Rational *> history{&run.initialValues[id].value.elements[position]};
   for (const Run::Step &step : run.trace)
     if (const Rational *value = valueAfter(step); value && *value != *history.back())
       history.push_back(value);
-  // The thread cannot pass with the present value, and most elements of a large set never have another.
+  // Drop the current value, which is known to block. Most elements of a large set never have any other.
   erase_if(history, [&](const Rational *value) { return *value == now; });
   if (history.empty())
     return std::nullopt;
@@ -88,7 +89,8 @@ std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
   return std::nullopt;
 }
 
-/// What the owner does alone after a partner has moved it on, it does for that partner.
+/// Replays the run, and records who has acquired and released the element. When the variable's owner takes a step
+/// alone, it is attributed to the partner that last changed the owner's location.
 ResourceLedger HeldValue::ledger() const {
   const Parties::Party &own = parties.all[variable.component];
   ResourceLedger ledger;
@@ -114,7 +116,7 @@ ResourceLedger HeldValue::ledger() const {
   return ledger;
 }
 
-/// Whether the owner might have made this step wait.
+/// Whether the trace step at this position had a guard on the owner's variables, so that it might have had to wait.
 bool HeldValue::wasGuarded(size_t step) const {
   return any_of(run.trace[step].inPrograms.movers, [&](auto mover) {
     const ProgramAction &action = transitionAt(system, mover).action;
@@ -124,8 +126,8 @@ bool HeldValue::wasGuarded(size_t step) const {
   });
 }
 
-/// Whether an action would give something back now. The variables of a thread may change before that, so if it depends
-/// on them, any element of an array counts.
+/// Whether an action would release the resource in the final state. If its store depends on a thread's variables, which
+/// may still change, then releasing any element of the array counts.
 bool HeldValue::gives(const ProgramAction &action, ArrayRef<Term> arguments) const {
   auto store = find_if(action.stores, [&](const ProgramAction::Store &one) { return one.variable == id; });
   if (store == action.stores.end() || arguments.size() < action.inputs.size() || any_of(arguments, mentionsInputs))
@@ -145,7 +147,7 @@ bool HeldValue::gives(const ProgramAction &action, ArrayRef<Term> arguments) con
   return isFixed ? isGiven(stored.elements[position]) : any_of(stored.elements, isGiven);
 }
 
-/// Whether the code of a party has a step, anywhere, by which the owner gives something back.
+/// Whether any transition in a party's code makes the variable's owner release the resource.
 bool HeldValue::canGive(uint32_t party) const {
   if (owner.isShared)
     return any_of(system.components[party].transitions,
@@ -183,7 +185,8 @@ bool HeldValue::canChange(uint32_t party) {
   return false;
 }
 
-/// A ticket lock changes only when it is released. Its holder has since then passed the test at which the thread waits.
+/// Finds the holder of a ticket lock, whose variable changes only on release. The holder is the party that, since the
+/// last change, has passed the test at which `thread` waits.
 std::optional<Run::Wait::Holder> HeldValue::admittedBefore(uint32_t thread, const SystemStep &blocked) {
   auto testAmong = [&](ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
     for (auto mover : movers)
@@ -196,7 +199,7 @@ std::optional<Run::Wait::Holder> HeldValue::admittedBefore(uint32_t thread, cons
   SMLoc test = testAmong(blocked.movers);
   if (!test.isValid() || variable.sort.kind == SortKind::Array || variable.sort.kind == SortKind::Bool)
     return std::nullopt;
-  // One who spins has made the test, too, but stands at it again.
+  // A spinning party has also taken the test, but has not got past it.
   auto hasLeft = [&](uint32_t party, size_t step) {
     return any_of(run.trace[step].arrivals, [&](auto arrival) { return arrival.first == party; }) &&
            !parties.all[party].movesOn;
@@ -229,7 +232,7 @@ std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, const Syst
   return ledger().holders(parties, [&](uint32_t party, size_t step) {
     if (variable.written && variable.written->isMutex)
       return true;
-    // A thread that has put itself to sleep holds nothing.
+    // A thread does not hold a resource on which it has blocked itself by an unguarded step.
     if (!wasGuarded(step))
       return party != thread && canGive(party);
     return canGive(party) || canGive(thread) ||
@@ -237,7 +240,8 @@ std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, const Syst
   });
 }
 
-/// There are none if the thread's own variables rule the step out, as for the other locks of `m[i].lock()`.
+/// Returns the resources that block one step of a thread. The result is empty if the thread's own variables disable the
+/// step, as for the other indices of `m[i].lock()`.
 static std::vector<Run::Wait> waitsInStep(const Parties &parties, const SystemStep &step,
                                           std::pair<uint32_t, uint32_t> mover) {
   const ProgramSystem &system = *parties.run.programs;

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Takes the first row that changes the fewest variables.
+/// Sets `values` to the first row of ProgramSystem::initialRows that changes the fewest variables and preserves `kept`.
 static void takeNearestRow(const ProgramSystem &system, MutableArrayRef<DataValue> values,
                            std::optional<VariableId> kept) {
   std::vector<DataValue> tried = values;

@@ -12,7 +12,7 @@ namespace tenon {
 
 namespace {
 
-/// A shared container.
+/// A shared container, with a record of who inserted each member.
 struct Mailbox {
   struct Sending {
     size_t step;
@@ -38,17 +38,17 @@ struct Mailbox {
   const DeclaredVariable *variable;
   VariableCell cell;
   std::vector<std::optional<Sending>>
-      sendings; ///< There is an entry for each member, which is empty for an initial one.
+      sendings; ///< The sending of each member. Empty for an initial member.
 };
 
-/// Finds what a step uses of one mailbox, by trying it with fewer and fewer members.
+/// Finds the members of one mailbox that a step depends on, by retrying the step with members removed.
 struct MailboxTrial {
   bool isSameFrom(const ConcreteState &fewer) const;
   std::vector<size_t> usedMembers(const Budget &budget) const;
 
   const Mailbox &box;
   const SystemStep &step;
-  ArrayRef<const SystemStep *> copies; ///< Those of its transition.
+  ArrayRef<const SystemStep *> copies; ///< The steps for all copies of the same transition.
   ArrayRef<DataValue> inputs;
   const ConcreteState &before, &after;
 };
@@ -61,7 +61,7 @@ bool MailboxTrial::isSameFrom(const ConcreteState &fewer) const {
     if (!next || box.restOf(*next) != box.restOf(after) ||
         messageOf(fewer, *tried, inputs) != messageOf(before, step, inputs))
       return false;
-    // Afterwards, the container may lack only what it has lacked before.
+    // After the step, the container may lack only the members that were removed before the step.
     auto lacking = [&](const ConcreteState &full, const ConcreteState &other) {
       ContainerMembers members = box.membersIn(full), missing;
       for (size_t position : MemberChanges(members, box.membersIn(other)).gone)
@@ -71,7 +71,8 @@ bool MailboxTrial::isSameFrom(const ConcreteState &fewer) const {
     return lacking(*next, after).all.empty() &&
            MemberChanges(lacking(before, fewer), lacking(after, *next)).come.empty();
   };
-  // Unless members are flags, they move up, and another copy of the step then chooses the same one.
+  // Removing a member shifts the later ones, except in a set of flags. Another copy of the step then chooses the same
+  // member.
   return doesSame(&step) || (!box.cell.type.is(DataType::Kind::Set) && any_of(copies, doesSame));
 }
 
@@ -103,7 +104,8 @@ std::vector<size_t> MailboxTrial::usedMembers(const Budget &budget) const {
   return used;
 }
 
-/// A set of scalars within a record describes that record, and is no place for messages.
+/// Returns the shared containers of a run's system. A set of scalars inside a record is skipped, because it is an
+/// attribute of that record.
 static std::vector<Mailbox> mailboxesOf(const Run &run, const DeclaredVariables &declared) {
   auto initial = to_vector<0>(map_range(run.initialValues, std::mem_fn(&Valuation::value)));
   std::vector<Mailbox> boxes;
@@ -177,7 +179,7 @@ std::vector<MessageTransfer> threadTransfersOf(const Run &run) {
   if (none_of(system.components, std::mem_fn(&Program::isSpawned)))
     return receipts;
   std::map<VariableId, std::vector<MessageTransfer>>
-      signals; // What has been written to each link, and not been read yet.
+      signals; // The unread writes to each variable that links threads.
   forEachStepOf(
       run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const ConcreteState &after) {
         uint32_t thread = step.movers.front().first;

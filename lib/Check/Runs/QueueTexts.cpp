@@ -48,7 +48,8 @@ std::vector<std::vector<std::string>> queuedMessages(DataType type, ArrayRef<Dat
 }
 
 std::vector<std::string> bufferedMessages(const ProgramSystem &system, uint32_t buffer, ArrayRef<DataValue> values) {
-  // A buffer has its length, then the columns of its messages, and last the flags of the doubled ones if it duplicates.
+  // A buffer's variables are its length, then the columns of its messages. A duplicating buffer also has flags that
+  // mark the duplicated messages.
   std::vector<VariableId> ids;
   for (auto [id, variable] : enumerate(system.variables))
     if (variable.component == buffer && !variable.isScratch)

@@ -18,7 +18,8 @@ namespace tenon {
 
 namespace {
 
-/// Follows a run with a claim and a probe, and notes who holds which lock.
+/// Replays a run of a system that is instrumented to detect races, and tracks who holds which lock. A *claim* step
+/// marks the first access of the race, and a *probe* step detects the second.
 class RaceFollower {
 public:
   RaceFollower(RaceSystem given, ArrayRef<Valuation> initial, Lowering &lowering)
@@ -27,7 +28,7 @@ public:
       now.values.push_back(valuation.value);
   }
 
-  /// Returns the move in the system without claims and probes, unless it is one of these.
+  /// Takes a move, and returns the matching move of the original system. Returns nullopt for a claim or a probe.
   std::optional<ConcreteMove> take(const ConcreteMove &found, const ProgramSystem &from) {
     ConcreteMove move = *translateMove(system, from, found);
     const auto *special = find_if(move.movers, [&](Mover mover) { return originOf(mover).kind != Origin::Kind::Step; });
@@ -73,7 +74,8 @@ private:
     }
   }
 
-  /// Whether a column counts the readers of one of the library's locks, and is negative under a writer.
+  /// Whether a column is the counter of a read-write lock of the library. It counts the readers, and is negative while
+  /// a writer holds the lock.
   static bool countsHolders(const ColumnPath &column) {
     std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
     if (!steps || isHiddenMember(column))
@@ -95,7 +97,7 @@ private:
         if (isForWriting ? value < old : old < value) {
           held.push_back(std::move(lock));
         } else if (old != value) {
-          // A thread may release the lock of another.
+          // Prefer the thread's own entry, but allow it to release a lock that another thread holds.
           auto own = find(held, lock);
           own = own != held.end() ? own : find_if(held, [&](const auto &other) { return other.second == lock.second; });
           if (own != held.end())
@@ -105,7 +107,8 @@ private:
     }
   }
 
-  /// As for `synchronized`, a provider of `lock` and `unlock` is a lock.
+  /// Tracks calls of `lock` and `unlock`. A provider of these operations counts as a lock, as it does for
+  /// `synchronized`.
   void noteCalledLock(const ConcreteMove &move) {
     const ProgramAction &call = transitionAt(system, move.movers.front()).action;
     if (!call.isOperation() || move.movers.size() < 2)
@@ -118,7 +121,7 @@ private:
       held.erase(own);
   }
 
-  /// The first scalar of the claim that the probe accesses, which is found by halving.
+  /// Returns the first claimed scalar that the probe also accesses. Uses binary search.
   int64_t commonScalar(const ConcreteMove &move, Mover probe) {
     auto first = static_cast<int64_t>(now.values[probed.claimedOffset].scalar().numerator);
     ProgramAction &action = system.components[probe.first].transitions[probe.second].action;
@@ -139,7 +142,7 @@ private:
     return function.str() + (place.line == 0 ? "" : ", called at " + place.text());
   }
 
-  /// An operation runs for its caller, which is the `leader` of the step.
+  /// Describes one access of the race. An access inside an operation is attributed to its caller, the step's `leader`.
   Run::Access accessOf(Mover mover, Mover leader, int64_t scalar) const {
     const SharedAccess &made = originOf(mover).accesses.front();
     const ir::AccessSite &site = *made.site;
@@ -171,7 +174,7 @@ private:
   Lowering &lowering;
   ConcreteState now;
   Mover claim;
-  std::vector<std::pair<uint32_t, std::string>> held; ///< Threads and their locks, in the order of taking.
+  std::vector<std::pair<uint32_t, std::string>> held; ///< The held locks with their threads, in acquisition order.
 };
 
 } // namespace

@@ -73,7 +73,7 @@ std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep 
   for (auto mover : step.movers)
     if (!transitionAt(system, mover).isBystander && !programAt(system, mover.first).isShared)
       names.push_back(programAt(system, mover.first).name);
-  // A monitor that does not list what happens falls into ERROR without a transition.
+  // A monitor that has no transition for the action goes to ERROR without being among the movers.
   if (system.monitor && step.target.back() == ErrorLocation && from.back() != ErrorLocation &&
       !is_contained(names, system.monitor->program.name))
     names.push_back(system.monitor->program.name);
@@ -123,7 +123,8 @@ Valuation Recorder::valuationOf(VariableId id, const ConcreteState &state) const
   Valuation result = tenon::valuationOf(*recorded.programs, id, state.values[id]);
   if (!owner.isBuffer)
     return result;
-  result.isInner = variable.name == owner.name + ".twice"; // The step says that it has duplicated its message.
+  // Hide these flags, since the step already says `(duplicated)`.
+  result.isInner = variable.name == owner.name + ".twice";
   VariableId length = id;
   while (length > 0 && variables[length - 1].component == variable.component)
     --length;
@@ -164,7 +165,7 @@ static bool hasToldArray(Term term, const ProgramSystem &system) {
   });
 }
 
-/// Writes the binders of a term out if they are short, so that it shows which elements they read.
+/// Expands the quantifiers and other binders of a term if they have few instances, to reveal which elements it reads.
 static Term withFewInstances(Term term, const ProgramSystem &system) {
   constexpr uint64_t FewInstances = 256;
   if (!hasToldArray(term, system))
@@ -194,7 +195,8 @@ static bool isColumnOfSequence(DataType type, uint32_t column) {
   return isColumnOfSequence(type.part(field), column - type.columnOf(field));
 }
 
-/// Single flags of a set, places of a list or a queue, and the members of a primitive would tell people nothing.
+/// Excludes values that mean nothing to users: single flags of a set, slots of a list or queue, and members of a
+/// primitive.
 bool isReportedAsRead(VariableId id, const ProgramSystem &system) {
   const ProgramVariable &variable = system.variables[id];
   return variable.isShared && !variable.item.isSet() && !variable.isScratch && !belongsToQueue(id, system.variables) &&
@@ -204,7 +206,7 @@ bool isReportedAsRead(VariableId id, const ProgramSystem &system) {
 
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state,
                           std::vector<std::pair<VariableId, size_t>> *elements) {
-  // The remark on the step of a lock says more than the value of its mutex.
+  // Omit the reads of a step with a remark. For a lock, the remark says more than the value of the mutex.
   if (any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).remark.empty(); }))
     return {};
   std::vector<Term> used{step.guard};
@@ -246,8 +248,8 @@ Run::Statement Recorder::statementOf(std::pair<uint32_t, uint32_t> mover) const 
           program.isLibrary || program.isBuffer || mover.first == system.components.size()};
 }
 
-/// The values of a step are those of the variables that it assigns or reads into. Of an `atomic` block, they are only
-/// those that change or that it assigns on every path.
+/// Fills in the description of a step of the programs, and advances to `after`. The step shows the variables that it
+/// assigns or receives into. An `atomic` block shows only those that change, or that it assigns on every path.
 void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteState after, Run::Step &described) {
   const ProgramSystem &system = *recorded.programs;
   described.inPrograms = moveOf(system, step, inputs);
@@ -265,7 +267,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   described.asides = chosenRecordSuffix(system, step);
   if (!described.asides.empty())
     described.text = transitionAt(system, step.movers.front()).text;
-  if (transitionAt(system, step.movers.front()).isAccess()) { // A network has a hidden rule for it.
+  if (transitionAt(system, step.movers.front()).isAccess()) { // In a network, an access has a hidden label.
     described.hiddenAction.clear();
     described.name = LabelTable::Tau;
   }
@@ -282,7 +284,8 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
            !is_contained(variablesOf(store.value), store.variable)))
         set.insert(store.variable);
   }
-  for (const SystemStep::Update &update : step.updates) // A partner can give effect to a store that has none alone.
+  // Also show variables that change only because a partner takes part.
+  for (const SystemStep::Update &update : step.updates)
     if (!system.variables[update.variable].isScratch && now.values[update.variable] != after.values[update.variable])
       set.insert(update.variable);
   for (VariableId id : set)
@@ -324,7 +327,7 @@ void Recorder::add(const Step &step) {
       if (!providesShared(network.components[mover]))
         described.movers.push_back(network.components[mover].name);
     }
-  // What is known so far stays true if the programs cannot follow, as when one of them begins in ERROR.
+  // Drop the programs if they cannot follow, as when one begins in ERROR. The descriptions so far remain valid.
   if (recorded.programs && !takeInPrograms(own, described))
     recorded.programs = nullptr;
   for (auto [mover, target] : zip(own.movers, own.targets))
@@ -354,8 +357,8 @@ bool Recorder::standsFor(const ComponentOrigin &origin, const StateMeaning &mean
   return true;
 }
 
-/// Takes the step of the programs that a step of the network stands for. The states before and after it are known, so
-/// any step between them that has the label is what happened.
+/// Takes the step of the programs that corresponds to a step of the network. The states before and after are known, so
+/// any step between them with the right label will do. Returns false if there is none.
 bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
   constexpr size_t KeptPlaces = 1000;
   const ProgramSystem &system = *recorded.programs;
@@ -395,7 +398,8 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       return is_contained(movers->second, mover.first);
     return transitionAt(system, mover).isBystander || is_contained(step.movers, componentOf[mover.first]);
   };
-  // In the programs, only one fails, and all others stay where they are. The user of a memory fails in its place.
+  // Checks that a candidate ends in the right state. In the programs, only one component fails and the others do not
+  // move. If the network fails in a provider of shared variables, the accessing component fails instead.
   auto arrives = [&](const ComponentOrigin *culprit, const ConcreteState &after) {
     if (culprit)
       return culprit->leaf && !system.components[*culprit->leaf].isShared ? after.place[*culprit->leaf] == ErrorLocation
@@ -409,7 +413,8 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       const ProgramAction &action = transitionAt(system, candidate.movers.front()).action;
       if (!all_of(candidate.movers, mayMove))
         continue;
-      // The rule by which a network calls the provider of a memory is no label of the programs.
+      // A network accesses shared variables by a hidden call of their provider. The programs have no label for that
+      // call.
       const ProgramTransition &first = transitionAt(system, candidate.movers.front());
       bool isCall = first.isAccess() && recorded.network->components[componentOf.front()].origin->leaf;
       if (isCall && (step.label != LabelTable::Tau || !is_contained(step.movers, componentOf[first.memories.front()])))
@@ -429,7 +434,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
         continue;
       if (middle)
         return true;
-      // What is written to the environment is in no variable, so only the label has the value.
+      // A value that is sent to the environment appears only in the label, so keep the label as the text in that case.
       bool isReceived = any_of(drop_begin(candidate.movers),
                                [&](auto mover) { return transitionAt(system, mover).action.kind == ActionKind::Read; });
       if (described.text.empty() && (isReceived || !described.values.empty() || candidate.message.empty()))
@@ -513,13 +518,13 @@ Run Recorder::endedBy(Run::Ending ending) const & {
   if (ending != Run::Ending::Error)
     return run;
   run.failure = failure();
-  // A network may fail in the provider of a memory, but that is the fault of the component whose statement it is.
+  // If a network fails in a provider of shared variables, blame the component whose statement made the access.
   if (run.failure && !memoriesOf(*run.programs, last->step.movers).empty())
     run.culprit = nameOf(find(now.place, ErrorLocation) - now.place.begin());
   else if (run.network)
     run.culprit = run.network->components[find(states, ErrorState) - states.begin()].name;
   else
-    run.culprit = programAt(*run.programs, find(now.place, ErrorLocation) - now.place.begin()).name; // Or the monitor.
+    run.culprit = programAt(*run.programs, find(now.place, ErrorLocation) - now.place.begin()).name; // Or a monitor.
   for (std::string &name : failingParts())
     if (name != run.culprit && !is_contained(run.otherCulprits, name))
       run.otherCulprits.push_back(std::move(name));
@@ -557,7 +562,7 @@ Run stuckRunOf(const Network &network, const Lasso &lasso, ArrayRef<std::string>
   run.stateOfLeaves = recorder.state();
   for (Run::Leaf &leaf : recorder.endedBy(Run::Ending::Deadlock).leaves) {
     bool spins = any_of(run.cycle, [&](const Run::Step &step) { return is_contained(step.movers, leaf.name); });
-    // The END of a component that has crashed stands at `or crash`, which is no way out.
+    // A crashed component ends at `or crash`. The chance to crash is not reported as something that it waits for.
     bool isCrash = run.programs && any_of(run.programs->components, [&](const Program &program) {
                      return !leaf.statement.empty() && !program.locations.empty() && program.locations.back().end &&
                             program.locations.back().range.Start == leaf.source.range.Start;

@@ -65,7 +65,8 @@ public:
   /// Ends the trace or the cycle, and returns the number of entries of run().trace. With Run::Detail::Ends, the last
   /// steps are described only now, so it must be called before the run is read.
   size_t finishPart();
-  /// Describes the steps of a log from `at` to the position `end`, as Run::Omission::marks get them, and advances `at`.
+  /// Describes the steps of a log from `at` up to position `end`, and advances `at`. The result has the form that the
+  /// callbacks in Run::Omission::marks expect.
   static Run pieceOf(const StepLog &log, StepLog::Checkpoint &at, size_t end);
   /// Truncates the run to its first `steps` steps, in time linear in that number.
   void goBack(size_t steps);
@@ -86,7 +87,8 @@ private:
     ConcreteState before;
   };
 
-  /// The steps that are not described yet, with the components, transitions and variables that they involve.
+  /// The middle of a long run: the steps that are only logged, and the components, transitions and variables that they
+  /// involve.
   struct Middle {
     StepLog log;
     StepLog::Checkpoint older, newer;
@@ -97,7 +99,7 @@ private:
 
   /// Returns whether the next step is only logged, and prepares `middle` if so.
   bool logsNextStep();
-  /// Takes a step of the programs that is only logged.
+  /// Takes a step of the programs and logs it, without describing it.
   void pass(const SystemStep &step, ConcreteState after);
   Run::Step summaryOf(Middle omitted) const;
   void addFromLog(const StepLog &log, StepLog::Checkpoint &at, size_t end);
@@ -123,7 +125,8 @@ private:
   std::map<Place, std::vector<SystemStep>> stepsAt;
 };
 
-/// Describes what an enabled constraint of the monitor of an invariant or target says about the recorder's state.
+/// Evaluates the condition of an invariant or target in the recorder's state. `constraint` is the enabled transition of
+/// the monitor that tests the condition.
 Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder);
 
 /// These implement runOf() for a system with ProgramAction::choices, which they expand into copies, as a Recorder

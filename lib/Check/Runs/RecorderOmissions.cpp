@@ -15,7 +15,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// At least so many steps are described at each end. SARIF shows 500 of them, and text 100 rows of several steps each.
+/// The minimum number of steps that are described at each end of a run. SARIF shows 500 steps, and the text report
+/// shows 100 rows of several steps each.
 static constexpr size_t DescribedAtEachEnd = 1000;
 
 bool Recorder::logsNextStep() {
@@ -38,7 +39,7 @@ void Recorder::pass(const SystemStep &step, ConcreteState after) {
   now = std::move(after);
 }
 
-/// The recorder is in the state behind the omitted steps.
+/// Returns the summary step for the omitted steps. The recorder must be in the state after them.
 Run::Step Recorder::summaryOf(Middle omitted) const {
   Run::Step summary;
   summary.action = "(" + std::to_string(omitted.older.position) + " steps are left out)";

@@ -15,19 +15,19 @@ namespace tenon {
 
 namespace {
 
-/// A row of positions in the trace.
+/// A sequence of positions in the trace.
 using StepOrder = std::vector<size_t>;
 
-/// Which steps of a trace have to come before which others.
+/// The dependencies between the steps of a trace, which any reordering must respect.
 struct Precedence {
-  /// The same for the trace read backwards.
+  /// Returns the dependencies of the reversed trace.
   Precedence reversed() const;
 
-  std::vector<size_t> threads;            ///< For each step, this is the number of the thread that takes it.
-  std::vector<std::vector<size_t>> after; ///< For each step, these are the later ones that depend on it.
+  std::vector<size_t> threads; ///< For each step, the number of the thread that takes it.
+  std::vector<std::vector<size_t>> after; ///< For each step, the later steps that depend on it.
 };
 
-/// Puts the steps into a new order. It always goes on with the thread that can take the most steps in a row.
+/// Reorders the steps greedily, by always continuing with the thread that can take the most steps in a row.
 class GreedyOrder {
 public:
   explicit GreedyOrder(const Precedence &precedence);
@@ -37,7 +37,7 @@ private:
   size_t stretchOf(size_t thread) const;
 
   const Precedence &precedence;
-  std::vector<size_t> unmet;   ///< For each step, so many of the other threads still have to come before it.
+  std::vector<size_t> unmet; ///< For each step, the number of other threads' steps that must still be placed before it.
   std::vector<StepOrder> left; ///< The steps of each thread that are not placed yet, with the next at the back.
 };
 
@@ -68,7 +68,7 @@ size_t GreedyOrder::stretchOf(size_t thread) const {
 StepOrder GreedyOrder::take() && {
   StepOrder order;
   while (order.size() < unmet.size()) {
-    // A thread that can finish never has to be taken up again.
+    // Prefer a thread that can run to its end, since it needs no further context switch.
     auto worth = [&](size_t thread) {
       size_t stretch = stretchOf(thread);
       return std::pair(stretch != 0 && stretch == left[thread].size(), stretch);
@@ -124,7 +124,7 @@ static Precedence precedenceIn(const Run &run, ArrayRef<std::vector<Run::Use>> u
   return precedence;
 }
 
-/// How often the thread changes between the steps that a short trace shows.
+/// Counts the context switches between the steps that a short trace shows.
 static size_t changesOfThread(const StepOrder &order, const Run &run, const Precedence &precedence) {
   std::vector<size_t> threads;
   for (size_t step : order)
@@ -133,7 +133,8 @@ static size_t changesOfThread(const StepOrder &order, const Run &run, const Prec
   return llvm::unique(threads) - threads.begin();
 }
 
-/// A property with conditions reads the states between the steps.
+/// Whether the run's property has conditions on variables. It then reads the intermediate states, which reordering
+/// changes.
 static bool hasWatchedStates(const Run &run) {
   if (!run.programs || !run.programs->monitor || run.programs->monitor->role != Monitor::Role::Property)
     return false;
@@ -142,7 +143,7 @@ static bool hasWatchedStates(const Run &run) {
   });
 }
 
-/// Replays a run in its new order, and says whether each step is possible and uses what it did before.
+/// Replays a reordered run, and checks that each step is enabled and accesses the same variables as before.
 [[maybe_unused]] static bool hasSameUses(const Run &run, const StepOrder &order,
                                          ArrayRef<std::vector<Run::Use>> before) {
   return std::ranges::equal(usesOfSteps(run), order, {}, {}, [&](size_t step) { return before[step]; });
@@ -158,7 +159,7 @@ Run regrouped(Run run) {
     return run;
   const Precedence precedence = precedenceIn(run, uses), mirror = precedence.reversed();
 
-  // The order that the search found comes first, so that it stays unless another one is better.
+  // The original order comes first, so that it wins a tie.
   std::array<StepOrder, 3> orders{StepOrder(run.trace.size()), GreedyOrder(precedence).take(),
                                   GreedyOrder(mirror).take()};
   std::iota(orders[0].begin(), orders[0].end(), 0);

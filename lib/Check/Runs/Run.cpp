@@ -1,4 +1,4 @@
-//===- Run.cpp - Runs in words --------------------------------------------===//
+//===- Run.cpp - Describing runs as text ----------------------------------===//
 
 #include "tenon/Check/Runs/Run.h"
 
@@ -99,7 +99,7 @@ static std::string describeLeaf(const Run::Leaf &leaf) {
                       (leaf.state.empty() || leaf.state == "STOP" || leaf.state == "Stop" ? "" : " in " + leaf.state);
   if (leaf.standing == Run::Leaf::Standing::Stopped)
     return "has stopped" + where;
-  // A few actions are spelled as the steps are.
+  // A short list of actions is spelled as in the trace. A long one is abbreviated.
   std::string offers = leaf.offers.size() > FewOffers ? compactSet(leaf.offers)
                        : leaf.offers.size() == 1      ? leaf.offers.front()
                                                       : "{" + join(leaf.offers, ", ") + "}";
@@ -122,7 +122,7 @@ std::string Run::Condition::describe() const {
          (reads.empty() ? "" : (readsMutex ? ", where " : ", with ") + join(reads, ", "));
 }
 
-/// What follows describeLeaf(), as in `, held by b since step 2`.
+/// Returns the suffix for describeLeaf() that names the holders, as in `, held by b since step 2`.
 static std::string describeHolders(const Run &run, const Run::Leaf &leaf) {
   std::string text;
   for (const Run::Wait &wait : run.waits) {
@@ -155,7 +155,8 @@ static std::string describeWaitCycle(const Run &run, size_t most) {
   return "a cycle, in which each waits for the next: " + join(names, " -> ") + " -> " + names.front();
 }
 
-/// Whether the lines of those who wait for a leaf say all about it. In a cycle, a lock only waits for its release.
+/// Whether a leaf needs no line of its own, because it is a held resource that the waiting threads' lines already
+/// mention. In a wait cycle, a lock merely waits to be released.
 static bool isOnlyHeld(const Run &run, const Run::Leaf &leaf) {
   if (any_of(run.waits, [&](const Run::Wait &wait) { return wait.thread == leaf.name; }))
     return false;
@@ -264,7 +265,8 @@ void locate(Run::Step &step, Lowering &lowering) {
     locate(statement.source, lowering);
 }
 
-/// A function of the library has its variables in the component that calls it, so only their place tells them apart.
+/// Sets Valuation::isInner for the variables of library functions. They belong to the calling component, so only their
+/// source location identifies them.
 static void markInnerVariables(Run &run, const SourceMgr &sources) {
   StringSet<> inner;
   for (const ProgramVariable &variable : run.programs->variables) {
@@ -282,7 +284,7 @@ static void markInnerVariables(Run &run, const SourceMgr &sources) {
     mark(step.values);
 }
 
-/// Gives the steps their lines and the words of the source.
+/// Adds line numbers to the steps, and rewrites their texts in the terms of the source.
 static void locateSteps(Run &run, const SourceMgr &sources) {
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
     for (Run::Statement &statement : step.statements)
@@ -295,7 +297,8 @@ static void locateSteps(Run &run, const SourceMgr &sources) {
   markFaultsOfChannels(run);
 }
 
-/// An argument that fails says little without its call. The action of the step stays, because saved runs name it.
+/// If the run fails in an argument of a call, quotes the whole call instead. Run::Step::action is left unchanged,
+/// because saved runs identify the step by it.
 static void quoteWholeCall(Run &run, const Model &model) {
   SMRange argument = run.failure->source.range, call = callWithArgument(argument, model);
   if (!call.isValid())
@@ -330,7 +333,7 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       locate(run->condition->source, lowering);
       locate(run->condition->partSource, lowering);
     }
-    // A property lets everything happen.
+    // A property never blocks anything, so it is not listed.
     erase_if(run->leaves, [&](const Run::Leaf &leaf) { return isDeclaredProperty(leaf.process, lowering.theModel()); });
     for (Run::Leaf &leaf : run->leaves) {
       if (!leaf.process.empty()) {

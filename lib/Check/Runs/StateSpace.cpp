@@ -24,7 +24,8 @@ namespace tenon {
 
 namespace {
 
-/// The last number of a configuration is the state of the property, which only follows.
+/// The state space of a network of processes. The last number of a configuration is the state of the property, which
+/// only observes.
 class NetworkSpace final : public StateSpace {
 public:
   NetworkSpace(Network source, LtsRef property, const SpaceOptions &options)
@@ -80,7 +81,7 @@ private:
     c.pop_back();
     std::vector<Interpreter::Move> moves = interpreter.moves(c);
     work += (moves.size() + 1) * (1 + c.size() / 6);
-    // The numbers of labels differ between versions of a model, so the edges go by components and their alphabets.
+    // Sort the edges by component and by position in its alphabet, since label IDs differ between versions of a model.
     SmallVector<std::tuple<uint32_t, Action, size_t>, 32> order;
     for (auto [i, move] : enumerate(moves)) {
       const Alphabet &alphabet = network.components[move.movers.front()].lts->alphabet();
@@ -114,7 +115,7 @@ private:
   std::vector<ArrayRef<Mover>> steps{1};
 };
 
-/// Returns the conditions that are left of some guards when their logical operators are taken apart.
+/// Returns the atoms of the transitions' guards: the conditions that remain after splitting at all Boolean operators.
 std::vector<Term> atomsOfGuards(ArrayRef<ProgramTransition> transitions) {
   SetVector<Term> conditions;
   for (const ProgramTransition &transition : transitions)
@@ -130,7 +131,7 @@ std::vector<Term> atomsOfGuards(ArrayRef<ProgramTransition> transitions) {
   return atoms;
 }
 
-/// State 0 chooses the initial values.
+/// The state space of a system with data. State 0 is an extra state whose edges choose the initial values.
 class DataSpace final : public StateSpace {
   using Mover = std::pair<uint32_t, uint32_t>;
 
@@ -256,7 +257,7 @@ private:
         if (isRendezvous(t.action.message.get()) ||
             (!t.memories.empty() && !t.action.communicates() && system.visible(t.action.label) == LabelTable::Tau))
           accesses.insert(&t.action);
-      // An operation that nobody calls has no transitions.
+      // Take the operations from the channels, because one that nobody calls has no transitions.
       if (provides)
         calls.insert(component.channels.begin(), component.channels.end());
     }
@@ -293,7 +294,7 @@ private:
           crashes.insert(t.action.label);
   }
 
-  /// Where several threads use a channel, only the step tells which of them take part.
+  /// Passes an edge to the observer. Its movers are taken from the step, because several threads may use one channel.
   void observe(const SystemStep &step, StepObserver::Evaluator valueOf, Edge &edge) {
     edge.movers = 0;
     for (uint32_t component : make_first_range(step.movers))
@@ -309,7 +310,7 @@ private:
     return !hasVaried.empty() && hasVaried.find_first_in(layout.offset(id), layout.offset(id) + layout.size(id)) >= 0;
   }
 
-  /// The variables of providers that differ in two rows.
+  /// Returns the variables of providers whose values differ between two packed states.
   std::vector<VariableId> changedIn(ArrayRef<int64_t> one, ArrayRef<int64_t> other) const {
     std::vector<VariableId> changed;
     for (auto [id, variable] : enumerate(system.variables))
@@ -319,12 +320,13 @@ private:
     return changed;
   }
 
-  /// What all edges of the same transitions have in common.
+  /// The cached data that is common to all edges with the same transitions.
   struct KnownStep {
     SmallVector<Mover, 2> movers = {};
-    Edge edge = {};                                          ///< It has no target and no label.
-    bool isSilent = false;                                   ///< Its label is tau.
-    std::map<SmallVector<Rational, 2>, LabelId> labels = {}; ///< By the delivery and the values of the message.
+    Edge edge = {}; ///< The template for these edges, without a target or a label.
+    bool isSilent = false; ///< True if the label is tau.
+    /// The labels, keyed by the delivery and the message's values.
+    std::map<SmallVector<Rational, 2>, LabelId> labels = {};
   };
 
   KnownStep &knownStep(const ProgramAction &action, const SystemStep &step) {
@@ -342,7 +344,8 @@ private:
     return known;
   }
 
-  /// A step that the bound cuts is a silent loop, so it only keeps its state from being a deadlock.
+  /// Returns the edge for a step. A step that exceeds the bound becomes a silent self-loop, which only keeps its state
+  /// from being a deadlock.
   Edge edgeOf(const ProgramAction &action, const SystemStep &step, ArrayRef<DataValue> message, StateId target) {
     work += packed ? EdgeWork : 8 * EdgeWork;
     KnownStep &known = knownStep(action, step);
@@ -373,7 +376,8 @@ private:
     return values;
   }
 
-  /// `n = 1 by t[0]`, or tau if the step has changed nothing. A shared channel shows its messages, as in a trace.
+  /// Returns a label that describes a step's stores, such as `n = 1 by t[0]`, or tau if nothing has changed. A shared
+  /// channel is shown by its messages, as in a trace.
   LabelId storesOf(const Edge &edge, ArrayRef<int64_t> before) {
     std::vector<int64_t> after = packed->row(edge.target - 1);
     std::vector<std::string> stores;
@@ -392,7 +396,7 @@ private:
                           : labels->intern(join(stores, " and ") + " by " + threads[countr_zero(edge.movers)]);
   }
 
-  /// Where the environment has few choices, all are taken, on packed states.
+  /// Expands a state on the packed representation, trying all inputs. Used if the environment has few choices.
   Extent expandPacked(StateId state, std::vector<Edge> &found) {
     auto numbered = [&](uint32_t own) {
       while (violates.size() <= own)
@@ -467,20 +471,21 @@ private:
   bool showsHidden, showsStores;
   std::shared_ptr<StepObserver> observer;
   DenseSet<LabelId> crashes;
-  std::deque<KnownStep> steps{1}; ///< The first one chooses the initial values.
+  std::deque<KnownStep> steps{1}; ///< Entry 0 is the step that chooses the initial values.
   DenseMap<ArrayRef<Mover>, uint32_t> stepNumbers;
 
-  std::vector<uint64_t> bitOf, providerBit; ///< They are 0 for a component that is no thread, or no provider.
+  /// Each component's bit in masks of threads and of providers, or 0 if it has none.
+  std::vector<uint64_t> bitOf, providerBit;
   DenseMap<const ProgramAction *, uint32_t> ownerOf;
-  DenseMap<LabelId, uint64_t> sharers;      ///< These threads have an action that is not quiet.
-  DenseSet<const ProgramAction *> accesses; ///< These use shared variables, and show nothing.
+  DenseMap<LabelId, uint64_t> sharers; ///< For each action that is not quiet, a mask of the threads that have it.
+  DenseSet<const ProgramAction *> accesses; ///< The actions that access shared variables and have no visible label.
   std::optional<FiniteStates> packed;
-  std::optional<ConcreteStates> concrete; ///< It serves where the states cannot be packed.
-  BitVector violates;                     ///< By the number of a packed state.
+  std::optional<ConcreteStates> concrete; ///< Used instead of `packed` if the states cannot be packed.
+  BitVector violates; ///< For each packed state, whether it is a violation.
   std::vector<int64_t> firstRow;
   BitVector hasVaried;
-  std::vector<Term> atoms;        ///< Those of the invariant.
-  std::vector<BitVector> visited; ///< It has the locations of each component.
+  std::vector<Term> atoms; ///< The atoms of the monitored invariant.
+  std::vector<BitVector> visited; ///< For each component, the locations that have been reached.
 };
 
 std::optional<ProgramSystem> watchedSystem(const SystemModel &model, StringRef property, Lowering &lowering) {
@@ -596,9 +601,9 @@ void closeUnderSilentSteps(StateSpace &space, std::vector<StateId> &states) {
 }
 
 static bool followsBadRun(StateSpace &space, const BadRun &run, bool keepsTurns, uint64_t maxWork) {
-  // The search goes deep and puts silent steps off, since most orders of these end alike.
+  // Search depth first and postpone silent steps, since most of their interleavings lead to the same state.
   uint64_t limit = space.work + maxWork;
-  using Position = std::tuple<uint64_t, size_t, size_t>; // It has a state, and the steps and turns that are done.
+  using Position = std::tuple<uint64_t, size_t, size_t>; // A state, and how many of the run's steps and turns are done.
   DenseSet<Position> seen;
   for (std::vector<Position> pending{{0, 0, 0}}; !pending.empty() && space.work + seen.size() <= limit;) {
     auto [state, done, turns] = pending.back();

@@ -15,20 +15,20 @@ struct StepLog {
     Configuration states;
     ConcreteState now;
     size_t position = 0;
-    size_t word = 0; ///< Where the next step begins in `inNetwork`.
+    size_t word = 0; ///< The index in `inNetwork` at which the next step begins.
   };
 
   void append(const Step &step);
-  /// Returns the step of the network that begins at `word`, and advances that to the next one.
+  /// Decodes the network step that begins at index `word` of `inNetwork`, and advances `word` to the next step.
   Step read(size_t &word) const;
 
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
   Checkpoint start;
-  /// For each step of the network: its two labels, the number of participants, and then each participant with its
-  /// target.
+  /// The encoded steps of the network. Each has its two labels, the number of participants, and then each participant
+  /// with its target state.
   std::vector<uint32_t> inNetwork = {};
-  InternedVector<SystemStep> steps = {};   ///< Empty if there is a network.
+  InternedVector<SystemStep> steps = {}; ///< The steps of the programs. Empty if there is a network.
   InternedVector<ConcreteMove> moves = {}; ///< One entry for each step, which is empty if no program moves.
 };
 

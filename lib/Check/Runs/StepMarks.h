@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-// locate() calls these for a run with programs, while the source is still there.
+// locate() calls these functions for a run with programs, while the source text is still in memory.
 
 /// Gives steps the text of the source where their labels differ from it: `jobs?j` for `jobs.out!1`, and
 /// `Guest[0].arrive` for `Guest.0.arrive`.

@@ -1,4 +1,4 @@
-//===- StepUses.cpp - What the steps of a run read and change -------------===//
+//===- StepUses.cpp - The variables that steps read and write -------------===//
 
 #include "tenon/Check/Runs/StepUses.h"
 
@@ -15,7 +15,7 @@ namespace tenon {
 
 namespace {
 
-/// Collects what one step of a model uses. A store to an element that changes nothing counts as a read.
+/// Collects the reads and writes of one step of a model. A store that leaves an element unchanged counts as a read.
 class UseFinder {
 public:
   UseFinder(const ProgramSystem &system, const ConcreteState &state) : system(system), state(state) {}
@@ -38,7 +38,7 @@ private:
 
 } // namespace
 
-/// An index that the state before the step does not determine stands for all elements.
+/// Evaluates an array index in the state before the step. Returns Run::Use::All if that state does not determine it.
 uint32_t UseFinder::elementAt(Term index) const {
   if (!index->freeIndices().empty() ||
       any_of(variablesOf(index), [&](VariableId id) { return id >= system.variables.size(); }))
@@ -49,7 +49,7 @@ uint32_t UseFinder::elementAt(Term index) const {
   return static_cast<uint32_t>(static_cast<int64_t>(std::min(value, DynamicAPInt(Run::Use::All))));
 }
 
-/// If the term is an array, only this element of it is needed.
+/// Records the reads of a term. If the term is an array, only `element` of it is read.
 void UseFinder::addTerm(Term term, uint32_t element) {
   if (!seenTerms.insert({term, element}).second)
     return;
@@ -62,7 +62,8 @@ void UseFinder::addTerm(Term term, uint32_t element) {
   }
 }
 
-/// The new value of an array names the old one also for the elements that stay.
+/// Records the uses of the new value of an array. The term mentions the old array for the unchanged elements, which is
+/// not a read.
 void UseFinder::addStored(VariableId array, Term value) {
   if (!seenStores.insert({array, value}).second || (value->op() == TermOp::Variable && value->variable() == array))
     return;
@@ -111,9 +112,9 @@ void UseFinder::addChanges(const ConcreteState &after) {
     for (uint32_t element = 0; element < after.values[id].elements.size(); ++element)
       if (state.values[id].elements[element] != after.values[id].elements[element])
         changed.push_back(element);
-    // A step that changes several elements may be shown with the whole array.
+    // A step that changes several elements uses the whole array, because the trace may show all of it.
     uses.insert({id, changed.size() == 1 ? changed.front() : Run::Use::All, /*isChange=*/true});
-    // In another order, the steps could pass the bound.
+    // The step also reads the bound, since another order of the steps could exceed it.
     if (is_contained(bounded, id))
       addTerm(system.bound);
   }
@@ -126,7 +127,8 @@ std::string threadOf(const Run::Step &step) {
   return step.movers.empty() ? "" : step.movers.front();
 }
 
-/// A trace shows a list, an option or a union as one value, so a use of any of its parts is one of the whole.
+/// Widens a use to the whole value that a trace shows. For example, using a part of a list, option or union uses all of
+/// it.
 static Run::Use useOfShownValue(Run::Use use, const DeclaredVariables &declared) {
   const DeclaredVariable *variable = declared.find(use.object);
   if (!variable)

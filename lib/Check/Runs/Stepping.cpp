@@ -44,7 +44,8 @@ void noteShownValue(const Valuation &value, json::Object &shownValues) {
   (*texts.getAsObject())[utf8(plain)] = utf8(shown);
 }
 
-/// The rule of rest, as conditions of which each lists components with the states that meet it.
+/// Encodes the network's RestRule, which says where it may stop without a deadlock. All conditions must hold. Each
+/// lists components with some of their states, and holds if one component is in such a state.
 static json::Array restConditionsOf(const Network &network) {
   RestRule rule = network.restRule();
   auto statesOf = [&](size_t number, unsigned standings) -> json::Value {
@@ -84,12 +85,12 @@ json::Value steppingJson(const Network &network) {
 namespace {
 
 struct TableStep {
-  uint32_t label; ///< Its position among the `labels` of the table.
+  uint32_t label; ///< The index of the step in the table's `labels`.
   StateId target;
 };
 
-/// A violation is a state like any other here, because the page shows its values. The first states are all initial.
-/// Work is counted in steps.
+/// The state graph that the HTML page steps through. A violation is an ordinary state here, because the page shows its
+/// values. The initial states have the lowest numbers. Work is counted in steps.
 class SteppingTable final : public LazyGraph<TableStep> {
 public:
   SteppingTable(const ProgramSystem &source, ArrayRef<Watcher> watchers)
@@ -165,14 +166,16 @@ public:
 private:
   static constexpr uint64_t MaxStates = 5000, MaxSteps = 10 * MaxStates, MaxChoices = 1000, PollInterval = 128;
 
-  /// A state of the table is one of the system, and where each watcher is.
+  /// A state of the table: a state of the system, and the states of each watcher.
   using Node = std::pair<uint32_t, std::vector<Watcher::Standing>>;
 
   using Unpacked = FiniteStates::UnstoredState;
-  /// Most steps are like an earlier one. What is slow to work out is remembered by the numbers that it depends on.
+  /// A cache key. Most steps resemble an earlier one, so expensive results are cached by the numbers that they depend
+  /// on.
   using Numbers = SmallVector<int64_t, 16>;
 
-  /// Adds a monitor that never moves but has the terms of all watchers, so that states keep the values that they read.
+  /// Adds a monitor that never moves but reads all variables that the watchers read. This keeps those variables live in
+  /// the states.
   static ProgramSystem keepingWatched(ProgramSystem system, ArrayRef<Watcher> watchers) {
     if (watchers.empty())
       return system;
@@ -227,7 +230,7 @@ private:
     return concrete;
   }
 
-  /// Returns the plain text of a variable's value, and notes what people are shown for it.
+  /// Returns the plain text of a variable's value, and records its user-visible form.
   std::string noteValue(VariableId id, const Unpacked &state) {
     Valuation value = valuationOf(system, id, layout.valueOf(id, state.row));
     noteShownValue(value, shownValues);
@@ -267,7 +270,8 @@ private:
                         {"exchange", exchangeOf(system, step, {state.place, concreteOf(state).values}, message)}};
   }
 
-  /// The variables that sharedReadsOf() depends on. Any of those that are read may be part of an index.
+  /// Returns the variables that sharedReadsOf() depends on. If an array is reported, that is every variable read, since
+  /// any may be part of an index.
   std::vector<VariableId> variablesOfLabel(const ProgramAction &access) const {
     std::vector<VariableId> read = access.variablesRead();
     if (none_of(read, [&](VariableId id) {
@@ -277,7 +281,8 @@ private:
     return read;
   }
 
-  /// Steps read alike if the same transitions pass the same values, and those with shared variables read the same.
+  /// Returns the index of a step's label. Two steps share a label if they take the same transitions, pass the same
+  /// values and read the same shared values.
   uint32_t labelOf(const SystemStep &step, const FiniteStates::Successor &successor, const Unpacked &state) {
     std::vector<DataValue> message;
     for (Term value : successor.message)
@@ -300,7 +305,7 @@ private:
     auto [known, isNew] = labelNumbers.try_emplace({std::move(key), std::move(values)}, labels.size());
     if (!isNew)
       return known->second;
-    // A label tells only a few of the values that are read, so many keys have the same.
+    // Merge equal labels. A label shows only a few of the values read, so many keys give the same one.
     json::Value label = describe(step, message, successor.inputs, state);
     std::string text;
     raw_string_ostream(text) << static_cast<int>(step.delivery) << label;
@@ -310,7 +315,7 @@ private:
     return known->second = same->second;
   }
 
-  /// Where the watchers are after a step with this label.
+  /// Returns the states of the watchers after a step with this label.
   const std::vector<Watcher::Standing> &follow(const Node &node, const Unpacked &state, uint32_t label,
                                                const SystemStep &step, const FiniteStates::Successor &successor) {
     if (watchers.empty())
@@ -358,7 +363,7 @@ private:
       found.push_back({label, numberOf(successor.state, follow(node, state, label, step, successor))});
     });
     if (!isWhole || states.hasOverflowed()) {
-      found.clear(); // The page lists all steps of a state or none.
+      found.clear(); // The page lists either all steps of a state or none.
       return Extent::Cut;
     }
     work += found.size();
@@ -368,7 +373,7 @@ private:
   bool isAtRest(StateId number) override { return rest.contains(states.place(nodeOf(number).first)); }
 
   const ProgramSystem system;
-  size_t width; ///< How many of its programs the page knows.
+  size_t width; ///< The number of programs that the page shows, without the added monitor.
   ArrayRef<Watcher> watchers;
   PlacesOfRest rest{system};
   FiniteStates states;

@@ -38,7 +38,7 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
                     : holdsIn(recorder.state(), constraint.action.defined) ? Outcome::Fails
                                                                            : Outcome::Undefined;
   Run::Condition condition{outcome, quoteOf(constraint.range), {}, {constraint.range}};
-  if (constraint.breach) // Its reason needs the state before the step.
+  if (constraint.breach) // An invariant with `old` needs the previous state, so breachOf() explains it.
     return condition;
   std::vector<Valuation> all = recorder.values();
   std::vector<VariableId> read = constraint.action.variablesRead();
@@ -57,7 +57,7 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
   return condition;
 }
 
-/// Why the last step breaks an invariant with `old`.
+/// Explains why the last step violates an invariant with `old`.
 static Run::Condition breachOf(const Monitor &monitor, const ProgramTransition &test, ArrayRef<Valuation> before,
                                const Recorder &recorder) {
   Run::Condition condition = conditionOf(monitor, test, recorder);
@@ -79,7 +79,8 @@ static Run::Condition breachOf(const Monitor &monitor, const ProgramTransition &
   return condition;
 }
 
-/// A recorder in whose state the variables of a test have the values that a cut step would give them.
+/// Returns a recorder for evaluating `test` after a move that exceeds the bound. In its state, the variables of `test`
+/// have the values that the move would give them without the bound.
 static Recorder recorderAfterCut(const Recorder &before, const ConcreteMove &move, Term test) {
   ProgramSystem unbounded = *before.run().programs;
   unbounded.bound = nullptr;
@@ -96,7 +97,7 @@ Run::Detail detailOf(const Run &run) {
   return hasOmissions(run) ? Run::Detail::Ends : Run::Detail::Whole;
 }
 
-/// Adds the step of the recorder's system that makes this move, and returns whether the bound cuts it.
+/// Adds the step that makes this move to the recorder. Returns whether the step exceeds the bound.
 static bool addMove(Recorder &recorder, const ConcreteMove &move, std::map<Place, std::vector<SystemStep>> &stepsAt) {
   constexpr size_t KeptPlaces = 1000;
   if (stepsAt.size() > KeptPlaces)
@@ -130,7 +131,8 @@ Run unwatchedRun(const ProgramSystem &watched, ArrayRef<Valuation> initialValues
   std::optional<Run::Condition> condition;
   const Monitor *monitor = watched.monitor ? &*watched.monitor : nullptr;
   for (const ConcreteMove &watchedMove : moves) {
-    // The search may have gone on to ERROR from a state in which the invariant was false already.
+    // Stop at the first state in which the invariant is false. The search may have taken more steps before reaching
+    // ERROR.
     for (const ProgramTransition &test : monitor && monitor->role == Monitor::Role::Invariant
                                              ? ArrayRef(monitor->program.transitions)
                                              : ArrayRef<ProgramTransition>())

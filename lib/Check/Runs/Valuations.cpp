@@ -15,10 +15,10 @@ namespace tenon {
 
 namespace {
 
-/// So many values are taken in at a glance.
+/// The number of values that a reader can take in at a glance.
 constexpr size_t FewItems = 8;
 
-/// A variable as a row of items, each of which is one value or one set.
+/// Presents a variable as a sequence of items, each of which is one scalar or one set.
 class Items {
 public:
   explicit Items(const Valuation &whole) : whole(whole) {}
@@ -65,7 +65,7 @@ public:
     return "{" + join(parts, ", ") + "}";
   }
 
-  /// As in `all 0 but {[1][2] = 5}`.
+  /// Returns a text that lists only the items that differ from the most common one, as in `all 0 but {[1][2] = 5}`.
   std::string sparse() const {
     StringMap<size_t> counts;
     std::string usual = text(0);
@@ -79,7 +79,8 @@ public:
     return "all " + usual + (others.empty() ? "" : " but {" + join(others, ", ") + "}");
   }
 
-  /// A set that has changed in several members is shown whole if that is shorter.
+  /// Describes the changes to a set, as in `s += 3`. If several members have changed, shows the whole set if that is
+  /// shorter.
   std::vector<std::string> changesOfSet(size_t item, const DataValue &before) const {
     std::vector<std::string> texts;
     ArrayRef<Rational> now = in(whole.value, item), old = in(before, item);
@@ -107,7 +108,7 @@ Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue valu
   if (result.written && isHiddenMember(*result.written)) {
     result.isInner = true;
   } else if (auto outer = result.written ? stepsToPrimitive(*result.written) : std::nullopt) {
-    // The member that people see goes by the name of its primitive.
+    // Show the visible member of a library primitive under the name of the primitive itself.
     auto shown = std::make_shared<ColumnPath>(*result.written);
     shown->steps.erase(shown->steps.begin() + std::ssize(*outer));
     result.written = shown;
@@ -155,7 +156,7 @@ std::vector<std::string> Valuation::changes() const {
   return held;
 }
 
-/// The whole variable stands for texts about many of its items, or all of them, if it is shorter.
+/// Returns `texts`, or one text for the whole variable if that is shorter and `texts` cover many or all of its items.
 static std::vector<std::string> orWhole(const Valuation &valuation, std::vector<std::string> texts) {
   if (texts.size() < std::clamp<size_t>(Items(valuation).size(), 2, FewItems) || valuation.written->isMutex)
     return texts;
@@ -200,7 +201,7 @@ std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInn
       continue;
     if (value.filled)
       value.value.elements.edit().resize(*value.filled);
-    // Variables of different blocks can have one name.
+    // Variables of different blocks can have the same name. The later one is prefixed with "another".
     bool isNamesake = value.written && !names.insert(value.shownName()).second;
     for (const std::string &text : value.changes())
       if (!isNamesake || !is_contained(parts, text))

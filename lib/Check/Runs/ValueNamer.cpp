@@ -1,4 +1,4 @@
-//===- ValueNamer.cpp - Values with the names of their parts --------------===//
+//===- ValueNamer.cpp - Printing values with their member names -----------===//
 
 #include "tenon/Check/Runs/ValueNamer.h"
 
@@ -14,12 +14,12 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether a column says all about such a cell.
+/// Whether a cell is a scalar or a set of scalars, which prints without member names.
 static bool needsNoNames(DataType cell) {
   return cell.isScalar() || (cell.is(DataType::Kind::Set) && cell.element().isScalar());
 }
 
-/// The whole value. If most elements of an array are equal, only the others are listed.
+/// Returns the text of a whole value. If most elements of an array are equal, only the others are listed.
 static std::string shortNamedText(DataType type, ArrayRef<Rational> value) {
   std::string whole = namedTextOf(type, value);
   if (!type.isArray())
@@ -42,7 +42,8 @@ static std::string shortNamedText(DataType type, ArrayRef<Rational> value) {
   return sparse.size() < whole.size() ? sparse : whole;
 }
 
-/// Says what went and came. There is nothing if that would not tell the new order.
+/// Describes the removed and added members of a container, as in `s -= 1`. The result is empty if that would not
+/// determine the new order of the members.
 static std::vector<std::string> describeMembers(const std::string &name, DataType element,
                                                 const ContainerMembers &before, const ContainerMembers &after) {
   MemberChanges changes(before, after);
@@ -66,12 +67,12 @@ static std::vector<std::string> describeMembers(const std::string &name, DataTyp
 
 namespace {
 
-/// What one step does to one variable.
+/// The change that one step makes to one variable.
 struct VariableChange {
   std::vector<std::string> describe(const std::string &name, DataType type, uint64_t offset) const;
 
   std::vector<Rational> before, after = {};
-  std::vector<uint64_t> assigned = {}; ///< These scalars are shown even if they keep their values.
+  std::vector<uint64_t> assigned = {}; ///< The scalars that are shown even if their values do not change.
   Valuation *shown = nullptr;
 };
 
@@ -101,7 +102,7 @@ std::vector<std::string> VariableChange::describe(const std::string &name, DataT
   }
   if (texts.empty() && (isRecord || type.isArray()) && holdsPrimitive(type)) // Only hidden members have changed.
     return {};
-  // The statement says what a channel gets or gives, so its queue is shown whole.
+  // Show a channel's queue whole, since the statement already says which message is sent or received.
   if (std::optional<ContainerMembers> members = membersOfValue(type, now); members && !type.is(DataType::Kind::Queue))
     texts = describeMembers(name, type.element(), *membersOfValue(type, old), *members);
   bool isReplaced = isRecord && changedParts > 1 && changedParts == type.partCount();
@@ -118,7 +119,8 @@ ValueNamer::ValueNamer(const Run &run) : programs(run.programs), declared(*progr
   }
 }
 
-/// The first value of each buffer stands for all its messages, as in `jobs = [1, 2]`.
+/// Sets the text of each buffer's first valuation to all its messages, as in `jobs = [1, 2]`, and hides its other
+/// valuations.
 void ValueNamer::nameBuffers(MutableArrayRef<Valuation> values, ArrayRef<DataValue> state, bool withEmpty) const {
   DenseSet<uint32_t> named;
   for (Valuation &value : values) {
@@ -148,7 +150,7 @@ void ValueNamer::nameState(MutableArrayRef<Valuation> values) const {
     std::vector<Rational> value = variable.valueIn(state);
     if (isChosen)
       values[variable.columns.front()].isInner = true;
-    else if (variable.type.innermost().is(DataType::Kind::Queue)) // An empty one is left out.
+    else if (variable.type.innermost().is(DataType::Kind::Queue)) // An empty queue is omitted.
       texts = VariableChange{variable.type.leastValue(), value}.describe(variable.root, variable.type, 0);
     else
       texts = {variable.owner + variable.root + " = " + shortNamedText(variable.type, value)};
@@ -181,7 +183,7 @@ static bool someNeedNames(ArrayRef<VariableElement> elements, const DeclaredVari
 
 void ValueNamer::nameStep(Run::Step &step) {
   if (someNeedNames(step.readElements, declared)) {
-    // A whole container would hide the values that matter.
+    // Omit containers and queues, because their long texts would bury the values that matter.
     std::vector<VariableElement> elements = step.readElements;
     llvm::erase_if(elements, [&](VariableElement one) {
       DataType type = declared.find(one.first) ? declared.cellOf(one).type : DataType();
@@ -207,7 +209,7 @@ void ValueNamer::nameStep(Run::Step &step) {
   nameBuffers(step.values, now, /*withEmpty=*/true);
   for (auto &[variable, change] : changes) {
     change.after = variable->valueIn(now);
-    // The name of a step and its arguments say what it has chosen.
+    // Show a chosen value as `with x = ...`, unless the step's name and arguments already show it.
     if (!programs->variables[variable->columns.front()].written->isChosen)
       change.shown->named = change.describe(variable->owner + variable->root, variable->type, 0);
     else if (step.inPrograms.movers.empty() ||

@@ -1,4 +1,4 @@
-//===- ValueSampler.cpp - The values that are tried -----------------------===//
+//===- ValueSampler.cpp - Sampling inputs and initial values --------------===//
 
 #include "tenon/Check/Runs/ValueSampler.h"
 
@@ -20,7 +20,7 @@ ValueSampler::ValueSampler(ArrayRef<Rational> numbers, uint64_t maxWhole)
   for (const Rational &number : numbers)
     for (int64_t offset : {-1, 0, 1}) {
       samples.emplace_back(number.numerator / number.denominator + offset);
-      // Terms hold `x - 4` as a sum with -4, and its sign changes at 4.
+      // Also sample the absolute value: `x - 4` is stored as `x + -4`, but changes its sign at 4.
       samples.emplace_back(abs(number.numerator) / number.denominator + offset);
     }
   sortFromZero(samples);
@@ -34,10 +34,10 @@ std::vector<DataValue> ValueSampler::samplesFor(const StepInput &input, TermCont
     fitting.push_back(sort.kind == SortKind::Bool ? Rational(DynamicAPInt(number.numerator > 0))
                       : input.low                 ? std::clamp(number, *input.low, *input.high)
                                                   : terms.number(sort, number)->constant());
-  // The numbers of the model may all lie on one side of a range, which would then have a single value.
+  // Add both ends of the range. Otherwise all samples may be clamped to the same value.
   if (input.low && sort.kind != SortKind::Bool)
     fitting.insert(fitting.end(), {*input.low, *input.high});
-  // Sums of bit vectors wrap around at their greatest value.
+  // Add the greatest bit vector, where sums wrap around.
   if (sort.kind == SortKind::Bits)
     fitting.push_back(terms.number(sort, Rational(DynamicAPInt(-1)))->constant());
   sortFromZero(fitting);

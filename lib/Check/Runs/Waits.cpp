@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The parties of a step, each with its state afterwards. Run::programs comes before Run::network.
+/// Returns the parties of a step, each with its state after the step. Uses Run::programs if the run has them, and
+/// otherwise Run::network.
 static SmallVector<std::pair<uint32_t, uint32_t>, 2> arrivalsIn(const Run &run, const Run::Step &step) {
   SmallVector<std::pair<uint32_t, uint32_t>, 2> arrivals;
   if (!run.programs) {
@@ -104,7 +105,8 @@ std::vector<Run::Wait::Holder> ResourceLedger::holders(const Parties &parties,
   return found;
 }
 
-/// The shortest cycle through the first wait that lies on one. A thread waits for itself only as the sole holder.
+/// Returns the shortest wait-for cycle through the first wait that lies on any cycle. A thread counts as waiting for
+/// itself only if it is the sole holder.
 static std::vector<size_t> cycleAmong(ArrayRef<Run::Wait> waits) {
   StringMap<std::vector<size_t>> waitsOf;
   for (size_t i = 0; i < waits.size(); ++i)
@@ -129,7 +131,8 @@ static std::vector<size_t> cycleAmong(ArrayRef<Run::Wait> waits) {
   return {};
 }
 
-/// Several variables or actions of one thing may block one statement.
+/// Adds a wait, or merges its holders into an equal one. Several variables or actions of one resource may block the
+/// same statement.
 static void addWait(std::vector<Run::Wait> &waits, const Run::Wait &wait) {
   auto same = find_if(waits, [&](const Run::Wait &other) {
     return other.statement == wait.statement && other.thread == wait.thread && other.resource == wait.resource;

@@ -24,7 +24,8 @@ class Model;
 /// searched.
 void findWaits(Run &run, const Model &model);
 
-/// The programs of a run, or else the components of its network, with what each has done.
+/// The participants of a run, with the steps that each has taken. These are its programs, or else the components of its
+/// network.
 struct Parties {
   struct Party {
     std::string name;
@@ -64,8 +65,8 @@ public:
 
 private:
   std::vector<Entry> open;
-  std::vector<std::optional<uint32_t>> donors; ///< The parties that released something that nobody had acquired.
-  bool isSignal = false;                       ///< True if a donor acquired the resource later, as at a barrier.
+  std::vector<std::optional<uint32_t>> donors; ///< The parties that released the resource while nobody held it.
+  bool isSignal = false; ///< True if such a party acquired the resource later, as at a barrier. It is then no lock.
 };
 
 /// Finds the waits for variables, such as a mutex, a provider's variable or a flag (HeldValues.cpp).

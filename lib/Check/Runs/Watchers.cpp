@@ -22,7 +22,7 @@ static ConcreteState withMonitorAt(ConcreteState state, Location location) {
   return state;
 }
 
-/// Adds where the monitor gets if it joins the move by one of its transitions.
+/// Adds to `reached` each location that the monitor can reach by joining the move with one of its transitions.
 static void addJoined(const ProgramSystem &system, const ConcreteState &state, ConcreteMove move,
                       Watcher::Standing &reached) {
   const Program &monitor = system.monitor->program;
@@ -35,7 +35,7 @@ static void addJoined(const ProgramSystem &system, const ConcreteState &state, C
   }
 }
 
-/// Adds where the watcher gets by itself.
+/// Returns the closure of a watcher's states under its own silent steps.
 static Watcher::Standing closureOf(Watcher::Standing standing, const Watcher &watcher, const ConcreteState &state) {
   for (size_t next = 0; next < standing.size(); ++next) {
     if (standing[next] == ErrorState)
@@ -97,8 +97,8 @@ static TemporalFormulaRef formulaOf(TemporalFormula::Op op, TemporalFormulaRef l
       TemporalFormula{.op = op, .labels = {}, .lhs = std::move(lhs), .rhs = std::move(rhs)});
 }
 
-/// Weakens a formula to a safety formula, by dropping each promise that something happens eventually. Null means that
-/// nothing is left. It stands for true, or for false in a part that `isNegated`.
+/// Weakens a formula to a safety formula, by dropping each requirement that something happens eventually. Returns null
+/// if nothing is left, which means true, or false if `isNegated` is set.
 static TemporalFormulaRef safetyPartOf(const TemporalFormulaRef &formula, bool isNegated = false) {
   using enum TemporalFormula::Op;
   TemporalFormula::Op op = formula->op;
@@ -130,7 +130,7 @@ static bool fitsVariables(const TemporalFormula &formula, const SystemModel *sys
          (!formula.rhs || fitsVariables(*formula.rhs, system, lowering));
 }
 
-/// A safety formula as a property process, or null if it is none.
+/// Converts a safety formula over actions to a property process. Returns null for any other formula.
 static LtsRef formulaAsProperty(const TemporalFormula &formula, const Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (looksAtVariables(formula, model) || !isSafety(model, formula))
@@ -139,7 +139,7 @@ static LtsRef formulaAsProperty(const TemporalFormula &formula, const Lowering &
   return monitor ? asProperty(*monitor) : nullptr;
 }
 
-/// `assertion` is null if the name is that of a property or an observer.
+/// Creates the watcher for a requirement, if possible. `assertion` is null if `name` is a property or an observer.
 static std::optional<Watcher> watcherOf(StringRef name, const AssertionModel *assertion, StringRef system,
                                         Lowering &lowering, ConstraintReading reading) {
   const Model &model = lowering.theModel();
@@ -164,7 +164,7 @@ static std::optional<Watcher> watcherOf(StringRef name, const AssertionModel *as
   return Watcher{name.str(), std::make_shared<const ProgramSystem>(std::move(*programs))};
 }
 
-/// The part of the named formula that a finite run of the system can violate, if there is one.
+/// Returns the safety part of the named formula, which a finite run of the system can violate, if there is one.
 static std::optional<AssertionModel> safetyClaimOf(StringRef name, StringRef system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const AssertionModel *assertion = model.findAssertion(name);
@@ -194,7 +194,7 @@ std::vector<Watcher> watchersOf(StringRef system, Lowering &lowering, Constraint
   for (const AssertionModel &assertion : model.assertions)
     if (model.goals.empty() && model.specs.empty() && !assertion.constraint)
       names.insert(assertion.name.text);
-  // A mistake in a property is for the check to report, and keeps nobody from stepping.
+  // Errors in a property are dropped here. The check reports them, and they should not prevent stepping.
   size_t mark = diagnostics.all().size();
   std::vector<Watcher> watchers;
   for (StringRef name : names) {

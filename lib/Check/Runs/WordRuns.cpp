@@ -15,14 +15,15 @@ namespace tenon {
 
 namespace {
 
-/// The queue of the search. Its user numbers the states, and the steps of each.
+/// A breadth-first search over pairs of a state and a position in the word. The caller numbers the states and their
+/// steps.
 class WordSearch {
 public:
   struct Node {
     StateId state = 0;
     uint32_t position = 0;
     std::optional<size_t> parent = {};
-    size_t step = 0; ///< Which step of the parent leads here.
+    size_t step = 0; ///< The index of the parent's step that leads here.
   };
 
   WordSearch(ArrayRef<std::string> word, bool fails, const LabelTable &labels, const Budget &budget)
@@ -35,7 +36,7 @@ public:
       nodes.push_back(node);
   }
 
-  /// The state whose steps are to be offered next, unless the search is over.
+  /// Returns the next state to expand, or nullopt if the search is over.
   std::optional<StateId> next(Work spent) {
     constexpr Work MaxWork = 3000 * WorkPerMillisecond;
     if (goal || expanded == nodes.size() || spent > MaxWork || budget.exceeded() != Budget::Limit::None)
@@ -51,7 +52,7 @@ public:
       add({target(), position + 1, expanded - 1, step});
   }
 
-  /// The nodes from an initial one to the end of the word. It is empty if there is no way.
+  /// Returns the nodes from an initial state to the end of the word, or none if no path was found.
   std::vector<Node> path() const {
     std::vector<Node> way;
     for (const Node *node = goal ? &*goal : nullptr; node; node = node->parent ? &nodes[*node->parent] : nullptr)
@@ -136,7 +137,7 @@ static std::optional<Run> searchWordIn(const std::shared_ptr<const ProgramSystem
     recorder.add(step, choice.inputs, *successorOf(recorder.state(), step, choice.inputs));
   }
   Run run = std::move(recorder).endedBy(search.fails ? Run::Ending::Error : Run::Ending::Open);
-  // The text of a statement does not tell the value that it has sent, but its label does.
+  // Use the word's label as a step's text, since the statement's text does not show the value that was sent.
   for (auto [step, before, after] : zip(run.trace, path, drop_begin(path)))
     if (before.position != after.position && step.text.empty() && step.action != search.word[before.position])
       step.text = search.word[before.position];

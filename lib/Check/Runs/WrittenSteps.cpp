@@ -9,7 +9,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The statement that takes a message out of a buffer. The range is invalid for any other step.
+/// Returns the range of the statement with which a move receives from a buffer. The range is invalid for any other
+/// move.
 static SMRange receiveFromBuffer(const ProgramSystem &system, const ConcreteMove &move) {
   if (!programAt(system, move.movers.front().first).isBuffer)
     return {};

@@ -1,11 +1,7 @@
 //===- Analyzer.h - The state of one semantic analysis --------------------===//
 //
-// One class, many files: names and definitions (Sema.cpp), expressions and labels
-// (ResolveLabels.cpp), processes and composites (ResolveProcesses.cpp), properties over
-// traces (ResolveProperties.cpp), channels, components and observers
-// (ResolveComponents.cpp), types (ResolveTypes.cpp), shared variables (SharedVariables.cpp), invariants and targets
-// (Conditions.cpp), goals (ResolveGoals.cpp), specs and macros (ResolveSpecs.cpp). The checkers of data, and the
-// elaborators of automata and systems, work on it.
+// The Analyzer is one class that is implemented in many files. Its members are grouped below by the file that defines
+// them. The checkers of data, and the elaborators of automata and systems, all work on this state.
 //
 //===----------------------------------------------------------------------===//
 
@@ -70,7 +66,8 @@ public:
 
   const Model *earlier = nullptr;       ///< The earlier model of analyzeAfterEdit(), or null.
   bool reusesCode = false;              ///< True if the components of `earlier` can be reused.
-  llvm::StringSet<> changedDefinitions; ///< The definitions that are new or call a new function, so cannot be reused.
+  /// The definitions that cannot be reused, because they are new or call a new function.
+  llvm::StringSet<> changedDefinitions;
 
   llvm::StringSet<> changingOperations; ///< The operations for which ir::Ports::changesState() is true.
 
@@ -326,7 +323,7 @@ public:
   bool expandTarget(const ast::GoalDefinition &definition, llvm::SetVector<uint32_t> &wanted,
                     std::vector<LabelId> &labels);
   void reportNoTarget(const ast::Identifier &name, llvm::StringRef system);
-  /// Reports the invariants and bracketed fluents that are used on a system that lacks their variables.
+  /// Reports the invariants and fluents over variables that are used on a system that lacks those variables.
   void checkConditions();
   void checkConditionsOf(const Goal &goal);
   void refuseConditionsIn(const Name &name, llvm::StringRef what);
@@ -416,15 +413,16 @@ public:
   llvm::StringMap<bool> compositeHasComponents;
   llvm::StringMap<const ComponentModel *> threadInstances; ///< An entry is null while its instance is being built.
   size_t spawnDepth = 0;
-  bool readsTypedValue = false; ///< See resolveTyped().
-  /// True where, as in C, bits constants count as numbers in a constant of another type.
+  bool readsTypedValue = false; ///< True while resolveTyped() runs.
+  /// True if constants of a bits type count as numbers in a constant of another type, as in C.
   bool readsBitsAsNumbers = false;
   /// The composites flattened inside others, with default arguments.
   llvm::DenseSet<const CompositeModel *> seenInside;
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> formulaDeclarations;
   llvm::DenseMap<const ast::Expr *, size_t> conditionOrders; ///< The source order of each condition's formula.
-  llvm::StringMap<std::vector<size_t>> meaningsOfText;       ///< See nameByText().
+  /// For each name from nameByText(), its meanings. Each is the order of the last definition that the text refers to.
+  llvm::StringMap<std::vector<size_t>> meaningsOfText;
   llvm::StringSet<> usedOverrides;
   llvm::StringSet<> propertyNames; ///< The processes that are properties.
 

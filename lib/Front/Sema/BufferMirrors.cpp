@@ -38,10 +38,10 @@ static std::vector<ir::VariableRef> viewsOf(const SystemLeaf &leaf) {
 
 namespace {
 
-/// One channel of a view, as a leaf of a system sees it.
+/// One channel of a mirror, as one leaf of a system sees it.
 struct ViewedChannel {
   const ChannelModel *channel = nullptr;
-  std::vector<LabelId> names;        ///< Those that it has in the system.
+  std::vector<LabelId> names; ///< The channel's names in the system.
   std::optional<size_t> buffer = {}; ///< The leaf that is the buffer of the first name.
 };
 
@@ -68,13 +68,14 @@ static std::vector<ViewedChannel> channelsOfView(const ir::Variable &view, const
   return all;
 }
 
-/// A relabelling can lead a look to the buffer of another declaration.
+/// Whether the channel's buffer in the system matches its declaration. A relabelling can redirect a peek to the buffer
+/// of another declaration.
 static bool hasDeclaredType(const ViewedChannel &viewed, const SystemModel &system, const Model &model) {
   const ComponentModel &buffer = *system.leaves[*viewed.buffer].component;
   return buffer.name == viewed.channel->buffer->name && inputOf(buffer, model).type == viewed.channel->type;
 }
 
-/// The positions of a channel in the arrays of its view.
+/// Returns the indices of a channel in the arrays of its mirror.
 static std::vector<uint32_t> positionsIn(const ir::Variable &view, LabelPath name) {
   std::vector<uint32_t> positions;
   for (auto [part, type] : zip_equal(name.drop_front(), view.indexTypes))
@@ -82,7 +83,7 @@ static std::vector<uint32_t> positionsIn(const ir::Variable &view, LabelPath nam
   return positions;
 }
 
-/// Gives a leaf a component of its own.
+/// Replaces a leaf's component by a modified copy, which the leaf keeps alive.
 static void replaceComponent(SystemLeaf &leaf, ComponentModel component) {
   auto kept =
       std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(std::move(component), leaf.store);
@@ -90,10 +91,11 @@ static void replaceComponent(SystemLeaf &leaf, ComponentModel component) {
   leaf.store = kept;
 }
 
-/// Leaves share a copy of a view if its channels have the same names for them.
+/// Connects each peeking leaf and each buffer to a copy of the mirror. Leaves share a copy if its channels have the
+/// same names in the system for them.
 void SystemFlattener::addViews() {
   std::map<const char *, std::map<std::vector<LabelId>, unsigned>> copies;
-  std::map<size_t, std::vector<MirrorPlace>> places; // By the leaf of the buffer.
+  std::map<size_t, std::vector<MirrorPlace>> places; // Keyed by the buffer's leaf.
   for (SystemLeaf &leaf : system.leaves)
     for (const ir::VariableRef &view : viewsOf(leaf)) {
       std::vector<ViewedChannel> channels = channelsOfView(*view, leaf, system, model);
@@ -116,7 +118,8 @@ void SystemFlattener::addViews() {
     replaceComponent(system.leaves[buffer], withMirrors(*system.leaves[buffer].component, views, diagnostics));
 }
 
-/// The first clause that `test` has for a channel that some leaf looks into.
+/// Applies `test` to each channel that some leaf peeks into. Returns a sentence that ends in the first nonempty result,
+/// or an empty string.
 static std::string firstAboutLooks(const SystemModel &system, const Model &model,
                                    function_ref<std::string(const SystemLeaf &, const ViewedChannel &)> test) {
   for (const SystemLeaf &leaf : system.leaves)
@@ -139,7 +142,7 @@ std::string whyPeeksOutside(const SystemModel &system, const Model &model) {
   });
 }
 
-/// Whether a leaf uses a channel without a buffer under this name.
+/// Whether some leaf uses an unbuffered channel that has this name in the system.
 static bool isUnbuffered(LabelId name, const SystemModel &system, const Model &model) {
   return any_of(system.leaves, [&](const SystemLeaf &leaf) {
     return leaf.component &&
@@ -150,8 +153,7 @@ static bool isUnbuffered(LabelId name, const SystemModel &system, const Model &m
   });
 }
 
-/// Whether a step of the looker looks behind an action that the system has renamed to one of the buffer, or the other
-/// way round.
+/// Whether a step of `looker` peeks after an action that has the same name in the system as an action of the buffer.
 static bool looksBehindAction(const SystemLeaf &looker, const SystemLeaf &buffer, const Model &model) {
   std::vector<LabelId> names;
   for (LabelId label : {inputOf(*buffer.component, model).label, model.channels[buffer.component->writes.front()].label,

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Each step ends by copying the contents into the `views`.
+/// Builds the code of a buffer. Each of its steps ends by copying the contents into the mirrors in `views`.
 static ir::Unit codeOfBuffer(const ComponentModel &buffer, DataType type, ArrayRef<ir::ExprRef> views = {}) {
   using Kind = ir::Stmt::Kind;
   using Fate = ir::QueueCode::Fate;
@@ -72,7 +72,7 @@ static std::string rootOfView(const ir::Variable &view, unsigned copy) {
   return copy == 0 ? view.name : view.name + "#" + std::to_string(copy);
 }
 
-/// No source can write the names of the columns. The buffer has `c.length` itself.
+/// The columns get names that no source can spell, since the buffer itself already has `c.length`.
 void nameMirror(ComponentModel &component, StringRef root, const ir::Variable &view, unsigned copy) {
   for (VariableModel &column : component.shared)
     if (column.written.root == root) {

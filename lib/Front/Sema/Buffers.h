@@ -18,7 +18,7 @@ std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t in
 struct MirrorPlace {
   ir::VariableRef view;
   unsigned copy = 0;
-  std::vector<uint32_t> positions; ///< One for each index of the channel.
+  std::vector<uint32_t> positions; ///< The position in the mirror's arrays, one for each index of the channel.
 };
 
 /// Returns the buffer with each step extended to copy its contents into these places.

@@ -63,7 +63,8 @@ private:
     return false;
   }
 
-  /// `name` is that of the channel, if the elaborator has found it.
+  /// Checks one action, and returns false after an error. `name` is the action's channel, if the elaborator has found
+  /// one.
   bool check(const ast::Action &action, const ir::NameRef &name, RawAction &result) {
     ast::SimpleStatement step = asSimpleStatement(action);
     ExprChecker::Region region(values);
@@ -98,7 +99,7 @@ private:
           action.code ? action.code : ir::make(ir::Stmt{.kind = Kind::Action, .range = action.range, .name = name});
       return condition ? guardedStatement(whole, condition, own, !callsSteps(*own), analyzer.diagnostics) : own;
     }
-    if (!condition) // An `[else]` without constraints has been reported.
+    if (!condition) // An `[else]` without constraints, which has already been reported.
       return nullptr;
     if (condition->effects.accesses != 0 || condition->effects.has(ir::Effects::ChecksRanges))
       return ir::atomic(whole, {assume(condition)});

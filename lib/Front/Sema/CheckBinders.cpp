@@ -30,7 +30,7 @@ static Op binderOf(const ast::QuantifierExpr &e) {
   return Binders[static_cast<int>(e.word)];
 }
 
-/// Whether values of this type ascend, and yet are no integers.
+/// Whether a type is ordered like the members of a set, but is not an integer type.
 static bool ascendsAsInSet(DataType type) {
   if (type.isOption())
     return type.element().isScalar() || ascendsAsInSet(type.element());
@@ -38,7 +38,7 @@ static bool ascendsAsInSet(DataType type) {
          type == DataType::real();
 }
 
-/// The type in which values of both types are compared, if there is one.
+/// Returns the common type in which values of both types can be compared, if there is one.
 static std::optional<DataType> comparedAs(DataType a, DataType b) {
   if (a.isOption() || b.isOption()) {
     std::optional<DataType> inner = comparedAs(*unwrapOptionType(a), *unwrapOptionType(b));
@@ -49,7 +49,7 @@ static std::optional<DataType> comparedAs(DataType a, DataType b) {
   return ir::commonType(a, b);
 }
 
-/// The type with `int` for each range, except within containers. Its values are in the same order.
+/// Returns the type with each range replaced by `int`, except inside containers. The order of its values is preserved.
 static DataType withoutRanges(DataType type) {
   if (type.isOption())
     return DataType::option(withoutRanges(type.element()));
@@ -66,13 +66,13 @@ static DataType withoutRanges(DataType type) {
   std::vector<std::string> members = type.members().vec();
   std::vector<DataType> parts = type.parts();
   for (auto [member, part] : zip(members, parts)) {
-    member += ":" + std::string(part.name()); // In a union, members of different ranges keep fields of their own.
+    member += ":" + std::string(part.name()); // Keep union members of different ranges in separate fields.
     part = withoutRanges(part);
   }
   return DataType::record(type.name(), std::move(members), std::move(parts));
 }
 
-/// The same value in a type that differs only in its ranges. These are not tested.
+/// Converts a value to a type that differs only in its ranges, without checking them.
 static ExprRef withRangesOf(DataType type, const ExprRef &value) {
   if (type.isScalar() || type.isContainer())
     return value;
@@ -96,26 +96,29 @@ static ExprRef withRangesOf(DataType type, const ExprRef &value) {
   });
 }
 
-/// A quantifier on its way through its indices.
+/// The state of checking one quantifier, index by index.
 struct ExprChecker::Quantified {
   const ast::QuantifierExpr &e;
   Expected expected;
-  DynamicAPInt count = DynamicAPInt(1); ///< How many values the indices so far can have together.
+  DynamicAPInt count = DynamicAPInt(1); ///< The number of value combinations of the indices so far.
   /// The type of all operands of a minimum or maximum. Each instance, as of `t[i].x`, can have a type of its own.
   Expected operand = {};
-  /// An instance has needed a wider type than those before it, so the check has to begin again.
+  /// True if an instance needed a wider type than the earlier ones, so that the check must restart.
   bool hasWidened = false;
-  /// The operand of a minimum or maximum is this option. It counts as a number, of which the least stands for `none`.
+  /// The option type of the operand of a minimum or maximum, if any. It is encoded as a number, where the least value
+  /// stands for `none`.
   Expected option = {};
-  /// The operands of a minimum or maximum are no integers. They are collected, and the extreme member is taken.
+  /// True if the operands of a minimum or maximum are not integers. They are then collected into a set, whose least or
+  /// greatest member is taken.
   bool collects = false;
-  /// The operands are compared without their ranges, since one is computed, or a `bound` can let it leave them.
+  /// True if the operands are compared without their ranges, because one may be out of range. That happens if it is
+  /// computed, or if a `bound` lets it leave its range.
   bool mayStretch = false;
 
   Op binder() const { return collects ? Op::Collect : binderOf(e); }
 };
 
-/// `subsets(e)` or `permutations(e)`
+/// Checks the index domain `subsets(e)` or `permutations(e)`.
 std::optional<IndexDomain> ExprChecker::arrangements(const ast::CallExpr &e) {
   bool permutes = e.callee.name == "permutations";
   uint32_t most = permutes ? 8 : 16; // These give at most 65,536 values.
@@ -134,7 +137,7 @@ std::optional<IndexDomain> ExprChecker::arrangements(const ast::CallExpr &e) {
                : std::nullopt;
 }
 
-/// The set in `[x:{a, b}]`, whose type only its members tell.
+/// Checks the set in `[x:{a, b}]`, and infers its type from its members.
 ExprRef ExprChecker::listedValues(const ast::ListExpr &e) {
   std::optional<DataType> type;
   for (const ast::Expr *item : e.items) {
@@ -163,7 +166,8 @@ bool ExprChecker::checkFilter(const ast::IndexSpec &index, ExprRef &filter) {
   return filter != nullptr;
 }
 
-/// In a set of flags, the members with one tag are neighbors, so a loop need not look at the others.
+/// Restricts a set of unions to the members with the named tag, if it is stored as flags. These members are adjacent,
+/// so a loop can skip the others.
 static ExprRef withTagOnly(const ExprRef &set, StringRef name) {
   if (!set || !set->type.isSet() || !set->type.element().isUnion())
     return set;
@@ -186,7 +190,8 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
     if (const auto *name = dyn_cast_or_null<ast::NameExpr>(index.low);
         name && refusesAmbiguousName({name->name, name->range}, /*isSize=*/false))
       return std::nullopt;
-    // A set of labels cannot use a variable, and must not take an index of that name for it.
+    // Hide the local names. A set of labels cannot use a variable, and must not resolve its name to an outer FSP index
+    // instead.
     SaveAndRestore outer(analyzer.scope);
     for (const DataSymbol &symbol : symbols)
       analyzer.scope.hide(symbol.name.name);
@@ -258,7 +263,7 @@ ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> ind
   std::vector<ExprRef> parts;
   for (DataSymbol &symbol : values.listed) {
     Region region(*this);
-    // The variable only tells which instance this is.
+    // The variable only identifies this instance.
     ExprRef shown = symbol.value ? symbol.value : ir::leastOf(DataType::enumeration("label", {symbol.label.str()}));
     symbol.name = indices.front().variable.value_or(ast::Identifier());
     symbol.variable = ir::newVariable(symbol.name.name, shown->type, ir::Storage::Bound, symbol.name.range);
@@ -277,7 +282,8 @@ ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> ind
   });
 }
 
-/// The set of the one value that a `set [i:R] (e)` has for each i. It has flags unless a sorted one is much smaller.
+/// Returns the singleton set that `set [i:R] (e)` contributes for one i. It is stored as flags, unless a sorted set is
+/// much smaller.
 ExprRef ExprChecker::singleMember(const Quantified &whole, ExprRef value, Expected wanted) {
   if (value && wanted && !wanted->element().isOption())
     value = unwrapped(value);
@@ -300,7 +306,7 @@ ExprRef ExprChecker::operandOf(Quantified &whole) {
   const ast::QuantifierExpr &e = whole.e;
   if (!e.isAggregate() && isa<ast::ParenExpr>(e.operand))
     return condition(*e.operand, "what '" + e.spelling() + "' is given");
-  // If a number would do here, `forall [i:R] x[i] == 0` would mean `(forall [i:R] x[i]) == 0`.
+  // Require a bool. Otherwise `forall [i:R] x[i] == 0` would silently mean `(forall [i:R] x[i]) == 0`.
   if (!e.isAggregate())
     return operators().convert(check(*e.operand), DataType::boolean(),
                                "what '" + e.spelling() + "' is given (put a comparison in parentheses)",
@@ -317,7 +323,8 @@ ExprRef ExprChecker::operandOf(Quantified &whole) {
   return value ? ordinalOf(value) : nullptr;
 }
 
-/// What a minimum or maximum compares for one value. It is null without an error if the type has to be widened.
+/// Converts one operand of a minimum or maximum to the form in which it is compared. Returns null without an error if
+/// the common type has to be widened.
 ExprRef ExprChecker::operandOfExtreme(Quantified &whole, ExprRef value) {
   std::string what = "what '" + whole.e.spelling().str() + "' is given";
   DataType type = whole.operand ? comparedAs(*whole.operand, value->type).value_or(*whole.operand) : value->type;
@@ -337,7 +344,8 @@ ExprRef ExprChecker::operandOfExtreme(Quantified &whole, ExprRef value) {
       return choiceOf(hasVariant(one, 1), memberOf(one, 1), ir::number(type.element().low() - 1));
     });
   }
-  // No number is left for `none` among all integers. If no set can hold them either, each has to be present.
+  // Unbounded integers leave no number to encode `none`. If there are also too many for a set, each optional operand
+  // must have a value.
   if (!ascendsAsInSet(type) || (!areFew && type == DataType::option(DataType())))
     return operators().convert(value, DataType(), what, /*isNeeded=*/true);
   if (!areFew && !type.isEnumerable())
@@ -350,7 +358,8 @@ ExprRef ExprChecker::operandOfExtreme(Quantified &whole, ExprRef value) {
   return singleMember(whole, value, std::nullopt);
 }
 
-/// What stands behind an index that takes no value need not make sense.
+/// Returns the neutral element for a quantifier over an empty range. Its body is checked as unused code, since it need
+/// not be valid.
 ExprRef ExprChecker::withoutValues(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
   ExprRef unused;
   checkUnused([&] { unused = bind(whole, indices.drop_front()); });
@@ -390,7 +399,8 @@ ExprRef ExprChecker::bind(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
   symbols.push_back({name, variable, DataSymbol::Kind::Quantified});
   if (count == 0)
     return withoutValues(whole, indices);
-  // The index may rule out what would fail. Instances tell whether it does, and a few are worth their time.
+  // The index's range may make a failure in the body unreachable, so defer failures. If the body may fail and has few
+  // instances, check each of them to find out.
   constexpr int64_t FewInstances = 1024;
   bool defers = std::exchange(situation.defersFailures, true);
   ExprRef body = bindAfterFilter(whole, indices);
@@ -412,7 +422,7 @@ ExprRef ExprChecker::orElse(const Quantified &whole, const ExprRef &exists, cons
   const ast::QuantifierExpr &e = whole.e;
   if (!e.otherwise)
     return operators().conditional(exists, value, ir::failure(value->type, lackOfValue(e)), e.range);
-  // What `first` finds, and the extreme of some elements or members, have the range that is declared for them.
+  // The result of `first`, and the minimum or maximum of elements or members, keep their declared range.
   bool hasRange = e.word == ast::QuantifierExpr::Word::First || isa<ast::PathExpr>(withinParentheses(*e.operand));
   ExprRef example = hasRange ? ir::use(ir::newVariable("found", storedType(*value), ir::Storage::Bound)) : value;
   return operators().conditional(
@@ -445,7 +455,7 @@ ExprRef ExprChecker::quantifier(const ast::QuantifierExpr &e, Expected expected)
   if (!operators().isLazy)
     instances = 0;
   Quantified whole{e, expected};
-  // An index that is written out finds its first number as the least one.
+  // If the index is expanded into instances, `first` is computed as the minimum instead of by a search.
   const ast::IndexSpec &index = e.indices.front();
   bool searches =
       e.word == ast::QuantifierExpr::Word::First && !(index.variable && takesPartInNames(e, index.variable->name));

@@ -39,7 +39,8 @@ bool ExprChecker::refusesAmbiguousBraces(const ast::Expr &e, Expected one, Expec
   });
 }
 
-/// The type of a value with the ranges that are declared for it. There is none if only its bounds hint at a range.
+/// Returns the type of a value with its declared ranges. Returns nothing if a range could only be inferred from the
+/// value's bounds.
 ExprChecker::Expected ExprChecker::declaredTypeOf(const ast::Expr &written, const ir::Expr &value) const {
   const ast::Expr &inner = withinParentheses(written);
   if (value.type.innermost() != DataType() ||
@@ -67,7 +68,7 @@ ExprChecker::Expected ExprChecker::typeFromNeighbor(const ast::Expr &operand, co
   if (outer && converted(value, *outer)) {
     if (!unwrapOptionType(outer)->isContainer())
       return outer;
-    // A set may have members on the way that the result lacks, as in `s = (t | {k}) & u`.
+    // An intermediate set may have members that the result lacks, as in `s = (t | {k}) & u`.
     Expected both = ir::commonType(*outer, *unwrapOptionType(value->type));
     if (both && converted(ir::temporary({}, *both, {}), *outer))
       return both;
@@ -82,7 +83,8 @@ ExprChecker::Expected ExprChecker::typeFromNeighbor(const ast::Expr &operand, co
   return declared.value_or(value->type);
 }
 
-/// The `{}` in `x == (c ? y : {})` stands beside both x and y.
+/// Reports a `{}` that has two neighbors whose types give it different values. In `x == (c ? y : {})`, these are x and
+/// y.
 bool ExprChecker::refusesEmptyBeside(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value) {
   if (!hasEmptyBraces(operand) || lacksType(operand))
     return false;

@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Each part is named by its path, because a trace shows the row.
+/// Collects the largest enumerable parts of a type for rowOf(). Each is named by its path, because traces show these
+/// names.
 static void collectRowParts(DataType type, const std::string &path, std::vector<std::string> &names,
                             std::vector<DataType> &parts) {
   if (type.isEnumerable() || !type.isPadded()) {
@@ -25,7 +26,7 @@ static void collectRowParts(DataType type, const std::string &path, std::vector<
                     parts);
 }
 
-/// A record of the largest enumerable parts of a type, from which `anyOf` builds the values of the type.
+/// Returns a record of the largest enumerable parts of a type, from which `anyOf` builds the values of the type.
 static DataType rowOf(DataType type) {
   std::vector<std::string> names;
   std::vector<DataType> parts;
@@ -79,7 +80,7 @@ private:
     return call.arguments.size() == count;
   }
 
-  /// The variable that the first argument names.
+  /// Checks the first argument, which is the variable that the call changes.
   ExprRef changedPlace(bool isNumber) const {
     ExprRef place = values.referenceArgument(*call.arguments.front(), /*isChanged=*/true);
     const ir::Variable *root = place ? rootOf(*place) : nullptr;
@@ -112,7 +113,8 @@ private:
     return storeAndYield(place, value, call.range);
   }
 
-  /// A function or an operation of the model hides these.
+  /// Checks a call of a built-in function such as `cas`. Returns nothing if the model has a function or an operation of
+  /// that name.
   std::optional<ExprRef> function() const {
     if (!findBuiltin(BuiltinWord::Kind::Effect, word) || values.unit.functionOf(call.callee) ||
         analyzer.operations.contains(word))
@@ -159,7 +161,8 @@ private:
       return nullptr;
     if (type->is(DataType::Kind::Range) || type->parametricOffset())
       return anyOf(ir::spanOf(*type), *type, call.range);
-    // The type of an expression forgets the ranges of an array, and a bounded set does not number its values.
+    // Use a record of parts if the type cannot be enumerated directly. An expression's type drops the ranges of an
+    // array, and a bounded set has no numbering of its values.
     DataType whole = type->isEnumerable() && *type == type->valueType() ? *type : rowOf(*type);
     if (!whole.isEnumerable() || *type == ir::threadType())
       return reject("'any' needs a range, or another type with at most " + Twine(MaxValues) + " values", Usage);
@@ -170,7 +173,7 @@ private:
     const ast::LabelPart &root = call.callee.parts.front();
     const ir::Variable *variable = values.variableNamed(root.name);
     if (!variable && word == "join" && values.findShared(root.name) && analyzer.diagnostics.hasErrors())
-      return nullptr; // Its declaration has been refused.
+      return nullptr; // Its declaration has already been rejected.
     if (!variable || (!variable->isMutex && !variable->isCond && variable->type.innermost() != ir::threadType()))
       return std::nullopt;
     if (!needsThread())
@@ -194,7 +197,7 @@ private:
   }
 
   ExprRef useMonitor(const ExprRef &mutex) const {
-    // Locking and unlocking are statements of their own, and no calls.
+    // `lock` and `unlock` are checked as statements, so they cannot be used as a value here.
     if (!findBuiltin(BuiltinWord::Kind::OfMutex, word) || word == "lock" || word == "unlock") {
       values.refuseMutex(call.callee.parts.front().name, call.range,
                          "only `lock()`, `unlock()`, `wait()`, `notify()` and `notifyAll()` can be called");

@@ -65,8 +65,8 @@ std::shared_ptr<ir::Name> ExprChecker::withPrefix(const ir::NameRef &name) const
   return whole;
 }
 
-/// The last arguments of a call are those by value. This moves them, with their parameters, to where they are written
-/// among the indices of the references, because arguments are evaluated in their order.
+/// Moves the by-value arguments of a call, which start out last, to `positions` among the indices of the reference
+/// arguments. Their parameters move too. This makes the arguments evaluate in source order.
 static void moveValuesTo(ArrayRef<size_t> positions, ir::Expr &call) {
   size_t first = call.operands.size() - positions.size();
   if (positions.empty() || positions.front() == first)
@@ -87,7 +87,7 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
   std::vector<ir::VariableRef> prefixes;
   if (callee.parts.size() > 1) {
     Region region(*this);
-    situation.isInOperation = false; // The function may have no use for its prefix.
+    situation.isInOperation = false; // The function may never use its prefix.
     std::shared_ptr<ir::Name> prefix = nameOf({callee.range, callee.parts.drop_back()});
     if (!prefix)
       return nullptr;
@@ -113,7 +113,7 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
     }
   }
   bool usesPrimitive = isOfPrimitive(written, analyzer);
-  // Without a caller, nobody knows yet what the references of the function around this call stand for.
+  // Skip this check for a function that is checked without a caller, since its reference parameters are not bound yet.
   if (usesPrimitive && unit.ports() && !situation.isUnused && !situation.lacksCaller &&
       !checkReferenceArguments(written, places, diagnostics))
     return nullptr;
@@ -236,7 +236,7 @@ ExprRef ExprChecker::call(const ast::CallExpr &e) {
   const Expression *body = analyzer.macroOf(e);
   std::vector<ExprRef> values;
   for (const ast::Expr *argument : e.arguments) {
-    // A real constant stays one, because `/` would round its number.
+    // A real constant stays real, because `/` would round it as an integer.
     ExprRef value = check(*argument, DataType());
     bool isReal = value && value->constant && value->type == DataType::real();
     values.push_back(isReal ? value : operators().convert(promoted(value), DataType(), "a parameter of a def"));

@@ -29,7 +29,7 @@ std::optional<uint32_t> ExprChecker::tagOf(DataType type, const ast::Identifier 
   return type.part(0).find(tag.name);
 }
 
-/// `none` has no tag, and is in no set.
+/// Returns the condition that an option has a value which satisfies `test`. So `none` has no tag, and is in no set.
 static ExprRef holdsOfSome(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> test) {
   return ir::withValue(value, [&](const ExprRef &option) {
     ExprRef holds = test(memberOf(option, 1));
@@ -52,7 +52,8 @@ ExprRef ExprChecker::isMember(const ExprRef &value, const ExprRef &container) co
   if (!sought || value->type.isScalar() ||
       !converted(ir::temporary({}, value->type, {}), container->type.element())->mayFail)
     return sought ? ir::binary(Op::In, sought, container) : nullptr;
-  // A set that the type of the members cannot hold is none of them, and no error.
+  // Compare with each member instead of converting. A value that does not fit the member type is then simply not a
+  // member, instead of an error.
   ir::VariableRef member = ir::newVariable("member", container->type.element(), ir::Storage::Bound);
   return ir::withValue(value, [&](const ExprRef &kept) {
     ExprRef isSame = operators().binary(ast::BinaryOperator::Equal, value->range, use(member), kept);
@@ -71,7 +72,7 @@ ExprRef fittingMembersOf(const ExprRef &set, DataType flags) {
 ExprRef withAnyIntegers(const ast::Expr &written, const ExprRef &value, const Analyzer &analyzer) {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&written))
     return withAnyIntegers(*paren->inner, value, analyzer);
-  // A variable that a bound reads may be outside of its range within a step.
+  // A variable that a `bound` reads may be out of range within a step.
   auto mayStretch = [&](const ir::Variable &variable) { return analyzer.namedByBounds.contains(variable.name); };
   if (!isa<ast::ListExpr>(written) || value->op != Op::SetOf || !value->type.element().is(DataType::Kind::Range) ||
       !(failsByItself(*value) || mentions(*value, mayStretch)) || value->operands.size() > ir::MaxElements)
@@ -81,7 +82,7 @@ ExprRef withAnyIntegers(const ast::Expr &written, const ExprRef &value, const An
   return ir::make({Op::SetOf, type, value->operands, value->range});
 }
 
-/// Compares a set of flags with a sorted set, and keeps the flags as they are. `op` has the flags on its left.
+/// Compares a set of flags with a sorted set, without converting the flags. The flags are the left operand of `op`.
 static ExprRef comparedWithFlags(ast::BinaryOperator op, const ExprRef &flags, const ExprRef &sorted,
                                  const OperatorChecker &operators) {
   using Written = ast::BinaryOperator;
@@ -105,7 +106,8 @@ static ast::BinaryOperator withSidesExchanged(ast::BinaryOperator op) {
   return op;
 }
 
-/// Braces have the type of the other operand. Their numbers need not fit it if they are only compared or taken away.
+/// Applies a binary operator to checked operands. A set in braces has the type of the other operand, but may contain
+/// out-of-range numbers if it is only compared, intersected or subtracted.
 ExprRef ExprChecker::onOperands(const ast::BinaryExpr &e, const ExprRef &a, const ExprRef &b) const {
   auto apply = [&](const ExprRef &left, const ExprRef &right) {
     return operators().binary(e.op, e.opRange, left, right);
@@ -116,7 +118,7 @@ ExprRef ExprChecker::onOperands(const ast::BinaryExpr &e, const ExprRef &a, cons
   ExprRef left = isSymmetric ? withAnyIntegers(*e.lhs, a, analyzer) : nullptr,
           right = withAnyIntegers(*e.rhs, b, analyzer);
   DataType other = (left ? b : a)->type;
-  // What is left of a set has its type, whatever the braces hold.
+  // A difference or intersection keeps the type of the other set, whatever the braces contain.
   if (!left != !right && other.isSortedSet() && !e.compares()) {
     ExprRef part = apply(left ? left : a, right ? right : b);
     return part ? converted(part, other) : nullptr;
@@ -179,7 +181,7 @@ ExprRef ExprChecker::partOfList(const ExprRef &list, const ast::PathStep &step) 
   return position ? elementOf(list, position) : nullptr;
 }
 
-/// Several tags can have a member of one name, even with different types.
+/// Checks an access to a member of a union. Several tags can have a member of that name, even with different types.
 ExprRef ExprChecker::memberOfUnion(const ExprRef &whole, const ast::PathStep &step) {
   DataType type = whole->type;
   auto symbol = find_if(
@@ -243,7 +245,7 @@ ExprRef ExprChecker::extremeOfTwo(const ast::CallExpr &e) {
   return result ? placed(result, e.range) : nullptr;
 }
 
-/// A name that nothing else declares can be `none`, a tag without members, or the set of all values of a type.
+/// Resolves an otherwise undeclared name as `none`, as a tag without members, or as the set of all values of a type.
 std::optional<ExprRef> ExprChecker::builtinValue(const ast::NameExpr &e, Expected expected) {
   if (Slot slot; analyzer.scope.find(e.name, slot) || analyzer.constants.contains(e.name))
     return std::nullopt;

@@ -83,7 +83,7 @@ std::optional<DynamicAPInt> ExprChecker::constant(const ast::Expr &e, const Twin
   return std::nullopt;
 }
 
-/// Visits the numbers in a value that are known not to fit.
+/// Visits the constants in a value that do not fit their type.
 static void forEachMisfit(const ExprRef &value, DataType type, function_ref<void(const ir::Expr &, DataType)> visit) {
   if (value->op == Op::Aggregate || value->op == Op::Fill)
     for (auto [part, operand] : enumerate(value->operands))
@@ -118,14 +118,15 @@ ir::ConstantRef ExprChecker::initialValue(const ExprRef &value, DataType type, c
   return nullptr;
 }
 
-/// How many braces are open at the first scalar of a value.
+/// Returns the number of nested braces around the first scalar in a literal of this type.
 static size_t braceDepthOf(DataType type) {
   if (type.isOption())
     return braceDepthOf(type.element());
   return type.isScalar() || type.isUnion() ? 0 : 1 + braceDepthOf(type.isContainer() ? type.element() : type.part(0));
 }
 
-/// How many of them a `{}` or a `none` stands for with which a value of the type begins, if such a part comes first.
+/// If a value of this type begins with a container, option or union, returns the brace depth that a `{}` or `none` in
+/// that position stands for.
 static std::optional<size_t> depthOfEmpty(DataType type) {
   if (type.isScalar())
     return std::nullopt;
@@ -136,7 +137,8 @@ static bool isLeastOf(DataType type, const ir::Expr &value) {
   return value.constant && *value.constant == type.leastValue();
 }
 
-/// `= {true}` looks as if it set all elements, as `= {false}` does.
+/// Rejects an array initializer such as `= {true}`. It sets only the first element, but looks as if it set all, as `=
+/// {false}` does.
 static void refuseSingleElement(const ast::Expr &written, const ir::Expr &value, DataType array,
                                 DiagnosticEngine &diagnostics) {
   const auto *list = dyn_cast<ast::ListExpr>(&written);
@@ -152,7 +154,7 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
   size_t depth = 0;
   const ast::Expr *first = &e;
   while (lacksType(*first) && !isa<ast::ContainerExpr>(first) &&
-         !subexpressionsOf(*first).empty()) { // It is a list, a `?:` or in parentheses.
+         !subexpressionsOf(*first).empty()) { // A list, a `?:` or parentheses.
     depth += isa<ast::ListExpr>(first);
     first = subexpressionsOf(*first)[isa<ast::ConditionalExpr>(first) ? 1 : 0];
   }
@@ -174,9 +176,9 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
   }
   size_t padded = paddedArrays, mark = diagnostics.all().size();
   ExprRef element = initializer(e, wanted.element(), name);
-  // C would give a short list to the first row alone.
+  // Reject a short list as the value of every row, since C would apply it only to the first row.
   if (element && depth > 0 && paddedArrays != padded && !isLeastOf(wanted.element(), *element)) {
-    diagnostics.takeSince(mark); // The list may have been refused as a single row, too.
+    diagnostics.takeSince(mark); // Drop any error about the list as a single row.
     return operators().reject(e.range, "this list is too short to stand for each element of '" + name + "'",
                               "write each row in braces of its own, as in `{{1}, {2}}`");
   }
@@ -229,7 +231,8 @@ ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
 
 ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
   if (expected && e.items.empty()) {
-    if (analyzer.open && expected == DataType() && !situation.isInInitializer) // The model may know a range here.
+    // With a concrete N, a range might be known here.
+    if (analyzer.open && expected == DataType() && !situation.isInInitializer)
       analyzer.open->declineDependent(e.range, "the type of this `{}`");
     if (emptyValues)
       (*emptyValues)[&e] = textOf(*expected, expected->leastValue());
@@ -253,19 +256,21 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
                                                    : nullptr;
 }
 
-/// A container has no room for what does not fit, so it is tested at once. Numbers are tested when they are stored.
+/// Checks one item in braces. A list or sorted set is range-checked at once, because it cannot hold values that do not
+/// fit. Numbers are checked when they are stored.
 ExprRef ExprChecker::partInBraces(const ast::Expr &e, DataType wanted, const Twine &what) {
   if (!unwrapOptionType(wanted)->isSequence())
     return checkAs(e, wanted, what);
   ExprRef written = check(e, wanted), value = operators().convert(written, wanted, what);
-  // A constant initializer is tested as a whole, which gives a better message.
+  // A constant initializer is checked as a whole, which gives a better message.
   if (!value || ir::commonType(written->type, wanted) == wanted ||
       (value->constant && (situation.isInInitializer || wanted.holds(*value->constant))))
     return value;
   return elementOf(ir::make({Op::SetOf, DataType::list(wanted, 1), {value}, e.range}), ir::number(0));
 }
 
-/// As in C, the elements that are left out are zero.
+/// Checks an array initializer with too few elements. As in C, the missing ones are zero, or the nearest value in their
+/// range.
 ExprRef ExprChecker::paddedArray(const ast::ListExpr &e, DataType array) {
   std::vector<ExprRef> elements;
   for (const ast::Expr *item : e.items)
@@ -319,7 +324,7 @@ bool ExprChecker::lacksType(const ast::Expr &e) const {
   return isa<ast::ListExpr, ast::LabelConstantExpr>(e);
 }
 
-/// Whether it is written in braces, or is made by binary operators from something that is.
+/// Whether an expression is a literal in braces, or combines one with binary operators.
 static bool hasBraces(const ast::Expr &e) {
   const ast::Expr &inner = withinParentheses(e);
   return isa<ast::ListExpr>(inner) ||
@@ -327,7 +332,7 @@ static bool hasBraces(const ast::Expr &e) {
           any_of(subexpressionsOf(inner), [](const ast::Expr *one) { return hasBraces(*one); }));
 }
 
-/// Checks two operands that get one type. If something `chooses`, only one of them is evaluated.
+/// Checks two operands that must get the same type. `chooses` is the condition of a `?:`, if they are its arms.
 std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected,
                                                    const ExprRef &chooses) {
   auto checkArm = [&](const ast::Expr &e, Expected wanted) {
@@ -347,14 +352,15 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const
   if (other && one && !expected &&
       (refusesEmptyBeside(later, earlier, *one) || refusesEmptyBeside(earlier, later, *other)))
     return {};
-  // The braces in `(s | {k}) == t` get as much room as those in `t == (s | {k})`.
+  // Check the first operand again, so that the braces in `(s | {k}) == t` get the same capacity as in `t == (s | {k})`.
   if (other && one && !expected && one->type != other->type && one->type.isContainer() && other->type.isContainer() &&
       ir::commonType(one->type, other->type) && hasBraces(earlier))
     one = checkArm(earlier, other->type);
   return isReversed ? std::pair(other, one) : std::pair(one, other);
 }
 
-/// Within a quantifier, an operand that a constant rules out need not make sense, as in `i == N-1 || t[i+1].x`.
+/// Checks `&&`, `||` or `==>`. Within a quantifier, an operand that a constant makes unreachable need not be valid, as
+/// in `i == N-1 || t[i+1].x`.
 ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
   ExprRef a = e.premise ? condition(*e.premise, "the left side of `==>`") : asTruth(check(*e.lhs));
   if (a && e.premise)
@@ -374,10 +380,10 @@ ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
   return operators().binary(e.op, e.opRange, a, asTruth(b));
 }
 
-/// `x in {a, b}` needs no type of sets.
+/// Checks `x in {a, b}` as `x == a || x == b`, which needs no set type.
 ExprRef ExprChecker::isListed(const ast::BinaryExpr &e) {
   ArrayRef<const ast::Expr *> items = cast<ast::ListExpr>(e.rhs)->items;
-  // In `ack in {a, b}`, an item says which enumeration is meant.
+  // In `ack in {a, b}`, the type of an item determines the enumeration of `ack`.
   const auto *typed = find_if_not(items, [&](const ast::Expr *item) { return lacksType(*item); });
   ExprRef example = lacksType(*e.lhs) && typed != items.end() ? check(**typed) : nullptr;
   ExprRef value = check(*e.lhs, example ? typeFromNeighbor(*e.lhs, **typed, example) : std::nullopt);
@@ -420,7 +426,8 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
   }
   expected = unwrapOptionType(expected);
   auto [a, b] = checkBoth(*e.lhs, *e.rhs, expected && expected->isContainer() ? expected : std::nullopt);
-  // C would also take the truth values in `0 <= x <= 3` and `x & 1 == 0` for numbers, which nobody means.
+  // Convert a bool to a number only in some cases. C also does so in `0 <= x <= 3` and `x & 1 == 0`, which are nearly
+  // always mistakes.
   auto countsAsNumber = [&](const ExprRef &own, const ExprRef &other) {
     bool isEquality = e.op == ast::BinaryOperator::Equal || e.op == ast::BinaryOperator::NotEqual;
     return e.op >= ast::BinaryOperator::Add ||
@@ -439,7 +446,8 @@ ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
     auto [whenTrue, whenFalse] = checkBoth(*e.whenTrue, *e.whenFalse, expected, chooses);
     return operators().conditional(chooses, whenTrue, whenFalse, e.range);
   }
-  // The other arm need not make sense for this value of an index. If it does, both get a type that holds them.
+  // The other arm need not be valid for this value of an index. If it is valid, the result gets the common type of both
+  // arms.
   ExprRef value = check(chosen, expected), other;
   const ast::Expr &unused = &chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue;
   checkUnused([&] { other = check(unused, value ? typeFromNeighbor(unused, chosen, value, expected) : expected); });
@@ -448,7 +456,7 @@ ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
   return both ? both->operands[1] : value;
 }
 
-/// Whether the lists directly within an expression give parts of its value, as opposed to operands and arguments.
+/// Whether the braces directly inside an expression are parts of its value, as opposed to operands or arguments.
 static bool isMadeOfItsLists(const ast::Expr &e) {
   const auto *container = dyn_cast<ast::ContainerExpr>(&e);
   return container ? container->form == ast::ContainerExpr::Form::Tagged

@@ -12,7 +12,8 @@ namespace tenon {
 using ir::ExprRef;
 using ir::StmtRef;
 
-/// Each number that a set of labels lists is a domain of its own. There are none after an error.
+/// Returns the domains of the index of a `choose` or `for`, or none after an error. A set of labels gives one domain
+/// for each number that it lists.
 std::vector<ir::Values> StatementChecker::domainsOf(const ast::IndexSpec &index, StringRef word) {
   auto refuse = [&](const Twine &message, const Twine &note) {
     diagnostics.error(index.range, message).note(note);
@@ -61,7 +62,7 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
   if (indices.empty())
     return nested(*written.body);
   ExprChecker::Region region(values);
-  // The domain and the filter are a guard of the first step.
+  // The domain and the filter act as a guard of the first step.
   bool isWithinStep = std::exchange(values.situation.isWithinStep, true);
   std::vector<ir::Values> domains = domainsOf(indices.front(), "choose");
   if (domains.empty())
@@ -99,7 +100,7 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
   return {choices.size() == 1 ? choices.front() : ir::compound(Kind::Select, written.range, choices), body.completes};
 }
 
-/// The numbers of a set of labels, in their order.
+/// Combines the single-number domains of a set of labels into one list, in order.
 static ir::Values asOneList(ArrayRef<ir::Values> domains) {
   std::vector<Rational> scalars{Rational(DynamicAPInt(std::ssize(domains)))};
   for (const ir::Values &one : domains)

@@ -69,7 +69,7 @@ bool StatementChecker::checkLockOperation(const ast::SynchronizedStatement &stat
   return false;
 }
 
-/// The name of the operation `lock`. The call of `unlock` is the next site.
+/// Returns the name of the `lock` operation that a `synchronized` calls. The call of `unlock` gets the next call site.
 ir::NameRef StatementChecker::providerOf(const ast::SynchronizedStatement &statement) {
   if (!checkLockOperation(statement, "lock") || !checkLockOperation(statement, "unlock"))
     return nullptr;

@@ -53,7 +53,7 @@ bool ExprChecker::checkNewName(const ast::Identifier &name, const DataSymbol *ea
     diagnostics.error(name.range, "'" + name.name + "' is " + what + "; choose another name").note(other, note);
     return false;
   };
-  if (analyzer.isInLibrary(name.range)) // The library cannot know which names the user's file has.
+  if (analyzer.isInLibrary(name.range)) // The library's names may clash with those of the user's file.
     return true;
   if (earlier)
     return clash("declared already", earlier->name.range, "the earlier declaration, in the same block");
@@ -98,7 +98,8 @@ bool ExprChecker::isDataIndex(const ast::LabelPart &part) const {
          });
 }
 
-/// Unless an enumeration is expected, the member has to say which one is meant. Where a number is, its position does.
+/// Checks a member of an enumeration. Unless an enumeration is expected, the name must belong to only one. Where a
+/// number is expected, it may belong to several if it has the same position in each.
 ExprRef ExprChecker::member(StringRef name, SMRange range, Expected expected) {
   std::vector<DataType> types =
       expected && expected->isEnum() ? std::vector{*expected} : analyzer.enumerationsWith(name);
@@ -129,7 +130,7 @@ void ExprChecker::refuseMutex(StringRef name, SMRange range, StringRef problem) 
       .note("write `synchronized (" + one + ") …`, or `" + one + ".lock();` and `" + one + ".unlock();`");
 }
 
-/// The value of a shared variable, or of a reference.
+/// Returns the value of a shared variable or a reference.
 ExprRef ExprChecker::readShared(const ast::Identifier &name) {
   if (isCond(name.name))
     return operators().reject(name.range, "'" + name.name + "' is a condition variable, which has no value",
@@ -196,7 +197,7 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
   ExprRef position =
       index && own.low() != 0 ? ir::binary(Op::Subtract, index, ir::number(own.low()), index->range) : index;
   bool hasGaps = declared && declared->hasGaps();
-  // Within a step, a variable that a bound reads may be below its range.
+  // Within a step, a variable that a `bound` reads may be below its range.
   bool mayBeStretched = index && !index->constant && !analyzer.namedByBounds.empty();
   if (!index || (staysWithin(*index, all) && !hasGaps && !mayBeStretched))
     return position;
@@ -206,7 +207,8 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
                                                 printInteger(all.high()));
   if (all.low() == own.low() && !hasGaps)
     return position;
-  // The array of a shared channel begins at 0 and has no gaps, so an index that it lacks is moved out of the array.
+  // The array of a shared channel starts at 0 and has no gaps. So map an undeclared index to -1, which is out of
+  // bounds.
   ir::VariableRef kept = ir::newVariable("index", index->type, ir::Storage::Bound);
   ExprRef isDeclared = ir::binary(Op::LessEqual, ir::number(all.low()), use(kept));
   if (hasGaps)
@@ -266,7 +268,8 @@ ExprRef ExprChecker::follow(const ExprRef &whole, const ast::LabelElement &label
   return part;
 }
 
-/// The whole is evaluated before the indices, so it must not be taken for the beginning of a longer place.
+/// Checks indices and members that are applied to a value. The value is evaluated before the indices, so it is bound to
+/// a temporary instead of being extended to a longer place.
 ExprRef ExprChecker::part(const ast::PartExpr &e) {
   ExprRef whole = check(*e.whole);
   ir::VariableRef kept =
@@ -277,8 +280,8 @@ ExprRef ExprChecker::part(const ast::PartExpr &e) {
 
 ExprRef ExprChecker::path(const ast::PathExpr &e) {
   const DataSymbol *symbol = find(e.root.name);
-  // A scalar has no parts. So the index of a quantifier leaves the path to an outer name, and so does any variable in a
-  // condition, where that may be the prefix of a component.
+  // A scalar has no parts, so in a path it may not shadow an outer name. This applies to the index of a quantifier, and
+  // to any variable in a condition, where the name may be the prefix of a component.
   auto givesWay = [&](const DataSymbol &one) {
     return (one.kind == DataSymbol::Kind::Quantified || !unit.ports()) &&
            (!one.variable || one.variable->type.isScalar());

@@ -27,7 +27,7 @@ ir::VariableRef Analyzer::mirrorOf(const ast::Identifier &name) {
     SaveAndRestore place(order, known.order);
     size_t mark = diagnostics.all().size();
     known.view = newQueues(*known.labels.front(), known.queue);
-    diagnostics.takeSince(mark); // The declaration is right, so the error belongs to the look.
+    diagnostics.takeSince(mark); // The declaration is valid, so report the error at the peek instead.
   }
   if (!known.view)
     diagnostics.error(name.range, "a component can look into buffers only if they are declared like one array")
@@ -59,8 +59,8 @@ static bool changesBuffer(const ir::Stmt &s, const Model &model) {
          });
 }
 
-/// Sets `late` if a look follows the use of a buffer. `isBehind` and the result say whether such a use may have
-/// happened before and after this part of a step.
+/// Sets `late` if a peek follows a use of a buffer within one step. `isBehind` says whether such a use may precede the
+/// statement. Returns whether one may have happened by its end.
 static bool findLateLook(const ir::Stmt &s, bool isBehind, const ComponentModel &component,
                          function_ref<bool(const ir::Stmt &)> isUse, bool &late) {
   using Kind = ir::Stmt::Kind;

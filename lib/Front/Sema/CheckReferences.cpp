@@ -92,7 +92,7 @@ ir::ExprRef ExprChecker::referenceArgument(const ast::Expr &argument, bool isCha
   const auto *name = dyn_cast<ast::NameExpr>(&written);
   ast::Identifier root = path ? path->root : ast::Identifier{name ? name->name : StringRef(), written.range};
   const DataSymbol *symbol = find(root.name);
-  // A condition may lend what it only reads, as long as the function does not change it.
+  // A condition may pass a read-only variable by reference, as long as the function does not change it.
   if (!unit.ports() && (path || name) && (!symbol || symbol->kind == DataSymbol::Kind::Reference))
     return check(written);
   if (isMutex(root.name) || isCond(root.name))
@@ -117,7 +117,7 @@ ir::ExprRef ExprChecker::withLastAsIndex(const ir::ExprRef &place) const {
   ir::ExprRef whole = operands.front() = withLastAsIndex(operands.front());
   if (!whole || !place->isFromEnd)
     return whole ? withOperands(place, std::move(operands)) : nullptr;
-  // The position names the list again.
+  // `last` becomes `length - 1`, which evaluates the list's own indices a second time.
   if (any_of(indicesOf(*whole), [](const ir::ExprRef &index) { return index->effects.accesses != 0; }))
     return operators().reject(place->range, "an index that takes a step cannot stand before `last` in a reference",
                               "keep that index in a variable first");

@@ -15,7 +15,7 @@ namespace tenon {
 using ir::ExprRef;
 using ir::StmtRef;
 
-/// It is null if one of the children is.
+/// Returns a compound statement, or null if any child has an error.
 static StmtRef ifAllChecked(ir::Stmt::Kind kind, SMRange range, std::vector<StmtRef> children) {
   return is_contained(children, nullptr) ? nullptr : ir::compound(kind, range, std::move(children));
 }
@@ -64,7 +64,7 @@ ir::FunctionRef StatementChecker::body(const ast::FunctionStatement &written, ir
   head.isLibrary = analyzer.isInLibrary(written.range);
   head.mayReturn = flow.completes || contains(*head.body, [](const ir::Stmt &s) { return s.kind == Kind::Return; });
   if (result && flow.completes) {
-    // The values of a `choose`, and the constant arguments in a condition, may keep all runs from the end.
+    // The end may still be unreachable, because of the values of a `choose` or the constant arguments in a condition.
     bool mayReturn =
         contains(*head.body, [&](const ir::Stmt &s) { return s.kind == (unit.ports() ? Kind::Choose : Kind::Return); });
     if (!mayReturn || (!unit.ports() && head.parameters.empty())) {
@@ -103,7 +103,8 @@ StatementChecker::Flow StatementChecker::nested(const ast::Statement &written) {
   return statement(written);
 }
 
-/// Whether a statement acts, waits or chooses by itself. Assignments and calls depend on what they name.
+/// Whether a statement itself acts, waits or chooses, so that only a thread can run it. For assignments and calls, that
+/// depends on their operands.
 static bool needsThread(const ast::Statement &statement) {
   if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement))
     return !claim->isAssert;
@@ -115,7 +116,7 @@ static bool needsThread(const ast::Statement &statement) {
              ast::UnfairStatement, ast::SynchronizedStatement>(statement);
 }
 
-/// Whether control can come back from a statement that may be a call.
+/// Whether control can continue after a statement. False only for a call of a function that never returns.
 static bool comesBack(const StmtRef &s) {
   return !s || s->operands.empty() || !s->value()->function || s->value()->function->mayReturn;
 }
@@ -231,7 +232,7 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
     checked.emplace_back(condition, nested(*branch.body));
     defers = isRuledOut || alwaysEvaluatesTo(true, condition);
   }
-  // The text decides, because the IR lacks what stands under an empty quantifier.
+  // Search the syntax tree, because the IR omits the body of a quantifier over an empty range.
   auto isChosen = [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     const auto *path = dyn_cast<ast::PathExpr>(&part);
@@ -255,8 +256,8 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
   return rest;
 }
 
-/// Whether control can surely pass through a statement without a step. What a call does can depend on its arguments,
-/// and what a `choose` does on its values. If these do nothing, a loop around them spins silently.
+/// Whether control can certainly pass through a statement without taking a step. False for a call with arguments and
+/// for a `choose`, whose behavior depends on values. If these take no step, a loop around them spins silently.
 static bool takesNoStep(const ir::Stmt &s) {
   using Kind = ir::Stmt::Kind;
   switch (s.kind) {

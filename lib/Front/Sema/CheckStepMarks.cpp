@@ -37,7 +37,8 @@ ir::StmtRef StatementChecker::nameOfStep(const ast::AtomicStatement &written) {
   return ir::make(ir::Stmt{.kind = Kind::Action, .range = written.name->range, .operands = arguments, .name = name});
 }
 
-/// Appends numbers that tell a place from all others: where its variable is declared, and then its members and indices.
+/// Appends numbers that uniquely identify a place: the source position of its variable, and then its members and
+/// indices.
 static void appendIdentity(const ir::Expr &place, const SourceMgr &sources, std::vector<ir::ExprRef> &numbers) {
   if (place.op != ir::Op::Variable) {
     appendIdentity(place.operand(0), sources, numbers);
@@ -77,15 +78,15 @@ StatementChecker::Flow StatementChecker::fair(const ast::FairStatement &written)
 bool callsSteps(const ir::Stmt &simple) {
   if (simple.isAtomic())
     return false;
-  // A call that is a statement takes the steps of its function, even if that only computes.
+  // A call statement takes the steps of its function, even if the function only computes.
   const ir::Function *called = simple.kind == ir::Stmt::Kind::Evaluate ? simple.value()->function.get() : nullptr;
   bool isFound = called && !called->isSimple;
   walk(simple, {.expression = [&](const ir::Expr &e) { isFound |= e.function && e.function->hasOwnSteps(); }});
   return isFound;
 }
 
-/// Whether an expression changes a shared variable or one of the component, or has a partner. Its effects do not tell,
-/// because each function with a reference counts as acting.
+/// Whether an expression changes a shared variable or a component's own variable, or synchronizes. Its ir::Effects are
+/// too coarse for this, because every function with a reference parameter counts as acting.
 static bool changesState(const ir::Expr &whole) {
   bool isFound = false;
   auto visit = [&](const ir::Stmt &s) {
@@ -98,8 +99,8 @@ static bool changesState(const ir::Expr &whole) {
   return isFound;
 }
 
-/// Returns a call in a guard whose function changes the state and may take several steps, or null. The functions of the
-/// library that return a value take one.
+/// Returns a call in a guard whose function changes the state and may take several steps, or null. Library functions
+/// that return a value take only one step.
 static const ir::Expr *callWithSteps(const ir::Expr &guard) {
   const ir::Expr *found = nullptr;
   auto visit = [&](const ir::Expr &e) {
@@ -145,7 +146,8 @@ StatementChecker::Flow StatementChecker::guarded(const ast::WhenStatement &writt
   ExprChecker::Region region(values);
   bool isWithinStep = std::exchange(values.situation.isWithinStep, true);
   ir::ExprRef guard = values.condition(*written.condition, "the condition of 'when'");
-  // Only the checked statement shows whether it calls steps. If it does not, its code is the same within a step.
+  // Check the statement as if it were outside a step, to learn whether its calls take steps. If they do not, the same
+  // code is valid within a step.
   values.situation.isWithinStep = isWithinStep || isa<ast::JumpStatement>(inner);
   values.situation.defersFailures |= alwaysEvaluatesTo(false, guard);
   Flow body = statement(inner);

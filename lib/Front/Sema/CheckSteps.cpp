@@ -24,7 +24,7 @@ StmtRef StatementChecker::step(const ast::SimpleStatement &written, SMRange rang
   StringRef root = written.target->parts.front().name;
   if (written.kind == Syntax::Assign || written.kind == Syntax::Step)
     return assignment(written);
-  if (root == HoleSpelling) { // It stands for any step, so that the code around it gets its types.
+  if (root == HoleSpelling) { // Give a hole a dummy statement, so that the code around it still gets its types.
     analyzer.diagnostics.error(written.range, "a hole does nothing");
     return simple(Kind::Assert, written.range, nullptr, ir::truth(true));
   }
@@ -156,7 +156,7 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
   }
   if (SmallVector<const ChannelModel *, 1> meant = unit.ports()->findChannels(*name); !meant.empty()) {
     const ChannelModel *found = meant.front();
-    ChannelModel channel = *found; // A call in the message can add channels.
+    ChannelModel channel = *found; // Copy it, since checking a call in the message can add channels.
     bool isOutlet = channel.buffer && &analyzer.model->channels[channel.buffer->writes.front()] == found;
     SmallVector<DataType, 1> types;
     for (const ChannelModel *other : meant)
@@ -174,7 +174,8 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
                                          channel.buffer->declaredName + "'");
     return nullptr;
   }
-  // Like an index outside of an array, this fails if it runs. And the prefix of a call may complete the name.
+  // An unknown channel may be acceptable. In possibly unreachable code, it fails at run time, like an index out of
+  // bounds. In a function without a caller, the prefix of a call may complete the name.
   StringRef root = written.target->parts.front().name;
   auto mayBeMeant = [&](const ChannelModel &channel) {
     LabelPath path = analyzer.model->labels->path(channel.label);

@@ -6,7 +6,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The condition of each case. If `default` is not written, it comes last. There are none after an error.
+/// Returns the condition of each case, or none after an error. If the source has no `default`, its condition comes
+/// last.
 std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchStatement &written,
                                                              const ir::ExprRef &whole, const ir::ExprRef &tested) {
   std::vector<ir::ExprRef> conditions;
@@ -20,7 +21,7 @@ std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchSt
   for (const ast::SwitchStatement::Case &one : written.cases) {
     ir::ExprRef value;
     if (one.value) {
-      // As in C, a truth value counts as 0 or 1 here, so it never takes `case 2`.
+      // As in C, a bool counts as 0 or 1 here, so it never matches `case 2`.
       DataType compared = tested->type == DataType::boolean()
                               ? DataType()
                               : values.typeFromNeighbor(*one.value, *written.value, whole).value_or(tested->type);
@@ -44,7 +45,7 @@ std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchSt
   return conditions;
 }
 
-/// The first place at which some code has a name, as a value or as the first word of a label.
+/// Returns the first place where the code mentions a name, as a value or as the first word of a label.
 static SMRange firstMentionOf(StringRef name, ast::Node code) {
   SMRange found;
   auto note = [&](StringRef word, SMRange range) {
@@ -70,7 +71,7 @@ static void addDeclaredNames(const ast::Statement &item, std::vector<ast::Identi
     append_range(names, map_range(statement->declaration.items, std::mem_fn(&ast::Declarator::name)));
 }
 
-/// Reports the first of the names that some code has. Returns whether there is one.
+/// Reports the first of these names that the code mentions, and returns whether there is one.
 static bool refuseNameOfEarlierCase(ArrayRef<ast::Identifier> names, ast::Node code, DiagnosticEngine &diagnostics) {
   for (const ast::Identifier &name : names)
     if (SMRange use = firstMentionOf(name.name, code); use.isValid()) {
@@ -81,8 +82,9 @@ static bool refuseNameOfEarlierCase(ArrayRef<ast::Identifier> names, ast::Node c
   return false;
 }
 
-/// A variable ends with its case, but in C it lasts to the end of the `switch`. So its name stays in scope as one whose
-/// declaration has an error, and a later case that means it fails without a message of its own.
+/// Checks the body of each case. A variable's scope ends with its case, while in C it extends to the end of the
+/// `switch`. So later cases see its name as an erroneous declaration. A use of it then fails silently, and
+/// refuseNameOfEarlierCase() reports it.
 std::vector<StatementChecker::Flow> StatementChecker::bodiesOfCases(const ast::SwitchStatement &written) {
   std::vector<Flow> bodies;
   std::vector<ast::Identifier> declared;
@@ -100,7 +102,7 @@ std::vector<StatementChecker::Flow> StatementChecker::bodiesOfCases(const ast::S
   return bodies;
 }
 
-/// A case that falls through gets the statements of the next one, too.
+/// Checks a `switch`. A case that falls through also gets the statements of the next one.
 StatementChecker::Flow StatementChecker::dispatch(const ast::SwitchStatement &written) {
   ir::ExprRef value = values.check(*written.value);
   if (value && (!value->type.isScalar() || value->type == DataType::real()))

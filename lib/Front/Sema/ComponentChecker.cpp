@@ -62,7 +62,8 @@ void ComponentChecker::run() {
 bool ComponentChecker::compile() {
   Activity activity("analyzing");
   Activity::reach(definition.name.range.Start);
-  // A hole in a function is reported only for the first component that calls it.
+  // With holes, stop after any error, because a hole in a function is reported only for the first component that calls
+  // it.
   if (!component.checked || (analyzer.options.meanings && diagnostics.hasErrors()))
     return false;
   if (analyzer.reuseCode(component))
@@ -88,7 +89,8 @@ bool ComponentChecker::compile() {
         buffered != analyzer.bufferedNames.end() && buffered->second.view == variable)
       nameMirror(component, variable->name, *variable, 0);
   summarize(component, model);
-  // A symbolic size hides which elements a loop sets. The model is also checked with a value for it.
+  // Skip this check for a symbolic N, which hides the elements that a loop sets. It runs on the model with a concrete N
+  // instead.
   if (!analyzer.open && !checkUnsetLocals(*component.checked, diagnostics))
     return false;
   return analyzer.instantiateThreads(component);
@@ -110,7 +112,7 @@ ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const Chec
   return variable ? use(variable, name.range) : nullptr;
 }
 
-/// A function of the file gets a parameter of the component only for a name that is no constant.
+/// A file-level function sees a parameter of the component only if no constant has that name.
 void ComponentChecker::declareParameters(const ast::FunctionStatement &function) {
   for (auto [parameter, value] : zip(definition.parameters, component.arguments))
     if (!parameter.variable &&
@@ -128,7 +130,8 @@ void ComponentChecker::declareFunctions() {
             .note(entry->second->name.range, "it is defined here already");
 }
 
-/// A fixed parameter is a constant, unless the component assigns it. The first instance has shown whether it does.
+/// Declares the parameters that have a type. One with a fixed argument is a constant, unless the component assigns it,
+/// which is known from checking the first instance.
 bool ComponentChecker::declareTypedParameters() {
   for (auto [parameter, argument] : zip(definition.parameters, component.arguments)) {
     parameters.emplace_back();
@@ -162,7 +165,8 @@ bool ComponentChecker::declareTypedParameters() {
   return true;
 }
 
-/// To its author a fixed parameter is a variable, like that of a `choose`. So its value causes no errors or warnings.
+/// The author sees a fixed parameter as a variable, like that of a `choose`. So its particular value must not cause
+/// errors or warnings.
 CheckContext ComponentChecker::within(CheckContext situation) const {
   situation.defersFailures = situation.isInChoose = hasFixedParameter;
   return situation;
@@ -199,7 +203,8 @@ bool ComponentChecker::allowsLateDurable(const ast::Identifier &name) {
   return !definition.restarts;
 }
 
-/// An initializer is an assignment, unless it is among the constant ones with which the component begins.
+/// A constant initializer at the start of the component gives the initial value. Any other initializer becomes an
+/// assignment.
 StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const ast::Declarator &item,
                                      bool &isAtBeginning) {
   ExprChecker values(*this, within({}));
@@ -232,7 +237,7 @@ StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const 
     return variable->initial ? declarationOf(variable, item, nullptr) : nullptr;
   }
   values.warnOutside(value, *type);
-  // Conditions see the variable from the start, so it has its constant before control gets here.
+  // Conditions can read the variable from the start, so a constant initializer also becomes its initial value.
   if (value)
     variable->initial = (value->constant && type->holds(*value->constant) ? value : ir::leastOf(*type))->constant;
   return declarationOf(variable, item, value);
@@ -275,7 +280,7 @@ bool ComponentChecker::offer(const ast::FunctionStatement &operation) {
   return true;
 }
 
-/// Every function is also checked by itself, since nobody may call it, or only code that is ruled out.
+/// Checks each function in isolation too, since it may be called only from unreachable code or not at all.
 bool ComponentChecker::checkFunctions() {
   bool isGood = true;
   for (const ast::Statement *item : definition.items)
@@ -292,7 +297,7 @@ bool ComponentChecker::addCrash() {
   LabelId label = analyzer.model->labels->intern(definition.restarts ? "restart" : "crash");
   component.crash = {definition.crash, {label}};
   component.restart = definition.restarts;
-  // The place behind a crash is no local process, so it cannot have the mark.
+  // The location after a crash is not a local process, so it cannot have an `accept` mark.
   component.hasAccept = is_contained(map_range(definition.locals, std::mem_fn(&ast::LocalProcess::mark)),
                                      ast::LocalProcess::Mark::Accept);
   if (definition.restarts)

@@ -14,7 +14,7 @@ namespace tenon {
 static constexpr StringLiteral HowToShare =
     "declare it `shared`, outside of the components, or send the value over a channel";
 
-/// What declares a variable that takes values of the type.
+/// Returns a suggested declaration for a variable of this type, such as `int a[2];`.
 static std::string suggestedDeclaration(StringRef name, DataType type) {
   const std::string &base = type.innermost().name();
   return "`" + base + " " + name.str() + type.name().substr(base.size()) + ";`";
@@ -58,7 +58,7 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
   std::string meant =
       nearestName(diagnostics, name, visibleVariables(checker),
                   map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)), analyzer.shared->keys());
-  // A name that is misspelt is mended where it stands, and one that is not declared at one place.
+  // Report a misspelling at each use, but a missing declaration only once.
   if (meant.empty() && !checker.situation.isUnused && !undeclared.insert(name).second)
     return;
   Diagnostic &error = diagnostics.wrongName(
@@ -101,7 +101,7 @@ void ComponentChecker::refuseForeignChange(SMRange where, StringRef owner) {
         .note(HowToShare);
 }
 
-/// Whether a variable is a mutex, a condition variable or a thread that has this call.
+/// Whether a variable is a mutex, a condition variable or a thread that has this built-in method.
 static bool hasBuiltinCall(const ir::Variable &variable, StringRef call) {
   using Kind = BuiltinWord::Kind;
   if (variable.isMutex || variable.isCond)
@@ -142,7 +142,7 @@ void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee, co
   } else {
     std::string meant =
         nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys());
-    // If an operation has a name like that of the call, what stands before the dot may well be its prefix.
+    // If the call resembles an operation, the name before the dot is probably its prefix and not a misspelled object.
     std::string meantObject = nearestName(diagnostics, name.name, analyzer.operations.keys()).empty()
                                   ? misspelledObjectOf(callee, checker)
                                   : "";

@@ -41,7 +41,7 @@ bool ComponentPorts::checkAction(LabelId label, SMRange range) {
     return false;
   }
   StringRef text = labels.text(label);
-  // The call of a primitive has an argument, so nobody takes it for the action of the same name.
+  // An action may share the name of a primitive's function. The call has an argument, so the two cannot be confused.
   const ast::FunctionStatement *function = analyzer.functions.lookup(text);
   if (analyzer.operations.contains(text) ||
       (function && !isOfPrimitive(*function, analyzer) && !analyzer.isInLibrary(range))) {
@@ -98,7 +98,7 @@ bool ComponentPorts::action(LabelId label, const ir::Name &name) {
   return checkAction(label, name.range);
 }
 
-/// For each part of one label of a name, the words that an index with data could put there.
+/// Returns, for each part of a label of this name, the words that an index with data could produce there.
 static std::vector<StringSet<>> computedWords(LabelPath label, const ir::Name &name, const LabelTable &labels) {
   std::vector<StringSet<>> words(label.size());
   size_t at = 0;
@@ -124,7 +124,7 @@ bool ComponentPorts::clearsUndeclared(LabelId label, const ir::Name &name) {
     return false;
   if (std::optional<LabelId> owner = labels.find(path.drop_back()); owner && analyzer.findChannel(*owner))
     return false;
-  // A number is always an index. A word is one only if it is computed, since `c[all]` is the label `c.all`.
+  // A number is always an index. A word is an index only if it is computed, since `c[all]` is just the label `c.all`.
   std::vector<StringSet<>> computed = computedWords(path, name, labels);
   return any_of(channels, [&](const ChannelModel &channel) {
     LabelPath declared = channel.buffer ? labels.path(channel.buffer->alphabet.front()) : LabelPath();
@@ -177,7 +177,7 @@ SmallVector<const ChannelModel *, 1> ComponentPorts::findChannels(const ir::Name
   for (const ir::LabelCase &one : cases)
     if (const ChannelModel *channel = channelMeant(one.labels.front(), name))
       found.push_back(channel);
-  // There are no cases if the types do not bound an index.
+  // If the types do not bound an index, there are no cases, so try all channels.
   for (const ChannelModel &channel : cases.empty() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
     if (indicesIn(channel, channel.label, name))
       found.push_back(&channel);
@@ -229,7 +229,7 @@ std::optional<uint32_t> ComponentPorts::operationChannel(LabelId label, SMRange 
   return entry->second;
 }
 
-/// A call needs a provider only for one of the values that the types of its indices allow.
+/// A call needs a provider for just one of the labels that the types of its indices allow.
 bool ComponentPorts::addCall(ir::Name &name, StringRef operation) {
   name.signature = analyzer.operations.at(operation).message;
   name.site = static_cast<uint32_t>(sites.size());

@@ -14,7 +14,8 @@ class ComponentPorts final : public ir::Ports {
 public:
   ComponentPorts(Analyzer &analyzer, ComponentModel &component) : analyzer(analyzer), component(component) {}
 
-  /// These return false after an error. The labels of a name with data in it are checked once the passes know them.
+  /// These checks return false after an error. If a name has indices with data, its labels are checked later, once the
+  /// passes know them.
   bool checkAction(const ir::Name &name);
   bool checkAction(LabelId label, llvm::SMRange range);
   /// Sets the signature and the call site of a name.
@@ -46,8 +47,8 @@ private:
 
   /// Returns the channel that one of the labels of a name denotes.
   const ChannelModel *channelMeant(LabelId label, const ir::Name &name) const;
-  /// If the name may denote the channel, returns the element of `label` at the start of each part of the name. `label`
-  /// is the channel's label, or that of its `clear` action.
+  /// If the name may denote the channel, returns for each part of the name the first element of `label` that it
+  /// matches. `label` is the channel's label, or that of its `clear` action.
   std::optional<PathBuffer> indicesIn(const ChannelModel &channel, LabelId label, const ir::Name &name) const;
   void refuseIfOfChannel(LabelPath action, llvm::SMRange range);
 

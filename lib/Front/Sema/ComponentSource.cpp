@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether all names that some member of the set spells out are among these.
+/// Whether the set has a member whose names, ignoring indices, all occur in `names`.
 static bool hasMemberOf(LabelPath names, const ast::LabelSet &set, const Model &model) {
   auto isAmong = [&](PathPart name) { return is_contained(names, name); };
   if (set.kind == ast::LabelSet::Kind::Difference)
@@ -35,7 +35,8 @@ bool mayBeInExtension(LabelId label, const ComponentModel &component, const Mode
   });
 }
 
-/// The stores to the parameters, if there are any, come before the body.
+/// Whether a call passes the argument at this range. The call's first child holds the stores to its parameters, if it
+/// has any.
 static bool passesArgument(const ir::Stmt &call, SMRange argument) {
   return call.kind == ir::Stmt::Kind::Arguments && call.children.size() == 2 &&
          any_of(call.child(0).children, [&](const ir::StmtRef &store) {

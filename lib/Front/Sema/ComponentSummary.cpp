@@ -32,7 +32,7 @@ static void noteSharedTogether(const ir::Stmt &s, ComponentModel &component) {
                          e.variable->number - FirstShared);
                 }});
   }
-  // The domain of a `choose` is read in whatever step comes next.
+  // The domain of a `choose` is read as part of the next step, which may use any shared variable. So join them all.
   if (s.kind == Kind::Confined && !s.child(0).children.empty())
     if (const ir::Stmt &test = s.child(0).child(0);
         test.kind == Kind::Prelude && test.effects.has(ir::Effects::ReadsShared))
@@ -57,7 +57,8 @@ static void noteReceived(const ir::Stmt &s, ComponentModel &component, const Mod
       component.received.push_back(component.variable(root->number));
 }
 
-/// Whether the component is one of the paper's programs, up to the syntax of its statements.
+/// Whether the component uses only the constructs of the programs in Frenkel et al.'s paper on repair (docs/papers.md),
+/// up to the syntax of its statements.
 static bool isAsInPaper(const ComponentModel &component, const Model &model) {
   using Kind = ir::Stmt::Kind;
   bool isPlain = !component.crash && component.shared.empty() &&
@@ -65,7 +66,7 @@ static bool isAsInPaper(const ComponentModel &component, const Model &model) {
                  none_of(component.writes, [&](uint32_t number) {
                    return model.channels[number].message || model.channels[number].buffer;
                  });
-  const ir::Expr *direct = nullptr; // The call that the statement at work consists of.
+  const ir::Expr *direct = nullptr; // The call that makes up the whole current statement, if any.
   auto visitStatement = [&](const ir::Stmt &s) {
     bool hasData = s.name && any_of(s.name->parts, [](const ir::Name::Part &part) { return part.index != nullptr; });
     isPlain &=

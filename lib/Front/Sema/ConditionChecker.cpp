@@ -15,7 +15,7 @@ namespace tenon {
 
 using ir::ExprRef;
 
-/// The prefixes of a leaf, and then the name of its definition.
+/// Returns the prefixes of a leaf, followed by the name of its definition.
 static PathBuffer fullNameOf(const SystemLeaf &leaf) {
   return joinedPath(leaf.prefix, readPath(leaf.component ? leaf.component->declaredName : leaf.definition));
 }
@@ -24,12 +24,13 @@ bool isRootOf(const SystemLeaf &leaf, StringRef name) {
   return fullNameOf(leaf).front().text() == name;
 }
 
-/// The only thread of its kind is `Worker`. It also goes by `Worker[0]`, so that a goal can serve any number of them.
+/// Returns the name of a leaf with an explicit thread number. A single thread `Worker` is also called `Worker[0]`, so
+/// that one goal works for any number of threads.
 static PathBuffer numberedNameOf(const SystemLeaf &leaf) {
   return leaf.parent && !leaf.prefix.back().isNumber() ? joinedPath(leaf.prefix, PathPart("0")) : fullNameOf(leaf);
 }
 
-/// A component goes by its prefixes, or its own name if there are none, or both.
+/// Whether `key` names this component: by its prefixes, by its own name if it has no prefixes, or by both.
 static bool goesBy(const SystemLeaf &leaf, LabelPath key) {
   return leaf.component && !leaf.component->isShared &&
          (key == LabelPath(leaf.prefix) || key == LabelPath(numberedNameOf(leaf)));
@@ -49,7 +50,8 @@ static bool hasPartAt(DataType type, ArrayRef<ast::PathStep> steps) {
 
 namespace {
 
-/// Without a system, paths into components have no value, and that is no mistake.
+/// Checks a condition against a system. If the system is null, paths into components have no value, and no error is
+/// reported for them.
 class ConditionChecker final : public UnitChecker {
 public:
   ConditionChecker(Analyzer &analyzer, DiagnosticEngine &diagnostics, const SystemModel *system)
@@ -91,7 +93,8 @@ public:
     return nullptr;
   }
 
-  /// A prefix of components can have the name of a shared variable, whose own parts come first.
+  /// A prefix of components can have the same name as a shared variable. The variable's own members and elements take
+  /// precedence.
   bool isForeign(const ast::PathExpr &path) const override {
     auto declared = analyzer.shared->find(path.root.name);
     if (declared == analyzer.shared->end())
@@ -136,7 +139,8 @@ public:
   bool trustsRanges = true;
 
 private:
-  /// ContractScope.h explains the rows of leaves.
+  /// Returns the position of a leaf in the row for old or new values, and for held mutexes. ContractScope.h explains
+  /// the rows.
   uint32_t positionOf(uint32_t leaf, bool isOld, bool isHeld) const {
     return (system ? system->leaves.size() : 1) * (isOld + 2 * isHeld) + leaf;
   }
@@ -160,14 +164,14 @@ private:
     return nullptr;
   }
 
-  /// The variables of an unshared buffer as one queue, whose length says which items exist.
+  /// Combines the variables of an unshared buffer into one queue, whose length says which items exist.
   ExprRef queueOf(uint32_t buffer, bool isOld) {
     ir::VariableRef length = observe(buffer, "length", isOld), items = observe(buffer, "item", isOld);
     DataType type = DataType::queue(items->type.element(), items->type.size(), {});
     return ir::make({ir::Op::Aggregate, type, {use(length), use(items)}});
   }
 
-  /// The leaves that may go by a name. An index that is no constant asks this for each thread.
+  /// Returns the leaves that may have this name. Uses a table, because a non-constant index asks once for each thread.
   ArrayRef<uint32_t> leavesNamedLike(LabelPath key) {
     if (leavesByName.empty())
       for (auto [number, leaf] : enumerate(system->leaves)) {
@@ -177,8 +181,9 @@ private:
     return leavesByName[dottedText(key)];
   }
 
-  /// `key` is what the path has named before these steps, and `nearest` the last leaf that went by a part of that. The
-  /// longest names are tried last: `c[1].buffer[i]` is the element of an array, and `c[1]` the component.
+  /// Resolves the remaining `steps` of a path into a component. `key` is the part that has been consumed, and `nearest`
+  /// is the last leaf that a prefix of `key` has named. Shorter component names are tried first, so `c[1].buffer[i]` is
+  /// an array element of the component `c[1]`.
   ExprRef find(const ast::PathExpr &path, ArrayRef<ast::PathStep> steps, LabelPath key, const SystemLeaf *nearest,
                ExprChecker &checker) {
     if (steps.empty())
@@ -213,7 +218,8 @@ private:
     return nullptr;
   }
 
-  /// An index that is no constant picks among the components that have the rest of the path, and fails for any other.
+  /// Resolves an index in the name of a component. A non-constant index selects among the components that have the rest
+  /// of the path, and fails for any other value.
   ExprRef select(const ast::Expr &written, LabelPath key, function_ref<ExprRef(StringRef)> goOn, ExprChecker &checker) {
     if (std::optional<StringRef> label = checker.labelOf(written))
       return goOn(*label);
@@ -283,13 +289,13 @@ private:
   const SystemModel *system;
   StringMap<SmallVector<uint32_t, 1>> leavesByName;
   DenseMap<std::pair<uint32_t, size_t>, std::shared_ptr<ir::Variable>> observed;
-  StringMap<DataSymbol> own[2]; ///< After the step, and before it.
+  StringMap<DataSymbol> own[2]; ///< The component's own variables after the step (0) and before it (1).
   const CheckContext *present = nullptr;
 };
 
 } // namespace
 
-/// Only unknown names are reported now. Other mistakes count if a goal uses the condition.
+/// Only unknown names are reported here. Other errors are reported when a goal uses the condition.
 UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e, bool allowsOld) {
   DiagnosticEngine unheard(diagnostics.sourceManager());
   ConditionChecker unit(*this, unheard, nullptr);

@@ -45,7 +45,8 @@ std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observe
   return bound;
 }
 
-/// A shared variable that a system does not use has its initial value there, but it is not one of its variables.
+/// A shared variable that a system does not use evaluates to its initial value. But a condition that reads only such
+/// variables does not fit the system.
 bool fitsSystem(const UnboundConstraint &unbound, const SystemModel &system, DiagnosticEngine &diagnostics) {
   CheckedCondition condition = checkCondition(unbound, system, diagnostics);
   bool readsVariable = false;
@@ -75,7 +76,7 @@ std::vector<const ObserverModel *> invariantsOf(StringRef system, const Model &m
   return fitting;
 }
 
-/// How many paths of a condition begin as the name of a leaf does.
+/// Counts the paths in a condition that start like the name of some leaf.
 static size_t ownersIn(const SystemModel &system, const ast::Expr &condition) {
   size_t count = 0;
   anyPart(condition, [&](const ast::Expr &part) {
@@ -99,7 +100,7 @@ bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, c
     if (fitsSystem(*invariant.conditions.front(), *system, own))
       return true;
     composites += !system->isAlone;
-    // Of two that are equally near, the user would rather hear of one that a goal names, best with the invariant.
+    // Among equally close systems, report on one that a goal names, preferably together with this invariant.
     int mention = !model.goalsAbout(name, invariant.name).empty() ? 2 : !model.goalsAbout(name).empty() ? 1 : 0;
     bool winsTies = nearest.empty() || model.goals.empty() || (mention > 0 && mention >= nearestMention);
     size_t owners = ownersIn(*system, *invariant.conditions.front()->expression);
@@ -124,7 +125,8 @@ bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, c
 // Definitions
 //===----------------------------------------------------------------------===//
 
-/// They come after the components, which make sets into enumerations.
+/// Defines the invariants and the fluents over variables. This runs after the components, which turn sets into
+/// enumerations.
 void Analyzer::defineConditions(ArrayRef<const ast::Definition *> definitions) {
   order = 0;
   for (const ast::Definition *definition : definitions) {
@@ -168,8 +170,8 @@ static std::vector<TextToken> tokensAt(SMRange range) {
   return tokens;
 }
 
-/// It is the text on one line. Its meaning changes where a constant, range or set is defined under a name in it, and
-/// each further meaning gets a number.
+/// The name is the source text on one line. The same text changes its meaning after a constant, range or set that it
+/// names is defined, so each later meaning gets a number appended.
 StringRef Analyzer::nameByText(StringRef prefix, SMRange range, bool isCondition) {
   std::string name = prefix.str() + (isCondition ? "[" : "");
   size_t lastDefinition = 0;
@@ -202,7 +204,7 @@ void Analyzer::resolveCondition(const ast::Expr &condition, FormulaPattern &patt
   anyPart(condition, [&](const ast::Expr &part) {
     if (const auto *name = dyn_cast<ast::NameExpr>(&part))
       use(name->name, name->range);
-    // The sets that a quantifier ranges over are no parts, so any variable may stand in them.
+    // anyPart() does not visit the sets that a quantifier ranges over, so assume that they use every variable.
     if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&part);
         quantifier && any_of(quantifier->indices, std::mem_fn(&ast::IndexSpec::set)))
       for (const Scope::Variable &variable : scope.all())
@@ -250,7 +252,7 @@ void Analyzer::reportNoTarget(const ast::Identifier &name, StringRef system) {
     error.note("`reaches` takes an action, a fluent, or a condition on variables in brackets: `[Client.x == 1]`");
 }
 
-/// Returns false after an error.
+/// Expands the target of a goal into the `wanted` fluents and into `labels`. Returns false after an error.
 bool Analyzer::expandTarget(const ast::GoalDefinition &definition, SetVector<uint32_t> &wanted,
                             std::vector<LabelId> &labels) {
   const auto *name = dyn_cast<ast::NameFormula>(definition.target);
@@ -278,7 +280,8 @@ bool Analyzer::expandTarget(const ast::GoalDefinition &definition, SetVector<uin
   return formula != nullptr;
 }
 
-/// The labels that start none of the fluents, although a shorter label that may be their channel does.
+/// Returns the labels, such as `c.1`, that start none of the wanted fluents, although a prefix such as the channel `c`
+/// does.
 static std::vector<LabelId> sparedValues(ArrayRef<uint32_t> wanted, const Model &model) {
   auto channelStarts = [&](const Fluent &fluent, LabelId value) {
     return any_of(model.labels->prefixes(value), [&](LabelId name) { return is_contained(fluent.starting, name); });
@@ -298,7 +301,7 @@ static std::vector<LabelId> sparedValues(ArrayRef<uint32_t> wanted, const Model 
   return spared.takeVector();
 }
 
-/// Makes the body of a process do any of these labels, and begin again.
+/// Makes a process body that performs any one of these labels and then repeats.
 static void loopOn(ArrayRef<LabelId> labels, BodyModel &body, Model &model) {
   auto *set = model.create<SetPattern>();
   set->constant = model.copy(labels);
@@ -330,7 +333,7 @@ bool Analyzer::defineTarget(const ast::GoalDefinition &definition, Goal &goal) {
     observer.conditions = {std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition))};
   if (definition.condition ? diagnostics.errorCount() != errors : !expandTarget(definition, wanted, labels))
     return false;
-  // A fluent of actions is true from the beginning, or else first after an action that starts it.
+  // A fluent over actions first holds either initially, or after one of its starting actions.
   auto *body = model->create<BodyModel>();
   for (uint32_t number : wanted) {
     const Fluent &fluent = model->fluents[number];
@@ -375,7 +378,7 @@ static std::vector<const Fluent *> fluentsOverVariables(const TemporalFormula &f
   return found;
 }
 
-/// A process cannot look at variables, so what becomes one has fluents of actions only.
+/// Rejects fluents over variables in a definition that is compiled to a process, which cannot read variables.
 void Analyzer::refuseConditionsIn(const Name &name, StringRef what) {
   const ast::FluentDefinition *fluent = fluents.lookup(name.text);
   if (const AssertionModel *formula = model->findAssertion(name.text)) {

@@ -69,7 +69,7 @@ static SystemLeaf withoutCode(SystemLeaf leaf) {
   leaf.store = idle;
   leaf.operand = 0;
   if (leaf.parent)
-    leaf.parent = 0; // Its parent is not there, but it keeps the names of a thread.
+    leaf.parent = 0; // The real parent is absent, but the leaf must still be named as a thread.
   return leaf;
 }
 

@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// There is none if an inner variable has the same name.
+/// Returns the first store into an element of the named array, or null. Also returns null if an inner variable has the
+/// same name.
 static const ast::SimpleStatement *firstStoreInto(StringRef array, const ast::Statement &body) {
   using Kind = ast::SimpleStatement::Kind;
   const ast::SimpleStatement *store = nullptr;

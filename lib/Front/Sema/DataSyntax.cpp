@@ -19,7 +19,7 @@ bool isDataOnly(const ast::Expr &e) {
   if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
     return binary->op == ast::BinaryOperator::Power || binary->op == ast::BinaryOperator::In;
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
-    return !llvm::isUpper(call->callee.name.front()); // The others are calls of a `def`.
+    return !llvm::isUpper(call->callee.name.front()); // An upper-case callee is a `def`, which plain FSP has.
   return isa<ast::PathExpr, ast::PartExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr, ast::QuantifierExpr,
              ast::ContainerExpr>(e);
 }

@@ -24,7 +24,8 @@ static void prependIndex(DecisivePart &part, const ir::Variable &variable, const
 
 namespace {
 
-/// Each function that narrows a part down returns nothing if no smaller part says as much.
+/// Narrows a condition down to its decisive part. The `narrow` functions return nothing if no smaller part explains the
+/// value.
 class PartFinder {
 public:
   using Part = std::optional<DecisivePart>;
@@ -70,7 +71,8 @@ private:
     }
   }
 
-  /// Whether it is an instance of a quantifier that has been checked for each value, or joins such instances.
+  /// Whether an expression is one instance of an expanded quantifier, or a conjunction or disjunction of such
+  /// instances.
   static bool isInstance(const ir::Expr &e) {
     if (e.op == Op::Let)
       return e.variable->range.isValid();
@@ -84,7 +86,8 @@ private:
     return part;
   }
 
-  /// Finds a value by halving the range of each scalar. One that is unbounded or undefined stays as it is.
+  /// Evaluates an expression to a constant, by binary search over the range of each scalar. An unbounded or undefined
+  /// expression is returned unchanged.
   ExprRef asConstant(const ExprRef &value, DataType type) {
     constexpr uint64_t FewScalars = 64;
     if (value->constant || !type.isFinite() || type.scalarCount() > FewScalars ||
@@ -118,7 +121,7 @@ private:
     DecisivePart left = whole(e.operands[0]);
     if (all.value != goesOnIf)
       return left.value == goesOnIf ? find(e.operands[1]) : narrow(e.operand(0), left).value_or(left);
-    // Both sides were needed. If only one of them has more to tell, the other is its premise.
+    // Both operands were needed for the result. If only one can be narrowed further, treat the other as its premise.
     Part first = narrow(e.operand(0), left), second = narrow(e.operand(1), whole(e.operands[1]));
     if (first && first->indices.empty() && (!second || !second->indices.empty()))
       first.reset();
@@ -128,7 +131,7 @@ private:
     return part;
   }
 
-  /// It halves the candidates until the first that decides is left.
+  /// Finds the first value of the index that decides a quantifier, by binary search.
   Part narrowQuantifier(const ir::Expr &e) {
     constexpr int64_t Far = int64_t(1) << 62;
     const ExprRef &domain = e.operands[0];
@@ -183,7 +186,7 @@ std::optional<DecisivePart> decisivePartOf(const ObserverModel &observer, SMLoc 
   SourceMgr noSources;
   DiagnosticEngine unheard(noSources);
   PartFinder finder(judge, unheard);
-  // The instances of an indexed fluent share their place, and one that holds is meant.
+  // The instances of an indexed fluent have the same source location, so pick one that holds.
   for (const auto &condition : observer.conditions) {
     ExprRef checked =
         condition->expression->range.Start == where ? checkCondition(*condition, system, unheard).value : nullptr;

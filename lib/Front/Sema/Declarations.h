@@ -22,7 +22,7 @@ struct Declarations {
   struct Entry {
     llvm::SMRange range;
     size_t order = 0;
-    bool valid = false;   ///< Evaluated without problems.
+    bool valid = false; ///< True if the definition was evaluated without errors.
     bool isExact = false; ///< True for a typed constant or a `#define`, whose numbers do not wrap around.
     Value constant;
     int32_t low = 0, high = 0;
@@ -39,7 +39,8 @@ struct Declarations {
     uint64_t cost; ///< The length of its text with all calls expanded.
   };
 
-  /// A `typedef` is among the records. One that names a range or an enumeration is also among the ranges or the sets.
+  /// The definitions by name. A `typedef` is among the records. One that names a range or an enumeration is also among
+  /// the ranges or the sets.
   llvm::StringMap<Entry> constants, ranges, sets, records;
   llvm::StringSet<> typedefNames;
   llvm::StringMap<const ast::FunctionStatement *> functions; ///< The functions outside of components.

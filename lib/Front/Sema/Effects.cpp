@@ -85,7 +85,7 @@ public:
   Effects found;
 
 private:
-  /// Visits a condition, and says whether another thread can change its value.
+  /// Visits a condition, and returns whether another thread can change its value.
   bool visitsShared(ast::Node condition) {
     size_t before = sharedReads + found.calls.size();
     visit(condition);
@@ -110,7 +110,7 @@ private:
       found.waits |= step.place || !isBuffered;
       if (step.place)
         access(step.place->range, /*writes=*/true);
-      if (isBuffered) // An expression can read the length of a buffer.
+      if (isBuffered) // This counts as a write, since an expression can read the buffer's length.
         access(step.target->range, /*writes=*/true);
     }
   }
@@ -127,7 +127,7 @@ private:
     if (loop.step)
       visit(&*loop.step);
     found.isEndless |= exits == earlierExits && isEndlessLoop(loop);
-    // A loop that stores nothing is left when another thread has done something.
+    // A loop that stores nothing can end only through another thread, so it waits.
     found.waits |= dependsOnOthers && found.stores.size() == stores;
   }
 
@@ -141,7 +141,7 @@ private:
   }
 
   void access(SMRange name, bool writes) {
-    // To name a primitive only says which one is called.
+    // Naming a primitive is not a read. It only selects the object of a call.
     if (const Symbol *symbol = finder.meanings.symbolAt(name);
         symbol && (writes || !isPrimitive(finder.meanings.typeOf(*symbol).type.innermost())))
       access(symbol->name, symbol->kind == SymbolKind::SharedVariable, writes);
@@ -168,13 +168,13 @@ private:
     return whole;
   }
 
-  /// What is passed by reference may be changed.
+  /// Records a write for an argument that is passed by reference.
   void lend(const ast::Expr &argument) {
     const auto *address = dyn_cast<ast::UnaryExpr>(&withoutParentheses(argument));
     address ? lend(*address->operand) : access(withoutParentheses(argument).range, /*writes=*/true);
   }
 
-  /// A built-in call without an object changes its first argument, or has to do with threads.
+  /// Records a built-in call that has no object. Such a call either changes its first argument or manages threads.
   void callBuiltin(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
     StringRef name = callee.parts.back().name;
     if (callee.form == ast::CallForm::Spawn || arguments.empty()) {
@@ -206,7 +206,7 @@ private:
     callers.pop_back();
   }
 
-  /// What a primitive holds is no data of the model, so the call is like that of an operation.
+  /// Records a call of a primitive like that of an operation, since its contents are not data of the model.
   void callPrimitive(const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
     for (auto [formal, argument] : drop_begin(zip(function.formals, arguments)))
       if (formal.isReference)
@@ -251,7 +251,7 @@ private:
 
   const EffectFinder &finder;
   std::vector<const ast::FunctionStatement *> callers;
-  std::string prefix; ///< The calls within a function get the prefix with which it was called.
+  std::string prefix; ///< The prefix of the current function's call, which the calls inside it inherit.
   size_t sharedReads = 0, exits = 0;
   bool isInLoop = false, isInSwitch = false, isInOperation = false;
 };

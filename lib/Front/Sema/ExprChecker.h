@@ -244,7 +244,7 @@ struct CallSyntax {
   const ast::LabelElement &callee;
   llvm::ArrayRef<const ast::Expr *> arguments;
   llvm::SMRange range;
-  const ast::TypeName *type; ///< As in ast::CallExpr.
+  const ast::TypeName *type; ///< The type that is passed to `any`, as in ast::CallExpr::type.
   bool needsValue;
 };
 

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether a hole can stand somewhere within the last of these nodes, given that it can within the others.
+/// Whether holes are allowed inside the last of these nested nodes, given that they are allowed inside the others.
 static bool admitsHoles(ArrayRef<ast::Node> around) {
   ast::Node node = around.back();
   if (around.size() == 1)
@@ -31,7 +31,8 @@ static bool admitsHoles(ArrayRef<ast::Node> around) {
   return !node.is<ast::TypeName, ast::Parameter, ast::RelabelClause, ast::LabelConstantExpr, ast::SetElementExpr>();
 }
 
-/// Leaves out the parentheses around a hole and the `? :` of which it is an arm. The last node then has its value.
+/// Drops the trailing nodes up to the outermost parentheses or `?:` arm around a hole. The last remaining node has the
+/// hole's value.
 static ArrayRef<ast::Node> upToValueOfHole(ArrayRef<ast::Node> around) {
   ast::Node user = around.end()[-2];
   const auto *choice = user.as<ast::ConditionalExpr>();
@@ -65,7 +66,7 @@ static bool comparesOperands(const ast::BinaryExpr &e) {
   return e.op == In || (e.op >= Equal && e.op <= GreaterEqual);
 }
 
-/// The type that an operator or a binder takes as a rule.
+/// Returns the type that an operator or a quantifier usually expects of its operand.
 static std::optional<DataType> usualTypeOfOperand(ast::Node user) {
   auto truthIf = [](bool isTruth) { return isTruth ? DataType::boolean() : DataType(); };
   if (const auto *unary = user.as<ast::UnaryExpr>())
@@ -113,7 +114,7 @@ void Meanings::findHoles() {
     ast::walk(definition, enter, [&](ast::Node) { around.pop_back(); });
 }
 
-/// The index of a local process that gets this value, or null.
+/// Returns the index of a local process that receives this value as an argument, or null.
 static const ast::IndexSpec *indexThatTakes(const ast::Expr *value, const ast::ReferenceBody &reference,
                                             const ast::Definition &definition) {
   const auto *process = dyn_cast<ast::ProcessDefinition>(&definition);
@@ -125,7 +126,8 @@ static const ast::IndexSpec *indexThatTakes(const ast::Expr *value, const ast::R
   return nullptr;
 }
 
-/// Where the checkers expect nothing, as in plain FSP, a hole has the type of what it is compared with or passed to.
+/// Returns the type of the value that a hole is compared with or passed to. This is used where the checkers expect no
+/// type, as in plain FSP.
 static std::optional<DataType> typeOfCounterpart(const ast::Expr *value, ast::Node user,
                                                  const ast::Definition &definition, const Meanings &meanings) {
   if (const auto *binary = user.as<ast::BinaryExpr>(); binary && comparesOperands(*binary)) {
@@ -149,7 +151,7 @@ void Meanings::typeHoles() {
     ArrayRef<ast::Node> outer = upToValueOfHole(site.around);
     ast::Node user = outer.end()[-2];
     const auto *binary = user.as<ast::BinaryExpr>();
-    // An index and a conversion take values of several types, and one hole says nothing about another.
+    // Skip the holes whose context fixes no type: indices and conversions accept several, and another hole has none.
     const auto *call = user.as<ast::CallExpr>();
     if (site.isStep() || site.type == DataType::boolean() || user.is<ast::PathExpr, ast::PartExpr, ast::IndexSpec>() ||
         (call && !call->label) || (binary && isHole(binary->lhs) && isHole(binary->rhs)))

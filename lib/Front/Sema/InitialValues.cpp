@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The condition on the variable whose first column has this number. It is null if every row of scalars will do.
+/// Returns the condition that the variable whose first column is `number` holds a valid value. Returns null if every
+/// combination of its scalars is valid.
 static ir::ExprRef isArbitraryValue(const ComponentModel &component, uint32_t leaf, uint32_t number) {
   const VariableModel &first = component.variables[number];
   DataType type = first.written.type;

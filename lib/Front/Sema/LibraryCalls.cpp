@@ -14,13 +14,13 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The name of the type that a function takes first by reference, or else of its result.
+/// Returns the type name of a function's first parameter if that is a reference, and otherwise that of its result.
 static StringRef subjectTypeOf(const ast::FunctionStatement &function) {
   bool takesOne = !function.formals.empty() && function.formals.front().isReference;
   return (takesOne ? function.formals.front().type : function.result).name.name;
 }
 
-/// The primitive that a definition of the library defines or serves. It is empty if there is none.
+/// Returns the name of the primitive that a library definition declares or operates on, or an empty string.
 static StringRef primitiveOf(const ast::Definition &definition) {
   if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition))
     return subjectTypeOf(*global->function);
@@ -34,7 +34,7 @@ void hideLibraryNames(std::deque<ast::SourceFile> &files) {
       if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
         for (const ast::FunctionStatement *operation : operationsOf(*component))
           calls.insert(operation->name.name);
-      // The place of a name tells a call from a variable or a channel, so these hide no function.
+      // Variables and channels do not hide a function, because the syntax distinguishes them from a call.
       if (isa<ast::FunctionDefinition, ast::MacroDefinition, ast::ComponentDefinition>(definition) &&
           (!file.isLibrary || primitiveOf(*definition).empty()))
         calls.insert(definition->name.name);
@@ -62,7 +62,7 @@ bool checkReferenceArguments(const ast::FunctionStatement &function, ArrayRef<ir
     if (position == 0 && isPrimitive(place->type) && !isSharedPlace(*place))
       diagnostics.error(place->range, "this " + place->type.name() + " is not shared, so no other thread can see it")
           .note("declare it with `shared`, outside of components; a function takes it by reference, with `&`");
-    else if (position > 0 && isSharedPlace(*place)) // Its store would be atomic, and so could hide a race.
+    else if (position > 0 && isSharedPlace(*place)) // The store would be atomic, and so could hide a race.
       diagnostics.error(place->range, "'" + function.name.name + "' cannot store into a shared variable")
           .note("pass a variable of the thread, and then assign that");
   return diagnostics.errorCount() == errors;
@@ -111,7 +111,8 @@ public:
       own.remark = commentBehind(own.range);
     if (own.kind == ir::Stmt::Kind::Declare && own.target->variable->name == ast::PollFlag)
       own.operands = {ir::truth(isPoll)};
-    // A call has two lines in a trace only if others can tell that it has begun and not returned.
+    // Mark the first step of a call that has several. A trace shows such a call twice, because other threads can
+    // observe it in between.
     if (own.kind == ir::Stmt::Kind::Block && !isWithinStep && own.children.size() > 1) {
       ir::Stmt first = own.child(0);
       first.remark = "begins to wait";

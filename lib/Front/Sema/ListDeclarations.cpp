@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// There is none for a definition whose names stand in its parts.
+/// Returns the kind of symbol that a definition declares, or nothing if only its parts declare names.
 static std::optional<SymbolKind> symbolKindOf(const ast::Definition &definition) {
   using Kind = ast::Definition::Kind;
   static constexpr std::pair<Kind, SymbolKind> Kinds[] = {{Kind::Const, SymbolKind::Constant},
@@ -36,7 +36,7 @@ static std::optional<SymbolKind> symbolKindOf(const ast::Definition &definition)
   return std::nullopt;
 }
 
-/// One kind stands for all that share a namespace.
+/// Returns the kind that represents a symbol's namespace. Several kinds may share one.
 static SymbolKind namespaceOf(SymbolKind kind, ast::Node node) {
   if (node.is<ast::ProcessDefinition, ast::ImportDefinition, ast::ComponentDefinition>())
     return SymbolKind::Process;
@@ -82,7 +82,8 @@ public:
   }
 
 private:
-  /// The variables and functions of a component's outermost block share a namespace.
+  /// Links the variables and functions of a component's outermost block that have the same name, since they share a
+  /// namespace.
   void joinDuplicates(SymbolId component) {
     auto isOutermost = [&](SymbolId id) {
       return meanings.symbols[id].kind == SymbolKind::Function ||
@@ -104,7 +105,7 @@ private:
     return meanings.symbols[id];
   }
 
-  /// A second definition of a name belongs to the first.
+  /// Defines a symbol. A second definition of the same name reuses the first symbol.
   Symbol &define(SymbolKind kind, const ast::Identifier &name, SMRange extent, ast::Node node) {
     const Symbol *first = nullptr;
     for (SymbolId id : meanings.declared.lookup({owner.value_or(Meanings::File), name.name}))
@@ -120,7 +121,7 @@ private:
     return defineAs(name, id);
   }
 
-  /// A channel and an operation belong to the file, wherever they are declared.
+  /// Defines a channel or an operation. These belong to the file, wherever they are declared.
   SymbolId defineWord(SymbolKind kind, const ast::Identifier &name, SMRange extent, ast::Node node,
                       const ast::TypeName &type) {
     const Symbol *first = meanings.findWord(name.name);
@@ -150,7 +151,7 @@ private:
             .type = &formal.type;
   }
 
-  /// Where the variables of the declaration at work go out of scope.
+  /// Returns where the variables of the current declaration go out of scope.
   SMLoc endOfBlock() const {
     ArrayRef<ast::Node> outer = ArrayRef(around).drop_back();
     SMLoc end = endOfNode(outer.back());
@@ -165,8 +166,8 @@ private:
     return outer.back().is<ast::BlockStatement, ast::Definition>() ? endOfNode(outer.back()) : end;
   }
 
-  /// The variable of a label lasts for the rest of an alternative, a relabelling or an operand, and else for that
-  /// label.
+  /// Returns where the variable of an index goes out of scope. In a label, it lasts to the end of the enclosing
+  /// alternative, relabelling or operand, or else to the end of the label.
   SMLoc endOfIndex() const {
     if (!around.back().is<ast::LabelElement>())
       return endOfNode(around.back());
@@ -203,7 +204,7 @@ private:
     return true;
   }
 
-  /// A variable comes behind those within its declaration, so the scopes begin in the order of the symbols.
+  /// Declares a variable after visiting its declaration's children, so that scopes begin in the order of the symbols.
   void leave(ast::Node node) {
     around.pop_back();
     if (const auto *item = node.as<ast::Declarator>()) {
@@ -212,7 +213,7 @@ private:
       bind(SymbolKind::Variable, *index->variable, index->range, index,
            {index->filter ? index->filter->range.Start : index->range.End, endOfIndex()});
     } else if (const auto *parameter = node.as<ast::Parameter>()) {
-      SMRange scope = definition.range; // No default sees a parameter.
+      SMRange scope = definition.range; // Default values cannot use parameters.
       ast::forEachChild(&definition, [&](ast::Node other) {
         if (other.is<ast::Parameter>())
           scope.Start = endOfNode(other);

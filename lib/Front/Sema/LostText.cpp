@@ -9,7 +9,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Comments do not nest, so one that lacks its `*/` takes all the code up to the end of the next one.
+/// Rejects a block comment that contains `/*`. Comments do not nest, so one that lacks its `*/` swallows all code up to
+/// the end of the next one.
 static void refuseJoinedComments(const ast::Comment &comment, DiagnosticEngine &diagnostics) {
   StringRef text(comment.range.Start.getPointer(), comment.range.End.getPointer() - comment.range.Start.getPointer());
   auto markAt = [&](size_t offset) {
@@ -38,7 +39,7 @@ void refuseLostText(ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, 
     return any_of(files, [&](const ast::SourceFile *file) { return any_of(file->definitions, isOfKind); });
   };
   bool hasComponents = defines(IsaPred<ast::ComponentDefinition>);
-  // A file that LTSA can read keeps LTSA's answers, unless a comment has swallowed a part of it.
+  // A file that LTSA can read must give LTSA's results, unless a comment has swallowed part of it.
   bool isPlainFsp = !hasComponents && (imitatesLtsa || !defines(IsaPred<ast::GoalDefinition>));
   SmallVector<Warning, 3> refused;
   if (!isPlainFsp)

@@ -10,9 +10,9 @@ using namespace llvm;
 
 namespace tenon {
 
-/// How tightly the outermost operator of an expression binds, if it has one between its operands.
+/// Returns the precedence of an expression's outermost operator, if that is an infix operator.
 static std::optional<unsigned> tightnessOf(const ast::Expr &e) {
-  // These follow the order of ast::BinaryOperator.
+  // The levels are in the order of ast::BinaryOperator.
   constexpr unsigned Levels[] = {1, 2, 3, 4, 5, 6, 6, 7, 7, 7, 7, 8, 8, 9, 9, 10, 10, 10, PowerPrecedence, 7};
   static_assert(std::size(Levels) == static_cast<size_t>(ast::BinaryOperator::In) + 1);
   if (const auto *both = dyn_cast<ast::BinaryExpr>(&e))
@@ -20,7 +20,7 @@ static std::optional<unsigned> tightnessOf(const ast::Expr &e) {
   return isa<ast::ConditionalExpr>(e) ? std::optional(0U) : std::nullopt;
 }
 
-/// Whether `a op (text)` is `a op text`, where the operators of both bind equally.
+/// Whether `a op (text)` equals `a op text`, given that both operators have the same precedence.
 static bool associatesWith(ast::BinaryOperator op, const ast::BinaryExpr &text) {
   if (op != ast::BinaryOperator::Multiply)
     return op <= ast::BinaryOperator::BitAnd || op == ast::BinaryOperator::Add;
@@ -28,7 +28,7 @@ static bool associatesWith(ast::BinaryOperator op, const ast::BinaryExpr &text) 
          (tightnessOf(*text.lhs) != tightnessOf(text) || associatesWith(op, *cast<ast::BinaryExpr>(text.lhs)));
 }
 
-/// Whether `user` gets another value if `text` stands for its `operand` without parentheses.
+/// Whether the expression `user` changes its value if its `operand` is replaced by `text` without parentheses.
 static bool regroups(const ast::Expr &user, const ast::Expr &operand, const ast::Expr &text) {
   std::optional<unsigned> inner = tightnessOf(text);
   if (!inner)
@@ -36,7 +36,7 @@ static bool regroups(const ast::Expr &user, const ast::Expr &operand, const ast:
   const auto *own = dyn_cast<ast::BinaryExpr>(&text);
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&user)) {
     bool isProduct = own && own->op >= ast::BinaryOperator::Multiply;
-    bool isWritten = unary->range.Start != operand.range.Start; // The `!` that `==>` stands for is not.
+    bool isWritten = unary->range.Start != operand.range.Start; // False for the `!` that is generated for `==>`.
     return isWritten && unary->op != ast::UnaryOperator::Plus && (unary->op != ast::UnaryOperator::Minus || !isProduct);
   }
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&user))
@@ -79,7 +79,7 @@ private:
           functions[function->name.name] = function;
   }
 
-  /// The `#define` that an expression names or calls, or null.
+  /// Returns the `#define` that an expression names or calls, or null.
   const ast::Definition *directiveOf(const ast::Expr &e) const {
     if (const auto *call = dyn_cast<ast::CallExpr>(&e))
       return dyn_cast_or_null<ast::MacroDefinition>(directives.lookup(call->callee.name));
@@ -91,7 +91,7 @@ private:
     return isa<ast::NameExpr>(e) && cast<ast::NameExpr>(e).name == formal.name;
   }
 
-  /// The expression whose operator is outermost once C has replaced the macros.
+  /// Returns the expression whose operator would be outermost after C's macro substitution.
   const ast::Expr &replaced(const ast::Expr &e) const {
     const ast::Definition *directive = directiveOf(e);
     const auto *macro = dyn_cast_or_null<ast::MacroDefinition>(directive);
@@ -103,7 +103,8 @@ private:
     return replaced(*macro->value);
   }
 
-  /// Whether the body of a macro, or of one that it passes the parameter on to, regroups this text for it.
+  /// Whether substituting `text` for this parameter without parentheses changes the grouping in the macro's body, or in
+  /// a macro that it calls.
   bool regroupsArgument(const ast::MacroDefinition &macro, const ast::Identifier &formal, const ast::Expr &text) const {
     return ast::anyPart(*macro.value, [&](const ast::Expr &user) {
       if (const auto *inner = dyn_cast_or_null<ast::MacroDefinition>(directiveOf(user)))
@@ -122,7 +123,7 @@ private:
     return isa<ast::NameExpr>(e) && shared.contains(cast<ast::NameExpr>(e).name);
   }
 
-  /// Whether the outermost operator may change a variable, wait or choose. So may any function of the model, unless it
+  /// Whether the outermost operator may change a variable, wait or choose. Any function of the model counts, unless it
   /// only computes a result from unshared variables.
   bool hasEffect(const ast::Expr &e) const {
     const auto *call = dyn_cast<ast::CallExpr>(&e);
@@ -142,7 +143,7 @@ private:
     return mayAct;
   }
 
-  /// How often C evaluates an argument of a macro. Both numbers stop at 2.
+  /// The least and greatest number of times that C evaluates a macro's argument. Both saturate at 2.
   struct Evaluations {
     unsigned least = 0, most = 0;
   };
@@ -167,7 +168,8 @@ private:
     return total;
   }
 
-  /// `interleaves` says whether other threads can move between two reads.
+  /// Whether evaluating an argument `times` times, instead of once, changes the steps taken. `interleaves` says whether
+  /// other threads can move between two reads.
   bool takesOtherSteps(const ast::Expr &argument, Evaluations times, bool interleaves) const {
     return ast::anyPart(argument, [&](const ast::Expr &part) {
       return (interleaves && times.most > 1 && readsShared(part)) ||

@@ -73,7 +73,8 @@ static std::optional<DataType> rangeUnlessEmpty(int32_t low, int32_t high) {
   return low <= high ? std::optional(DataType::range(DynamicAPInt(low), DynamicAPInt(high))) : std::nullopt;
 }
 
-/// The type of a range, a set, or an index or a parameter of FSP. A bound that is no constant can be any number.
+/// Returns the type of a range, a set, or an index or parameter of FSP. A non-constant bound is replaced by the limit
+/// of 32-bit integers.
 std::optional<DataType> MeaningRecorder::typeOfValues(const Symbol &symbol, Analyzer &analyzer) const {
   auto valueOf = [&](const ast::Expr &e, Value otherwise) {
     size_t mark = analyzer.diagnostics.all().size();

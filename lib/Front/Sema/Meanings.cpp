@@ -42,7 +42,7 @@ SymbolTable Meanings::table() const {
   SymbolTable result;
   result.all = symbols;
   for (const Occurrence &use : make_second_range(uses))
-    if (!symbols[use.symbol].name.empty()) // The parser makes up an empty name where one is missing, as behind a dot.
+    if (!symbols[use.symbol].name.empty()) // The parser inserts an empty name where one is missing, as after a dot.
       result.uses.push_back({use.range, same.findLeader(use.symbol), use.isDefinition});
   result.sort();
   return result;
@@ -119,7 +119,7 @@ SourceType Meanings::withType(SourceType words, const void *key) const {
   return words;
 }
 
-/// The name within a type such as `list<Key, 4>`. It is empty if the type has none.
+/// Returns the innermost type name, such as `Key` in `list<Key, 4>`, or an empty string.
 static StringRef innermostName(const ast::TypeName &type) {
   return type.member ? innermostName(*type.member) : type.name.name;
 }
@@ -136,7 +136,7 @@ SourceType Meanings::typeOf(const Symbol &symbol) const {
     words = {.type = labelType(), .labels = set->value};
   else if (symbol.kind == SymbolKind::Record)
     words.record = &symbol;
-  // In a text with errors, a `typedef` can name itself or a later one.
+  // Follow only earlier types. In a text with errors, a `typedef` can name itself or a later one.
   if (const auto *named = symbol.as<ast::TypedefDefinition>())
     if (const Symbol *used = find(innermostName(*named->type), SymbolKind::Type); !used || idOf(*used) < idOf(symbol))
       words = typeOf(*named->type);
@@ -163,7 +163,7 @@ SourceType Meanings::typeOf(const ast::IndexSpec &index) const {
   return withType(hasValues ? typeOf(*index.low) : SourceType(), &index);
 }
 
-/// The name whose declaration spells the type of an expression. The range is invalid if there is none.
+/// Returns the range of the name whose declaration gives an expression its type, or an invalid range.
 static SMRange nameOfOrigin(const ast::Expr &e) {
   const auto *path = dyn_cast<ast::PathExpr>(&e);
   const auto *part = dyn_cast<ast::PartExpr>(&e);

@@ -14,7 +14,7 @@ static std::optional<int64_t> scalarNamed(const PathPart &part, const DataType &
   return names.find(part.text());
 }
 
-/// Reads the parts as the first values of a message.
+/// Parses the parts of a label as the leading values of a message.
 static std::optional<std::vector<int64_t>> firstValuesNamed(LabelPath parts, const ChannelModel &channel) {
   std::vector<int64_t> values;
   for (auto [i, part] : enumerate(parts)) {

@@ -71,7 +71,8 @@ private:
     return names;
   }
 
-  /// The labels right within an operand of a composition are its prefixes.
+  /// Records the prefixes of each component in a composition. They are the labels directly inside its enclosing
+  /// operands.
   void notePrefixes(ast::Node node, SmallVector<ast::Identifier> prefixes) {
     forEachChild(node, [&](ast::Node child) {
       if (child.is<ast::CompositeBody>())
@@ -93,7 +94,8 @@ private:
     return meanings.refer(name.range, meanings.find(name.name, kinds, within));
   }
 
-  /// An action needs no declaration, so this may add a symbol, which moves the others.
+  /// Records a use of a word in a label. An action needs no declaration, so this may add a symbol, which invalidates
+  /// pointers to the others.
   const Symbol *useWord(const ast::Identifier &name) {
     if (!meanings.findWord(name.name)) {
       meanings.declared[{Meanings::File, name.name}].push_back(meanings.symbols.size());
@@ -102,7 +104,7 @@ private:
     return meanings.refer(name.range, meanings.findWord(name.name));
   }
 
-  /// The variable of the outermost block of a component.
+  /// Returns the variable with this name in the outermost block of a component, or null.
   const Symbol *ownVariable(SymbolId component, StringRef name) const {
     for (SymbolId id : meanings.declared.lookup({component, name}))
       if (const Symbol &one = meanings.symbols[id];
@@ -111,7 +113,8 @@ private:
     return nullptr;
   }
 
-  /// An index of single values hides nothing where a variable is changed, or a part of one is read.
+  /// Looks up a variable. Unless `isWholeValue`, the name is assigned or has a part selected, so a scalar index does
+  /// not shadow other variables.
   const Symbol *findVariable(const ast::Identifier &name, bool isWholeValue) {
     const char *place = name.range.Start.getPointer();
     ArrayRef<SymbolId> all = variables[name.name];
@@ -134,7 +137,7 @@ private:
     return isa<ast::ComponentDefinition>(definition) ? ownVariable(owner, name.name) : nullptr;
   }
 
-  /// Each name is a member of the one before. Returns whether all are.
+  /// Resolves each name as a member of the previous one. Returns whether all were found.
   bool useMembers(SourceType whole, ArrayRef<ast::Identifier> names) {
     for (const ast::Identifier &name : names) {
       const Symbol *member = whole.record ? use(name, Member, meanings.idOf(*whole.record)) : nullptr;
@@ -149,8 +152,8 @@ private:
     return meanings.refer(names.front().range, variable) && useMembers(meanings.typeOf(*variable), names.drop_front());
   }
 
-  /// In `Client.pw` and `c[1].pw`, the names before the variable say whose it is. One condition can serve several
-  /// systems, so all components count that have such a prefix anywhere.
+  /// Resolves a path such as `Client.pw` or `c[1].pw`, whose first names select the variable's component. One condition
+  /// can apply to several systems, so every component that has such a prefix anywhere is considered.
   void useForeignPath(ArrayRef<ast::Identifier> names) {
     std::vector<SymbolId> components;
     for (; !names.empty(); names = names.drop_front()) {
@@ -191,7 +194,8 @@ private:
       use(name, {Constant, Range, Set, Record, Type});
   }
 
-  /// Within a function, its name means the operation of that name, if there is one.
+  /// Resolves a callee as a function, and returns whether it is one. Inside a function, its own name means the
+  /// operation of that name, if there is one.
   bool useFunction(const ast::LabelElement &callee) {
     const ast::LabelPart &name = callee.parts.back();
     const Symbol *function = callee.parts.size() == 1 ? meanings.find(name.name, Function, owner) : nullptr;
@@ -227,11 +231,11 @@ private:
       useVariable(variable, words);
     else
       for (const ast::Identifier &word : drop_end(words, isCallee && useFunction(label) ? 1 : 0))
-        if (&word == &words.back() || !use(word, Component)) // The action of a thread begins with its name.
+        if (&word == &words.back() || !use(word, Component)) // A thread's action begins with the thread's name.
           useWord(word);
   }
 
-  /// Only a set that is used as a type defines its members.
+  /// Resolves the name of a type. If it is a set, this use also makes the set the definition of its members.
   void useType(const ast::TypeName &type) {
     const Symbol *named = use(type.name, {Range, Record, Set, Type, Constant});
     if (const auto *set = named ? named->as<ast::SetDefinition>() : nullptr)
@@ -252,7 +256,8 @@ private:
       use(reference.target, Systems);
   }
 
-  /// The children come first, since a member depends on what stands before it.
+  /// Resolves the names in a node. The children come first, since a member depends on the type of the expression before
+  /// it.
   void visit(ast::Node node, ast::Node user) {
     forEachChild(node, [&](ast::Node child) { visit(child, node); });
     if (const auto *name = node.as<ast::NameExpr>()) {
@@ -281,7 +286,7 @@ private:
     }
   }
 
-  /// Looks up the names that the definition itself holds.
+  /// Looks up the names that are stored in the definition itself and not in its child nodes.
   void lookUpHead() {
     if (const auto *goal = dyn_cast<ast::GoalDefinition>(definition)) {
       use(goal->subject, Systems);
@@ -309,9 +314,9 @@ private:
   }
 
   Meanings &meanings;
-  StringSet<> members;                       ///< Of all sets.
-  StringMap<std::vector<SymbolId>> prefixed; ///< The components that have a word in a prefix.
-  // These are about the definition at work.
+  StringSet<> members; ///< The members of all sets.
+  StringMap<std::vector<SymbolId>> prefixed; ///< For each word in a prefix, the components that have it.
+  // The state for the current definition.
   const ast::Definition *definition = nullptr;
   SymbolId owner = Meanings::File;
   StringMap<std::vector<SymbolId>> variables;

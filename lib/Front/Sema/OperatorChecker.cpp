@@ -25,12 +25,12 @@ static bool isNumberType(DataType type) {
   return isIntegerType(type) || type.is(DataType::Kind::Real);
 }
 
-/// A constant of the file as its number, and any other value as it is.
+/// Converts a file-level constant that may count as a number to that number. Other values are unchanged.
 static ExprRef asFileNumber(const ExprRef &e) {
   return e->mayBeNumber ? ir::number(e->number(), e->range) : e;
 }
 
-/// Whether its values are no numbers, and yet ascend. Records and unions do so as in a set.
+/// Whether a type is ordered but not numeric. Records and unions are ordered as they are in a set.
 static bool isOrderedType(DataType type) {
   return type.isEnum() || type.isUnion() || type.is(DataType::Kind::Record);
 }
@@ -42,7 +42,7 @@ ExprRef OperatorChecker::reject(SMRange where, const Twine &message, const Twine
   return nullptr;
 }
 
-/// The number that keeps a value from becoming bits, if that is the only obstacle.
+/// Returns the constant that prevents converting an int to a bits type, if that is the only obstacle.
 static const ir::Expr *misfitNumber(const ExprRef &e, DataType wanted) {
   if (e->type != DataType() || !isBitsType(wanted))
     return nullptr;
@@ -133,7 +133,7 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
   llvm_unreachable("all operators are covered");
 }
 
-/// Gives both operands one type.
+/// Converts both operands to a common type. Returns false after an error.
 bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprRef &b) const {
   DataType left = a->type, right = b->type;
   if (left != right && (!left.isScalar() || !right.isScalar())) {
@@ -196,7 +196,7 @@ ExprRef OperatorChecker::onContainers(Op op, SMRange where, ExprRef a, ExprRef b
                        : "two sets have `|`, `&`, `-` and the comparisons; `s += x;` adds one member");
 }
 
-/// A shift or a power.
+/// Checks a shift or a power.
 ExprRef OperatorChecker::counted(Op op, SMRange where, const ExprRef &a, ExprRef count) const {
   StringRef noun = op == Op::Power ? "exponent" : "distance";
   if (!(op == Op::Power ? isNumberType(a->type) : isIntegerType(a->type)) || !isIntegerType(count->type))

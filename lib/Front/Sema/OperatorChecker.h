@@ -27,8 +27,10 @@ struct OperatorChecker {
   ir::ExprRef reject(llvm::SMRange where, const llvm::Twine &message, const llvm::Twine &note = {}) const;
 
   DiagnosticEngine &diagnostics;
-  bool defersFailures = false; ///< As in Situation.
-  bool isLazy = false;         ///< As in ir::Expr.
+  /// True if the code may be unreachable, so that constant failures are no compile errors.
+  bool defersFailures = false;
+  /// True inside a quantifier, where an operand that a constant rules out is ignored (ir::Expr::isLazy).
+  bool isLazy = false;
 
 private:
   bool unify(llvm::SMRange where, llvm::StringRef spelling, ir::ExprRef &a, ir::ExprRef &b) const;

@@ -16,7 +16,8 @@ void ParametricAnalysis::declineDependent(SMRange range, const Twine &what) cons
   result.code.decline(range, what + " depends on " + result.code.constant);
 }
 
-/// The definitions that run side by side. There is one unless the system is DEFAULT.
+/// Returns the definitions that run in parallel at the top of a system. There is only one, unless the system is
+/// DEFAULT.
 static std::vector<std::string> outermostPartsOf(const std::string &system, const Model &model) {
   if (model.findDefinition(system))
     return {system};
@@ -61,11 +62,11 @@ void ParametricAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions
   analyzer.model->indexNames();
   analyzer.collectSpelledSteps(definitions);
   analyzer.elaborateData(definitions);
-  for (StringRef name : result.code.channels.keys()) // Components cannot look into these buffers.
+  for (StringRef name : result.code.channels.keys()) // Components cannot peek into these buffers.
     analyzer.bufferedNames.erase(name);
 }
 
-/// It has N, and the shared variables that only the invariant reads.
+/// Adds a provider that holds N and the shared variables that only the invariant reads.
 void ParametricAnalysis::addMemory(ArrayRef<ast::Identifier> read) {
   ir::Variable size{.name = result.code.constant, .type = {}, .isCursor = true};
   std::vector<VariableModel> columns = columnsOf(size, size.name);

@@ -24,14 +24,14 @@ static unsigned communicationsIn(ast::Node code) {
   return count;
 }
 
-/// The place of a call of one of these functions. It is invalid if there is none.
+/// Returns the range of a call of one of these functions, or an invalid range.
 static SMRange callAmong(const StringSet<> &functions, ast::Node code) {
   auto namesFunction = [&](const ast::LabelPart &part) { return functions.contains(part.name); };
   SMRange found;
   ast::walk(code, [&](ast::Node node) {
     if (const auto *call = node.as<ast::CallExpr>(); call && functions.contains(call->callee.name))
       found = call->range;
-    // A call that is a statement has only a label.
+    // In a call statement, the callee is only a label.
     if (const auto *label = node.as<ast::LabelElement>(); label && any_of(label->parts, namesFunction))
       found = label->range;
     return !found.isValid();
@@ -39,7 +39,7 @@ static SMRange callAmong(const StringSet<> &functions, ast::Node code) {
   return found;
 }
 
-/// The names of the functions that send or receive, or call one that does.
+/// Returns the names of the functions that send or receive, directly or through their callees.
 static StringSet<> communicatingFunctionsIn(ArrayRef<const ast::Definition *> all) {
   StringSet<> names;
   for (bool grows = true; std::exchange(grows, false);)
@@ -53,7 +53,7 @@ static StringSet<> communicatingFunctionsIn(ArrayRef<const ast::Definition *> al
   return names;
 }
 
-/// The place of a node that makes one step of several statements. It is invalid for any other.
+/// Returns the range of a node that combines several statements into one step, or an invalid range for any other node.
 static SMRange placeOfStep(ast::Node node) {
   if (const auto *action = node.as<ast::Action>())
     return action->range;
@@ -62,7 +62,7 @@ static SMRange placeOfStep(ast::Node node) {
   return isStep ? node.as<ast::Statement>()->range : SMRange();
 }
 
-/// A call counts as several messages, because a quantifier may repeat it. Each guard of an automaton is a step.
+/// A call counts as several messages, because a quantifier may repeat it. Each guard of an automaton counts as a step.
 SMRange stepWithSeveralMessages(ArrayRef<const ast::Definition *> all) {
   StringSet<> functions = communicatingFunctionsIn(all);
   SMRange found;

@@ -74,7 +74,8 @@ void ParametricAnalysis::defineConstant(const ast::ConstDefinition &definition) 
                                    : result.packed({.symbolic = value}, labels);
 }
 
-/// The range leaves its table, whose bounds are numbers. As a type, it is like a `typedef`.
+/// Defines a range that may depend on N. Such a range is removed from the table of ranges, which needs numeric bounds.
+/// As a type, it is registered like a `typedef`.
 void ParametricAnalysis::defineRange(const ast::RangeDefinition &definition) {
   StringRef name = definition.name.name;
   ExprRef low = numberOfFsp(*definition.low), high = numberOfFsp(*definition.high);
@@ -165,7 +166,8 @@ Value ParametricAnalysis::defaultOf(const ast::Identifier &parameter, const Expr
              : result.packed(evaluator.evaluate(written, ParametricEnvironment(analyzer.scope.slotCount())), labels);
 }
 
-/// It is null if the expression is no int. The checker then reports that by itself.
+/// Checks an expression without reporting errors, and returns null unless it is an int. The caller's own check reports
+/// them later.
 static ExprRef intOnTrial(const ast::Expr &e, ExprChecker &checker) {
   ExprRef value;
   checker.attempt([&] { value = checker.check(e); });
@@ -187,8 +189,8 @@ std::optional<DataType> ParametricAnalysis::indexOfSize(const ast::Expr &size, E
   return range ? std::optional(result.code.admit(*range)) : std::nullopt;
 }
 
-/// A set with room for all values of its type is one of flags. `set<int, N>` gets the flags from 0 to N-1, so it fails
-/// for any other member, and so before it can be full.
+/// A set with room for all values of its type is stored as flags. `set<int, N>` gets flags for 0 to N-1. It fails for
+/// any other member, and so fails before it can overflow.
 std::optional<DataType> ParametricAnalysis::setOf(DataType member, const ast::TypeName &written, ExprChecker &checker) {
   const ast::Expr *capacity = written.capacity;
   std::optional<DataType> places = capacity ? indexOfSize(*capacity, checker) : member;

@@ -10,7 +10,7 @@ namespace tenon {
 
 using ir::ExprRef;
 
-/// An index or a label can stand for so many.
+/// The maximum number of values or labels that an index or a label can expand to.
 static constexpr int64_t MaxParametricCases = 4096;
 
 static ExprRef isNotZero(const ExprRef &number) {
@@ -241,7 +241,8 @@ std::vector<GuardedLabel> ParametricEvaluator::expand(const SetPattern &set, con
   if (set.kind == SetPattern::Kind::Difference) {
     listed = expand(*set.left, env);
     excluded = labelsOf(*set.right, env);
-    // Taking both representatives out must mean that all members are taken out, and not that a third is left.
+    // Removing both representatives must mean removing all members. Decline if it could leave a third member in the
+    // set.
     auto isOfMember = [&](LabelId label) { return open.memberIn(labels.path(label)).has_value(); };
     auto isMember = [](const ParametricValue &value) { return value.range.has_value(); };
     if (any_of(excluded, isOfMember) && any_of(env, isMember))

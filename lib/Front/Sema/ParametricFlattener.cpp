@@ -43,7 +43,7 @@ private:
   std::vector<SystemLeaf> &leaves = result.system.leaves;
   SystemFlattener plain{analysis.analyzer, result.system};
   StringSet<> &uncertain = analysis.unnumbered;
-  SMRange uncertainSite; ///< The model may lack some threads of this `spawn`.
+  SMRange uncertainSite; ///< A `spawn` that may not start all of its threads in the concrete model.
   size_t depth = 0, spawners = 0;
 };
 
@@ -84,7 +84,8 @@ void ParametricFlattener::addDefinition(StringRef name, SMRange range, ArrayRef<
     leaf.arguments.push_back(result.packed(argument, labels));
 }
 
-/// `minimal`, `deterministic` and `compose` keep the traces, and those that lead to ERROR.
+/// Adds the leaves of a composite. `minimal`, `deterministic` and `compose` are ignored, since they preserve the
+/// traces, including those to ERROR.
 void ParametricFlattener::addComposite(const CompositeModel &composite, ArrayRef<ParametricValue> arguments) {
   if (composite.prioritySet || composite.modifiers.property || composite.control != ControlKind::None)
     return result.code.decline(composite.name.range,
@@ -106,7 +107,8 @@ void ParametricFlattener::addComposite(const CompositeModel &composite, ArrayRef
     plain.apply(first, {.kind = LabelOperation::Kind::Enclose, .instance = composite.name.text.str()});
 }
 
-/// The variables that number a representative become functions of its own position.
+/// Returns the environment for the code of a representative. Each variable that holds the representative's number
+/// becomes a function of its own position.
 ParametricEnvironment ParametricFlattener::enterMember(std::optional<MemberIndex> member, ParametricEnvironment env,
                                                        SMRange range) {
   for (ParametricValue &value : env)
@@ -234,13 +236,13 @@ void ParametricFlattener::addThreads(const ir::SpawnSite &site, uint32_t parent)
   }
 }
 
-/// The names are those of SpawnedLeaves.cpp. If the number of a thread is not sure, it gets a name that no source can
-/// write.
+/// Names the threads as SpawnedLeaves.cpp does. A thread whose number is uncertain gets a name that no source can
+/// spell.
 void ParametricFlattener::nameThreads(size_t root) {
   StringMap<unsigned> all, placed;
   for (const SystemLeaf &leaf : drop_begin(leaves, root))
     ++all[leaf.definition];
-  // The numbers are sure if one parent starts all threads of a kind, and a family comes last.
+  // The numbers are certain if one parent starts all threads of a component, and any family among them comes last.
   StringMap<size_t> latest;
   for (size_t number = root + 1; number < leaves.size(); ++number) {
     size_t earlier = std::exchange(latest[leaves[number].definition], number);
@@ -289,7 +291,7 @@ void ParametricFlattener::finish() {
   }
   model.indexNames();
   plain.nameLeaves();
-  result.system.restrictions.clear(); // More initial values do no harm.
+  result.system.restrictions.clear(); // Allowing more initial values is a sound overapproximation.
   for (const SystemLeaf &leaf : drop_begin(leaves, result.leaves.size()))
     result.leaves.push_back({result.memberIn(leaf.prefix)});
 }

@@ -56,11 +56,11 @@ bool ParametricAnalysis::bindParameter(DataSymbol &symbol, Value argument, Compo
   return true;
 }
 
-/// Whether a value is no constant in the model either, because it always needs a variable that is none.
+/// Whether a value is non-constant for every concrete N, because it always reads a non-constant variable.
 static bool surelyVaries(const ir::Expr &e, ArrayRef<const ir::Variable *> doubtful) {
   if (e.op == ir::Op::Variable)
     return e.variable->storage != ir::Storage::Bound && !is_contained(doubtful, e.variable.get());
-  // No constant takes a step out of a function, as it may take a read or the test of a range.
+  // A call or an atomic step is never folded to a constant, unlike a read or a range check.
   if (e.name || (e.function && contains(*e.function->body, std::mem_fn(&ir::Stmt::isAtomic))))
     return true;
   bool isLazy = !needsAllOperands(e);
@@ -79,14 +79,14 @@ bool ParametricAnalysis::initializeOwn(const std::shared_ptr<ir::Variable> &vari
     return false;
   if (!value->constant && !dependsOnSymbols(*value) && doubtful.empty())
     return false;
-  doubtful.push_back(variable.get()); // It may be declared `const`.
+  doubtful.push_back(variable.get()); // The variable may be declared `const`.
   if (isAtBeginning ? isFixedBySymbols(*value) : surelyFits(*value, variable->type)) {
     instance->initial.push_back(assign(ir::use(variable), value, value->range));
     if (!std::exchange(variable->isDurable, true))
       instance->restart.push_back(instance->initial.back());
     return true;
   }
-  // The flags of a `set<int, N>` do not have all its values.
+  // The flags of a `set<int, N>` cannot represent all of its values.
   if (variable->isDurable || (variable->type.isOpen() && !variable->type.isScalar()))
     declineDependent(value->range, "whether this initializer is a constant");
   instance->hasUnknownStart = variable->isOpen = true;

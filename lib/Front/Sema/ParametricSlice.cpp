@@ -25,7 +25,7 @@ static void addWordsIn(StringRef text, StringSet<> &words) {
   }
 }
 
-/// Whether one of the words may mean the definition, or something that it declares.
+/// Whether one of the words may refer to the definition, or to something that it declares.
 static bool isMeantBy(const ast::Definition &definition, const StringSet<> &words) {
   if (const auto *variables = dyn_cast<ast::SharedDefinition>(&definition))
     return any_of(variables->declaration.items,

@@ -18,8 +18,8 @@ static bool isProcedure(const ast::Definition *definition) {
   return declared && !declared->function->isOperation && declared->function->result.kind == ast::TypeName::Kind::Void;
 }
 
-/// Whether the code of components that do not name a definition can depend on it. A caller depends on what an operation
-/// changes.
+/// Whether a change to this definition can affect components that do not name it. For example, a caller depends on
+/// whether an operation changes state.
 static bool concernsOtherCode(const ast::Definition *definition) {
   if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
     return !operationsOf(*component).empty();
@@ -43,7 +43,7 @@ void Analyzer::prepareReuse(ArrayRef<const ast::Definition *> definitions) {
   for (const ast::Definition *definition : old.definitions)
     if (!added.erase(definition))
       changed.insert(definition);
-  // A new shared variable is no concern of the code that was written without it.
+  // A new shared variable cannot affect code that was written without it.
   for (const ast::Definition *definition : definitions)
     if (added.contains(definition) && !isa<ast::SharedDefinition>(definition))
       changed.insert(definition);
@@ -62,7 +62,8 @@ void Analyzer::prepareReuse(ArrayRef<const ast::Definition *> definitions) {
     return;
   for (auto [channel, before] : zip(model->channels, earlier->channels))
     channel.buffer = before.buffer;
-  // The code names its channels by their numbers, and those of operations are given out as they are met.
+  // Keep the earlier channel numbers of operations. The reused code refers to them, and they are assigned in order of
+  // first use.
   for (const ChannelModel &operation : drop_begin(earlier->channels, model->channels.size())) {
     operationNumbers[operation.label] = static_cast<uint32_t>(model->channels.size());
     model->channels.push_back(operation);

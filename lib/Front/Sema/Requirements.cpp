@@ -64,7 +64,7 @@ std::vector<const ast::Definition *> standaloneRequirements(ArrayRef<const ast::
     for (StringRef name : asksToSatisfy(*definition) ? std::vector<StringRef>() : definitionsNamedBy(*definition))
       if (name != definition->name.name)
         parts.insert(name);
-  // A name that both a fluent and a formula have means the fluent.
+  // If a fluent and a formula have the same name, the name means the fluent.
   for (const ast::Definition *definition : definitions)
     if (isa<ast::FluentDefinition>(definition))
       parts.erase(definition->name.name);
@@ -90,7 +90,7 @@ bool hasVariablesFor(StringRef requirement, StringRef system, const Model &model
   return !assertion || bindsConditionsOf(*assertion->formula, data, model, unheard);
 }
 
-/// A requirement is left to a goal that names it for the same system.
+/// A requirement is skipped if an explicit goal already names it for the same system.
 void Analyzer::addRequirementsToGoals(ArrayRef<const ast::Definition *> definitions) {
   if (none_of(model->goals, std::mem_fn(&Goal::isPart)) || diagnostics.hasErrors())
     return;
@@ -98,7 +98,7 @@ void Analyzer::addRequirementsToGoals(ArrayRef<const ast::Definition *> definiti
   std::vector<Goal> goals;
   for (const Goal &goal : model->goals) {
     goals.push_back(goal);
-    if (!goal.isPart || goal.kind != Goal::Kind::StuckFree) // That is the last part of a `check S;`.
+    if (!goal.isPart || goal.kind != Goal::Kind::StuckFree) // StuckFree is the last goal that a `check S;` expands to.
       continue;
     for (const ast::Definition *requirement : standalone) {
       StringRef system = goal.subject.text, name = requirement->name.name;

@@ -34,7 +34,8 @@ ir::ExprRef Analyzer::computedAsData(const ast::Expr &e, std::optional<DataType>
   return ir::literal(value->type, *known, e.range);
 }
 
-/// What a component computes for a constant. A `#define` has no type, and a truth value is 0 or 1 there.
+/// Evaluates a constant as a component would, or returns null. A `#define` has no declared type, and its bools become 0
+/// or 1.
 static ir::ExprRef dataOfConstant(const ast::Expr &e, std::optional<DataType> declared, Analyzer &analyzer) {
   if (declared && !declared->isScalar())
     return nullptr;

@@ -71,7 +71,7 @@ void Analyzer::addConditions(ArrayRef<ast::GoalDefinition::Clause> clauses, bool
       condition.unbound = std::make_shared<const UnboundConstraint>(
           unboundClause(*clause.condition, model->findComponent(contract.definition.text, defaultsOf(contract))));
     } else if (const ObserverModel *invariant = model->findObserver(clause.name.name)) {
-      (void)resolveArguments(clause.name, clause.arguments, 0, invariant->range); // It reports any.
+      (void)resolveArguments(clause.name, clause.arguments, 0, invariant->range); // Rejects any arguments.
       invariantsInContracts.insert(invariant->name);
       condition.unbound = invariant->conditions.front();
     } else {
@@ -86,8 +86,8 @@ void Analyzer::addConditions(ArrayRef<ast::GoalDefinition::Clause> clauses, bool
   }
 }
 
-/// Whether a condition has a meaning among the peers of its component in some system. If not, the errors become those
-/// in the first system that has a part which it names.
+/// Whether a condition is valid among the peers of its component in some system. If not, `errors` gets the errors for
+/// the first system that has a part which the condition names.
 static bool fitsSomeHost(const ContractModel::Condition &condition, const ContractModel &contract, const Model &model,
                          const SourceMgr &sources, std::vector<Diagnostic> &errors) {
   auto isCopy = [&](const SystemLeaf &leaf) {
@@ -140,8 +140,8 @@ void Analyzer::instantiate(const ContractModel &contract) {
     SystemFlattener(*this, system).run(*model->findComposite(name), arguments);
 }
 
-/// The arguments of the spawned copies that are checked without their parent. These are the threads that start others,
-/// and all threads if the contract has no conditions.
+/// Returns the arguments of the spawned instances that are checked without their parent. These are the threads that
+/// spawn others, or all threads if the contract has no conditions.
 static std::vector<std::vector<Value>> argumentsOfDetachedThreads(const ContractModel &contract, const Model &model) {
   std::vector<std::vector<Value>> all;
   for (const ComponentModel &instance : model.components)
@@ -164,7 +164,8 @@ static std::string guaranteesOf(const ContractModel &contract) {
   return ContractPrefix.str() + join(names, ", ");
 }
 
-/// The guarantees, and a number if an earlier contract of the definition has the same.
+/// Returns a contract's title: its guarantees, plus a number if an earlier contract of the same definition has the same
+/// guarantees.
 static std::string titleOf(const ContractModel &contract, ArrayRef<Goal> earlier) {
   std::string title = guaranteesOf(contract);
   auto alike = count_if(earlier, [&](const Goal &goal) {
@@ -202,8 +203,8 @@ bool Analyzer::defineContract(const ast::GoalDefinition &definition, Goal &goal)
   }
   if (!diagnostics.hasErrors() && !contract.conditions.empty())
     checkFitOfConditions(contract);
-  // A thread that is checked without its parent needs an instance that waits for no `spawn`. Whatever is to be said
-  // about its code has been said about the spawned one.
+  // A thread that is checked without its parent needs an instance that does not wait for a `spawn`. Its diagnostics are
+  // dropped, since the spawned instance has already reported them.
   size_t mark = diagnostics.all().size();
   for (const std::vector<Value> &arguments : argumentsOfDetachedThreads(contract, *model))
     componentInstance(contract.definition, arguments);

@@ -24,12 +24,12 @@ void Analyzer::collectEnum(const ast::SetDefinition &definition) {
 void Analyzer::defineEnum(const ast::SetDefinition &definition) {
   if (!definition.isNumbered)
     defineSet(definition);
-  SaveAndRestore behind(order, order + 1); // A member sees those before it.
+  SaveAndRestore behind(order, order + 1); // A member can use the members before it.
   int64_t next = 0;
   std::vector<int32_t> numbers;
   for (auto [member, written] : zip(definition.value->elements, definition.numbers)) {
     ast::Identifier name = nameOfMember(*member);
-    // As in a constant of the type `int`, bits are numbers only where they would make the result bits.
+    // As in a constant of type `int`, bits count as numbers only if the result would otherwise have a bits type.
     ir::ExprRef data = written ? computedAsData(*written, DataType()) : nullptr;
     SaveAndRestore asInC(readsBitsAsNumbers, !data || data->type.is(DataType::Kind::Bits));
     if (std::optional<Rational> value = written ? exactNumber(*written) : std::nullopt) {

@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon {
 
 void Analyzer::defineMacro(const ast::MacroDefinition &definition) {
-  // This bounds the time and the stack of one evaluation, which asks no budget.
+  // Limits the time and stack depth of one evaluation, which polls no budget.
   constexpr uint64_t MaxCost = 50'000;
   for (const ast::Identifier &formal : definition.formals)
     declareVariable(formal);

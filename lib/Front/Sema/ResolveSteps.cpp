@@ -47,7 +47,7 @@ void Analyzer::collectBoundNames(ArrayRef<const ast::Definition *> definitions) 
   }
 }
 
-/// Returns whether the system has the variables. If not, it reports why.
+/// Adds an `initially` or `bound` to a system if it has the variables. Otherwise reports why not, and returns false.
 static bool addRestriction(SystemModel &system, const ast::RestrictionDefinition &written,
                            const UnboundConstraint &condition, DiagnosticEngine &diagnostics) {
   ir::ExprRef bound =
@@ -82,7 +82,7 @@ void Analyzer::defineRestrictions(ArrayRef<const ast::Definition *> definitions)
     if (diagnostics.hasErrors())
       continue;
     bool isUsed = false;
-    std::vector<Diagnostic> obstacles; // Those of the last system, or of the last that a goal is about.
+    std::vector<Diagnostic> obstacles; // The errors for the last system, preferring one that a goal is about.
     bool areOfGoal = false;
     StringRef passedOver;
     for (SystemModel &system : model->systems) {

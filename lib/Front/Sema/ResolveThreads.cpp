@@ -26,7 +26,7 @@ Value Analyzer::openArgument() const {
   return Value::ofLabel(model->labels->intern(OpenArgument), *model->labels);
 }
 
-/// The type sees the constants before its component, wherever that is used.
+/// Resolves the type of a component's parameter, with the constants that precede the component's definition.
 std::optional<DataType> Analyzer::parameterType(const ast::ComponentDefinition &definition,
                                                 const ast::Formal &parameter) {
   SaveAndRestore place(order, orders.lookup(&definition));
@@ -36,8 +36,9 @@ std::optional<DataType> Analyzer::parameterType(const ast::ComponentDefinition &
   return type;
 }
 
-/// `eat[id]` has no alphabet for every `int id`, and yet it has one in each thread. So the limits of the passes count
-/// for the first instance only if a goal asks about that.
+/// With an unknown argument, the passes may exceed their limits. For example, `eat[id]` has no finite alphabet for an
+/// arbitrary `int id`, but has one in each thread. So these errors are saved, and reported only if a goal is about this
+/// instance.
 void Analyzer::compileFirst(ComponentChecker &checker, ComponentModel &component) {
   size_t mark = diagnostics.all().size();
   if (checker.compile() || !component.checked || !is_contained(component.arguments, openArgument()))
@@ -68,7 +69,7 @@ bool Analyzer::checkRunsAlone(const ast::Identifier &name) {
   return !component || component->needsArguments.empty();
 }
 
-/// The links under names that do not depend on the parent, so that equal threads share an instance.
+/// Renames the links to the parent so that they do not depend on it. Equal threads can then share an instance.
 static ir::ThreadLinks asSeenByThread(ir::ThreadLinks links) {
   auto rename = [](ir::VariableRef &link, const Twine &name) {
     if (!link)
@@ -117,7 +118,8 @@ const ComponentModel *Analyzer::threadInstance(const ir::Thread &thread) {
   return nullptr;
 }
 
-/// A provider takes calls for ever, so a `joinAll()` behind its `spawn` does not return.
+/// Remarks on a `joinAll()` after the `spawn` of a provider. It never returns, because a provider accepts calls for
+/// ever.
 static void remarkOnJoinedProviders(const ComponentModel &parent, DiagnosticEngine &diagnostics) {
   StringSet<> providers;
   for (const ComponentModel *thread : parent.threads)

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A value may have this many scalars, each of which is a field of every state.
+/// The maximum number of scalars in a value. Each of them is a field of every state.
 static constexpr int64_t MaxScalars = 1 << 16;
 
 bool Analyzer::isInSomeSet(StringRef name) const {
@@ -21,9 +21,9 @@ bool Analyzer::isInSomeSet(StringRef name) const {
          any_of(sets, [&](const auto &set) { return is_contained(set.second.labels, label); });
 }
 
-/// A set is a type if it has members, and only plain names.
+/// Returns the enumeration for a set of labels, if the set is nonempty and all its members are plain names.
 std::optional<DataType> Analyzer::enumerationOf(StringRef name, const Entry &set) const {
-  if (set.type.isEnum()) // A `typedef` makes no new type.
+  if (set.type.isEnum()) // A `typedef` does not create a new type.
     return set.type;
   std::vector<std::string> members;
   for (LabelId label : set.labels) {
@@ -122,7 +122,8 @@ ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
   return nullptr;
 }
 
-/// Whether a set or an index, which is the `user`, can have all values of a type.
+/// Reports an error and returns false if a type has too many values to enumerate. `user` names the set or index that
+/// needs them.
 static bool checkEnumerable(DataType type, SMRange where, StringRef user, DiagnosticEngine &diagnostics) {
   if (type.isEnumerable())
     return true;
@@ -158,7 +159,7 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
       return std::nullopt;
     if (record->type.is(DataType::Kind::Range))
       return IndexDomain{binary(ir::Op::Span, ir::number(record->type.low()), ir::number(record->type.high()))};
-    if (record->type != record->type.valueType()) { // The type of an expression forgets the ranges of an array.
+    if (record->type != record->type.valueType()) { // An expression's type drops the ranges of an array.
       diagnostics.error(index.low->range, "an index cannot range over the arrays of the type '" + name + "'")
           .note("make the array the member of a `struct`, or use one index for each element");
       return std::nullopt;
@@ -219,7 +220,7 @@ std::optional<DataType> Analyzer::resolveRange(const ast::TypeName &type, ExprCh
   return std::nullopt;
 }
 
-/// A constant from 1 to `most`.
+/// Evaluates a constant that must be between 1 and `most`.
 static std::optional<uint32_t> resolveCount(const ast::Expr &e, StringRef what, int64_t most, ExprChecker &checker) {
   std::optional<DynamicAPInt> value = checker.constant(e, what);
   if (value && *value >= 1 && *value <= most)
@@ -338,7 +339,7 @@ std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, Array
   return type;
 }
 
-/// `owner` is the record itself, or the union that has it.
+/// Resolves the members of a record. `owner` is the name of the record itself, or of the union that contains it.
 DataType Analyzer::resolveMembers(StringRef name, ArrayRef<ast::Declaration> declarations, StringRef owner) {
   std::vector<std::string> members;
   std::vector<DataType> types;

@@ -84,7 +84,7 @@ void Analyzer::refuseQueue(const ast::LabelElement &label) {
   error.note("a condition can read its `length` and `item`, and an `atomic` block can use it and do an action");
 }
 
-/// Adds the channels that every way through a part of a step uses. Returns false if some way may leave it early.
+/// Adds the channels that are used on every path through a statement. Returns false if some path may jump out of it.
 static bool addSureChannels(const ir::Stmt &statement, bool isSure, std::vector<uint32_t> &channels) {
   using Kind = ir::Stmt::Kind;
   if (isSure && (statement.kind == Kind::Receive || statement.kind == Kind::Send))
@@ -109,7 +109,8 @@ void Analyzer::findSharedByUse(const ir::Stmt &action) {
       sharedByUse.try_emplace(model->channels[number].buffer->definitionRange.Start.getPointer(), action.range);
 }
 
-/// A prefix would give each user its own channel, and sharing must not undo that unasked.
+/// Whether a component under a prefix uses the channel. The prefix would give each user its own channel, and implicit
+/// sharing must not undo that.
 bool Analyzer::hasPrefixedUser(const ast::Definition &channel) const {
   auto isOfChannel = [&](const VariableModel &variable) {
     return shared->lookup(declaredNameOf(variable)).channel == &channel;
@@ -117,7 +118,7 @@ bool Analyzer::hasPrefixedUser(const ast::Definition &channel) const {
   for (const SystemModel &system : model->systems)
     for (const SystemLeaf &user : system.leaves) {
       const SystemLeaf *root = &user;
-      while (root->parent) // The name of a thread does not stand before its channels.
+      while (root->parent) // A thread's name is not a prefix of its channels.
         root = &system.leaves[*root->parent];
       if (user.component && !root->prefix.empty() && any_of(user.component->shared, isOfChannel))
         return true;

@@ -46,7 +46,7 @@ bool Analyzer::checkSharedName(const ast::Identifier &name) {
   return false;
 }
 
-/// The value of a type whose innermost elements are all the same.
+/// Returns a value of this type in which every innermost array element is `element`.
 static ir::ExprRef filledWith(const ir::ExprRef &element, DataType type) {
   return type.isArray() ? ir::make({ir::Op::Fill, type, {filledWith(element, type.element())}}) : element;
 }

@@ -16,7 +16,8 @@ static bool computes(const ast::Statement *statement) {
   return isa<ast::IfStatement, ast::ClaimStatement>(statement);
 }
 
-/// An event with the computation that follows it, as in `c?v; n += v;`, is the usual form of one whole branch.
+/// Whether a `select` with one branch probably lacks an `or`. An event followed only by computation, as in `c?v; n +=
+/// v;`, is a normal branch.
 static bool mayLackOr(const ast::SelectStatement &select) {
   if (select.branches.size() != 1)
     return false;

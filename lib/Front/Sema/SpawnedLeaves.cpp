@@ -46,7 +46,8 @@ private:
       count(root, *thread);
   }
 
-  /// The clearing of a buffer belongs to its channel, and so takes no prefix either.
+  /// Returns the operation that prefixes a thread's plain actions with its name. A buffer's `clear` action belongs to
+  /// its channel, so it gets no prefix.
   LabelOperation prefixOf(const ComponentModel &thread, LabelId name) const {
     std::vector<LabelId> own = thread.alphabet;
     for (const ChannelModel &channel : model.channels)
@@ -55,7 +56,7 @@ private:
     return {.labels = {name}, .takesNoPrefix = [own](LabelId label) { return !binary_search(own, label); }};
   }
 
-  /// Returns its name within the root.
+  /// Adds the leaf of a thread, and returns its name relative to `root`.
   std::string addLeaf(const SystemLeaf &root, const ComponentModel &thread, SMRange site, uint32_t parent) {
     Namesakes &others = namesakesOf(root, thread);
     LabelId name =
@@ -71,7 +72,8 @@ private:
     return sourceName(model.labels->path(name));
   }
 
-  /// `links` has the names that the links to its parent have in the system.
+  /// Adds the threads that the last leaf spawns, recursively. `links` maps that leaf's links to its parent to their
+  /// names in the system.
   void addThreadsOfLast(const SystemLeaf &root, StringMap<std::string> links) {
     auto number = static_cast<uint32_t>(leaves.size() - 1);
     auto kept =
@@ -100,7 +102,7 @@ private:
 
   const Model &model;
   std::deque<LabelOperation> &operations;
-  std::map<std::pair<std::string, std::string>, Namesakes> namesakes; ///< By prefix and component.
+  std::map<std::pair<std::string, std::string>, Namesakes> namesakes; ///< Keyed by prefix and component.
   std::vector<SystemLeaf> leaves;
 };
 

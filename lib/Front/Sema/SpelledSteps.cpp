@@ -46,7 +46,8 @@ public:
     });
   }
 
-  /// A value may be named before a relabelling or behind it, so the old name and the new one count together.
+  /// Returns the collected words. A label may name a value under its old or its new name, so the result is closed under
+  /// relabellings.
   std::vector<StringRef> finish() {
     if (hasFollowedIndex)
       followed.set_union(quoted);
@@ -103,9 +104,10 @@ private:
 
   const StringMap<Declarations::Entry> &sets;
   const LabelTable &labels;
-  StringMap<SmallVector<const ast::IndexSpec *, 1>> variables; ///< Those that the present definition has bound so far.
+  /// The index variables that the current definition has bound so far.
+  StringMap<SmallVector<const ast::IndexSpec *, 1>> variables;
   Words followed;
-  Words quoted; ///< The label constants, which can get into any index as a constant or an argument.
+  Words quoted; ///< The label constants. Any index may receive one, through a constant or an argument.
   bool hasFollowedIndex = false;
   std::vector<Words> renamings; ///< For each clause of a relabelling, the words that its two labels end with.
 };

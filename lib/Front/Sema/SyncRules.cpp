@@ -24,19 +24,19 @@ struct NamedAction {
   LeafAction action;
   LabelId image = 0;
   uint32_t scope = 0;
-  /// What it is called at the border of each composite around it that is relabelled, from the outside in.
+  /// The action's name at the boundary of each enclosing composite that is relabelled, outermost first.
   SmallVector<std::pair<const LabelOperation *, LabelId>, 0> borders = {};
 };
 
 using Together = SmallVector<const NamedAction *, 2>;
 using Ways = SmallVector<Together, 1>;
 
-/// Finds the ways in which the actions of one name can happen.
+/// Finds the groups of actions with one name that can synchronize. Each group becomes a rule.
 class WayFinder {
 public:
   WayFinder(LabelId name, const LabelTable &labels, SyncRules &rules) : name(name), labels(labels), rules(rules) {}
 
-  /// The actions have their first `depth` borders in common.
+  /// Returns the groups for actions that share their first `depth` borders.
   Ways find(const Together &actions, size_t depth) {
     Ways ways(1);
     SmallMapVector<const LabelOperation *, Together, 2> inside;
@@ -65,7 +65,7 @@ private:
         multiply(ways, choices);
         continue;
       }
-      // A step has one value, so the choices for different values need not be combined with each other.
+      // A step passes only one value, so the choices for different values need not be combined with each other.
       ofValues.resize(std::max(ofValues.size(), choices.size()), Together(ofValues.back()));
       for (auto [i, way] : enumerate(ofValues))
         append_range(way, choices[std::min(i, choices.size() - 1)]);
@@ -74,10 +74,10 @@ private:
     return ways;
   }
 
-  /// Groups actions by their labels at a border. A value stays with its channel, unless it is renamed by itself
-  /// outside, and could thus be taken for another one.
+  /// Groups actions by their labels at a border. A value such as `c.1` stays in the group of its channel, unless it is
+  /// renamed separately outside, where it could be confused with another value.
   Ways byLabel(const Together &actions, size_t depth) const {
-    // The keys are the label at the border and the one in the system.
+    // Each key is the label at the border and the label in the system.
     SmallMapVector<std::pair<LabelId, LabelId>, Together, 2> groups;
     for (const NamedAction *named : actions)
       groups[{named->borders[depth].second, named->image}].push_back(named);
@@ -99,7 +99,8 @@ private:
     return result;
   }
 
-  /// Values of one channel that still differ in the system need no rules of their own.
+  /// Whether the groups are different values of one channel that still differ in the system. They can then share a
+  /// rule.
   bool areDistinctValues(const Together &value, const Together &others, size_t depth) const {
     auto channelInside = [&](const NamedAction *named) {
       LabelPath path = labels.path(named->borders[depth].second);
@@ -111,8 +112,9 @@ private:
            });
   }
 
-  /// Labels are rivals if they play the same role. Others complement each other, as a channel that is only written
-  /// and one that is only read do, and giving them one name connects them.
+  /// Partitions the groups into classes of *rivals*, which play the same role, so that only one of them takes part at a
+  /// time. Groups in different classes complement each other, like a channel that is only written and one that is only
+  /// read. Giving them one name connects them.
   SmallVector<Ways, 1> rivalsAmong(const Ways &groups) const {
     IntEqClasses classes(groups.size());
     std::map<std::pair<LeafAction::Role, LabelId>, size_t> firstWith;
@@ -128,7 +130,8 @@ private:
     return rivals;
   }
 
-  /// A leaf chooses among its own actions by itself, so these need only one rule.
+  /// Merges the choices that involve only one and the same leaf. A leaf chooses among its own actions anyway, so they
+  /// need only one rule.
   static void joinChoicesOfOneLeaf(Ways &choices) {
     SmallDenseMap<uint32_t, size_t> positions;
     for (Together &choice : std::exchange(choices, {})) {
@@ -159,7 +162,8 @@ private:
 
 } // namespace
 
-/// `{a, a.b}::` gives `b.c` and `c` one name, and a prefix can make a label equal to one that takes none.
+/// Whether an operation can give two labels the same name. For example, `{a, a.b}::` merges `b.c` and `c`, and a prefix
+/// can make a label equal to one that takes no prefix.
 static bool mayMergeLabels(const LabelOperation &operation) {
   return operation.kind == LabelOperation::Kind::Relabel || operation.kind == LabelOperation::Kind::Share ||
          operation.takesNoPrefix;
@@ -174,7 +178,7 @@ static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf,
     isRelabelled |= mayMergeLabels(*operation);
     if (operation->kind != LabelOperation::Kind::Enclose || !std::exchange(isRelabelled, false))
       continue;
-    // Clearing belongs to the one buffer of its name, until a relabelling makes it an action like any other.
+    // A `clear` action belongs to the one buffer of its name, until a relabelling turns it into an ordinary action.
     if (leaf.component && leaf.component->isBuffer && isClearing(action.label, way[i], leaf, model, i))
       break;
     named.borders.emplace_back(operation, way[i]);
@@ -182,7 +186,8 @@ static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf,
   return named;
 }
 
-/// A `step` makes nobody wait, so each leaf takes it by a rule of its own. Only properties take part.
+/// Gives each leaf its own rule for a named `step`, since leaves do not synchronize on it. Only properties take part in
+/// these rules.
 static Ways withStepsApart(Ways ways, const SystemModel &system) {
   auto isStep = [&](const NamedAction *named) {
     const ComponentModel *component = system.leaves[named->action.leaf].component;
@@ -206,7 +211,8 @@ static Ways withStepsApart(Ways ways, const SystemModel &system) {
   return ways;
 }
 
-/// Whether the name of a way is `c.clear` for a buffer `c`. If the system lacks the buffer, the clearers tell.
+/// Whether a group's action is `c.clear` for a buffer `c`. If the system lacks the buffer, this is decided from the
+/// leaves that clear it.
 static bool isWayOfClearing(const Together &way, const SystemModel &system, const Model &model) {
   auto leafOf = [&](const NamedAction *named) -> const SystemLeaf & { return system.leaves[named->action.leaf]; };
   auto isBuffer = [&](const NamedAction *named) {
@@ -220,8 +226,8 @@ static bool isWayOfClearing(const Together &way, const SystemModel &system, cons
   });
 }
 
-/// Components do not wait for each other to clear a buffer, so each does it by a rule of its own. The buffer and the
-/// processes take part in each of these rules.
+/// Gives each component its own rule for clearing a buffer, since components do not synchronize on that. The buffer and
+/// the processes take part in each of these rules.
 static Ways withClearersApart(Ways ways, const SystemModel &system, const Model &model) {
   for (Together &way : std::exchange(ways, {})) {
     Together others;

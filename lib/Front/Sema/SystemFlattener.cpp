@@ -18,15 +18,15 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A system with data may have this many components and processes.
+/// The maximum number of components and processes in a system with data.
 static constexpr size_t MaxLeaves = 10000;
 
-/// A label of a system as a message names it, without the number that a hiding has appended.
+/// Quotes a label for a message. A hidden label is shown with `(hidden)` instead of its scope number.
 static std::string quotedLabel(LabelId label, const LabelTable &labels) {
   return "'" + sourceName(labels.path(label)) + "'" + (labels.isTagged(label) ? " (hidden)" : "");
 }
 
-/// The same for a buffer, one of whose ends has the label `end`.
+/// Quotes the name of a buffer for a message. `end` is the label of one of its ends, and tells whether it is hidden.
 static std::string quotedBuffer(const SystemLeaf &buffer, LabelId end, const LabelTable &labels) {
   return "'" + sourceName(buffer.prefix) + "'" + (labels.isTagged(end) ? " (hidden)" : "");
 }
@@ -152,7 +152,7 @@ SystemLeaf &SystemFlattener::addLeaf(SMRange range) {
   return leaf;
 }
 
-/// Names that a property can write, where there is just one leaf for it.
+/// Gives each leaf a unique name. A property can refer to the leaf by that name, unless it needs a number to be unique.
 void SystemFlattener::nameLeaves() {
   addThreads();
   std::map<std::string, unsigned> prefixes, full;
@@ -166,7 +166,8 @@ void SystemFlattener::nameLeaves() {
   }
   std::map<std::string, unsigned> used, shown;
   for (SystemLeaf &leaf : system.leaves) {
-    const AssertionModel *formula = model.findAssertion(leaf.definition); // Sema comes to formulas later.
+    // May be null, since formulas are defined later.
+    const AssertionModel *formula = model.findAssertion(leaf.definition);
     leaf.isProperty =
         leaf.kind == DefinitionKind::Constraint ? formula && formula->property
         : leaf.kind == DefinitionKind::Composite
@@ -191,7 +192,7 @@ void SystemFlattener::nameLeaves() {
   hideWholeChannels();
 }
 
-/// A hiding that lists every value of a channel lists the channel.
+/// Makes each hiding that lists all values of a channel apply to the channel itself.
 void SystemFlattener::hideWholeChannels() {
   LabelTable &labels = *model.labels;
   auto widen = [&](const SystemLeaf &leaf, const ChannelModel &channel) {
@@ -221,7 +222,8 @@ void SystemFlattener::hideWholeChannels() {
         widen(leaf, model.channels[number]);
 }
 
-/// Tells the shared channels and their messages from other labels, even from those that begin like one.
+/// Returns a predicate that recognizes shared channels and their messages. It is false for other labels, even if they
+/// start with a shared channel's name.
 static std::function<bool(LabelId)> testOfSharedChannels(const Model &model) {
   DenseSet<LabelId> isShared(model.unprefixed.begin(), model.unprefixed.end());
   // A channel that is not shared has an entry without a value.
@@ -238,14 +240,14 @@ static std::function<bool(LabelId)> testOfSharedChannels(const Model &model) {
   };
 }
 
-/// An operation of the kind Prefix or Share, which still lacks its labels.
+/// Returns a Prefix or Share operation without its labels, which the caller adds.
 LabelOperation SystemFlattener::prefixing(LabelOperation::Kind kind) {
   if (!takesNoPrefix && !model.unprefixed.empty())
     takesNoPrefix = testOfSharedChannels(model);
   return {.kind = kind, .takesNoPrefix = takesNoPrefix};
 }
 
-/// The leaf once for each prefix that a visible label is shared under.
+/// Returns one copy of the leaf for each prefix under which `::` shares this label while it is visible.
 std::vector<SystemLeaf> SystemFlattener::unshared(const SystemLeaf &leaf, LabelId label) {
   LabelTable &labels = *model.labels;
   std::vector<SystemLeaf> copies{leaf};
@@ -263,8 +265,8 @@ std::vector<SystemLeaf> SystemFlattener::unshared(const SystemLeaf &leaf, LabelI
   return copies;
 }
 
-/// There is one buffer for each name that a buffered channel has in the end. It is renamed as its first reader is, or
-/// else its first writer.
+/// Adds one buffer for each name that a buffered channel has in the system. The buffer is renamed like its first
+/// reader, or else its first writer.
 void SystemFlattener::addBuffers() {
   std::vector<SystemLeaf> buffers;
   std::set<LabelId> known;
@@ -365,7 +367,8 @@ bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value
   return good;
 }
 
-/// A primitive is a shared variable, which no `@` hides. So neither may it part the threads that meet on one.
+/// Completes a hiding's matcher. An `@` also exposes the rendezvous channels of primitives. A primitive is a shared
+/// variable, so hiding must not separate the threads that use it.
 void SystemFlattener::completeHiding(LabelOperation &hiding) const {
   for (const ChannelModel &channel : model.channels)
     if (hiding.kind == LabelOperation::Kind::Expose && isRendezvous(channel.type))
@@ -418,7 +421,7 @@ bool SystemFlattener::body(const CompositeBodyModel &content, Environment &env) 
   llvm_unreachable("all kinds of composite body are covered");
 }
 
-/// Adds the instances of a `forall` to those of the system before any is made, and reports if they are too many.
+/// Counts the instances of a `forall` before creating any, and reports an error if the system gets too many.
 bool SystemFlattener::countInstances(const CompositeBodyModel &forall, Environment &env) {
   return evaluator.forEachIndex(forall.indices, env, [&](ArrayRef<Value>) {
     if (++forallInstances <= Evaluator::MaxSetSize)
@@ -429,7 +432,8 @@ bool SystemFlattener::countInstances(const CompositeBodyModel &forall, Environme
   });
 }
 
-/// Inside out: one copy for each prefix, then sharing, then relabelling.
+/// Adds the leaves of a body and applies its decorations from the inside out: one copy for each prefix, then sharing,
+/// then relabelling.
 bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &env) {
   size_t first = system.leaves.size();
   const LabelTable &labels = *model.labels;
@@ -518,7 +522,7 @@ bool SystemFlattener::reference(const CompositeBodyModel &content, const Environ
 //===----------------------------------------------------------------------===//
 
 namespace {
-/// One channel of a system: who uses it, and how.
+/// The declaration, readers and writers of one channel in a system.
 struct ChannelUse {
   const ChannelModel *declared = nullptr;
   std::vector<const SystemLeaf *> readers, writers;
@@ -568,7 +572,7 @@ bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine 
   return reported.empty();
 }
 
-/// What a channel carries, and how.
+/// Describes what a channel carries, and its buffer, for a message.
 static std::string kindOf(const ChannelModel &channel, bool withRanges) {
   if (!channel.isOperation())
     return "values of type " + toString(withRanges || channel.buffer ? channel.type : channel.type.valueType()) +
@@ -580,7 +584,8 @@ static std::string kindOf(const ChannelModel &channel, bool withRanges) {
          join(parameters, ", ") + ")";
 }
 
-/// A buffer or an operation is one thing for all values. A label is `reported` only for the first leaf that has it.
+/// Rejects renaming or hiding a single value of a buffered channel or an operation, which is one object for all values.
+/// Each label is `reported` only for the first leaf that has it.
 static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, LabelTable &labels,
                           std::set<LabelId> &reported, DiagnosticEngine &diagnostics) {
   for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, leaf, labels))
@@ -598,7 +603,7 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
   std::map<LabelId, const SystemLeaf *> crashes;
   std::map<LabelId, ChannelUse> uses;
   std::map<LabelId, const ChannelModel *> firstChannels;
-  // Channels that differ within a named composition stay apart, even if they get one name outside of it.
+  // Channels that differ inside a named composition stay separate, even if they get the same name outside it.
   std::map<std::pair<LabelId, const LabelOperation *>, LabelId> innerNames;
   std::set<LabelId> apart;
   std::set<LabelId> reportedValues;

@@ -21,7 +21,8 @@ std::string instanceName(StringRef name, ArrayRef<Value> arguments, const LabelT
   return text.str().str();
 }
 
-/// Spells the operations from the outside in, down to the leaf or to the first composite.
+/// Returns the name of a leaf with the prefixes of its first `levels` operations, outermost first. Unless `goesInside`
+/// is set, it stops at the first nested composite.
 static std::string spelledLeaf(const SystemLeaf &leaf, const LabelTable &labels, size_t levels, bool goesInside) {
   std::string name;
   for (const LabelOperation &operation : make_pointee_range(reverse(ArrayRef(leaf.operations).take_front(levels)))) {
@@ -46,7 +47,8 @@ std::string SystemLeaf::operandName(const LabelTable &labels, size_t levels) con
   return spelledLeaf(*this, labels, levels, /*goesInside=*/false);
 }
 
-/// A hidden label keeps getting prefixes, so that a trace tells whose it is. Nothing else can name it any more.
+/// Whether an operation leaves a label unchanged. A hidden label still gets prefixes, so that a trace shows its owner,
+/// but no other operation applies to it.
 static bool leavesAlone(const LabelOperation &operation, bool isHidden) {
   return operation.kind == LabelOperation::Kind::Enclose ||
          (isHidden && operation.kind != LabelOperation::Kind::Prefix);
@@ -122,7 +124,7 @@ bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Mod
     if (way[std::min(levels, way.size() - 1)] != label)
       return;
     followLabel(input, leaf, labels, [&](ArrayRef<LabelId> wayOfInput, size_t inputHiddenAt) {
-      // Once one of the two is hidden, a change of the other cannot part them.
+      // Once either label is hidden, renaming the other cannot separate them.
       size_t level = std::min({levels, hiddenAt, inputHiddenAt});
       isFound |= labels.path(way[level]).equals(joinedPath(labels.path(wayOfInput[level]), verb));
     });

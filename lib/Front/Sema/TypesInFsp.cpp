@@ -14,7 +14,7 @@ namespace tenon {
 
 namespace {
 
-/// Finds an operator whose result depends on the types that FSP has dropped.
+/// Finds an operator whose result depends on types, which FSP's evaluator ignores.
 class TypedOperandFinder {
 public:
   enum class Kind { Unknown, Number, Member, Bits, Real };
@@ -148,12 +148,12 @@ std::optional<Rational> Analyzer::exactNumber(const ast::Expr &e) {
     if (diagnostics.errorCount() != errors || refusesTypedOperand(*resolved, scope.size()))
       return std::nullopt;
     std::optional<Value> value = evaluator.evaluateExactly(*resolved, environment);
-    // The evaluator says that a label is no number.
+    // For a label, evaluateNumber() reports that it is not a number.
     return !value              ? std::nullopt
            : value->isNumber() ? value->number()
                                : evaluator.evaluateNumber(*resolved, environment);
   };
-  // FSP's evaluator is the faster one, and reports the mistakes if neither finds a value.
+  // Try FSP's evaluator first, since it is faster. It also reports the errors if neither evaluator finds a value.
   size_t mark = diagnostics.all().size();
   std::optional<int32_t> number = asInFsp();
   if (!number) {

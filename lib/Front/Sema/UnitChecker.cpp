@@ -62,8 +62,8 @@ SMRange UnitChecker::innermostUserCall() const {
   return {};
 }
 
-/// The component's own functions come before those of the file. Within a function, its name means the operation of that
-/// name, if there is one. The library does not see the functions of the file.
+/// The component's own functions take precedence over file-level ones. Inside a function, its own name means the
+/// operation of that name, if there is one. The library cannot see the user's functions.
 const ast::FunctionStatement *UnitChecker::functionOf(const ast::LabelElement &callee) const {
   StringRef name = callee.parts.back().name;
   const ast::FunctionStatement *function = callee.parts.size() == 1 && seesComponent() ? ownFunction(name) : nullptr;
@@ -87,7 +87,7 @@ std::shared_ptr<ir::Variable> UnitChecker::localVariable(const ast::Identifier &
 
 ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRange call, const CheckContext &situation,
                                    std::vector<ir::VariableRef> prefixes, ArrayRef<ir::ExprRef> places) {
-  constexpr size_t MaxChecks = 100'000; // Each level of calls with prefixes can double them.
+  constexpr size_t MaxChecks = 100'000; // Each level of calls with prefixes can double the number of checks.
   if (isActive(&function)) {
     analyzer.diagnostics.error(call, "function '" + function.name.name + "' calls itself")
         .note(function.name.range, "functions are inlined, so they cannot be recursive");
@@ -107,7 +107,8 @@ ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRan
   if (analyzer.functionOrders.contains(&function) && !situation.isUnused)
     borrowed.insert(&function);
 
-  // Its names mean what they do where it is defined. It sees the constants before it, and those before the unit.
+  // Resolve the function's names in the scope of its definition. It sees the constants that precede either it or the
+  // unit.
   SaveAndRestore indices(analyzer.scope, Scope());
   SaveAndRestore values(analyzer.environment, Environment());
   SaveAndRestore place(analyzer.order, std::max(order, analyzer.functionOrders.lookup(&function)));

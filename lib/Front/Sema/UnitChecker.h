@@ -31,9 +31,9 @@ struct DataSymbol {
   ast::Identifier name;
   std::shared_ptr<ir::Variable> variable = {}; ///< Null if the declaration has an error.
   Kind kind = Kind::Variable;
-  /// In an instance of a quantifier, the index has a constant `value`, a `label`, or both for a member of an
-  /// enumeration. A `const` or a fixed parameter may have a constant here, and a reference has the place that it refers
-  /// to.
+  /// The constant that the name stands for, if any. In an instance of a quantifier, the index has a `value`, a `label`,
+  /// or both for a member of an enumeration. A `const` or a fixed parameter may have a `value` too. For a reference,
+  /// `value` is the place that it refers to.
   ir::ExprRef value = {};
   llvm::StringRef label = {};
   bool isConst = false;

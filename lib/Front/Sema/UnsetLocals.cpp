@@ -31,7 +31,7 @@ static bool lacksInitializer(const ir::Stmt &s) {
 
 namespace {
 
-/// What is known at one place in the code, about all paths that lead there.
+/// The dataflow facts at one program point, joined over all paths that reach it.
 struct AssignmentFacts {
   using ScalarsByVariable = DenseMap<const ir::Variable *, BitVector>;
 
@@ -93,10 +93,10 @@ private:
   using Facts = AssignmentFacts;
   using Kind = ir::Stmt::Kind;
 
-  /// The scalars of a variable within which a place lies.
+  /// The range of a variable's scalars that contains a place.
   struct Scalars {
     unsigned begin = 0, end = 0;
-    bool areExact = true; ///< The place is all of them, and not only an unknown part.
+    bool areExact = true; ///< True if the place covers the whole range, and not just an unknown part of it.
   };
 
   ir::ExprRef constantOf(const ir::ExprRef &e) const {
@@ -120,7 +120,7 @@ private:
 
   void declare(const ir::Variable &variable) {
     now.constants.erase(&variable);
-    // Within a step, a list, an option or a union starts as `{}`, as it does elsewhere.
+    // A list, an option or a union starts as `{}` within a step, just as it does elsewhere.
     if (variable.initial || (isWithinStep && variable.type.innermost().hasVariants()))
       return;
     now.unset[&variable] = BitVector(variable.type.scalarCount(), true);
@@ -138,10 +138,10 @@ private:
       firstReads.insert({found->first, place.range.isValid() ? place.range : found->first->range});
   }
 
-  /// `value` is null unless it is a constant.
+  /// Records the value of a variable. `value` is null unless it is a constant.
   void remember(const ir::Variable &variable, const ir::ExprRef &value) {
     now.constants.erase(&variable);
-    // Other threads and operations can change the other variables.
+    // Own and shared variables are not tracked, since other threads and operations can change them.
     if (value && variable.storage != ir::Storage::Own && variable.storage != ir::Storage::Shared)
       now.constants[&variable] = value;
   }
@@ -158,7 +158,7 @@ private:
       now.unset.erase(found);
   }
 
-  /// Follows the evaluation of an expression, whose value does not matter.
+  /// Analyzes the evaluation of an expression whose value does not matter.
   void read(const ir::ExprRef &e) {
     auto isUnset = [&](const ir::Variable &variable) { return now.unset.contains(&variable); };
     if (!now.isReached || e->constant || (!e->effects.has(ir::Effects::Calls) && !mentions(*e, isUnset)))
@@ -181,7 +181,7 @@ private:
     now.join(std::move(withoutValues));
   }
 
-  /// Follows the evaluation of a condition. It goes on where that holds, and returns the facts where it does not.
+  /// Analyzes a condition. Continues with the facts for the true outcome, and returns those for the false outcome.
   Facts split(const ir::ExprRef &e) {
     if (!now.isReached)
       return {};
@@ -205,10 +205,11 @@ private:
     return whenFalse;
   }
 
-  /// As split(). A function with a reference may set it only where it returns true.
+  /// Analyzes a call like split() does. The outcomes matter, because a function may set a reference parameter only when
+  /// it returns true.
   Facts call(const ir::Expr &e) {
     for_each(e.operands, [&](const ir::ExprRef &argument) { read(argument); });
-    // Any other function has no references, and initializes all its variables.
+    // A function without steps has no references, and initializes all its variables.
     if (e.function->form() != ir::Function::Form::Steps)
       return now;
     bool areSteady = none_of(e.operands, [](const ir::ExprRef &one) { return one->effects.has(ir::Effects::Acts); });
@@ -238,10 +239,10 @@ private:
       atBreak.join(split(loop.test().value()));
   }
 
-  /// It follows single iterations as long as constants decide them. Without those constants, one more iteration stands
-  /// for all the rest, because later ones begin with more variables set.
+  /// Analyzes a loop. Unrolls it while the iterations change known constants. Then it forgets those constants and
+  /// analyzes one more iteration, which covers all later ones because they begin with more variables set.
   void followLoop(const ir::Stmt &loop) {
-    constexpr size_t MaxUnrolled = 100'000; // This counts the statements of the whole unit.
+    constexpr size_t MaxUnrolled = 100'000; // The limit on the analyzed statements of the whole unit.
     SaveAndRestore outerBreak(atBreak, Facts()), outerContinue(atContinue, Facts());
     SaveAndRestore again(isRepeated, true);
     for (bool counts = true; counts && !atBreak.isReached && !now.unset.empty() && followed < MaxUnrolled;) {
@@ -264,7 +265,7 @@ private:
     now = std::move(after);
   }
 
-  /// Follows what a statement evaluates and changes by itself.
+  /// Analyzes the reads and stores of a statement itself, without its children.
   void followOwnPart(const ir::Stmt &s) {
     bool stores = is_contained({Kind::Declare, Kind::Assign, Kind::Store}, s.kind) && !s.operands.empty();
     ir::ExprRef constant = stores                   ? constantOf(s.value())
@@ -328,7 +329,8 @@ private:
   bool isWithinStep = false, isRepeated = false;
   size_t followed = 0;
   DenseSet<const ir::Variable *> declared;
-  DenseMap<const ir::Variable *, StringRef> flaws; ///< Why the value of a variable is not arbitrary before it is set.
+  /// For each variable, why its value before the first store is not arbitrary.
+  DenseMap<const ir::Variable *, StringRef> flaws;
   MapVector<const ir::Variable *, SMRange> firstReads;
 };
 

@@ -20,7 +20,7 @@ namespace tenon {
 
 namespace {
 
-/// The unit of unused code. It is a component if it has ports, and otherwise a condition.
+/// The checker for unused code. It checks the code as a component if `hasPorts` is set, and otherwise as a condition.
 class UnusedUnit final : public UnitChecker {
 public:
   UnusedUnit(Analyzer &copy, const Analyzer &original, const ast::Definition &definition, bool hasPorts)
@@ -94,7 +94,7 @@ private:
       analyzer.environment.push_back(parameter.defaultValue);
   }
 
-  /// Any component might call a function of the file.
+  /// A file-level function sees the parameters of all components, since any of them might call it.
   void declareParameters(const ast::FunctionStatement &function) override {
     if (!analyzer.functionOrders.contains(&function))
       return bindParameters(cast<ast::ComponentDefinition>(definition).parameters);
@@ -113,8 +113,8 @@ private:
     }
   }
 
-  /// Gives the variables of a label their first values, and returns the label that it then is. An empty range is no
-  /// mistake here, since that may be why the code is unused.
+  /// Binds the variables of a label to their first values, and returns the resulting label. An empty range is no error
+  /// here, since it may be the reason why the code is unused.
   std::optional<LabelId> firstOf(const ast::LabelElement &label) {
     const LabelPattern *pattern = analyzer.resolve(label);
     analyzer.environment.resize(analyzer.scope.slotCount());
@@ -154,7 +154,8 @@ private:
       statements.communication(step, std::make_shared<const ir::Name>(ir::Name{{{{*label}}}, action.label->range}));
   }
 
-  /// What is used is checked again only for the variables that it declares.
+  /// Checks the children of a node. Used actions are checked again without diagnostics, only to declare their
+  /// variables.
   void visit(ast::Node node) {
     Scope::Region region(analyzer.scope);
     if (const auto *reference = node.as<ast::ReferenceBody>();
@@ -187,7 +188,8 @@ private:
 
 } // namespace
 
-/// The library has no mistakes, so it is checked only for its types.
+/// Whether a definition may contain unused code. The library is assumed to be correct, so it counts only if Meanings
+/// need its types.
 static bool hasUnusedCode(const ast::Definition &definition, const Analyzer &analyzer) {
   if (!analyzer.options.meanings && analyzer.isInLibrary(definition.range))
     return false;
@@ -223,7 +225,8 @@ static void remarkOnCallersNames(const ast::Definition &function, Analyzer &anal
   });
 }
 
-/// It works on a copy, so that the model gets neither the labels nor the operations of this code.
+/// Returns the errors in unused code. Works on a copy of the analyzer, so that this code adds no labels or operations
+/// to the model.
 static std::vector<Diagnostic> mistakesInUnused(ArrayRef<const ast::Definition *> definitions,
                                                 const Analyzer &original) {
   SemaOptions options = original.options;

@@ -251,7 +251,7 @@ Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
   if (rule->property)
     definition->property = identifier(rule->property);
   if (rule->how) {
-    std::string name; // Its tokens may stand apart.
+    std::string name; // A name such as `asym-learn` is several tokens, possibly with spaces between them.
     for (const antlr4::Token *part : rule->how->parts)
       name += tokens.spelling(token(part));
     definition->method = Identifier{context.copy(llvm::StringRef(name)), range(rule->how)};
@@ -387,7 +387,8 @@ const Expr *AstBuilder::operators(const std::vector<OperandRule *> &operands, co
       });
 }
 
-/// FSP has one sign, as in LTSA. Over data, `--x` and `x-- - y` are refused, because C gives them another meaning.
+/// Reports invalid prefix operators. Plain FSP allows only one, as LTSA does. Expressions with data reject adjacent
+/// signs, as in `--x` and `x-- - y`, because C gives them another meaning.
 void AstBuilder::checkSigns(llvm::ArrayRef<antlr4::Token *> signs) {
   if (signs.size() == 1 && token(signs.front()).type == TokenType::Tilde)
     refuseOutsideData(range(signs.front()), "the operator `~`");
@@ -423,7 +424,7 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
   const antlr4::Token *first = rule->signs.empty() ? rule->start : tokens.get(token(rule->signs.back()).index + 1);
   const Expr *result = nullptr;
   if constexpr (std::is_same_v<OperandRule, P::DataOperandContext>) {
-    // A slice ends the path of a variable, and what follows is a part of its value.
+    // A slice ends the path of a variable. The steps from there on select parts of a value instead.
     auto slice = llvm::find_if(rule->steps,
                                [&](P::PathStepContext *step) { return step->high && !rule->args && !rule->postfix; });
     rule->parts.insert(rule->parts.begin(), slice, rule->steps.end());
@@ -513,7 +514,8 @@ const Expr *AstBuilder::expr(P::AdditiveContext *rule) {
   return operators(rule->operands, rule->ops);
 }
 
-/// Indices, bounds and guards of plain FSP are read with the same rules.
+/// Reports a construct that only expressions with data allow, if it occurs in plain FSP. The grammar accepts it there,
+/// because FSP's indices, bounds and guards use the same rules.
 void AstBuilder::refuseOutsideData(llvm::SMRange where, const llvm::Twine &what) {
   if (dialect == Dialect::Fsp)
     diagnostics.error(where, what + " cannot be used here")
@@ -541,7 +543,8 @@ template <typename ExprRule> const Expr *AstBuilder::conditionalExpr(ExprRule *r
     return condition;
   const Expr *whenTrue = expr(rule->whenTrue);
   const Expr *whenFalse = expr(rule->whenFalse);
-  // The grammar puts an implication into the last operand, although it binds more weakly.
+  // The grammar parses `c ? a : b ==> d` with the implication inside the last operand. It has lower precedence, so move
+  // it to the top.
   if (const auto *last = llvm::dyn_cast<BinaryExpr>(whenFalse); last && last->premise)
     return implication(context.create<ConditionalExpr>(span(condition->range, last->premise->range), condition,
                                                        whenTrue, last->premise),
@@ -565,7 +568,7 @@ llvm::ArrayRef<PathStep> AstBuilder::pathSteps(const std::vector<P::PathStepCont
   return context.copy(steps);
 }
 
-/// A name and what follows it.
+/// Builds an operand that starts with a name: a plain name, a path such as `a[i].x`, or a call.
 const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
   Identifier root = identifier(rule->name);
   llvm::ArrayRef<PathStep> steps = pathSteps(rule->steps);
@@ -590,7 +593,7 @@ const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
     return call;
   }
   if (steps.empty()) {
-    // The name that recovery puts in for a missing value has no text.
+    // Error recovery inserts an empty name for a missing value.
     auto *name = context.create<NameExpr>(root.name.empty() ? Identifier{"_", root.range} : root);
     name->isDeclaredType = !name->mayNameType() && token(rule->name).type == TokenType::Upper;
     return name;
@@ -633,7 +636,7 @@ const Expr *AstBuilder::integer(antlr4::Token *t) {
   bool fits = !digits.getAsInteger(radix, value) && value <= INT32_MAX;
   if (!fits) {
     value = 0;
-    // Over data a number may have any length; Sema refuses it in the other places.
+    // Expressions with data allow numbers of any length. Sema rejects them where they do not fit.
     if (dialect != Dialect::Fsp)
       return context.create<IntegerExpr>(range(t), spelling, 0, false);
     diagnostics.error(range(t), "the number " +
@@ -686,7 +689,7 @@ template <typename PartRule> LabelPart AstBuilder::labelPart(PartRule *rule, boo
     return namePart(rule->name, dotBefore);
   LabelPart part;
   part.dotBefore = dotBefore;
-  // A tail's own dot is not part of the range.
+  // The range excludes the dot before the part.
   part.range = span(tokens.get(token(rule->start).index + (dotBefore ? 1 : 0)), rule->stop);
   if (rule->index) {
     part.kind = LabelPart::Kind::Index;
@@ -1034,7 +1037,8 @@ const FormulaNode *AstBuilder::formulaAtom(P::FormulaAtomContext *rule) {
     return context.create<NameFormula>(range(rule), identifier(rule->name), indexSpecs(rule->indices),
                                        arguments(rule->args), rule->args != nullptr);
   if (rule->action) {
-    // Brackets at the head of a label may be meant as a condition, of which the analysis has more to say.
+    // A label that starts with a bracket may be meant as a condition. Accept data syntax there, so that Sema can give
+    // the better message.
     llvm::SaveAndRestore<Dialect> own(dialect, rule->action->head->index ? Dialect::Property : dialect);
     return context.create<ActionFormula>(range(rule), label(rule->action));
   }
@@ -1070,7 +1074,8 @@ const FormulaNode *AstBuilder::formulaOperators(P::FormulaAtomContext *rule) {
     return context.create<BinaryFormula>(span(left->range, right->range), temporalOperator(token(rule->ops[op]).type),
                                          left, right);
   };
-  // Three levels: `||`, then one of `U W -> <->` at most, then `&&`. A null operand has not been read yet.
+  // There are three precedence levels, lowest first: `||`, then at most one of `U W -> <->`, then `&&`. A null operand
+  // has not been read yet.
   const FormulaNode *disjunction = nullptr, *middle = nullptr, *conjunction = formula(rule->operands.front());
   size_t orOp = 0, middleOp = 0;
   for (size_t i = 0; i < rule->ops.size(); ++i) {
@@ -1242,7 +1247,8 @@ const Action *AstBuilder::action(P::OperationContext *rule) {
 // Types and declarations
 //===----------------------------------------------------------------------===//
 
-/// In `0..N[3]` and `0..(N-1)[3]`, the parser has taken the size for an index of the bound's last operand.
+/// Moves trailing indices from the upper bound of a range type to its array sizes. In `0..N[3]` and `0..(N-1)[3]`, the
+/// parser takes `[3]` for an index of the bound's last operand.
 void AstBuilder::detachSizes(P::DataTypeContext *type) {
   llvm::SmallVector<antlr4::ParserRuleContext *, 4> around;
   P::DataExprContext *bound = type->base->high;
@@ -1398,7 +1404,7 @@ template <typename FunctionRule> const FunctionStatement *AstBuilder::function(F
 const Statement *AstBuilder::ifStatement(P::StatementContext *rule) {
   std::vector<IfStatement::Branch> branches;
   for (size_t i = 0; i < rule->conditions.size(); ++i) {
-    // The parenthesis behind the condition.
+    // The range of a branch's head extends from `if` to the closing parenthesis.
     const antlr4::Token *close = tokens.get(token(rule->conditions[i]->stop).index + 1);
     const antlr4::Token *open = tokens.get(token(rule->conditions[i]->start).index - 2);
     const Expr *condition = expr(rule->conditions[i]);

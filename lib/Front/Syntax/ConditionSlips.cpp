@@ -23,7 +23,7 @@ size_t SyntaxErrorReporter::conditionEndFrom(size_t i) const {
   return i;
 }
 
-/// Gives the definition that begins at token `keyword` as an invariant.
+/// Adds a note that shows the definition at token `keyword` rewritten as an invariant.
 Diagnostic &SyntaxErrorReporter::adviseInvariant(Diagnostic &found, size_t keyword) {
   bool isNamed = is(keyword + 2, {T::Equal, T::Colon});
   size_t body = keyword + (isNamed ? 3 : 1);
@@ -36,7 +36,8 @@ Diagnostic &SyntaxErrorReporter::adviseInvariant(Diagnostic &found, size_t keywo
   return found;
 }
 
-/// `property P = x == 0;`, `assert A = x == 0;`, `assert(x == 0);`
+/// Diagnoses a condition written as a property or formula: `property P = x == 0;`, `assert A = x == 0;`, `assert(x ==
+/// 0);`.
 bool SyntaxErrorReporter::conditionAsProperty() {
   auto compares = [&](size_t i) {
     return is(i, {T::EqualEqual, T::NotEqual, T::Less, T::LessEqual, T::Greater, T::GreaterEqual});
@@ -69,7 +70,7 @@ bool SyntaxErrorReporter::conditionAsProperty() {
   return true;
 }
 
-/// A definition whose first word has not become a keyword, because what follows it is wrong.
+/// Diagnoses a definition whose first word was not recognized as a keyword, because of a mistake in what follows.
 bool SyntaxErrorReporter::unmarkedDefinition() {
   if (inside(P::RuleStatement) && type(at - 1) == T::Lower &&
       (text(at - 1) == "invariant" || text(at - 1) == "shared") && !beginsLine(at) &&
@@ -80,7 +81,7 @@ bool SyntaxErrorReporter::unmarkedDefinition() {
                  ".x > 0;`; here, `assert(x > 0);` is tested where it stands");
     return true;
   }
-  // An upper-case name stands directly behind the end of the type.
+  // Look for an upper-case variable name right after the type, as in `shared int X;`.
   for (size_t i = first + 2; text(first) == "shared" && !atEnd(i) && !is(i - 1, {T::Semicolon, T::Equal}); ++i)
     if (isUpper(i) && is(i + 1, {T::Equal, T::Semicolon, T::Comma, T::LeftBracket}) && !beginsLine(i) &&
         (isUpper(i - 1) || is(i - 1, {T::Integer, T::IntType, T::RealType, T::BoolType, T::Mutex, T::RightBracket,
@@ -120,7 +121,7 @@ bool SyntaxErrorReporter::isInCondition() const {
           (inside(P::RuleDataExpr) || (wants(T::RightBracket) && within({P::RuleFluentDefinition}))));
 }
 
-/// The operators of formulas, of Promela and of TLA+.
+/// Diagnoses operators of temporal formulas, Promela and TLA+ in a condition.
 bool SyntaxErrorReporter::conditionOperator() {
   if (!isInCondition())
     return false;
@@ -186,14 +187,14 @@ bool SyntaxErrorReporter::conditionEnd() {
   if (!isTarget && !is(first, {T::Invariant, T::Shared}))
     return false;
   llvm::StringRef what = isTarget ? "a goal" : type(first) == T::Invariant ? "an invariant" : "a declaration";
-  // A full stop takes the name that begins the next definition for a member.
+  // After a closing `.`, the parser reads the next definition's name as a member, so look back for the dot.
   for (size_t dot : {at, at - 1, at - 2})
     if (dot > first && type(dot) == T::Dot && (atEnd(dot + 1) || beginsLine(dot + 1))) {
       error(dot, what + " ends with `;`, not with `.`");
       retype(dot, T::Semicolon);
       return true;
     }
-  // So does `||` with the name of the next composite.
+  // Without the `;`, the parser also reads `||Name` of the next composite as part of the condition.
   size_t end = type(at) == T::Equal && isDefinitionStart(tokens, at - 2) && type(at - 2) == T::BarBar ? at - 2 : at;
   if ((end == at && !wants(T::Semicolon)) || !(atEnd(end) || isDefinitionStart(tokens, end) || beginsLine(end)))
     return false;
@@ -202,7 +203,7 @@ bool SyntaxErrorReporter::conditionEnd() {
   return true;
 }
 
-/// Token `i` stands where the word that says what a check is about could.
+/// Reports that token `i` is not the expected keyword of a `check`, such as `deadlockfree` or `satisfies`.
 void SyntaxErrorReporter::reportGoalWord(size_t i) {
   static constexpr llvm::StringRef Before[] = {"deadlockfree", "errorfree", "stuckfree", "racefree"};
   static constexpr llvm::StringRef Between[] = {"satisfies", "reaches", "refines", "simulates"};

@@ -43,8 +43,8 @@ public:
   }
 
 private:
-  /// Whether a definition may start at token `i`. A label may end before it, but not without an end of its own: in
-  /// `menu M = observer P = …` the word is the label.
+  /// Whether a definition may start at token `i`. It cannot where a label is still expected: in `menu M = observer P =
+  /// …`, the word `observer` is the label.
   bool mayStart(size_t i) const {
     if (i == 0)
       return true;
@@ -53,12 +53,12 @@ private:
     return !is(i - 1, {T::Equal, T::Then, T::Arrow, T::Comma, T::LeftParen, T::LeftBrace, T::Bar});
   }
 
-  /// Whether token `i` is a word of FSP that an operation may have as its name.
+  /// Whether token `i` is an FSP keyword that an operation may use as its name.
   bool isSpareWord(size_t i) const {
     return isReservedWord(type(i)) && !is(i, {T::If, T::Then, T::Else, T::When, T::Assert});
   }
 
-  /// Whether the rest of a definition, behind token `i`, is about values.
+  /// Whether the rest of the definition after token `i` consists of values and conditions instead of actions.
   bool hasBareValues(size_t i) const {
     return (is(i, {T::Shared, T::Invariant, T::RestrictionWord}) && type(i + 1) != T::Channel) ||
            (type(i) == T::Fluent && type(skipIndices(i + 2) + 1) == T::LeftBracket) ||
@@ -75,13 +75,13 @@ private:
     return i;
   }
 
-  /// Where the name is if a type, a name and `(` begin at token `i`, and 0 otherwise.
+  /// Returns the index of the name if a type, a name and `(` begin at token `i`, and otherwise 0.
   size_t functionName(size_t i) const {
     size_t name = nameAfterType(i);
     return name && type(name + 1) == T::LeftParen ? name : 0;
   }
 
-  /// Where the name is if a type and a name begin at token `i`, and 0 otherwise.
+  /// Returns the index of the name if a type and a name begin at token `i`, and otherwise 0.
   size_t nameAfterType(size_t i) const {
     size_t name = skipIndices(i + 1);
     if (type(i) == T::SetType) {
@@ -95,9 +95,9 @@ private:
     return name && (type(name) == T::Lower || isSpareWord(name)) ? name : 0;
   }
 
-  /// The token behind the type `low..high` that begins at token `i`, or 0.
+  /// Returns the index after the type `low..high` that begins at token `i`, or 0 if there is none.
   size_t rangeEnd(size_t i) const {
-    // The limit keeps a long sum from being read again at each of its signs.
+    // Limit the lookahead, so that a long sum is not rescanned from each of its operators.
     size_t limit = i + MaxNesting;
     for (bool hasDots = false; i < limit; hasDots |= type(i++) == T::DotDot) {
       while (i < limit && is(i, {T::Minus, T::Hash, T::Tilde}))
@@ -118,7 +118,7 @@ private:
            (isUpper(i + 1) || isSpareWord(i + 1) || is(i + 1, {T::Lower, T::Integer}) || functionName(i + 1));
   }
 
-  /// A quick test that most tokens within brackets fail: a name is a keyword there only before a word or a brace.
+  /// A fast filter for tokens inside brackets, where a name can be a keyword only before a word or a brace.
   bool mayBeWord(size_t i) const {
     if (size_t own = type(i); own != T::Lower)
       return isReservedWord(own) || (own == T::Upper && type(i + 1) == T::Equal);
@@ -128,8 +128,8 @@ private:
 
   void markDefinitions() {
     size_t depth = 0;
-    size_t kind = 0;           // The token with which the definition at work begins.
-    size_t operand = SIZE_MAX; // Where the operand of a quantifier or of `X` is.
+    size_t kind = 0; // The type of the first token of the current definition.
+    size_t operand = SIZE_MAX; // The index of the operand of a quantifier or of `X`.
     for (size_t i = 0; i < tokens.last(); ++i) {
       if (depth > 0 && !mayBeWord(i)) {
         depth = depth + opens(i) - closes(i);
@@ -174,8 +174,9 @@ private:
     return i == 0 || tokens.source().slice(tokens.at(i - 1).end, tokens.at(i).begin).contains('\n');
   }
 
-  /// Whether `initially e;` or `bound e;` begins at token `i`, behind a definition of this `kind`. A fluent has an
-  /// `initially` of its own, and `bound` is a name wherever an expression, a declaration or a goal goes on.
+  /// Whether `initially e;` or `bound e;` begins at token `i`, after a definition whose first token has the type
+  /// `kind`. Not so if `initially` belongs to a fluent, or if `bound` continues an expression, a declaration or a goal
+  /// as a name.
   bool beginsRestriction(size_t i, size_t kind) const {
     if (type(i) == T::Initially)
       return followsDefinition(i) &&
@@ -200,7 +201,8 @@ private:
     return kind == T::Assert || kind == T::Constraint || kind == T::LtlProperty;
   }
 
-  /// A word may touch the full stop before it, unless the definition there, of this `kind`, can end in a label.
+  /// Whether token `i` may be a keyword of controller synthesis. It may directly follow a full stop, unless the
+  /// previous definition, of this `kind`, can end in a dotted label.
   bool mayBeControlWord(size_t i, size_t kind) const {
     bool mayEndInLabel = isFormulaWord(kind) || kind == T::Menu || kind == T::Progress || kind == T::Const;
     return followsDefinition(i) || is(i - 1, {T::Deterministic, T::Minimal, T::Compose, T::Property}) ||
@@ -230,7 +232,7 @@ private:
       tokens.insertMark(i, T::FunctionMark);
   }
 
-  /// A word outside of the braces of a component.
+  /// Marks token `i` if it is a contextual keyword outside the braces of a component.
   void markOuterWord(size_t i) {
     llvm::StringRef word = text(i);
     auto isVerdict = [&](size_t at) { return text(at) == "accept" || text(at) == "reject"; };
@@ -272,7 +274,7 @@ private:
     tokens.retype(i, T::Lower);
   }
 
-  /// A word of FSP that the file uses for an operation is also the name of its action.
+  /// Marks FSP keywords as names in labels, if the file declares an operation with that name.
   void markOperationLabels() {
     for (size_t i = 0; !operationWords.empty() && i < tokens.last(); ++i)
       if (isSpareWord(i) && operationWords.contains(text(i)) &&
@@ -310,8 +312,8 @@ private:
     }
   }
 
-  /// Marks the words of the function or operation that begins at token `i`, and returns the token behind its
-  /// parameters.
+  /// Marks the keywords in the signature of the function or operation that begins at token `i`. Returns the index after
+  /// its parameters.
   size_t markSignature(size_t i) {
     if (isOperation(i))
       tokens.retype(i++, T::Operation);
@@ -326,10 +328,11 @@ private:
     return end;
   }
 
-  /// What stands directly within a pair of brackets.
+  /// The kind of content directly inside a pair of brackets.
   enum class Content { Other, Values, Actions, ValueOfAction };
 
-  /// Whether the braces of an index `[x:{…}]` list values. Where labels have a meaning, they list those.
+  /// Whether the braces at token `i` in an index `[x:{…}]` list values. Where labels are possible, they list labels
+  /// instead.
   bool listsValues(size_t i) const {
     size_t word = i - 4;
     for (size_t depth = 0; word > 0 && word + MaxNesting > i && (depth > 0 || type(word) == T::RightBracket); --word)
@@ -348,9 +351,9 @@ private:
   }
 
   bool opensList(size_t i, Content around) const {
-    if (type(i - 1) == T::Else) // A statement ends before the `else` of an `if`.
+    if (type(i - 1) == T::Else) // The `else` of an `if` statement follows `;` or `}`, and starts a block.
       return around != Content::Actions && !is(i - 2, {T::Semicolon, T::RightBrace});
-    if (type(i - 1) == T::Tag) // The records of a union stand directly in its braces.
+    if (type(i - 1) == T::Tag) // A tag directly in a union's braces declares a record.
       return around != Content::Other || !is(i - 2, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Comma});
     if (is(i - 1, {T::LeftParen, T::LeftBrace, T::Comma}))
       return around == Content::Values;
@@ -374,7 +377,7 @@ private:
                                          T::Unfair, T::FairnessWord, T::CaseColon, T::Lower, T::Slash});
   }
 
-  /// Marks `#s`, `x in s` and the aggregates, where no name or label could stand.
+  /// Marks the operators in `#s`, `x in s` and aggregates such as `sum [i:R] e`, where they cannot be a name or label.
   void markOperator(size_t i, Content around) {
     if (type(i) == T::Hash &&
         (is(i + 1, {T::Lower, T::LeftParen, T::Collect}) ||
@@ -400,8 +403,8 @@ private:
                            .Default(T::Lower));
   }
 
-  /// Marks the operators of the constants that begin at token `i`. They need no `;`, so an `=` that follows none of
-  /// their names belongs to the next definition.
+  /// Marks the operators in the definition of typed constants that begins at token `i`. It needs no `;`, so an `=` that
+  /// does not follow a constant's name belongs to the next definition.
   void markTypedConstants(size_t i) {
     for (++i; i < tokens.last() && type(i) != T::Semicolon && !isDefinitionStart(tokens, i) &&
               (type(i) != T::Equal || type(i - 1) == T::Lower);
@@ -409,15 +412,15 @@ private:
       markOperator(i, Content::Values);
   }
 
-  /// Marks the conditions in brackets of the formula that goes on at token `i`, and returns where that ends.
+  /// Marks the bracketed conditions in the rest of a formula from token `i`, and returns where the formula ends.
   size_t markConditions(size_t i) {
     while (i < tokens.last() && !isDefinitionStart(tokens, i))
       i = type(i) == T::LeftBracket ? markValues(i, /*isValue=*/true, /*isOneBracket=*/true) : i + 1;
     return i;
   }
 
-  /// Marks the lists and calls of the definition with data whose second token is `i`, and returns where it ends. One
-  /// that `isValue` has no actions.
+  /// Marks the list literals and calls in a definition with data, starting at its second token `i`, and returns where
+  /// it ends. `isValue` means that the definition contains no actions.
   size_t markValues(size_t i, bool isValue = false, bool isOneBracket = false) {
     llvm::SmallVector<Content, 16> levels{isValue ? Content::Values : Content::Actions};
     for (size_t name = i; i < tokens.last() && levels.size() <= MaxNesting; ++i) {
@@ -445,13 +448,14 @@ private:
       } else if (around == Content::ValueOfAction && type(i) == T::Arrow) {
         around = Content::Actions;
       } else if (is(i, {T::Component, T::FunctionMark}) || (isReservedWord(type(i)) && isDefinitionStart(tokens, i))) {
-        break; // A bracket has been left open.
+        break; // A new definition begins, so a closing bracket is missing.
       }
     }
     return i;
   }
 
-  /// Marks the words from `i`, where parameters, a guard or the braces of a body begin, and returns where they end.
+  /// Marks the keywords in a body from token `i`, where its parameters, guard or braces begin. Returns the index of its
+  /// last token.
   size_t markBody(size_t i) {
     i += type(i) == T::When;
     if (type(i) == T::LeftParen)
@@ -476,7 +480,7 @@ private:
     return i;
   }
 
-  /// Whether `return !x;` writes to a channel.
+  /// Whether the file has a channel named `return`, so that `return !x;` is a send.
   bool hasReturnChannel() const {
     for (size_t i = 0; i < tokens.last(); ++i)
       if (is(i + 1, {T::Question, T::Colon, T::Comma, T::RightBrace}) && text(i) == "return")
@@ -484,8 +488,9 @@ private:
     return false;
   }
 
-  /// Whether a block, or a lock and a statement, follow token `i`. No statement can follow a call, and the definition
-  /// of a function has a type before its name and before each parameter.
+  /// Whether token `i` is followed by a block, or by `(lock)` and a statement, as `synchronized` is. This excludes a
+  /// call, which no statement can follow, and a function definition, which has a type before its name and each
+  /// parameter.
   bool governsStatement(size_t i) const {
     if (type(i + 1) != T::LeftParen)
       return type(i + 1) == T::LeftBrace;
@@ -504,14 +509,14 @@ private:
            (isDoubleSign(i) && type(i + 2) == T::Lower);
   }
 
-  /// Whether a word at the beginning of a line only goes on with an expression.
+  /// Whether a word at the start of a line continues an expression, as the left operand of `in`.
   bool isOperand(size_t i) const {
     return text(i + 1) == "in" && !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Or});
   }
 
   void markWord(size_t i) {
     llvm::StringRef word = tokens.spelling(tokens.at(i));
-    // A line may begin a statement where the `;` before it is missing.
+    // The start of a line counts as the start of a statement, in case the `;` before it is missing.
     bool starts = (beginsLine(i) && type(i - 1) != T::StepWord) || i == behindHead ||
                   is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else, T::Do, T::Or, T::Idle,
                              T::Unfair, T::FairnessWord, T::Durable, T::CaseColon});
@@ -569,7 +574,7 @@ private:
   }
 
   llvm::StringSet<> operationWords;
-  size_t behindHead = 0; ///< Where the statement of the last `choose` or `step` begins.
+  size_t behindHead = 0; ///< The index at which the body of the last `choose` or `step` begins.
 };
 
 } // namespace
@@ -596,7 +601,8 @@ void markComponentWords(TokenBuffer &tokens) {
     std::vector<SourceToken> unmarked;
     for (size_t i = 0; i < tokens.last(); ++i)
       unmarked.push_back(tokens.at(i));
-    // The first trial finds the types with which functions begin, and so the second can look into these.
+    // Two passes are needed: the first finds the included return types of functions, so that the second can look inside
+    // those functions.
     for (int trial = 0; trial < 2; ++trial) {
       size_t known = includedTypes.size();
       WordMarker(tokens).run(includedTypes);

@@ -38,7 +38,8 @@ static std::optional<MemberForm> formOfMember(llvm::StringRef word) {
   return std::nullopt;
 }
 
-/// From the first token within the braces. An unknown member is read like a known one, so that it can be named.
+/// Marks the member names of a `controllerSpec`, starting at the first token inside its braces. An unknown member is
+/// marked like a known one, so that a later error can name it.
 static void markSpecMembers(TokenBuffer &tokens, size_t i) {
   for (size_t depth = 1; depth > 0 && i < tokens.last() && !isDefinitionStart(tokens, i); ++i) {
     size_t type = tokens.at(i).type;
@@ -107,7 +108,7 @@ ast::Definition *AstBuilder::specDefinition(P::SpecDefinitionContext *rule) {
   return definition;
 }
 
-/// Slips in a `controllerSpec` and in its use.
+/// Diagnoses common mistakes in the definition and the use of a `controllerSpec`.
 bool SyntaxErrorReporter::specSlips() {
   size_t rule = rules.empty() ? size_t{P::RuleFile} : rules.front();
   if (rule == P::RuleSpecUse) {

@@ -1,4 +1,4 @@
-//===- Corrections.cpp - Advice that is tested before it is given ---------===//
+//===- Corrections.cpp - Suggestions that are tested before they are shown -===//
 
 #include "Corrections.h"
 
@@ -51,7 +51,7 @@ void Corrections::abandon(size_t from) {
 
 namespace {
 
-/// The tokens of a text that is in no file.
+/// The tokens of a suggested text, which belongs to no source file.
 struct SuggestedText {
   explicit SuggestedText(llvm::StringRef text) : tokens(text, comments, context, diagnostics) {}
 

@@ -1,4 +1,4 @@
-//===- Corrections.h - Advice that is tested before it is given -----------===//
+//===- Corrections.h - Suggestions that are tested before they are shown --===//
 //
 // A recovery rule guesses from a few tokens what was meant, and may be wrong. So its suggestion is held back while the
 // parser reads the corrected tokens, and is shown only if that succeeds.
@@ -28,7 +28,7 @@ public:
   /// Discards the unconfirmed proposals from byte `from` on.
   void abandon(size_t from = 0);
 
-  /// Returns true if advice that consists of whole definitions parses.
+  /// Returns true if a suggested text parses. The text must consist of whole definitions.
   static bool parses(llvm::StringRef definitions);
   /// Returns the token type of a text that is a single token.
   static size_t typeOf(llvm::StringRef word);
@@ -37,7 +37,7 @@ private:
   struct Proposal {
     Diagnostic *error;
     std::string problem, advice;
-    size_t begin, end; ///< Byte offsets.
+    size_t begin, end; ///< The byte offsets of the corrected text.
 
     void showProblem() const;
     void showAll() const;

@@ -14,7 +14,7 @@ namespace tenon::layout {
 
 using namespace ast;
 
-/// A keyword and the space behind it.
+/// Prints a keyword followed by a space.
 void DocumentBuilder::word(StringRef keyword) {
   out.text(keyword);
   out.space();
@@ -75,7 +75,7 @@ static StringRef spellingOf(TemporalUnary op) {
   llvm_unreachable("an operator");
 }
 
-/// Chains of one operator can be long, and lean to the left.
+/// Prints a chain of one operator in a loop, because the left-nested tree can be too deep for recursion.
 void DocumentBuilder::binaryFormula(const BinaryFormula &formula) {
   SmallVector<const BinaryFormula *, 8> chain;
   const FormulaNode *first = &formula;
@@ -286,7 +286,7 @@ void DocumentBuilder::specUse(const SpecUse &use) {
   }
 }
 
-/// `asym-learn` is several tokens.
+/// Prints a method name token by token, since a name such as `asym-learn` has several.
 void DocumentBuilder::method(StringRef spelling) {
   for (bool first = true; !spelling.empty(); first = false) {
     auto [name, rest] = spelling.split('-');
@@ -504,8 +504,8 @@ void DocumentBuilder::definition(const Definition &definition) {
 namespace {
 struct OperatorStyle {
   StringRef spelling;
-  unsigned level; ///< Of precedence, loosest first.
-  /// Arithmetic is written without spaces.
+  unsigned level; ///< The precedence, where a lower level binds more weakly.
+  /// Whether the operator has spaces around it. Arithmetic operators have none.
   bool isSpaced() const { return level < 8; }
 };
 } // namespace
@@ -580,8 +580,7 @@ static bool startsWithSign(const Expr *e) {
   return isa<UnaryExpr>(e);
 }
 
-/// Chains of operators of one level can be long, and lean to the left.
-/// Whether it is `x++`, or begins with `++x`. Another sign must not touch these.
+/// Whether an expression begins with `x++` or `++x`, or their forms with `--`. A preceding sign then needs a space.
 static bool counts(const Expr &expr) {
   if (const auto *binary = dyn_cast<BinaryExpr>(&expr))
     return counts(*binary->lhs);
@@ -674,7 +673,7 @@ void DocumentBuilder::expr(const Expr &expr) {
   }
 }
 
-/// `- -n` needs its space, because `--` is an operator of its own.
+/// Prints a prefix operator. `- -n` needs its space, because `--` is a different operator.
 void DocumentBuilder::unary(const UnaryExpr &expr) {
   out.text(spellingOf(expr.op));
   const auto *inner = dyn_cast<UnaryExpr>(expr.operand);
@@ -712,7 +711,7 @@ void DocumentBuilder::call(const CallExpr &call) {
   arguments(call.arguments, /*written=*/true);
 }
 
-/// Also prints nothing for a call without parentheses.
+/// Prints an argument list, or nothing if the source has no parentheses.
 void DocumentBuilder::arguments(ArrayRef<const Expr *> arguments, bool written) {
   if (written)
     list("(", arguments, ")");
@@ -926,7 +925,7 @@ void DocumentBuilder::localProcess(const LocalProcess &local) {
   processBody(*local.body);
 }
 
-/// The body of a local process, with its `=`.
+/// Prints the `=` and the body of a local process.
 void DocumentBuilder::processBody(const ProcessBody &content) {
   auto indent = out.indent(2);
   out.line(WidthLine);
@@ -989,7 +988,7 @@ void DocumentBuilder::reference(const ReferenceBody &body) {
   }
 }
 
-/// `if … then … else …`, of processes and of composites.
+/// Prints `if … then … else …` for a process or a composite.
 template <typename If, typename Body> void DocumentBuilder::conditional(const If &conditional, Body &&printBody) {
   auto align = out.align();
   auto group = out.group();
@@ -1015,7 +1014,8 @@ template <typename If, typename Body> void DocumentBuilder::conditional(const If
   printBody(*conditional.otherwise);
 }
 
-/// Without a group of its own a choice is broken together with what it belongs to.
+/// Prints the alternatives of a process. Unless `withGroup` is set, they are split into lines whenever the enclosing
+/// group is.
 void DocumentBuilder::choice(const ChoiceBody &body, bool withGroup) {
   auto align = out.align();
   std::optional<Document::Scope> group;
@@ -1073,7 +1073,7 @@ static const Decoration *decorationOf(const CompositeBody &body) {
   return nullptr;
 }
 
-/// Relabelling, priority and hiding of the whole stand side by side or below each other.
+/// Prints a composite. Its relabelling, priority and hiding clauses go on one line, or each on its own.
 void DocumentBuilder::composite(const CompositeDefinition &composite) {
   {
     auto group = out.group();
@@ -1120,7 +1120,8 @@ void DocumentBuilder::prefix(const Decoration &decoration) {
   }
 }
 
-/// The relabelling of the outermost body stands with the clauses of its definition.
+/// Prints the body of a composite. The relabelling of the outermost body is left to composite(), which prints it with
+/// the other clauses.
 void DocumentBuilder::compositeBody(const CompositeBody &body, bool outermost) {
   switch (body.kind()) {
   case CompositeBody::Kind::If:
@@ -1209,7 +1210,7 @@ void DocumentBuilder::channel(const ChannelDefinition &channel) {
   out.terminator(";");
 }
 
-/// What communicates, assigns or decides.
+/// Prints one action of a process: a label, a send, a receive, an assignment, a condition or a statement.
 void DocumentBuilder::action(const Action &action) {
   switch (action.kind) {
   case Action::Kind::Label:
@@ -1279,7 +1280,7 @@ void DocumentBuilder::crash(const ComponentDefinition &component) {
     out.terminator(";");
 }
 
-/// A block that stays on one line if the source has it so and its group fits.
+/// Prints a block, on one line if the source has it on one line and it fits.
 void DocumentBuilder::shortBlock(ArrayRef<const Statement *> items) {
   out.text("{");
   {
@@ -1294,7 +1295,8 @@ void DocumentBuilder::shortBlock(ArrayRef<const Statement *> items) {
   out.text("}");
 }
 
-/// Declarations alone may stand on the line of the name; statements stand on lines of their own.
+/// Prints a component. If it has only declarations, they may stay on the line of its name. Statements get their own
+/// lines.
 void DocumentBuilder::component(const ComponentDefinition &component) {
   auto outer = out.group();
   {
@@ -1443,7 +1445,7 @@ void DocumentBuilder::declarators(ArrayRef<Declarator> items) {
   }
 }
 
-/// Sizes stay on the side of the name where they were written.
+/// Prints a parameter. Array sizes stay before or after the name, as in the source.
 void DocumentBuilder::formal(const Formal &formal) {
   TypeName front = formal.type;
   front.sizes = front.sizes.drop_while(
@@ -1577,7 +1579,7 @@ void DocumentBuilder::simple(const SimpleStatement &simple) {
   }
 }
 
-/// A word and a condition in parentheses.
+/// Prints a keyword followed by a condition in parentheses.
 void DocumentBuilder::keyword(StringRef keyword, const Expr *condition) {
   word(keyword);
   out.text("(");
@@ -1586,8 +1588,8 @@ void DocumentBuilder::keyword(StringRef keyword, const Expr *condition) {
   out.text(")");
 }
 
-/// What a condition or loop governs: a block on its line; anything else there or, if the source has it so or the width
-/// asks for it, on the next.
+/// Prints the body of an `if` or a loop. A block opens on the same line. Any other statement moves to the next line if
+/// the source has it there or it does not fit.
 void DocumentBuilder::substatement(const Statement &inner) {
   if (isa<BlockStatement>(inner) || (isa<AtomicStatement>(inner) && !cast<AtomicStatement>(inner).name)) {
     out.space();
@@ -1674,7 +1676,7 @@ void DocumentBuilder::synchronizedStatement(const SynchronizedStatement &locked)
   substatement(*locked.body);
 }
 
-/// Alternatives stand below each other, `or` between them.
+/// Prints a `select`, with its branches below each other and a line with `or` between them.
 void DocumentBuilder::select(const SelectStatement &select) {
   word("select");
   out.text("{");
@@ -1768,7 +1770,7 @@ void DocumentBuilder::statement(const Statement &statement) {
     word("idle");
     return this->statement(*cast<IdleStatement>(statement).marked);
   case Statement::Kind::Empty:
-    return out.text(";"); // It may have a line of its own, so comments stay in front of it.
+    return out.text(";"); // An empty statement may be on its own line, so comments stay before it.
   }
 }
 

@@ -82,7 +82,7 @@ bool SyntaxErrorReporter::lacks(size_t i, const llvm::Twine &what, const llvm::T
 // Words and signs
 //===----------------------------------------------------------------------===//
 
-/// `thread A {`, `go f()`, `static int x`
+/// Diagnoses a leading keyword of another language, as in `thread A {`, `go f()` and `static int x`.
 bool SyntaxErrorReporter::foreignHead(Phrase phrase) {
   bool isOuter = phrase.begin == first;
   size_t i = phrase.begin + (text(phrase.begin) == "shared");
@@ -108,7 +108,7 @@ bool SyntaxErrorReporter::foreignHead(Phrase phrase) {
 bool SyntaxErrorReporter::isPointerSign(size_t i, Phrase phrase) const {
   if (type(i) == T::Ampersand)
     return i == at && is(i - 1, {T::Equal, T::EqualEqual, T::NotEqual, T::Return});
-  if (type(i) == T::Arrow) // With spaces around it, or with a process behind it, it is the arrow of FSP.
+  if (type(i) == T::Arrow) // With spaces around it, or before a process, `->` is the arrow of FSP.
     return i == at && i > phrase.begin && adjacent(i - 1) && adjacent(i) && type(i - 1) == T::Lower &&
            type(i + 1) == T::Lower && (i > phrase.begin + 1 || !is(i + 2, {T::Arrow, T::Semicolon, T::RightBrace}));
   if (!is(i, {T::Star, T::StarStar}))
@@ -123,7 +123,7 @@ bool SyntaxErrorReporter::isPointerSign(size_t i, Phrase phrase) const {
          (isUpper(i - 1) || text(i - 2) == "struct" || !foreignAdvice(WordUse::Type, text(i - 1)).empty());
 }
 
-/// What gives another language away wherever it stands in a phrase.
+/// Diagnoses tokens of other languages anywhere in a phrase, such as `<-`, `chan`, `new` and pointer operators.
 bool SyntaxErrorReporter::foreignSign(Phrase phrase) {
   llvm::StringRef channels = foreignAdvice(WordUse::Type, "chan");
   bool isCode = phrase.begin != first;
@@ -159,7 +159,7 @@ bool SyntaxErrorReporter::foreignSign(Phrase phrase) {
   return false;
 }
 
-/// `unsigned int x`, `sync.Mutex m`, `atomic<int> x`, `channel int c`
+/// Diagnoses a type of another language, as in `unsigned int x`, `sync.Mutex m`, `atomic<int> x` and `channel int c`.
 bool SyntaxErrorReporter::foreignType(Phrase phrase) {
   size_t i = phrase.begin + (text(phrase.begin) == "shared" || text(phrase.begin) == "const");
   bool isQualified = (text(i) == "sync" || text(i) == "std") && is(i + 1, {T::Dot, T::ColonColon});
@@ -176,7 +176,7 @@ bool SyntaxErrorReporter::foreignType(Phrase phrase) {
         .note(advice);
     return true;
   }
-  if (text(name) == "atomic" && type(name + 1) != T::Less) // A statement lacks its braces.
+  if (text(name) == "atomic" && type(name + 1) != T::Less) // This is an `atomic` statement without braces.
     return false;
   // A name in upper case may be a type of the model.
   if (advice.empty() ||
@@ -270,7 +270,8 @@ bool SyntaxErrorReporter::misplacedInside(Phrase phrase) {
   return true;
 }
 
-/// These forms consist of several phrases, so the rest of their definition is not read.
+/// Diagnoses a misplaced `case`, or a `for` or `switch` in Go's syntax. These span several phrases, so the rest of the
+/// definition is skipped.
 bool SyntaxErrorReporter::foreignControl(Phrase phrase) {
   size_t i = phrase.begin;
   if (type(i) == T::Lower &&

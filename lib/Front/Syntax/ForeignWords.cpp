@@ -8,7 +8,8 @@ namespace tenon {
 
 namespace {
 
-/// The words are separated by spaces. One that ends in `*` stands for all that begin so.
+/// A concept of other languages: its words for each kind of use, and the advice for it. The words are separated by
+/// spaces, and a trailing `*` matches any suffix.
 struct ForeignIdea {
   llvm::StringRef definitions = {}, statements = {}, qualifiers = {}, types = {}, calls = {}, values = {};
   llvm::StringRef advice;
@@ -21,7 +22,7 @@ struct ForeignIdea {
 
 } // namespace
 
-/// The first one that has a word counts.
+/// The first entry that contains a word applies.
 static constexpr ForeignIdea ForeignIdeas[] = {
     // Threads
     {.definitions = "thread process proc proctype active task actor goroutine",

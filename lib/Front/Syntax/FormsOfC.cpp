@@ -130,7 +130,8 @@ const ast::Expr *AstBuilder::anyValue(P::DataOperandContext *rule, SMRange where
   return call;
 }
 
-/// The parser reads `p.X` as a label that ends in a set. Where it is assigned, X is a member.
+/// Converts a label to an assignment target. The parser reads the X in `p.X` as a set of labels, but in a target it is
+/// a member.
 const ast::LabelElement *AstBuilder::asPlace(const ast::LabelElement *label) {
   std::vector<ast::LabelPart> parts = label->parts;
   for (ast::LabelPart &part : drop_begin(parts))

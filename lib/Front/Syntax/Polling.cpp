@@ -39,7 +39,8 @@ static std::optional<ChanCall> chanCallOf(Node node) {
   return ChanCall{callee, callee->parts.back().name, StringRef(start, end - start)};
 }
 
-/// The statement with which a sequence begins, within braces and behind declarations that call nothing. It may be null.
+/// Returns the first statement of a sequence, or null. Looks inside blocks, and skips declarations that contain no
+/// call.
 static const Statement *leadingStatementOf(ArrayRef<const Statement *> items) {
   for (const Statement *item : items) {
     if (const auto *block = dyn_cast<BlockStatement>(item))
@@ -55,7 +56,7 @@ static const Statement *leadingStatementOf(ArrayRef<const Statement *> items) {
   return nullptr;
 }
 
-/// The send or receive with which a statement begins, if nothing else in its text comes first.
+/// Returns the first call in a statement, if it is a send or a receive.
 static std::optional<ChanCall> leadingCallOf(const Statement &statement) {
   if (!isa<StepStatement, DeclareStatement, IfStatement, ClaimStatement, ReturnStatement>(statement))
     return std::nullopt;
@@ -70,7 +71,7 @@ static std::optional<ChanCall> leadingCallOf(const Statement &statement) {
   return first && is_contained({"send", "recv", "recvOk"}, first->name) ? first : std::nullopt;
 }
 
-/// Whether a guard has this value whenever all these calls would wait.
+/// Whether a guard evaluates to `value` whenever all these calls would block.
 static bool hasValueWhileWaiting(const Expr &guard, bool value, ArrayRef<ChanCall> calls) {
   if (const auto *paren = dyn_cast<ParenExpr>(&guard))
     return hasValueWhileWaiting(*paren->inner, value, calls);

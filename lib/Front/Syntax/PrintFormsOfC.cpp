@@ -133,7 +133,8 @@ void DocumentBuilder::builtinCall(const ast::CallExpr &call) {
   out.text(")");
 }
 
-/// The range of the name includes an `enum` or a `struct` in front of it.
+/// Prints the name of a type. A preceding `enum` or `struct` is recovered from the name's source range, which includes
+/// it.
 void DocumentBuilder::typeName(const ast::Identifier &name) {
   StringRef written(name.range.Start.getPointer(), name.range.End.getPointer() - name.range.Start.getPointer());
   for (StringRef tag : {"enum", "struct"})

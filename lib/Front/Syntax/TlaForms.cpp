@@ -10,14 +10,14 @@ namespace tenon {
 
 namespace {
 
-/// The spellings are separated by spaces.
+/// A construct of TLA+: its spellings, separated by spaces, and the advice for it.
 struct TlaForm {
   llvm::StringRef spellings, advice;
 };
 
 } // namespace
 
-/// The first one that fits counts.
+/// The first matching entry applies.
 static constexpr TlaForm TlaForms[] = {
     {"\\in \\notin", "write `x in s` or `!(x in s)` for a test, and `[x:s]` for an index"},
     {"\\A \\E", "write `forall [x:s] (c)` or `exists [x:s] (c)`; to take a step for some x, write `choose [x:s] …`"},
@@ -34,7 +34,8 @@ static constexpr TlaForm TlaForms[] = {
     {"ENABLED", "write the condition of the step as a function, and call that in both places"},
 };
 
-/// The spelling with which a text begins, unless a word goes on behind it.
+/// Returns the spelling that a text begins with, or an empty string. A spelling that is only the start of a longer word
+/// does not match.
 static llvm::StringRef spellingAt(llvm::StringRef text, const TlaForm &form) {
   for (llvm::StringRef spelling : llvm::split(form.spellings, " "))
     if (text.starts_with(spelling) &&

@@ -20,7 +20,8 @@ static constexpr llvm::StringRef DefinitionKeywords[] = {
     "interface",      "repair",     "channel",   "component",     "observer", "struct",   "operation", "given",
     "controllerSpec", "controller", "heuristic", "ltl_property",  "shared",   "invariant"};
 
-/// What a definition that begins with this word is for in MTSA, or nothing.
+/// Returns the purpose of an unsupported MTSA keyword with advice on what to write, or an empty string for any other
+/// word.
 static llvm::StringRef purposeInMtsa(llvm::StringRef word) {
   return llvm::StringSwitch<llvm::StringRef>(word)
       .Cases({"syncGR", "rtc"},
@@ -52,13 +53,13 @@ bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
       isUpper(i - 1) || is(i - 1, {T::Lower, T::Integer, T::String, T::RightParen, T::RightBracket, T::Greater});
   if (!afterEnd && !(afterValue && beginsLine(i)))
     return false;
-  // The last part of a label may stand right before the next definition.
+  // A word that touches the dot before it is the last part of a label, even if the next definition follows.
   if (type(i - 1) == T::Dot && adjacent(i - 1))
     return false;
   bool isHeader = headerEnd(i + 1 + (type(i + 1) == T::BarBar)) != 0;
   if (!isHeader && !isUpper(i + 1) && !is(i + 1, {T::Lower, T::ControlWord, T::String}) && !followsModifier(i + 2))
     return false;
-  // The words of other languages have messages of their own.
+  // Keywords of other languages are diagnosed by other rules.
   for (WordUse use : {WordUse::Definition, WordUse::Statement, WordUse::Qualifier, WordUse::Type})
     if (!foreignAdvice(use, text(i)).empty() && (purposeInMtsa(text(i)).empty() || type(i + 2) == T::Semicolon) &&
         text(i) != "Channel")
@@ -91,7 +92,7 @@ void SyntaxErrorReporter::unknownKeyword(size_t i) {
   }
 }
 
-/// The token behind the definition that begins with the unknown keyword at token `i`.
+/// Returns the index after the definition that begins with the unknown keyword at token `i`.
 size_t SyntaxErrorReporter::unknownDefinitionEnd(size_t i) const {
   ++i;
   while (is(i, {T::Lower, T::ControlWord, T::BarBar}) || followsModifier(i + 1))
@@ -112,7 +113,7 @@ bool SyntaxErrorReporter::dropUnknownConstructs(size_t begin) {
   open.clear();
   for (size_t i = begin; !atEnd(i) && diagnostics.errorCount() < mostErrors;) {
     if (open.empty() && isUnknownKeyword(i)) {
-      // Each slip of the pen has to be mended, so each is reported.
+      // Report a keyword of MTSA only once, but every misspelling, since each needs its own fix.
       if (isNew(i) || purposeInMtsa(text(i)).empty())
         unknownKeyword(i);
       size_t end = unknownDefinitionEnd(i);
@@ -139,7 +140,8 @@ bool SyntaxErrorReporter::dropUnknownConstructs(size_t begin) {
   return !reported.empty();
 }
 
-/// The token behind `foreach [i:R]` at token `i`, or 0 if that is not there or is an action.
+/// Returns the index after `foreach [i:R]` at token `i`. Returns 0 if there is none, or if it is the label of an
+/// action.
 size_t SyntaxErrorReporter::foreachEnd(size_t i) const {
   if (text(i) != "foreach" || type(i + 1) != T::LeftBracket)
     return 0;

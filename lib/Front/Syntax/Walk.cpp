@@ -4,7 +4,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 
-// A kind of node that is missing here stops every build, and not only one that treats warnings as errors.
+// Makes a missing node kind a compile error in every build, even without -Werror.
 #pragma GCC diagnostic push
 #pragma GCC diagnostic error "-Wswitch"
 
@@ -14,7 +14,7 @@ using llvm::cast;
 
 namespace {
 
-/// `open` lists the members of a node, and `add` hands on the nodes that a member holds.
+/// Visits the children of a node. `open` lists a node's members, and `add` visits the nodes that a member holds.
 class ChildLister {
 public:
   explicit ChildLister(llvm::function_ref<void(Node)> visit) : visit(visit) {}

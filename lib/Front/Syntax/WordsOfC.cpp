@@ -33,7 +33,8 @@ public:
 private:
   enum class Part { Other, Composition, Formula };
 
-  /// Visits the tokens, and keeps track of the brackets around them. The parser refuses a text that nests too deeply.
+  /// Visits the tokens, and tracks the open brackets. Stops where they nest too deeply, which the parser rejects
+  /// anyway.
   template <typename Visitor> void scan(Visitor visit) {
     around.clear();
     braces = 0;
@@ -52,7 +53,7 @@ private:
   bool says(size_t i, std::initializer_list<StringRef> words) const {
     return type(i) == T::Lower && is_contained(words, text(i));
   }
-  /// The token behind this one, or behind the brackets that it opens.
+  /// Returns the index after token `i`, or after its closing bracket if it opens one.
   size_t after(size_t i) const { return opens(i) ? closing(i) : i + 1; }
 
   void imply(size_t i, size_t implied) {
@@ -62,7 +63,7 @@ private:
     tokens.replace(i, mark);
   }
 
-  /// Makes one token of the two that begin at `i`.
+  /// Merges tokens `i` and `i + 1` into one token of the type `merged`.
   void merge(size_t i, size_t merged, StringRef spelling = {}) {
     SourceToken both(merged, tokens.at(i).begin, tokens.at(i + 1).end);
     both.canonical = spelling;
@@ -123,7 +124,7 @@ private:
     imply(isMacro ? closing(i + 2) : i + 2, T::Equal);
   }
 
-  /// Marks a `const` that a type and a name follow.
+  /// Marks a `const` that is followed by a type and a name, and marks the names that it declares.
   void markConst(size_t i, size_t word) {
     size_t name = 0, at = i + 1;
     for (; at < tokens.last() && !closes(at) && !is(at, {T::Equal, T::Semicolon, T::Comma, T::Const}); at = after(at))
@@ -133,7 +134,8 @@ private:
     tokens.retype(i, word);
     markTypeWord(i + 1);
     tokens.retype(name, T::Lower);
-    // A definition of the file needs no `;`, so an `=` behind another name belongs to the next one.
+    // A top-level definition needs no `;`, so an `=` that does not follow a declared name belongs to the next
+    // definition.
     for (; at < tokens.last() && !closes(at) && type(at) != T::Semicolon; at = after(at))
       if (type(at) == T::Comma && isName(at + 1) && (word == T::ReadOnly || type(at + 2) == T::Equal))
         tokens.retype(name = at + 1, T::Lower);
@@ -182,13 +184,13 @@ private:
     size_t next = skipIndices(i + 1);
     if (type(next) == T::ByReference)
       return true;
-    // Outside of code, a label can end one definition before a word that begins the next.
+    // Outside code, two adjacent names may be a label that ends one definition and a word that begins the next.
     bool mayDeclare = braces > 0 || says(i - 1, {"shared"}) || is(i - 1, {T::TypedConst, T::ReadOnly, T::Comma}) ||
                       (around.empty() ? type(next + 1) == T::LeftParen : type(i - 1) == T::LeftParen);
     return mayDeclare && type(next) == T::Lower && text(next) != "in";
   }
 
-  /// Whether a name stands where a goal or a composition needs a definition.
+  /// Whether the name at token `i` is in a position where a goal or a composition expects the name of a definition.
   bool standsAsSubject(size_t i) const {
     if (part == Part::Composition)
       return subjects.contains(text(i)) && braces == 0 &&
@@ -202,7 +204,8 @@ private:
            (text(i - 1) != "in" || says(i - 3, {"repair"}));
   }
 
-  /// Whether `Worker[0].pay` begins at token `i`. Elsewhere that name is read as a set, which Sema resolves.
+  /// Whether a thread's action such as `Worker[0].pay` begins at token `i` in a formula. Elsewhere the name is parsed
+  /// as a set, which Sema resolves.
   bool beginsActionInFormula(size_t i) const {
     if (part != Part::Formula || braces > 0 || type(i - 1) == T::Dot || (!includesFile && !spawned.contains(text(i))))
       return false;
@@ -229,7 +232,7 @@ private:
       tokens.retype(i, T::ByReference);
     else if (braces > 0 && isPostfix(i))
       merge(i, T::Postfix);
-    // `check S;` is read as the first of its goals.
+    // `check S;` is parsed like `check errorfree S;`, the first of the goals that it stands for.
     if (around.empty() && isUpper(i) && says(i - 1, {"check"}) &&
         (type(i + 1) == T::Semicolon || says(i + 1, {"expect", "using", "every"}))) {
       tokens.retype(i - 1, T::Check);
@@ -251,14 +254,15 @@ private:
   // Code
   //===--------------------------------------------------------------------===//
 
-  /// Before an operand, the two signs are a sum or a difference, and a sign.
+  /// Whether a postfix `++` or `--` begins at token `i`. Before an operand, as in `a++b`, the two are a binary operator
+  /// and a sign.
   bool isPostfix(size_t i) const {
     return isDoubleSign(i) && (isName(i - 1) || type(i - 1) == T::RightBracket) && !isName(i + 2) &&
            !isReservedWord(type(i + 2)) &&
            !is(i + 2, {T::Integer, T::Decimal, T::LeftParen, T::Bang, T::Tilde, T::Hash, T::Quote, T::At});
   }
 
-  /// Whether the parentheses at token `i` have the parameters of a function, an operation or a component.
+  /// Whether the parentheses at token `i` hold the parameters of a function, an operation or a component.
   bool opensFormals(size_t i) const {
     if (says(i - 2, {"component"}))
       return true;
@@ -319,12 +323,12 @@ private:
       }
   }
 
-  SmallVector<size_t, 16> around; ///< The brackets that are open.
-  size_t braces = 0;              ///< So many of them are braces.
+  SmallVector<size_t, 16> around; ///< The indices of the open brackets.
+  size_t braces = 0; ///< The number of open brackets that are braces.
   Part part = Part::Other;
   StringSet<> types, subjects; ///< The types, components and invariants that are declared in lower case.
   StringSet<> spawned;
-  bool includesFile = false; ///< Another file may declare more.
+  bool includesFile = false; ///< True if the file includes another, which may declare more names.
   bool mayHaveCode = false;
 };
 

@@ -43,8 +43,8 @@ private:
   bool isName(size_t i) const { return isUpper(i) || type(i) == T::Lower; }
   bool beginsOperand(size_t i) const { return is(i, {T::LeftParen, T::Lower, T::Integer, T::Hash}); }
 
-  /// Notes the first word of each label, if labels and a colon begin at token `i`. Their indices may name types, and
-  /// the word `channel` before anything else is a variable or an action.
+  /// Records the first word of each channel name, if a list of labels and a colon begin at token `i`. Indices are
+  /// skipped, since they may name types. Without such a list, the word `channel` is a variable or an action.
   void noteChannels(size_t i) {
     SmallVector<StringRef> names;
     size_t at = i;
@@ -77,7 +77,8 @@ private:
     }
   }
 
-  /// In `f(list < a, b > c)`, only the declarations tell a type from two comparisons.
+  /// Whether `list<` at token `i` begins a type. In `f(list < a, b > c)`, that depends on whether a variable named
+  /// `list` is declared.
   bool isListType(size_t i) const {
     if (type(i) != T::Lower || text(i) != "list")
       return false;
@@ -92,7 +93,7 @@ private:
                         is(i - 1, {T::Semicolon, T::LeftBrace, T::RightBrace}));
   }
 
-  /// The word of `set<T>` or `list<T, N>` and its `>` become a pair of brackets.
+  /// Marks `set` and `list` in `set<T>` and `list<T, N>` as opening brackets, and the `>` as the closing one.
   void markContainerTypes() {
     size_t open = 0;
     for (size_t i = 0; i < tokens.last(); ++i)
@@ -115,7 +116,7 @@ private:
       }
   }
 
-  /// Whether a type ends with token `i`, where the name of a channel could end too.
+  /// Whether token `i` ends a type, as opposed to the name of a channel.
   bool endsType(size_t i) const {
     if (type(i) == T::SetEnd || (type(i - 1) != T::Dot && !channels.contains(text(i)) &&
                                  (isUpper(i) || types.contains(text(i)) || typeWord(text(i)) != T::Lower)))
@@ -131,7 +132,7 @@ private:
     return false;
   }
 
-  /// Whether a `?` follows a type, and so neither receives nor begins the arms of a condition.
+  /// Whether the `?` at token `i` makes the preceding type optional, as opposed to a receive or the operator `?:`.
   bool isOptionMark(size_t i) const {
     size_t next = skipIndices(i + 1);
     next += type(next) == T::Ampersand;
@@ -144,7 +145,8 @@ private:
     return endsDeclarator && !is(i - 2, {T::Equal, T::EqualEqual, T::NotEqual}) && endsType(i - 1);
   }
 
-  /// A tag of another file is known only by its place, where no block can follow a word.
+  /// Whether a union value `tag {…}` begins at token `i`. A tag from another file is recognized only by its position,
+  /// where a word cannot be followed by a block.
   bool beginsTaggedValue(size_t i) const {
     if (type(i + 1) != T::LeftBrace)
       return false;

@@ -35,10 +35,10 @@ public:
   }
 
 private:
-  /// The token behind the name that follows a type of one word at token `i`, or 0 if no name does.
+  /// Returns the index after the name that follows a one-word type at token `i`, or 0 if no name follows.
   size_t behindName(size_t i) const {
     size_t name = skipIndices(i + 1);
-    // Without an `=` or the body of a function, `a? b` is a receive or a part of a `?:`.
+    // Unless `=` or a function body follows, `a? b` is a receive or part of a `?:`, not an optional type.
     if (type(name) == T::Question && type(skipIndices(name + 2)) != T::Equal &&
         (type(name + 2) != T::LeftParen || type(closing(name + 2)) != T::LeftBrace))
       return 0;

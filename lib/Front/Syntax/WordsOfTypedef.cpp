@@ -28,8 +28,8 @@ private:
   bool isName(size_t i) const { return isUpper(i) || type(i) == T::Lower; }
   size_t after(size_t i) const { return opens(i) ? closing(i) : i + 1; }
 
-  /// Outside of brackets, an action of this name follows an operator, a quantifier or `reaches`, and no type follows
-  /// it.
+  /// Whether token `i`, which is outside brackets, is the keyword `typedef`. An action of that name would follow an
+  /// operator, a quantifier or `reaches`, and no type would follow it.
   bool beginsTypedef(size_t i) const {
     if (type(i) != T::Lower || text(i) != "typedef" || (type(i - 1) == T::RightBracket && type(i + 2) == T::Equal) ||
         !(isName(i + 1) || is(i + 1, {T::Integer, T::Minus, T::Set})))
@@ -39,14 +39,15 @@ private:
     return type(i - 1) == T::Dot ? !touchesPrevious(i) : type(i - 1) == T::Lower && text(i - 1) != "reaches";
   }
 
-  /// Whether another definition begins at token `at`, although the `typedef` at token `i` has not had its `;`.
+  /// Whether another definition begins at token `at`, although the `typedef` at token `i` has not ended with `;`.
   bool lacksSemicolon(size_t i, size_t at) const {
     bool beginsLine = tokens.source().slice(tokens.at(at - 1).end, tokens.at(at).begin).contains('\n');
     return beginsTypedef(at) || (beginsLine && at > i + 2 && (isName(at - 1) || type(at - 1) == T::RightBracket) &&
                                  type(at) != T::LeftBrace && !is(skipIndices(at + 1), {T::Semicolon, T::Comma}));
   }
 
-  /// The names stand last, so they are sought from the end. Earlier commas can be those of a `list<T, N>`.
+  /// Marks the `typedef` at token `i` and the names that it declares. The names are searched from the end, since
+  /// earlier commas can belong to a `list<T, N>`.
   void mark(size_t i) {
     tokens.retype(i, T::Typedef);
     SmallVector<size_t, 8> outer;
@@ -63,7 +64,8 @@ private:
       nameInFront(i + 2);
   }
 
-  /// `typedef struct { … } Node;` is read as if `Node` also stood in front of the braces.
+  /// Inserts an implied name before the braces, so that `typedef struct { … } Node;` is parsed like `typedef struct
+  /// Node { … } Node;`.
   void nameInFront(size_t braces) {
     StringRef name = type(closing(braces)) == T::NewType ? text(closing(braces)) : StringRef();
     tokens.insertMark(braces, T::Upper);

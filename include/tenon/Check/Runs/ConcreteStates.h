@@ -37,12 +37,12 @@ public:
   /// Returns the first state that got this number. It stays valid as long as this object lives.
   const ConcreteState &operator[](StateId state) const { return states[state - first]; }
 
-  /// Appends the states that the system can begin in, or a sample of them.
+  /// Appends the initial states of the system, or a sample of them. The result says which.
   Extent initialStates(std::vector<ConcreteState> &found) const;
 
-  /// A step whose guard holds with these inputs. It stays valid as long as this object lives.
+  /// A step together with inputs that satisfy its guard. It stays valid as long as the ConcreteStates object lives.
   struct Choice {
-    const SystemStep *step; ///< Its target locations are valid only for the participating components.
+    const SystemStep *step; ///< The step. Its target locations are valid only for the participating components.
     llvm::ArrayRef<DataValue> inputs;
     const FlatStep *flat = nullptr;
   };
@@ -51,9 +51,9 @@ public:
   /// Returns the state that a choice leads to, which is ErrorState for a violation.
   StateId follow(StateId state, const Choice &choice);
 
-  /// Tells whether all inputs are tried in a state.
+  /// Returns whether all inputs are tried in a state, or only a sample.
   Extent extent(StateId state);
-  /// Whether a step may only seem impossible in a state, because its guard holds for no sample.
+  /// Whether an enabled step may be missing from a state's choices, because no sampled input satisfies its guard.
   bool mayMissStep(StateId state);
 
   Work work = 0; ///< The work of numbering states, listing choices and following them.

@@ -26,7 +26,8 @@ struct DeclaredVariable {
   std::string owner, root; ///< Reports show the two concatenated, such as `Client(1).` and `table`.
   DataType type;
   std::vector<VariableId> columns;
-  std::vector<std::vector<uint32_t>> positions = {}; ///< The result of scalarsByColumn().
+  /// For each column, the positions of its scalars in the whole value. See scalarsByColumn().
+  std::vector<std::vector<uint32_t>> positions = {};
 
   std::vector<Rational> valueIn(llvm::ArrayRef<DataValue> state) const;
   void store(llvm::ArrayRef<Rational> value, llvm::MutableArrayRef<DataValue> state) const;
@@ -35,7 +36,7 @@ struct DeclaredVariable {
   std::vector<VariableCell> cells() const;
 };
 
-/// The variables of a system that the source declares. Those of buffers are not among them.
+/// The variables of a system that the source declares, excluding those of buffers.
 class DeclaredVariables {
 public:
   explicit DeclaredVariables(const ProgramSystem &system);
@@ -53,7 +54,7 @@ public:
 
 private:
   std::vector<DeclaredVariable> variables;
-  /// For each column, the index of its variable and its index within that.
+  /// For each column, the index of its variable in `variables`, and its index among that variable's columns.
   llvm::DenseMap<VariableId, std::pair<size_t, size_t>> places;
 };
 

@@ -1,7 +1,8 @@
-//===- tenon/Check/Runs/Exchange.h - Who does what to whom in a step ------===//
+//===- tenon/Check/Runs/Exchange.h - A step as a row of a sequence chart --===//
 //
-// An Exchange is one row of a sequence chart. It has a direction only where the system has one: between a writer and a
-// reader, a caller and a provider, a thread and its shared variables. Components are numbered as in programAt().
+// An Exchange is one row of a sequence chart, in which each component has a *lane*. It has a direction only where the
+// system has one: between a writer and a reader, a caller and a provider, or a thread and its shared variables.
+// Components are numbered as in programAt().
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,14 +26,15 @@ struct Exchange {
     Crash
   };
   Kind kind = Kind::Local;
-  std::string text;                 ///< `up!{publish, 0}`, `swap(0, 3)`, or the action or statement.
-  std::string result;               ///< What a call returns, or what is read of shared variables: `turn = 1`.
-  std::optional<uint32_t> from, to; ///< A missing end of a message or a call is the environment.
+  std::string text; ///< The row's caption: `up!{publish, 0}`, `swap(0, 3)`, or the action or statement.
+  std::string result; ///< The return value of a call, or the shared values that are read, as in `turn = 1`.
+  /// The sender and the receiver. If a message or a call lacks one, it is the environment.
+  std::optional<uint32_t> from, to;
   std::vector<uint32_t> lanes;      ///< The components that take part.
   /// The transition that each lane takes. A monitor that goes to ERROR is the last lane, and has no transition.
   std::vector<uint32_t> transitions;
   std::string fate;      ///< For a message into a buffer, `lost` or `duplicated` if that happens to it.
-  uint32_t position = 0; ///< For a message out of a buffer, the number of older messages that stay behind.
+  uint32_t position = 0; ///< For a message out of a buffer, the number of older messages that it overtakes.
   bool isHidden = false;
 
   friend bool operator==(const Exchange &, const Exchange &) = default;
@@ -45,14 +47,14 @@ bool isCrash(const Program &program, const ProgramTransition &transition);
 Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
                     llvm::ArrayRef<DataValue> message);
 
-/// Calls `visit` for each step of a run in which programs move. It gets the position in the trace and the cycle, the
-/// step that is taken, all steps of that place, and the states before and after.
+/// Calls `visit` for each step of a run in which programs move. The arguments are the step's position in the trace and
+/// the cycle, the step itself, all steps from the same locations, and the states before and after.
 void forEachStepOf(const Run &run, llvm::function_ref<void(size_t, const SystemStep &, llvm::ArrayRef<SystemStep>,
                                                            const ConcreteState &, const ConcreteState &)>
                                        visit);
 
-/// Describes each step of the trace and the cycle of a run that has programs. There is nothing for a step in which no
-/// program moves. It takes as long as listing the steps of each place on the way.
+/// Describes each step of the trace and the cycle of a run that has programs. The entry is empty for a step in which no
+/// program moves. This costs as much as listing the steps of each state on the run.
 std::vector<std::optional<Exchange>> exchangesOf(const Run &run);
 
 /// Returns the JSON object whose members View/page/data.d.ts describes.

@@ -21,6 +21,7 @@ namespace tenon {
 
 /// Says how completely a state's edges in a graph cover its steps in the system.
 enum class Extent : uint8_t {
+  /// All steps have edges.
   Whole,
   Sampled, ///< Only some of the possible values were tried.
   Cut,     ///< A limit was reached, so any step may be missing.
@@ -42,20 +43,20 @@ public:
   }
 
   /// Returns the edges that leave a state, in constant time from the second call on. They stay valid as long as the
-  /// graph lives. While `work` exceeds `maxWork`, a state that has not been expanded is cut and has none.
+  /// graph lives. While `work` exceeds `maxWork`, a state that has not been expanded yet has no edges and Extent::Cut.
   llvm::ArrayRef<Edge> edges(StateId state) {
     const Known &own = lookUp(state);
     return {own.edges, own.count};
   }
   Extent extent(StateId state) { return lookUp(state).extent; }
-  /// Whether a state may have no edges without being a deadlock. True for a state that is cut, since nothing is known
-  /// of it.
+  /// Whether the system may legitimately stop in a state, so that a lack of edges is no deadlock. True for a state with
+  /// Extent::Cut, since nothing is known about it.
   bool mayRest(StateId state) { return extent(state) == Extent::Cut || isAtRest(state); }
   bool isDeadlock(StateId state) { return edges(state).empty() && !mayRest(state); }
 
-  /// Whether some state that has been asked about was sampled.
+  /// Whether any state queried so far has Extent::Sampled.
   bool isSampled() const { return hasSampled; }
-  /// Whether every state that has been asked about was whole. Only then does a search of the graph prove anything.
+  /// Whether all states queried so far have Extent::Whole. Only then does a search of the graph prove anything.
   bool isExact() const { return !hasSampled && !hasCut; }
 
   /// The edges of a run from state 0.

@@ -15,9 +15,9 @@ struct MessageTransfer {
   std::string container, text; ///< For example, `reports[1]` and `{from: 0, value: 1}`.
 };
 
-/// Returns the messages that a run passes through shared containers, sorted by `received`. A step uses the members that
-/// it depends on: the one that it chooses or removes, or as many as its condition counts. If it only reads an ordered
-/// container, the last of these stands for all. The list is incomplete if the budget ends.
+/// Returns the messages that a run passes through shared containers, sorted by `received`. A step receives the members
+/// that it depends on: the one that it chooses or removes, or as many as its condition counts. If it only reads an
+/// ordered container, just the last such member is listed. The list is incomplete if the budget runs out.
 std::vector<MessageTransfer> messageTransfersOf(const Run &run, const DeclaredVariables &declared,
                                                 const Budget &budget);
 

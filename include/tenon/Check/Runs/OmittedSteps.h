@@ -18,7 +18,7 @@ struct StepLog;
 struct Run::Omission {
   size_t count = 0;
   ConcreteState after;                ///< The state of the programs after the omitted steps.
-  std::shared_ptr<const StepLog> log; ///< Its first `count` steps are the omitted ones.
+  std::shared_ptr<const StepLog> log; ///< The log whose first `count` steps are the omitted ones.
   /// Callbacks that give a newly described piece the annotations that the other steps got after recording. The piece
   /// starts with an empty summary step that holds its first state. `first` is the number of omitted steps before the
   /// piece.
@@ -30,8 +30,8 @@ bool hasOmissions(const Run &run);
 /// Returns the number of steps, including the omitted ones.
 size_t lengthOf(llvm::ArrayRef<Run::Step> steps);
 
-/// Visits all steps in pieces of bounded size, and describes the omitted ones for that. `first` is the position of the
-/// piece among all steps. Without a summary step there is one piece.
+/// Visits all steps in pieces of bounded size, and describes the omitted steps as it reaches them. `first` is the
+/// position of the piece among all steps. Without a summary step there is one piece.
 void forEachPiece(llvm::ArrayRef<Run::Step> steps,
                   llvm::function_ref<void(llvm::ArrayRef<Run::Step> piece, size_t first)> visit);
 /// Visits all steps one by one, including the omitted ones.

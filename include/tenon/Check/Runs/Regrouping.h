@@ -7,14 +7,15 @@
 
 namespace tenon {
 
-/// Returns the run with its trace in an order that changes threads less often, or else as it is. Only independent steps
-/// change places (Mazurkiewicz, "Trace theory", 1986), so each step reads and writes what it did before, and the trace
-/// ends in the same state. Labelled steps keep their order if the run does not end in a fault of the code. The order is
-/// greedy, since the best is NP-hard to find (Jalbert and Sen, "A trace simplification technique for effective
-/// debugging of concurrent programs", 2010).
+/// Returns the run with its trace reordered to have fewer context switches, or unchanged if no better order is found.
+/// Only independent steps are swapped (Mazurkiewicz, "Trace theory", 1986), so each step reads and writes what it did
+/// before, and the trace ends in the same state. Labelled steps keep their order unless the run ends in a fault of the
+/// code. The method is greedy, since the best order is NP-hard to find (Jalbert and Sen, "A trace simplification
+/// technique for effective debugging of concurrent programs", 2010).
 ///
-/// The states in between differ, so this is wrong for a run that violates a temporal formula. The result is only for
-/// showing, and has no network. The time is quadratic in the number of steps, and runs of over 1,000 stay as they are.
+/// The intermediate states change, so do not use this on a run that violates a temporal formula. The result is only for
+/// display, and has no network. The time is quadratic in the number of steps, and runs of over 1,000 steps are not
+/// reordered.
 Run regrouped(Run run);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/Check/Runs/Run.h - What a system did, step by step -----------===//
+//===- tenon/Check/Runs/Run.h - Counterexamples and witnesses, step by step -===//
 //
 // A Run is the evidence against a property, on its way from the engine to the report. It holds the exact transitions
 // that the engine took, and their description: labels, values, statements and how the run ends. Reports and replays
@@ -23,10 +23,10 @@ class Lowering;
 
 /// A variable of a system with data, and its value.
 struct Valuation {
-  std::string variable; ///< `Client.pw`
+  std::string variable; ///< The name of the program variable, such as `Client.pw`.
   DataValue value;
-  DataType item = {};                ///< The type of its elements, which are scalars or sets.
-  bool isInner = false;              ///< True if it belongs to a component of the library.
+  DataType item = {}; ///< The type of the value's elements, which are scalars or sets.
+  bool isInner = false; ///< True if the variable is internal to the library, so that reports hide it by default.
   std::optional<size_t> filled = {}; ///< For a buffer, the number of elements that are in use.
   bool isScratch = false;            ///< True if lowering has added the variable, so that only a replay needs it.
   /// For a variable of a shared channel, the texts that are shown in its place, one for each relevant queue.
@@ -36,8 +36,8 @@ struct Valuation {
   std::string owner = {}; ///< The prefix of the name in reports, such as `Client(1).`.
   /// The texts of the array elements or set members that a step has changed.
   std::optional<std::vector<std::string>> changed = {};
-  /// The texts with the member names of records, which locate() sets. One column of a variable holds the texts of the
-  /// whole variable, and its other columns hold an empty list.
+  /// The display texts, including the member names of records. locate() sets them. One column of a variable holds the
+  /// texts of the whole variable, and its other columns hold an empty list.
   std::optional<std::vector<std::string>> named = {};
 
   bool isMutex() const { return written && written->isMutex; }
@@ -111,20 +111,21 @@ struct Run {
     unsigned line = 0;
     std::string text;
     std::string path = {};  ///< The file as the user or an `#include` has named it.
-    bool showsPath = false; ///< As in SourcePlace.
+    bool showsPath = false; ///< True if the C program has several files, so that reports must show `path`.
   };
 
   struct Step {
     std::string action;               ///< The label of the step, which is `tau` if it is hidden.
     std::string hiddenAction;         ///< The original label of a hidden step. It is empty for any other step.
-    std::vector<std::string> movers;  ///< The components that take part. It is empty if the system rests for ever.
+    std::vector<std::string> movers; ///< The components that take part. Empty if the system stays idle for ever.
     std::vector<std::string> fluents; ///< The fluents of the temporal formula that are true after the step.
     std::vector<Valuation> values;    ///< The variables that the step assigns, with their new values.
-    bool isAlone = false;             ///< True if a warning says that this action lacks its partner.
+    bool isAlone = false; ///< True if a warning says that this action has no partner to synchronize with.
     std::string text = {}; ///< The text that reports show if it says more than `action`: `swap(0, 3) = true`.
     std::vector<Statement> statements = {}; ///< The statements that the movers execute. Processes of FSP have none.
 
-    /// The action or channel in the model's table, hidden or not. A step of a network has its values in it.
+    /// The ID of the action or channel in the model's label table, even if it is hidden. For a step of a network, this
+    /// label includes the values of the message.
     LabelId name = LabelTable::Tau;
     tenon::Step inNetwork = {};   ///< The step in Run::network, with the states that its movers go to.
     ConcreteMove inPrograms = {}; ///< The transitions in Run::programs, and what the environment sends.
@@ -156,19 +157,19 @@ struct Run {
   };
 
   enum class Ending {
-    Open,     ///< The system could go on.
+    Open, ///< The system could take further steps.
     Error,    ///< The culprit is in ERROR.
     Deadlock, ///< Nothing can happen, and `leaves` says why.
     Ended     ///< Nothing can happen, because all leaves have ended or are idle.
   };
 
-  /// The status of a leaf in a deadlock, or where it is stuck. A leaf that waits at several statements, as in a
-  /// `select`, has an entry for each.
+  /// The status of a leaf in a deadlock, or of a leaf that is stuck on its own. A leaf that waits at several
+  /// statements, as in a `select`, has an entry for each.
   struct Leaf {
     enum class Standing { Waits, Stopped, Ended, Idle, Spins };
     std::string name;
     Standing standing = Standing::Stopped;
-    std::string state = {};                 ///< Its location, or the local process that it is in.
+    std::string state = {}; ///< The leaf's location, or the local process that it is in.
     std::string statement = {};             ///< The statement at which a component waits.
     std::string obstacle = {};              ///< What the component waits for: `y`, `room in c, which is full`.
     bool waitsForCondition = false;         ///< True if the obstacle is the condition of its own statement.
@@ -212,10 +213,10 @@ struct Run {
     std::string part = {}; ///< The subexpression that decides the outcome, which may be the whole condition.
     SourcePlace partSource = {};
     bool isPartOpposite = false;         ///< True if `part` is negated in the condition.
-    std::string indices = {};            ///< The values of the quantifiers around the part: `i = 2, j = 0`.
-    std::vector<std::string> reads = {}; ///< The elements that decide: `x[2] = 1`.
-    std::string failure = {};            ///< Why it is undefined, unless a divisor or an index is to blame.
-    bool readsMutex = false;             ///< True if one of `reads` is a clause, as in `m is free`.
+    std::string indices = {}; ///< The values of the quantified variables around `part`: `i = 2, j = 0`.
+    std::vector<std::string> reads = {}; ///< The values that decide the outcome, such as `x[2] = 1`.
+    std::string failure = {}; ///< Why the condition is undefined, unless a divisor or an index is the cause.
+    bool readsMutex = false; ///< True if one of `reads` is a phrase about a mutex, as in `m is free`.
     std::vector<std::pair<VariableId, size_t>> readElements =
         {}; ///< The variables and elements that `reads` describes.
 
@@ -236,13 +237,13 @@ struct Run {
   std::vector<Step> trace;
   std::vector<Step> cycle; ///< The steps that repeat for ever after the trace, if the run violates liveness.
   std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
-  bool areInputs = false;               ///< Set for C programs, where `initialValues` are the program's inputs.
-  bool areMoversFunctions = false;      ///< Set for a run of a C program that names functions, since it has no threads.
+  bool areInputs = false; ///< True for C programs, where `initialValues` are the program's inputs.
+  bool areMoversFunctions = false; ///< True if the movers are function names, as in a C program without threads.
   Ending ending = Ending::Open;
   std::string culprit;                         ///< The first component in ERROR, if the run violates safety.
   std::vector<std::string> otherCulprits = {}; ///< The other components that go to ERROR in the same step.
   std::optional<Failure> failure;
-  SourcePlace fault = {}; ///< In a C program, this is the assertion that fails or the undefined behavior.
+  SourcePlace fault = {}; ///< For a C program, the failing assertion or the undefined behavior.
   std::optional<Condition> condition = {};
   std::vector<Access> race = {}; ///< The two accesses, if the run ends in a data race.
   /// The two accesses of each further race that a C program has, in other runs.
@@ -253,7 +254,8 @@ struct Run {
   /// A cycle in the wait-for graph, as positions in `waits`. The thread of each entry holds the resource of the entry
   /// before, and the first holds that of the last.
   std::vector<size_t> waitCycle = {};
-  /// If the evidence is a word of visible labels, this is the word, and the run is one way to do it.
+  /// If the counterexample is a sequence of visible labels, that sequence. The run is then one execution that produces
+  /// it.
   std::optional<std::vector<std::string>> word = {};
   /// The actions and fluents that a temporal formula waits for, and that never occur in the cycle.
   std::vector<std::string> starving;
@@ -271,13 +273,14 @@ struct Run {
     auto found = shortNames.find(name);
     return found == shortNames.end() ? name : found->second;
   }
-  /// Whether the cycle only stands for a system that does nothing for ever.
+  /// Whether the cycle is only a placeholder for a system that stays idle for ever.
   bool rests() const { return cycle.size() == 1 && cycle.front().movers.empty(); }
   /// Returns the components of `network` that make up `system`, without its observers. If the system was composed
   /// before the search, that is one component.
   llvm::ArrayRef<Component> partOf(const Network &system) const;
-  /// Says in whole lines how the run ends: what has failed, who waits for what, or that all is over. Unless it is
-  /// `complete`, it lists only the first few of many leaves. It is empty if there is nothing to add to the steps.
+  /// Describes how the run ends, in lines of text: what has failed, who waits for what, or that all leaves have ended.
+  /// Unless `complete` is set, only the first few leaves are listed. The result is empty if there is nothing to add to
+  /// the steps.
   std::vector<std::string> describeEnding(bool complete) const;
   /// Describes `otherRaces` in whole lines. Unless `complete` is set, only the first few races get more than one line.
   std::vector<std::string> describeOtherRaces(bool complete) const;
@@ -312,9 +315,9 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system);
 /// components.
 Run unwatchedRun(const Run &run, Network system);
 
-/// Adds what needs the source to these runs: line numbers, the names of the local processes in which leaves are stuck,
-/// and the holders of the resources that they wait for. To find the names, it expands each process once more, unless
-/// the process is very large.
+/// Completes these runs with information from the source: line numbers, the names of the local processes in which
+/// leaves are stuck, and the holders of the resources that they wait for. To find the names, it expands each process
+/// once more, unless the process is very large.
 void locate(llvm::ArrayRef<Run *> runs, Lowering &lowering);
 void locate(Run::Step &step, Lowering &lowering);
 void locate(SourcePlace &place, Lowering &lowering);

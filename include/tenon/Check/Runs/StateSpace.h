@@ -71,20 +71,21 @@ public:
   virtual bool breaksInvariant(StateId) { return false; }
 
   std::shared_ptr<LabelTable> labels;
-  llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.
+  llvm::DenseMap<LabelId, unsigned> partners; ///< For each action, the number of processes and components that have it.
   llvm::DenseSet<LabelId> calls, hidden;      ///< Operation calls and hidden actions, which are not user-visible.
   std::vector<std::string> threads;           ///< The names of the first 64 components that move by themselves.
   std::vector<std::string> processes;         ///< The names of the processes of a system without data.
   std::vector<std::string> providers;         ///< The first 64 components that provide operations or shared variables.
-  uint64_t quietThreads = 0; ///< A bit mask of the threads with no end and no action, whose calls count as their work.
+  /// A bit mask of the threads that never end and have no action. Their calls count as their progress.
+  uint64_t quietThreads = 0;
   llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
 };
 
 struct SpaceOptions {
   llvm::StringRef property; ///< The property or observer to monitor. May be empty.
-  bool showsHidden = false; ///< Actions that the system itself hides keep their names.
+  bool showsHidden = false; ///< If true, actions that the system hides keep their names instead of becoming tau.
   ConstraintReading reading = ConstraintReading::Urgent;
-  /// These numbers and their neighbors are tried where there are too many possible values.
+  /// The numbers that are sampled, with their neighbors, where there are too many possible values.
   llvm::ArrayRef<Rational> numbers = {};
   LtsRef formula = {}; ///< The property process of `property`, if that is a formula.
   /// If true, a step that changes shared variables gets a label that says so, instead of being silent.
@@ -107,8 +108,8 @@ struct BadRun {
   std::vector<uint64_t> turns = {};
 };
 
-/// Searches for a bad run with at most `maxWork` further work. It returns a shortest one among the nearest states, or
-/// else one of a few long runs.
+/// Searches for a run to a deadlock or to a violation, with at most `maxWork` further work. Returns a shortest such run
+/// if there is one near the initial state, and otherwise tries a few long runs.
 std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork);
 
 /// Whether the space can follow a run of another space to the same kind of failure. Tries the run's thread schedule

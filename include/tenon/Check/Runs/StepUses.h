@@ -1,4 +1,4 @@
-//===- tenon/Check/Runs/StepUses.h - What the steps of a run use ----------===//
+//===- tenon/Check/Runs/StepUses.h - The variables that steps read and write -===//
 
 #ifndef TENON_CHECK_RUNS_STEPUSES_H
 #define TENON_CHECK_RUNS_STEPUSES_H
@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Returns the participant that a step is attributed to, or an empty string. Buffers and library components only
-/// assist.
+/// Returns the participant that a step is attributed to, or an empty string. A step is never attributed to a buffer or
+/// a library component.
 std::string threadOf(const Run::Step &step);
 
 /// Returns what each step of the trace reads and writes, for a model with data or a C program with threads. The result

@@ -1,4 +1,4 @@
-//===- tenon/Check/Runs/ValueNamer.h - Values with the names of their parts ===//
+//===- tenon/Check/Runs/ValueNamer.h - Printing values with their member names -===//
 
 #ifndef TENON_CHECK_RUNS_VALUENAMER_H
 #define TENON_CHECK_RUNS_VALUENAMER_H
@@ -8,17 +8,17 @@
 
 namespace tenon {
 
-/// Follows the steps of a run that has programs, and sets Valuation::named. Scalars and arrays of them need no names.
-/// The time for a step is linear in the variables that it sets.
+/// Replays the steps of a run that has programs, and sets Valuation::named to texts with the member names of records.
+/// Scalars and arrays of scalars need no such texts. The time for a step is linear in the variables that it sets.
 class ValueNamer {
 public:
   explicit ValueNamer(const Run &run);
 
-  /// Names the values of all variables in one state.
+  /// Sets the texts for the values of all variables in one state.
   void nameState(llvm::MutableArrayRef<Valuation> values) const;
-  /// Names what the next step reads and changes, and advances past that step.
+  /// Sets the texts for the values that the next step reads and changes, and advances past that step.
   void nameStep(Run::Step &step);
-  /// Names what a condition reads after the steps so far.
+  /// Sets the texts for the values that a condition reads in the current state.
   void nameCondition(Run::Condition &condition) const;
 
 private:

@@ -1,4 +1,4 @@
-//===- tenon/Check/Runs/ValueSampler.h - The values that are tried --------===//
+//===- tenon/Check/Runs/ValueSampler.h - Sampling inputs and initial values -===//
 
 #ifndef TENON_CHECK_RUNS_VALUESAMPLER_H
 #define TENON_CHECK_RUNS_VALUESAMPLER_H
@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Chooses the values that the environment sends, or that variables begin with. If there are too many, it takes those
-/// near the numbers that the system computes with, because that is where its conditions change.
+/// Chooses the values that the environment sends, or that variables begin with. If there are too many, it samples those
+/// near the constants of the system, because conditions change their outcome there.
 class ValueSampler {
 public:
   /// The samples are 0, 1, the `numbers`, their absolute values, and the neighbors of both. If the inputs have at most

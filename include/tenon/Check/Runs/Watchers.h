@@ -13,7 +13,7 @@ namespace tenon {
 struct Watcher {
   std::string name;
   std::shared_ptr<const ProgramSystem> programs = {}; ///< A system with data, with the property as its monitor.
-  LtsRef lts = {};                                    ///< Otherwise, the property over the visible labels.
+  LtsRef lts = {}; ///< For a system without data, the property as an LTS over the visible labels.
 
   /// The sorted set of states or locations that the watcher can be in.
   using Standing = std::vector<uint32_t>;

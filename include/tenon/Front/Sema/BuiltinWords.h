@@ -1,7 +1,7 @@
 //===- tenon/Front/Sema/BuiltinWords.h - What is built into components ----===//
 //
-// The calls, members and words that a model can use without defining them. The checkers accept no built-in call or
-// member that is missing here, and the editor offers and explains these.
+// The calls, members and words that a model can use without defining them. The checkers accept only the built-in calls
+// and members that are listed here. The editor uses the list for completion and documentation.
 //
 //===----------------------------------------------------------------------===//
 
@@ -36,7 +36,7 @@ struct BuiltinWord {
 
 llvm::ArrayRef<BuiltinWord> builtinWords();
 
-/// Returns null if no word of this kind has the name.
+/// Returns the built-in word of this kind and name, or null.
 const BuiltinWord *findBuiltin(BuiltinWord::Kind kind, llvm::StringRef name);
 
 } // namespace tenon

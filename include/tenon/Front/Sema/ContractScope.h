@@ -33,7 +33,8 @@ bool mayName(const ContractModel::Condition &condition, const SystemLeaf &leaf);
 std::vector<SystemLeaf> peersOf(const SystemLeaf &own, const SystemModel &host,
                                 llvm::ArrayRef<ContractModel::Condition> conditions);
 
-/// Makes the paths that denote the leaf `own` in its system also denote the first leaf of the isolated definition.
+/// Returns the isolated system `alone`, with its first leaf renamed so that the paths to the leaf `own` in the full
+/// system denote it.
 SystemModel inPlaceOf(const SystemLeaf &own, SystemModel alone);
 
 /// Resolves a condition against an isolated definition with these arguments, or else the contract's defaults. If the

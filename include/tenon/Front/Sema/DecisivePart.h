@@ -10,7 +10,7 @@ namespace tenon {
 /// The subexpression that determines the value of a condition in one state.
 struct DecisivePart {
   llvm::SMRange range;
-  std::optional<bool> value; ///< Empty if evaluation fails.
+  std::optional<bool> value; ///< The value of the part. Empty if its evaluation fails.
   /// The part together with the alternatives that also had to be false. Its variables explain the whole condition.
   ir::ExprRef context;
   std::vector<std::string> indices = {}; ///< The values of the enclosing quantifiers and parameters, as in `i = 2`.

@@ -19,10 +19,11 @@ constexpr llvm::StringLiteral MutexLock = "lock", MutexUnlock = "unlock";
 
 /// A call of an operation, or a use of a `shared mutex` or of a primitive of the library.
 struct OperationCall {
-  std::string prefix;                                 ///< Selects the provider, as `cond[i].` does. Has no white space.
+  std::string prefix; ///< The prefix that selects the provider, such as `cond[i].`, without white space.
   llvm::StringRef name;                               ///< The name of the operation.
-  const ast::FunctionStatement *operation = nullptr;  ///< Null for a mutex, and where the system has no provider.
-  const ast::ComponentDefinition *provider = nullptr; ///< Null in the same cases.
+  /// The called operation. Null for a mutex, or if the system has no provider.
+  const ast::FunctionStatement *operation = nullptr;
+  const ast::ComponentDefinition *provider = nullptr; ///< The component that has the operation. Null if `operation` is.
   bool isOfMutex = false;
   bool isOfCond = false; ///< True if it waits on or signals a condition variable, perhaps that of a mutex.
   /// For a primitive, the name of its type. `prefix` is then the first argument, and `operation` is null.
@@ -31,10 +32,11 @@ struct OperationCall {
 
 /// What some code may do, including its callees. An element or a field counts as its whole variable.
 struct Effects {
-  std::set<llvm::StringRef> reads, writes; ///< Includes constants, parameters, buffers and declared variables.
+  /// The names that the code reads and writes, including constants, parameters, buffers and declared variables.
+  std::set<llvm::StringRef> reads, writes;
   std::set<llvm::StringRef> shared;        ///< The shared variables among these, plus those of the called operations.
   std::vector<const ast::SimpleStatement *> stores; ///< The assignments, with `++` and `--`.
-  std::vector<OperationCall> calls;                 ///< In source order.
+  std::vector<OperationCall> calls; ///< The calls of operations, in source order.
   bool readsShared = false, writesShared = false;
   bool acts = false;         ///< True if the code does a plain action.
   bool communicates = false; ///< True if the code sends or receives.
@@ -53,7 +55,8 @@ struct Effects {
 /// Computes the Effects of source code. Each query takes time linear in the code and its callees.
 class EffectFinder {
 public:
-  /// Meanings::check() must have run. `system` has the definitions in which the providers of operations are looked up.
+  /// Requires that Meanings::check() has run. The providers of operations are looked up among the definitions in
+  /// `system`.
   EffectFinder(const Meanings &meanings, llvm::ArrayRef<const ast::Definition *> system)
       : meanings(meanings), system(system) {}
 

@@ -31,7 +31,7 @@ constexpr llvm::StringLiteral HoleSpelling = "??";
 
 /// A type, together with the source syntax of its innermost element type. For `R a[2]`, that is the bounds of `R`.
 struct SourceType {
-  /// `int` if the check found no type. A type that depends on parameters uses their defaults.
+  /// The type, or `int` if the check found none. A type that depends on parameters uses their defaults.
   DataType type = {};
   const ast::Expr *low = nullptr, *high = nullptr;
   const ast::LabelSet *labels = nullptr;
@@ -52,7 +52,8 @@ struct HoleSite {
   /// form.
   enum class Role { Value, Guard, Branch, Constraint, Statement, Action };
   Role role = Role::Value;
-  std::optional<DataType> type = {}; ///< Empty for a value that may be a number or a member of any set.
+  /// The expected type. Empty for a value that may be a number or a member of any set.
+  std::optional<DataType> type = {};
   llvm::SMRange range = {};
   const ast::Definition *definition = nullptr;
   std::vector<ast::Node> around = {}; ///< The nodes from the definition down to the hole itself.
@@ -84,7 +85,7 @@ public:
   /// Returns true if a function belongs to the library, and takes one of its primitives as the first argument.
   bool usesPrimitive(const ast::FunctionStatement &function) const;
 
-  // These need the second stage.
+  // The following queries need the second stage, check().
   SourceType typeOf(const Symbol &symbol) const;
   SourceType typeOf(const ast::TypeName &type) const;
   SourceType typeOf(const ast::Expr &e) const;
@@ -126,10 +127,11 @@ private:
   std::vector<const ast::Definition *> allDefinitions;
   std::vector<Symbol> symbols;
   llvm::DenseMap<std::pair<SymbolId, llvm::StringRef>, llvm::SmallVector<SymbolId, 1>> declared;
-  llvm::DenseMap<const ast::Definition *, std::vector<SymbolId>> variables; ///< Shared variables have the key null.
+  /// The variables of each definition. Shared variables have the key null.
+  llvm::DenseMap<const ast::Definition *, std::vector<SymbolId>> variables;
   llvm::DenseMap<const char *, Occurrence> uses;
   std::vector<std::pair<SymbolId, SymbolId>> namesakes; ///< Pairs of symbols that one path denotes.
-  llvm::DenseMap<const void *, DataType> types;         ///< Keyed by syntax node or symbol.
+  llvm::DenseMap<const void *, DataType> types; ///< The types, keyed by syntax node or symbol.
   llvm::DenseMap<const char *, const ast::ChannelDefinition *> channels;
   std::vector<HoleSite> sites;
 };

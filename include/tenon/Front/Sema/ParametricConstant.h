@@ -1,7 +1,8 @@
 //===- tenon/Front/Sema/ParametricConstant.h - The result of analysis with a symbolic N -===//
 //
-// In a label, the number of a family's representative is a reserved word, called a *member index*. Labels with member
-// indices are prefixed, renamed, hidden and synchronized like all others.
+// A *family* is a group of processes or threads whose count depends on the symbolic constant N. The analysis models it
+// by two *representatives*. In a label, the number of a representative is a reserved word, called a *member index*.
+// Labels with member indices are prefixed, renamed, hidden and synchronized like all others.
 //
 //===----------------------------------------------------------------------===//
 
@@ -45,13 +46,15 @@ struct ParametricConstant {
   ir::ParametricContext code;
 
   // The analysis sets the rest.
-  SystemModel system; ///< Includes the property as a leaf. The last leaf is a memory whose first variable is N.
+  /// The flattened system, with the property as a leaf. The last leaf provides shared variables, of which the first is
+  /// N.
+  SystemModel system;
   std::vector<ParametricLeaf> leaves;
   const ComponentModel *sharedInitializer = nullptr;
   /// The invariant, after the layout pass. Its variables in the second row of leaves are arrays over all members.
   ir::ExprRef invariant;
   llvm::StringMap<MemberIndex> memberIndices;
-  std::map<LabelId, llvm::SMRange> writtenLabels; ///< All labels that an ParametricEvaluator has expanded.
+  std::map<LabelId, llvm::SMRange> writtenLabels; ///< All labels that a ParametricEvaluator has expanded.
   /// Placeholder labels for symbolic values, since a Value cannot be symbolic.
   llvm::DenseMap<LabelId, ir::ExprRef> symbolicValues;
 

@@ -9,11 +9,11 @@ namespace tenon {
 
 using ParametricEnvironment = std::vector<ParametricValue>;
 
-/// A label that a pattern denotes where the condition holds.
+/// A label that a pattern denotes if `condition` holds.
 struct GuardedLabel {
   LabelId label = LabelTable::Tau;
   ir::ExprRef condition;
-  ParametricEnvironment environment; ///< Includes the variables that the pattern binds.
+  ParametricEnvironment environment; ///< The values of the variables, including those that the pattern binds.
 };
 
 /// An Evaluator that supports symbols. A parametric range in a label expands to the two representatives of its family.
@@ -38,13 +38,13 @@ public:
   /// Returns the (old, new) pairs of a relabeling.
   std::vector<std::pair<LabelId, LabelId>> pairsOf(llvm::ArrayRef<const RelabelPattern *> clauses,
                                                    const ParametricEnvironment &env);
-  /// Returns the representative whose number a value is, as seen by a single process.
+  /// If a value is the number of a family's representative, as a single process sees it, returns that representative.
   static std::optional<MemberIndex> partnerOf(const ParametricValue &value);
   static ParametricValue numberOf(MemberIndex partner);
 
   bool hasFailed() const { return plain.diagnosticEngine().hasErrors(); }
 
-  /// Set while evaluating the code of a member, whose labels cannot name another member.
+  /// The representative whose code is being evaluated, if any. Its labels cannot name another member of the family.
   std::optional<MemberIndex> member;
 
 private:

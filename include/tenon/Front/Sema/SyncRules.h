@@ -21,7 +21,7 @@ struct LeafAction {
     Joins,  ///< Takes part in every step of its rule.
     Writes, ///< A step takes one of the writers and one of the readers of its rule.
     Reads,
-    ByName, ///< Belongs to a buffer or an operation, of which there is only one per name.
+    ByName, ///< Belongs to a buffer or an operation. Only one of these exists for each name.
   };
   uint32_t leaf = 0;
   LabelId label = 0;
@@ -29,7 +29,8 @@ struct LeafAction {
 };
 
 struct SyncRule {
-  LabelId label = 0;  ///< Unique to this rule. Has a scope if the rule is hidden or shares its name.
+  /// The label that identifies this rule. It is tagged with a scope if the rule is hidden or shares its name.
+  LabelId label = 0;
   LabelId name = 0;   ///< The name from labelsInSystem(), which is externally visible unless the rule is hidden.
   uint32_t scope = 0; ///< The scope of the hiding that hides the rule, or 0.
   struct Part {
@@ -43,7 +44,7 @@ struct SyncRule {
 using RuleLabels = llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>>;
 
 struct SyncRules {
-  /// The maximum number of rules for one name. They multiply where composites with merged labels synchronize.
+  /// The maximum number of rules for one name. Their number multiplies when composites that merge labels synchronize.
   static constexpr size_t MaxWays = 4096;
 
   std::vector<SyncRule> all;

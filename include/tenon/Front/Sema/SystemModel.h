@@ -32,7 +32,7 @@ enum class DefinitionKind;
 struct LabelOperation {
   enum class Kind {
     Enclose, ///< The boundary of a nested composite. Labels that differ here stay distinct even if later renamed alike.
-    Prefix,  ///< `labels[0]:P`. A set of prefixes makes a leaf for each.
+    Prefix, ///< `labels[0]:P`. A set of prefixes creates one leaf for each.
     Share,   ///< `{labels}::P`: each label is offered under every prefix.
     Relabel, ///< `/{new/old}`, in `oldToNew`.
     Hide,    ///< `\ {labels}`
@@ -43,7 +43,7 @@ struct LabelOperation {
   std::vector<std::pair<LabelId, LabelId>> oldToNew = {};
   /// For Hide and Expose, identifies the use of the hiding composite. Only its leaves have this number.
   uint32_t scope = 0;
-  Relabelling relabelling = {}; ///< Applies `oldToNew`.
+  Relabelling relabelling = {}; ///< The substitution that applies `oldToNew`.
   LabelMatcher listed = {};     ///< For Hide and Expose, matches `labels`.
   /// For Hide and Expose, the channels whose messages are all listed. Unlike `labels`, they match no other action.
   std::vector<ChannelModel> wholeChannels = {};
@@ -64,15 +64,16 @@ struct SystemLeaf {
   /// number is appended where that is not unique either (`Client#2`), which no property can write.
   std::string name;
   std::string shownName;        ///< The user-visible name of copies that differ only in such a number: `Client(1)`.
-  std::vector<PathPart> prefix; ///< The prefixes around it, from the outside in.
+  std::vector<PathPart> prefix; ///< The prefixes that enclose the leaf, outermost first.
   /// A leaf is a component, or else a process, import, constraint or composite that isComposedFirst().
   const ComponentModel *component = nullptr; ///< Null for the other kinds, which have no variables.
   DefinitionKind kind{};
   bool isProperty = false;
   std::string definition;                         ///< The name of the process, import, constraint or composite.
-  std::vector<Value> arguments;                   ///< Empty if the defaults apply.
-  llvm::SMRange range;                            ///< Where the composite names it.
-  std::vector<const LabelOperation *> operations; ///< Innermost first; leaves share them.
+  std::vector<Value> arguments; ///< The arguments of the instance. Empty if the defaults apply.
+  llvm::SMRange range; ///< The place where the composite names the leaf.
+  /// The operations on the leaf's labels, innermost first. Several leaves may share one.
+  std::vector<const LabelOperation *> operations;
   std::shared_ptr<const void> store;              ///< Keeps `operations` alive.
   uint32_t operand = 0; ///< The index of the operand of the system's outermost `( … || … )` that contains the leaf.
 
@@ -86,7 +87,8 @@ struct SystemLeaf {
 
 /// `initially e;` or `bound e;`, over the variables of one system.
 struct Restriction {
-  /// Null for a generated restriction, which only excludes initial scalars that are not an arbitrary value of the type.
+  /// The definition in the source. Null for a generated restriction, which only excludes initial values that are not
+  /// valid for their type.
   const ast::RestrictionDefinition *written = nullptr;
   llvm::SMRange range;
   bool isBound = false;
@@ -96,12 +98,14 @@ struct Restriction {
 struct SystemModel {
   std::string name;
   llvm::SMRange range = {};            ///< The range of its name in the definition.
-  std::vector<SystemLeaf> leaves = {}; ///< In textual order, `forall` and prefixes expanded in order of their values.
+  /// The leaves in source order. `forall` and prefixes are expanded in the order of their values.
+  std::vector<SystemLeaf> leaves = {};
 
   bool isAlone = false;   ///< True for a definition in isolation, whose operations the environment calls.
   bool isPart = false;    ///< True if its environment stands for other components, as in a contract.
   bool isPending = false; ///< True if it has not been flattened yet; see Model::systems.
-  bool isFlat = false;    ///< True if it has operations or buffers.
+  /// True if the system has operations, buffers or shared variables. Always true for isolatedLeaf().
+  bool isFlat = false;
   uint32_t scopes = 0;    ///< The number of uses of composites that hide something.
   uint32_t ownScope = 0;  ///< The scope of the system's own hiding, or 0 if it has none.
   std::vector<Restriction> restrictions = {}; ///< The file's restrictions whose variables the system has.

@@ -104,7 +104,7 @@ public:
 
 protected:
   std::deque<StoredToken> storage;
-  std::vector<StoredToken *> tokens; ///< Ends with one of type EOF.
+  std::vector<StoredToken *> tokens; ///< The tokens in order. The last has the type EOF.
   size_t position = 0;
 };
 

@@ -20,7 +20,8 @@ namespace tenon::ast {
 /// with the same prefix.
 bool isLockOperation(llvm::StringRef name, llvm::function_ref<bool(llvm::StringRef)> isCalled);
 
-/// The name of a variable that a library function can declare. The variable is true if the call is one of pollsOf().
+/// The name of a variable that a library function can declare to learn whether it must not block. The variable is true
+/// if pollsOf() lists the call.
 constexpr llvm::StringLiteral PollFlag = "isPoll";
 
 /// Returns the callees of the sends and receives that begin the branches of a `select` with a Go-style `default`, and

@@ -19,15 +19,15 @@
 namespace tenon {
 
 struct ChildOptions {
-  /// The descriptors from 1 to this number are pipes to Tenon. So with 1, the program shares Tenon's standard error.
+  /// The program's descriptors from 1 to this number are pipes to Tenon. With 1, it shares Tenon's standard error.
   unsigned outputs = 1;
-  size_t maxDataBytes = SIZE_MAX; ///< The limit on the memory of each of its processes, as with `ulimit -d`.
+  size_t maxDataBytes = SIZE_MAX; ///< The memory limit for each process of the program, as with `ulimit -d`.
   /// If Tenon ends first, the program gets this long to end by itself, and as long again after SIGTERM.
   unsigned graceSeconds = 0;
 };
 
-/// A program in a process group of its own. The whole group is killed with this object, and also ends if Tenon does,
-/// even by SIGKILL. The standard input of the program is a pipe.
+/// A running program in its own process group, with a pipe as its standard input. The whole group is killed when this
+/// object is destroyed or Tenon ends, even by SIGKILL.
 class ChildProcess {
 public:
   /// Starts a program without a shell. The first word is a path, or a name on the PATH. Returns an error if it cannot
@@ -70,8 +70,8 @@ struct ProgramOutput {
   std::vector<std::string> texts; ///< The program's output, indexed by descriptor.
 };
 
-/// Runs a program with an empty input to its end. The error is that of ChildProcess::start(), or else
-/// `operation_canceled` if the budget has ended.
+/// Runs a program to completion with empty input. Fails with the error of ChildProcess::start(), or with
+/// `operation_canceled` if the budget runs out.
 llvm::Expected<ProgramOutput> runProgram(llvm::ArrayRef<std::string> words, const ChildOptions &options,
                                          const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- tenon/Support/Host/Stack.h - The room for recursion ----------------===//
+//===- tenon/Support/Host/Stack.h - The size of the stack -----------------===//
 
 #ifndef TENON_SUPPORT_HOST_STACK_H
 #define TENON_SUPPORT_HOST_STACK_H

@@ -12,11 +12,11 @@ namespace tenon {
 void installFailureHandlers();
 
 struct SupervisorOptions {
-  std::function<void()> command;                         ///< Does the work, and ends the process.
-  std::function<void()> cancel;                          ///< Tells the command of an interrupt.
+  std::function<void()> command; ///< Does the work, and ends the process.
+  std::function<void()> cancel; ///< Notifies the command of an interrupt.
   std::function<void(const std::string &reason)> giveUp; ///< Reports what is known, and ends the process.
   std::function<void(const std::string &cause)> fail;    ///< Like giveUp, but after a system failure.
-  const Budget *budget = nullptr;                        ///< Supplies the wording of the reasons.
+  const Budget *budget = nullptr; ///< The budget that describes a reached limit to the user.
   double timeout = 0;                                    ///< The time limit in seconds, or 0 for none.
   bool isWatched = true;                                 ///< If false, signals end the process at once.
   bool readsTerminal = false;      ///< If true, the command waits for input and would not notice `cancel`.

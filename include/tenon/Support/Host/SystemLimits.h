@@ -76,8 +76,8 @@ constexpr size_t SmallPage = size_t(1) << 12, LargePage = size_t(1) << 21;
 void *allocatePages(size_t bytes);
 void releasePages(void *start, size_t bytes);
 
-/// Returns a counter at 0. Workers (Worker.h) that are started later share it with their parent. Where the system
-/// refuses that, each has a copy.
+/// Returns a counter that starts at 0 and is shared with the workers (Worker.h) that are started later. If the system
+/// refuses shared memory, each process has its own copy.
 std::shared_ptr<std::atomic<size_t>> makeSharedCounter();
 
 } // namespace tenon

@@ -18,8 +18,8 @@ unsigned processorCount();
 /// A handle of a running thread. Destroying the last copy joins the thread.
 using Thread = std::shared_ptr<void>;
 
-/// Runs `work(1)` to `work(jobs - 1)` in a thread each, or the first of them if the system has fewer threads, possibly
-/// none. Number 0 is left to the caller.
+/// Runs `work(1)` to `work(jobs - 1)`, each in its own thread, and leaves `work(0)` to the caller. If the system runs
+/// out of threads, only the first few jobs are started, possibly none.
 std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)> &work);
 
 /// Runs `work` in a detached thread, with a stack large enough for models that are nested thousands deep. Returns false
@@ -28,12 +28,12 @@ bool startWithLargeStack(const std::function<void()> &work);
 /// Like startWithLargeStack(), but the thread is joinable. Returns null if the system cannot create it.
 Thread threadWithLargeStack(const std::function<void()> &work);
 
-/// Runs `work`, and returns false if it has thrown, as the solvers and the standard library do where the system refuses
-/// memory or a thread. Only a host that must not end the process catches that.
+/// Runs `work`, and returns false if it throws. The solvers and the standard library throw when the system refuses
+/// memory or a thread. Only a host that must not end the process catches the exception.
 bool runGuarded(llvm::function_ref<void()> work);
 
-/// Interrupts a solver when the budget ends. Solvers cannot be asked to call back, and cutting a long search into
-/// slices would have it start over.
+/// A watchdog thread that interrupts a solver when the budget runs out. Solvers have no callback for polling, and
+/// running one in time slices would restart its search each time.
 class Watch {
 public:
   /// `interrupt` is called in another thread, several times if need be.

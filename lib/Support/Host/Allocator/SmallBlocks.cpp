@@ -12,7 +12,7 @@
 
 namespace {
 
-/// glibc's malloc has blocks of 24, 40, 56 and so on bytes, so these classes waste nothing.
+/// The size classes match the blocks of glibc's malloc (24, 40, 56 bytes and so on), so they waste no space.
 constexpr size_t SizeClasses = 32, BytesPerClass = 128 * 1024;
 
 constexpr size_t sizeClassOf(size_t bytes) {
@@ -29,12 +29,12 @@ struct FreeBlock {
 
 struct FreeList {
   FreeBlock *first;
-  size_t room; ///< It takes so many more blocks.
+  size_t room; ///< The number of further blocks that the list accepts.
 };
 
 thread_local FreeList freeLists[SizeClasses];
 
-/// Gives the lists of a thread their room, and empties them when it ends.
+/// Sets the capacities of a thread's free lists, and frees their blocks when the thread ends.
 struct FreeListOwner {
   FreeListOwner() {
     for (size_t sizeClass = 0; sizeClass < SizeClasses; ++sizeClass)

@@ -17,8 +17,8 @@ static std::string kernelFile(const Twine &path) {
   return buffer ? (*buffer)->getBuffer().trim().str() : "";
 }
 
-/// Returns the folders of the cgroups that apply a controller to this process. Some may not exist, since a container of
-/// version 1 sees its own group as the root.
+/// Returns the folders of the cgroups that apply a controller to this process. Some may not exist, because under
+/// cgroups version 1 a container sees its own group as the root.
 static std::vector<std::string> cgroupFolders(const std::string &root, StringRef controller) {
   std::vector<std::string> folders;
   std::string groups = kernelFile(root + "/proc/self/cgroup");
@@ -47,7 +47,7 @@ std::vector<CgroupMemory> cgroupMemoryLimits(const std::string &root) {
 std::optional<unsigned> cgroupProcessors(const std::string &root) {
   std::optional<unsigned> least;
   for (const std::string &folder : cgroupFolders(root, "cpu")) {
-    // Version 2 has both numbers in one file. Without a limit, the quota is `max` or -1.
+    // Cgroups version 2 has the quota and the period in one file. Without a limit, the quota is `max` or -1.
     std::string both = kernelFile(folder + "/cpu.max");
     if (both.empty())
       both = kernelFile(folder + "/cpu.cfs_quota_us") + " " + kernelFile(folder + "/cpu.cfs_period_us");

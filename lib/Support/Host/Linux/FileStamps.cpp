@@ -6,7 +6,7 @@
 
 namespace tenon {
 
-/// The time of the last status change is used, because tools such as `cp -p` set the time of modification back.
+/// Uses the status change time, because tools such as `cp -p` reset the modification time.
 FileStamp fileStamp(const std::string &path) {
   struct stat status = {};
   if (stat(path.c_str(), &status) != 0)

@@ -63,7 +63,7 @@ double ownProcessorSeconds() {
   return double(used.tv_sec) + double(used.tv_nsec) / 1e9;
 }
 
-/// A mapping longer than needed is cut to the alignment of large pages.
+/// Maps one large page more than needed, and unmaps both ends so that the result is aligned to large pages.
 void *allocatePages(size_t bytes) {
   void *mapped = mmap(nullptr, bytes + LargePage, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (mapped == MAP_FAILED)

@@ -15,7 +15,7 @@
 
 namespace tenon {
 
-/// LLVM counts only the processors of the affinity mask.
+/// LLVM considers only the affinity mask, so the CPU quota of the cgroup is applied here.
 unsigned processorCount() {
   return std::min(llvm::hardware_concurrency().compute_thread_count(), cgroupProcessors().value_or(UINT_MAX));
 }
@@ -32,7 +32,8 @@ std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)
   return threads;
 }
 
-/// Only what is used of a stack takes memory, but ulimit counts all of it.
+/// Creates a thread whose stack is an eighth of `room`, and at most 1 GiB. Only the used part of a stack takes memory,
+/// but `ulimit` counts all of it.
 static bool createWithLargeStack(pthread_t &thread, int detachState, size_t room, const std::function<void()> &work) {
   pthread_attr_t attributes;
   pthread_attr_init(&attributes);

@@ -14,7 +14,8 @@
 
 namespace tenon {
 
-/// The standard library does not tell how much memory is in use, so only the tables of searches are counted.
+/// The current and peak bytes from allocatePages(). The standard library cannot report memory use, so only these search
+/// tables are counted.
 static size_t pageBytes = 0, peakPageBytes = 0;
 static Shortage latestShortage = Shortage::Unknown;
 

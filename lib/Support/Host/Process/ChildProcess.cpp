@@ -31,7 +31,8 @@ ChildProcess::ChildProcess(unsigned graceSeconds)
         }
       }) {}
 
-/// The pipes are made after the keeper, which would otherwise hold them open.
+/// Creates the pipes and starts the program. The cleanup process must exist already, or it would inherit the pipes and
+/// hold them open.
 std::error_code ChildProcess::spawn(ArrayRef<std::string> words, unsigned outputs) {
   posix_spawn_file_actions_t files;
   posix_spawn_file_actions_init(&files);
@@ -42,7 +43,7 @@ std::error_code ChildProcess::spawn(ArrayRef<std::string> words, unsigned output
       return errnoAsErrorCode();
     auto [own, other] = descriptor == STDIN_FILENO ? std::pair(ends[1], ends[0]) : std::pair(ends[0], ends[1]);
     pipes.push_back(own);
-    // An end with a low number would be replaced in the child before it is duplicated.
+    // Move the child's end above the target descriptors, so that no earlier dup2() in the child overwrites it.
     if (endsOfChild.emplace_back(fcntl(other, F_DUPFD_CLOEXEC, last + 1)) < 0)
       return std::make_error_code(std::errc::too_many_files_open);
     close(other);
@@ -87,7 +88,7 @@ ChildProcess::~ChildProcess() {
     return;
   kill(-keeper.group(), SIGKILL);
   if (process > 0) {
-    kill(process, SIGKILL); // It may have left the group.
+    kill(process, SIGKILL); // The program may have left the process group.
     sys::RetryAfterSignal(-1, waitpid, process, nullptr, 0);
   }
 }
@@ -118,7 +119,7 @@ std::string ChildProcess::describeEnd() const {
   return "was ended by the signal " + std::to_string(WTERMSIG(status)) + " (" + strsignal(WTERMSIG(status)) + ")";
 }
 
-/// Appends what has come through each pipe to its text. A pipe that has ended gets the descriptor -1.
+/// Appends the available input of each pipe to its text. Sets the descriptor of a closed pipe to -1.
 static void readReadyPipes(MutableArrayRef<pollfd> pipes, MutableArrayRef<std::string> texts) {
   for (auto [pipe, text] : zip_equal(pipes, texts)) {
     if (pipe.revents == 0)
@@ -144,7 +145,7 @@ Expected<ProgramOutput> runProgram(ArrayRef<std::string> words, const ChildOptio
   for (;;) {
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
       return createStringError(std::make_error_code(std::errc::operation_canceled), budget.describe(limit));
-    // A process that the program leaves behind may keep a pipe open, so the end of the pipes is not awaited.
+    // Wait for the program to end, not for its pipes to close. A process that it leaves behind may keep them open.
     bool isOpen = any_of(pipes, [](const pollfd &pipe) { return pipe.fd >= 0; });
     bool hasEnded = child->endsWithin(isOpen ? 0 : PollMilliseconds / 1000.0);
     int ready = poll(pipes.data(), pipes.size(), isOpen && !hasEnded ? PollMilliseconds : 0);

@@ -19,8 +19,8 @@ namespace tenon {
 
 [[noreturn]] static void keep(int lifeline, llvm::function_ref<void()> cleanUp) {
   setpgid(0, 0);
-  prctl(PR_SET_NAME, "keeper"); // `killall tenon` is not to end it.
-  // Whoever reads Tenon's output must not wait for the keeper.
+  prctl(PR_SET_NAME, "keeper"); // A different name lets the helper survive `killall tenon`.
+  // Close the standard streams, so that a reader of Tenon's output does not wait for the helper.
   for (int standard : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
     if (standard != lifeline)
       close(standard);
@@ -45,7 +45,7 @@ CleanupProcess::CleanupProcess(llvm::function_ref<void()> cleanUp) {
   pthread_sigmask(SIG_SETMASK, &before, nullptr);
   if (process < 0)
     reportSystemFailure("cannot start a process", llvm::errnoAsErrorCode());
-  setpgid(process, process); // The group has to exist before the keeper has had a turn.
+  setpgid(process, process); // Also set the group here, since it must exist even before the helper runs.
   close(ends[0]);
   lifeline = ends[1];
 }

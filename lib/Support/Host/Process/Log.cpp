@@ -22,7 +22,7 @@ using LoggedTopics = std::bitset<std::size(TopicNames)>;
 
 static const Stopwatch SinceProgramBegan;
 
-/// Standard error has no buffer, so the line goes out in one piece.
+/// Writes a line to standard error. That stream is unbuffered, so one call writes the line in one piece.
 static void writeLine(const std::string &line) {
   std::fputs((line + "\n").c_str(), stderr);
 }

@@ -34,10 +34,10 @@ namespace tenon {
 
 namespace {
 
-/// What the handlers need, which get no arguments.
+/// Global state for the signal and error handlers, which take no context argument.
 struct Supervised : SupervisorOptions {
   pid_t process = 0;
-  void *reserve = nullptr; ///< It is given back when memory has run out, so that this can be reported.
+  void *reserve = nullptr; ///< Memory that is freed when allocation fails, so that the failure can be reported.
   std::terminate_handler terminate = nullptr;
 } supervised;
 
@@ -59,12 +59,13 @@ static void maskEndingSignals(int how) {
 }
 
 [[noreturn]] static void giveUp(const std::string &reason) {
-  llvm::sys::RunInterruptHandlers(); // They remove an output file that is half written.
+  llvm::sys::RunInterruptHandlers(); // Removes a partly written output file.
   supervised.giveUp(reason);
   llvm_unreachable("it ends the process");
 }
 
-/// If this returns, LLVM aborts after an internal error, and would otherwise exit with 1.
+/// Handles a fatal error of LLVM. Returns only for an internal error, after which LLVM aborts. For other errors LLVM
+/// would exit with code 1, so this exits by itself.
 static void onFatalError(void *, const char *reason, bool isInternal) {
   if (thread_local bool isReporting = false; !isInternal && supervised.fail && !std::exchange(isReporting, true)) {
     llvm::sys::RunInterruptHandlers();
@@ -78,8 +79,8 @@ static void onFatalError(void *, const char *reason, bool isInternal) {
 void installFailureHandlers() {
   llvm::install_fatal_error_handler(onFatalError);
   std::signal(SIGPIPE, SIG_IGN);
-  std::signal(SIGCHLD, SIG_DFL); // If the caller ignores it, the exit codes of children are lost.
-  // LLVM installs a handler for this signal, so ignoring it would not last.
+  std::signal(SIGCHLD, SIG_DFL); // If the parent ignored SIGCHLD, children's exit codes would be lost.
+  // Block SIGXFSZ instead of ignoring it, because LLVM later installs a handler for it.
   sigset_t signals;
   sigemptyset(&signals);
   sigaddset(&signals, SIGXFSZ);
@@ -88,7 +89,7 @@ void installFailureHandlers() {
 
 [[noreturn]] static void runOutOfMemory() {
   noteShortage(Shortage::Allocation);
-  if (getpid() != supervised.process) // The parent of a worker may get its answer from another one.
+  if (getpid() != supervised.process) // A worker just exits, since its parent may get the answer from another one.
     _exit(static_cast<int>(ExitCode::Undecided));
   if (thread_local bool isReporting = false; std::exchange(isReporting, true)) {
     bool hasFailed = supervised.knowsFailure && supervised.knowsFailure();
@@ -103,7 +104,7 @@ void installFailureHandlers() {
   giveUp(describeShortage(Shortage::Allocation));
 }
 
-/// The solvers and the standard library throw where they get no memory or no thread.
+/// Handles the exceptions that the solvers and the standard library throw when they get no memory or no thread.
 static void onUncaughtException() {
   if (errno == ENOMEM)
     runOutOfMemory();
@@ -111,7 +112,8 @@ static void onUncaughtException() {
     if (std::current_exception())
       throw;
   } catch (const std::system_error &error) {
-    // The error does not tell whether the memory for a stack was lacking.
+    // A thread could not start, and the error does not say why. Under a memory limit, assume that its stack did not
+    // fit.
     if (error.code() == std::errc::resource_unavailable_try_again) {
       if (systemLimits().reservable() != SystemLimits::None)
         runOutOfMemory();
@@ -123,7 +125,8 @@ static void onUncaughtException() {
   supervised.terminate();
 }
 
-/// Z3 uses some of its allocations, that of a context among them, without asking whether it got them.
+/// Reports a crash after a failed allocation as a lack of memory. Z3 does not check some of its allocations, such as
+/// that of a context.
 static void onInvalidAccess(int signal) {
   std::signal(signal, SIG_DFL);
   if (errno == ENOMEM)
@@ -141,12 +144,13 @@ static void prepareForShortage() {
     return;
   std::signal(SIGSEGV, onInvalidAccess);
 #ifdef M_ARENA_MAX
-  mallopt(M_ARENA_MAX, 1); // Each further arena reserves 64 MiB.
+  mallopt(M_ARENA_MAX, 1); // Use one arena, since each further one reserves 64 MiB.
 #endif
 }
 
-/// A repair makes and drops thousands of programs, and glibc would give the memory of each back to the system. It keeps
-/// twice as much as the largest block that it has seen freed. mallopt() would keep that limit from growing further.
+/// Makes glibc keep freed memory instead of returning it to the system, which helps a repair that builds thousands of
+/// programs. glibc keeps twice the largest block that has been freed, so this frees a large one. mallopt() would stop
+/// that threshold from growing further.
 static void keepSomeFreeMemory() {
   void *volatile block = std::malloc(4 << 20);
   std::free(block);
@@ -158,14 +162,15 @@ static bool awaitSignal() {
   return sigtimedwait(&signals, nullptr, &tick) > 0;
 }
 
-/// A search gets the time to tell how far it has got, and to free its tables.
+/// Returns the grace period in which a search can report its progress and free its tables.
 static double secondsToEnd() {
   constexpr double BytesFreedInSecond = 4e9;
   return 0.75 + static_cast<double>(Budget::residentBytes()) / BytesFreedInSecond;
 }
 
-/// A second interrupt ends the process, but
-/// `timeout` and some shells send one to the process and one to its group: what comes at once is the first.
+/// Cancels the command after an interrupt, and gives up if it does not end in time. A second interrupt ends the process
+/// at once. Signals in the first quarter second count as one, because `timeout` and some shells signal both the process
+/// and its group.
 [[noreturn]] static void interrupt() {
   constexpr unsigned SecondsToReport = 2;
   supervised.cancel();
@@ -177,11 +182,12 @@ static double secondsToEnd() {
   maskEndingSignals(SIG_UNBLOCK);
   if (!supervised.readsTerminal)
     std::this_thread::sleep_for(patience);
-  alarm(SecondsToReport); // Nobody may be reading the output.
+  alarm(SecondsToReport); // Writing may block if nobody reads the output.
   giveUp(supervised.budget->describe(Budget::Limit::Cancelled));
 }
 
-/// A command that computes on behind its time limit is ended soon. One that waits, as it does on a busy machine or for
+/// Waits for a signal, and gives up on the command if it overruns its time limit or nearly exhausts the container's
+/// memory. A command that keeps computing after its time limit is ended soon. One that waits, on a busy machine or for
 /// a worker, gets longer.
 [[noreturn]] static void watchLimits() {
   Budget due, grace;
@@ -205,7 +211,7 @@ static double secondsToEnd() {
   interrupt();
 }
 
-/// What nobody catches comes to onUncaughtException().
+/// This host catches nothing here. Exceptions end up in onUncaughtException().
 bool runGuarded(llvm::function_ref<void()> work) {
   work();
   return true;

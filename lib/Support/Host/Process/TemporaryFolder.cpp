@@ -15,8 +15,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The keeper needs the name before the folder exists. Nobody else draws these 128 bits. Only the name is made from a
-/// pattern, since TMPDIR may contain a `%`.
+/// Picks a path without creating the folder, because the cleanup process needs the name first. 128 random bits make a
+/// collision negligible. The random pattern applies only to the last part, since TMPDIR may contain a `%`.
 static std::string newTemporaryPath() {
   SmallString<128> path, name;
   sys::path::system_temp_directory(/*erasedOnReboot=*/true, path);
