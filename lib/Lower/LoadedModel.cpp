@@ -50,7 +50,7 @@ Error LoadedModel::failure(const LoweringFailure &cause) const {
 
 StringRef definitionName(StringRef componentName) {
   StringRef name = componentName.take_until([](char c) { return c == '('; });
-  return name.substr(name.find_last_of(":.") + 1); // npos + 1 is 0
+  return name.substr(name.find_last_of(":.") + 1); // Without a separator, npos + 1 wraps to 0.
 }
 
 } // namespace tenon

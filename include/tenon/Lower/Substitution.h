@@ -7,7 +7,7 @@ namespace tenon {
 
 class Lowering;
 
-/// Returns true if a lowering builds the systems as the source has them: with their properties, and no substitute().
+/// Returns true if a lowering builds the systems as written: it keeps their properties, and substitutes no definition.
 bool isUnmodifiedLowering(Lowering &lowering);
 
 } // namespace tenon

@@ -18,7 +18,7 @@ namespace {
 
 using MemberCode = function_ref<StmtRef(const ExprRef &)>;
 
-/// Writes the statements. None of them fails, because the operands have been tested before.
+/// Generates the statements that build a container. They cannot fail, because the operands have been checked earlier.
 class Accumulator {
 public:
   Accumulator(const Expr &e, ExprRef sorts)
@@ -53,7 +53,8 @@ StmtRef Accumulator::forEachValue(const ExprRef &domain, MemberCode body) const 
                  {.isWithinStep = true, .storage = Storage::Temporary});
 }
 
-/// It is null unless the set is made of others. These are not put together first, so a member may come several times.
+/// Returns code that runs `body` for the members of each operand of a composite set, such as a union, or null for any
+/// other set. The composite set is never built, so a member may be visited several times.
 StmtRef Accumulator::forEachPart(const Expr &set, MemberCode body) const {
   std::vector<StmtRef> all;
   switch (set.op) {
@@ -88,7 +89,8 @@ StmtRef Accumulator::insert(const ExprRef &member) const {
   return becomes(withMember(result, converted(member, e.type.element()), /*adds=*/true, sorts));
 }
 
-/// The last member has the lowest bit of the number, so subsets come in the same order as those of a set of flags.
+/// Returns code that collects the subset selected by a bit mask. The last member has the lowest bit, so subsets are
+/// numbered in the same order as those of a set of flags.
 StmtRef Accumulator::takeSubset() const {
   const ExprRef &set = e.operands[0], &mask = e.operands[1];
   ExprRef last = binary(Op::Subtract, storedLengthOf(set), number(1));
@@ -105,7 +107,8 @@ static const Expr &valueWithin(const Expr &e) {
   return e.op == Op::Sure || e.op == Op::Then ? valueWithin(*e.operands.back()) : e;
 }
 
-/// Whether a part of a comprehension is empty, or is just the member of the sorted set that it goes through.
+/// Returns true if the body of a comprehension over a sorted set yields either nothing or the current member, as in
+/// `set [x:s if c] (x)`.
 static bool onlyFilters(const Expr &wrapped, const Expr &whole) {
   const Expr &part = valueWithin(wrapped);
   if (part.constant)
@@ -123,7 +126,7 @@ static bool onlyFilters(const Expr &wrapped, const Expr &whole) {
 std::vector<StmtRef> Accumulator::statements() const {
   StmtRef empty = becomes(leastOf(e.type));
   auto inserts = [&](const ExprRef &member) { return insert(member); };
-  // What a filter keeps is in order already.
+  // Filtering a sorted set keeps the members in order, so they can simply be appended.
   if (e.op == Op::Collect && onlyFilters(e.operand(1), e))
     return {empty, forEachPart(e, [&](const ExprRef &member) { return becomes(appended(result, member)); })};
   if (e.op == Op::SetOf || e.op == Op::Collect)

@@ -13,8 +13,8 @@ Effects effectsOf(const Expr &e);
 Effects effectsOf(const Stmt &s);
 Effects effectsOf(const Function &function);
 
-/// Returns true if a Convert can fail. That needs a set of flags, at any depth, since it cannot represent a member
-/// outside its type. Any other value has to fit only when it is stored.
+/// Returns true if a Convert can fail. Only a conversion to a set of flags can, at any depth, since such a set cannot
+/// represent a member outside its type. Any other value has to fit only when it is stored.
 bool conversionMayFail(DataType from, DataType to);
 
 /// Returns the operator that combines two instances of a binder, such as And for Forall.

@@ -26,13 +26,13 @@ const Variable *rootOf(const Expr &e) {
                                                    : nullptr;
 }
 
-/// Whether this is a Let whose value may lie outside of the type of its variable, as a record in braces may. The ranges
-/// that its body has from that variable are not to be trusted. A container always fits.
+/// Returns true for a Let whose value may lie outside the type of its variable, as a record literal may. Its body then
+/// cannot rely on the ranges in that type. A container always fits.
 static bool keepsUncheckedValue(const Expr &e) {
   return e.op == Op::Let && !e.variable->type.isContainer() && !staysWithin(e.operand(0), e.variable->type);
 }
 
-/// The type that the value has been checked against, if it comes from a variable or a call.
+/// Returns the declared type that a value is known to fit, such as that of the variable or call it comes from.
 static std::optional<DataType> checkedType(const Expr &e) {
   if (e.op == Op::ValueAt || (e.op == Op::Element && e.operand(0).type.hasFields()))
     return e.operand(0).type.element();
@@ -107,7 +107,7 @@ static Bounds hullOf(const Bounds &a, const Bounds &b) {
   return a && b ? Bounds({std::min(a->low, b->low), std::max(a->high, b->high)}) : std::nullopt;
 }
 
-/// An arm that fails or has no value adds nothing.
+/// Returns the bounds of a value that is either `a` or `b`, ignoring an alternative that fails or has no value.
 static Bounds boundsOfEither(const Expr &a, const Expr &b) {
   auto isVoid = [](const Expr &e) { return e.op == Op::Fail || (e.constant && e.constant->empty()); };
   return isVoid(a) ? b.bounds : isVoid(b) ? a.bounds : hullOf(a.bounds, b.bounds);
@@ -148,7 +148,7 @@ static Bounds boundsOfRemainder(const Bounds &a, const Bounds &b) {
 static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds &b) {
   const DynamicAPInt zero(0), two(2);
   switch (e.op) {
-  case Op::ToInt: // Of an int, it marks a value that may be outside of its range (Passes/Stretching.h).
+  case Op::ToInt: // A ToInt of an int marks a value that may be out of range (Passes/Stretching.h).
     return e.operand(0).type == DataType() ? std::nullopt : Bounds(a);
   case Op::Present:
   case Op::First:
@@ -182,7 +182,7 @@ static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds 
   }
 }
 
-/// The bounds of all scalars in a value that is no place.
+/// Returns the bounds of all scalars in a constant, given that constant or a part of it. Other values get none.
 static Bounds boundsOfScalars(const Expr &e) {
   if (e.constant) {
     auto [least, most] = std::minmax_element(e.constant->begin(), e.constant->end());
@@ -257,7 +257,7 @@ bool mayLackValue(const Expr &e) {
     return mayLackValue(e.operand(0)) && mayLackValue(e.operand(1));
   case Op::First:
     return true;
-  case Op::Conditional: // Only a filter, and the test whether a domain has a value, make such an arm.
+  case Op::Conditional: // Only the else arm can lack a value, as in a filtered Min.
     return mayLackValue(e.operand(2));
   case Op::Let:
   case Op::Then:

@@ -120,7 +120,8 @@ ExprRef ordinalOf(const ExprRef &scalar) {
   return scalar->type == DataType() ? scalar : make({Op::ToInt, {}, {scalar}, scalar->range});
 }
 
-/// A number takes the type that it is used with, also where a condition chooses it, or it is shifted or complemented.
+/// Converts an int to bits, or returns null if that is not allowed. The conversion descends into the arms of `?:` and
+/// the operand of `~` or `<<`.
 static ExprRef numberAsBits(const ExprRef &e, DataType type) {
   if (e->constant && type.holds(*e->constant))
     return make({Op::ToBits, type, {e}, e->range});
@@ -133,7 +134,8 @@ static ExprRef numberAsBits(const ExprRef &e, DataType type) {
     if (!is_contained(operands, nullptr))
       return make(std::move(copy));
   }
-  // An index is a constant for each of its values, and a guard may rule out those that do not fit.
+  // An expression over bound indices counts as a constant. Its range is checked at run time, since a guard may exclude
+  // the values that do not fit.
   if (e->constant || e->effects.accesses != 0 || e->effects.has(Effects::ReadsOwn) ||
       mentions(*e, [](const Variable &variable) { return variable.storage != Storage::Bound; }))
     return nullptr;
@@ -215,7 +217,7 @@ ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range, Dat
   std::vector<ExprRef> parts;
   copy_if(instances, std::back_inserter(parts),
           [&](const ExprRef &part) { return !part->constant || *part->constant != *neutral->constant; });
-  // The whole has a node of its own, so that a single instance keeps its place in the source.
+  // Pad with the neutral value, so that the result is a new node and a single instance keeps its own source range.
   parts.insert(parts.begin(), parts.size() < 2 ? 1 : 0, neutral);
   return placed(
       joinAll(

@@ -83,7 +83,8 @@ ExprRef hasVariant(const ExprRef &whole, uint32_t variant) {
 }
 
 ExprRef tagged(DataType type, uint32_t tag, ArrayRef<ExprRef> members, SMRange range) {
-  // The fields of the union may have another order than the one in which the members are evaluated.
+  // Members are evaluated in source order, which may differ from the order of the union's fields. If they have
+  // accesses, bind them to variables first.
   const auto *first = find_if(members, [](const ExprRef &member) {
     return member->op != Op::Constant && (member->op != Op::Variable || member->variable->storage != Storage::Bound);
   });

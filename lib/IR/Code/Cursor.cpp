@@ -29,7 +29,7 @@ bool choosesDirectly(const Values &values) {
   return values.isBinderDomain() || (values.form == Values::Form::Subsets && values.whole->type.isSet());
 }
 
-/// The Span of the positions at which there may be a value.
+/// Returns the Span of the positions at which there may be a value.
 static ExprRef positionsOf(const Values &values) {
   const ExprRef &whole = values.whole;
   if (whole->op == Op::Span)
@@ -66,14 +66,15 @@ static ExprRef valueAmong(const Values &values, const ExprRef &position) {
       {values.form == Values::Form::Subsets ? Op::Subset : Op::Permutation, values.type(), {values.whole, position}}));
 }
 
-/// The condition that what valueAmong() gives is one of the values, and passes a filter.
+/// Returns the condition that a candidate from valueAmong() belongs to the values and passes the filter.
 static ExprRef countsAmong(const Values &values, const ExprRef &value, const ExprRef &filter) {
   bool isSure = isRangeOrType(*values.whole) || !choosesDirectly(values);
   return bothOf(isSure ? truth(true) : binary(values.isBinderDomain() ? Op::In : Op::LessEqual, value, values.whole),
                 filter ? filter : truth(true));
 }
 
-/// The same by the position of the value. A loop that tests a flag in this way goes from one member to the next.
+/// Like countsAmong(), but takes the candidate's position. For a set of flags it tests the flag directly, which lets a
+/// loop skip from one member to the next.
 static ExprRef countsAt(const Values &values, const ExprRef &position, const ExprRef &filter) {
   if (isRangeOrType(*values.whole) || !values.isBinderDomain())
     return countsAmong(values, valueAmong(values, position), filter);
@@ -191,7 +192,7 @@ StmtRef chooseAmong(const Loop &index, const StmtRef &body, SMRange range, bool 
 
 namespace {
 
-/// Makes the loops of one `for`. Their own variables are declared in front of the outermost.
+/// Builds the nested loops of one `for`. Their helper variables are declared before the outermost loop.
 struct LoopBuilder {
   ExprRef newCursor(DataType type) {
     std::shared_ptr<Variable> variable = newVariable("_cursor", type, traits.storage, range);
@@ -208,7 +209,8 @@ struct LoopBuilder {
     return ifElse(range, condition, block(range, {std::move(before), compound(jump, range)}), block(range));
   }
 
-  /// What a set lacks takes no step and no time. Within a step, a few rounds are better at constant positions.
+  /// Returns a statement that advances `next` to the next member of a set, so that absent values cost no iteration.
+  /// Returns null if there is nothing to skip, or for a short loop within a step, where constant positions work better.
   StmtRef skipToMember(const Values &values, const ExprRef &next, const ExprRef &last) const {
     constexpr int64_t FewValues = 32;
     if (isRangeOrType(*values.whole) || !choosesDirectly(values) ||
@@ -216,18 +218,19 @@ struct LoopBuilder {
       return nullptr;
     ExprRef rest = binary(Op::Span, next, last);
     VariableRef position = newPosition(*rest);
-    // No variable keeps the position, so its bounds show that the loop goes forward. Threads are counted by these.
+    // The search result is not stored in a variable, so its bounds show that `next` only grows. The thread analysis
+    // (ThreadPlan.cpp) relies on that.
     ExprRef found = make({Op::First, {}, {rest, countsAt(values, use(position), nullptr)}, {}, position});
     return simple(Stmt::Kind::Store, range, next,
                   choiceOf(make({Op::HasValue, DataType::boolean(), {found}}), valueIfPresent(found),
                            binary(Op::Add, last, number(1))));
   }
 
-  /// Whether a part of the head takes steps of its own, as it would in an assignment or an `if`.
+  /// Returns true if an expression in the loop head takes steps of its own, as it would in an assignment or an `if`.
   bool takesSteps(const ExprRef &part) const { return part && !traits.isWithinStep && part->effects.accesses != 0; }
 
-  /// Runs the assignments with which a loop starts. Each that has accesses is a statement of its own, and the others
-  /// share the next step. The first `evaluated` of them keep the values of the domain, and the rest store constants.
+  /// Returns the code for a loop's initial assignments. The first `evaluated` of them save the domain, and the rest
+  /// store constants. Each assignment with accesses is a statement of its own, and the others join the next step.
   StmtRef startWith(ArrayRef<StmtRef> stores, size_t evaluated) const {
     if (none_of(stores.take_front(evaluated), [&](const StmtRef &store) { return takesSteps(store->value()); }))
       return atomic(range, stores.vec());
@@ -246,7 +249,7 @@ struct LoopBuilder {
     return block(range, std::move(steps));
   }
 
-  /// The step, or the steps, in which a round tests a filter with accesses.
+  /// Returns the steps in which an iteration tests a filter that has accesses.
   StmtRef testOf(const ExprRef &filter) const {
     StmtRef test = make(Stmt{.kind = Stmt::Kind::Test, .range = range, .operands = {filter}, .takesStep = true});
     return compound(Stmt::Kind::If, range, {test, block(range), compound(Stmt::Kind::Continue, range)});
@@ -268,7 +271,8 @@ struct LoopBuilder {
       last = keep(last, storedType(*last));
     size_t evaluated = span == values.whole ? start.size() : 1;
 
-    // An inner loop that has not come to its end has been left by a `break`.
+    // A flag records that an inner loop has not run to its end. That means a `break`, which must leave the outer loops
+    // too.
     auto noteOpen = [&](bool value) { return isOpen ? assign(isOpen, truth(value), range) : nullptr; };
     if (isOpen)
       start.push_back(noteOpen(isInnermost));
@@ -286,7 +290,7 @@ struct LoopBuilder {
         range,
         {simple(Stmt::Kind::Test, range, nullptr, truth(true)), block(range, {round, ownTest, body}), block(range)}};
     loop.type = positions;
-    // The loop goes through all values of the type, and only this tells how often its body runs.
+    // The loop visits all values of the member type, so record the set's size as the bound on how often the body runs.
     if (body->effects.has(Effects::Waits) && values.isBinderDomain() && !isRangeOrType(*values.whole))
       loop.operands = {sizeOf(values.whole)};
     return block(range, {startWith(start, evaluated), make(std::move(loop))});

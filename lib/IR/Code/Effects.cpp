@@ -16,7 +16,7 @@ Effects effectsOf(const Expr &e) {
     all.add({Effects::ReadsShared, 1});
   if (e.op == Op::Variable && e.variable->storage == Storage::Own)
     all.add({Effects::ReadsOwn});
-  if (isBinder(e.op)) // Its body runs several times.
+  if (isBinder(e.op)) // The body runs repeatedly, so count its accesses twice.
     all.add({Effects::Binds, e.operand(1).effects.accesses});
   if (e.op == Op::Touch)
     all.add({Effects::ReadsShared});

@@ -61,7 +61,7 @@ bool holdsLongSequence(DataType type) {
 
 static ExprRef isLeast(const ExprRef &value, DataType type);
 
-/// Whether the places of a sequence have their least values from `first` on.
+/// Returns the condition that all slots of a sequence from `first` on hold their least values.
 static ExprRef isBlankFrom(const ExprRef &sequence, const ExprRef &first) {
   DataType type = sequence->type;
   VariableRef place = newVariable("place", DataType::positions(type.size()), Storage::Bound);
@@ -70,7 +70,7 @@ static ExprRef isBlankFrom(const ExprRef &sequence, const ExprRef &first) {
       {Op::Forall, DataType::boolean(), {places, isLeast(itemAt(sequence, use(place)), type.element())}, {}, place});
 }
 
-/// Whether all scalars have their least values. An equality of sequences would not look at their free places.
+/// Returns the condition that all scalars of a value are at their least. `==` would ignore a sequence's unused slots.
 static ExprRef isLeast(const ExprRef &value, DataType type) {
   if (!holdsSequence(type))
     return binary(Op::Equal, value, leastOf(type));
@@ -82,7 +82,8 @@ static ExprRef isLeast(const ExprRef &value, DataType type) {
   return joinAll(tests, bothOf);
 }
 
-/// A value is well formed if its parts pass a test, its sets ascend, and its free slots have their least values.
+/// Returns the condition that all parts pass `testOfPart`, sorted sets ascend, and unused slots hold their least
+/// values.
 static ExprRef isWellFormedByParts(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> testOfPart) {
   DataType type = value->type;
   std::vector<ExprRef> tests{truth(true)};
@@ -188,7 +189,7 @@ static ExprRef expandConversion(const Expr &e, const ExprRef &sorts) {
                {memberOf(from, 0), hasSamePadding ? old : choiceOf(isSlotPresent(from, 0), fresh, leastOf(element))}});
 }
 
-/// `a < b` or `a <= b`
+/// Expands `a < b` if `isStrict`, and otherwise `a <= b`.
 static ExprRef expandOrder(const ExprRef &a, const ExprRef &b, bool isStrict) {
   if (!a->type.isSequence())
     return isStrict ? isBefore(a, b) : negation(isBefore(b, a));

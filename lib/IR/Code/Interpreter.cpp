@@ -17,7 +17,8 @@ namespace tenon::ir {
 
 namespace {
 
-/// A null value, and the exit Fail, mean that the code fails or needs something unknown.
+/// Evaluates expressions and statements on constants. A null value or the exit Fail means that the code fails or
+/// depends on an unknown value.
 class Interpreter {
 public:
   explicit Interpreter(bool runsAll) : runsAll(runsAll) {}
@@ -50,7 +51,7 @@ public:
   }
 
   ConstantRef valueOf(const Expr &e) {
-    constexpr size_t MaxNodes = 1 << 23; // The parts of a formula are shared, so it can have very many paths.
+    constexpr size_t MaxNodes = 1 << 23; // Subexpressions are shared, so evaluation can take exponential time.
     if (e.constant || (values.empty() && !runsAll))
       return e.constant;
     return ++nodes > MaxNodes ? nullptr : compute(e);
@@ -70,7 +71,7 @@ private:
     return result;
   }
 
-  /// The domain as a constant one.
+  /// Evaluates a binder's domain to a constant one. Returns null if it depends on an unknown value.
   ExprRef domainOf(const ExprRef &domain) {
     auto known = [&](const ExprRef &e) {
       ConstantRef value = valueOf(*e);
@@ -128,7 +129,7 @@ private:
     return store(place.operand(0), literal(place.operand(0).type, std::move(whole))->constant);
   }
 
-  /// The value that a statement gives to its target.
+  /// Returns the value that a statement assigns to its target.
   ConstantRef assigned(const Stmt &s) {
     if (s.operands.empty())
       return leastOf(storedType(*s.target))->constant;
@@ -166,7 +167,7 @@ private:
     return Kind::Fail;
   }
 
-  /// Returns the jump by which the statement is left, or Block if it gets to its end.
+  /// Runs a statement. Returns the kind of jump that leaves it, or Block if it completes normally.
   Kind run(const Stmt &s) {
     switch (isTired() ? Kind::Fail : s.kind) {
     case Kind::Block:

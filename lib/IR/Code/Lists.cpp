@@ -34,7 +34,7 @@ static ExprRef withItem(const ExprRef &items, const ExprRef &place, const ExprRe
   return copied(items, place, number(1), alone, binary(Op::Subtract, number(0), place));
 }
 
-/// The items of a type that begin with `count` of a sequence, from the place `first` on.
+/// Returns an item array for `type` that starts with `count` items of a sequence, copied from slot `first` on.
 static ExprRef itemsFrom(DataType type, const ExprRef &sequence, const ExprRef &first, const ExprRef &count) {
   return copied(leastOf(type.part(1)), number(0), atMost(count, type.size()), itemsOf(sequence), first);
 }
@@ -80,9 +80,10 @@ ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRe
   return withValue(first, [&](const ExprRef &found) {
     ExprRef isKept = make({Op::HasValue, DataType::boolean(), {found}}), place = valueIfPresent(found);
     ExprRef length = lengthOf(sequence), items = itemsOf(sequence), last = plus(storedLengthOf(sequence), -1);
-    // If the value might be one of the items that are only counted, the bound must not cut the step for its sake.
+    // An overfull sequence has items that are counted but not stored. The value may be one of them, so assume that it
+    // is. Otherwise the `bound` could cut off a valid step.
     ExprRef isFound = eitherOf(isKept, binary(Op::Less, number(sequence->type.size()), length));
-    // The maximum lets the ranges show that the new length is not negative.
+    // Taking the maximum with 0 lets range analysis see that the new length is not negative.
     ExprRef shorter = choiceOf(isFound, binary(Op::Larger, plus(length, -1), number(0)), length);
     ExprRef moved = copied(items, place, binary(Op::Subtract, last, place), items, number(1));
     ExprRef cleared = choiceOf(clearsLast, withItem(moved, last, leastOf(sequence->type.element())), moved);
@@ -126,7 +127,8 @@ ExprRef sliced(const ExprRef &list, const ExprRef &first, const ExprRef &last) {
                     itemsFrom(list->type, list, first, countUpTo(atMost(last, int64_t(list->type.size()) - 1))));
 }
 
-/// The digits of the number in the factorial system are the Lehmer code of the permutation. Those of free places are 0.
+/// The digits of `code` in the factorial number system are the permutation's Lehmer code. Unused slots have the digit
+/// 0.
 ExprRef permuted(DataType type, const ExprRef &sequence, const ExprRef &code) {
   std::vector<ExprRef> sources(type.size(), number(0));
   for (uint32_t place = type.size(); place-- > 0;) {

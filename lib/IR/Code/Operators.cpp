@@ -45,7 +45,7 @@ static ConstantRef countConstant(int64_t value) {
   return constantFrom(Rational(DynamicAPInt(value)));
 }
 
-/// A set is at most another if each of its flags is, so one rule orders both sets and scalars.
+/// Compares two constants scalar by scalar. That orders scalars by value, and sets of flags by inclusion.
 static bool compareConstants(Op op, ArrayRef<Rational> a, ArrayRef<Rational> b) {
   if (op == Op::Equal || op == Op::NotEqual)
     return (a == b) == (op == Op::Equal);
@@ -55,7 +55,7 @@ static bool compareConstants(Op op, ArrayRef<Rational> a, ArrayRef<Rational> b) 
          (op == Op::LessEqual || op == Op::GreaterEqual || a != b);
 }
 
-/// Constants may be larger than the numbers that applyScalar() computes while a model runs.
+/// Computes a power without the size limit that applyScalar() imposes at run time.
 static Rational constantPower(Rational base, int64_t exponent) {
   Rational result(DynamicAPInt(1));
   for (; exponent != 0; exponent /= 2) {
@@ -106,7 +106,8 @@ static ConstantRef applyExpansion(Expr e, ArrayRef<ConstantRef> operands) {
                                                                                : nullptr;
 }
 
-/// The copy within a sequence that a failing operator makes has no value.
+/// Evaluates a Copy. Returns null if a range is out of bounds, which happens only in the expansion of a failing
+/// operator.
 static ConstantRef applyCopy(const Expr &e, ArrayRef<ConstantRef> operands) {
   const DynamicAPInt &at = operands[1]->front().numerator, &count = operands[2]->front().numerator,
                      from = at + operands[4]->front().numerator;

@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// A binder that is renamed gets the number behind those of its free indices, so the symbols keep their distance.
+/// Creates a symbol. Their IDs are far apart, because a renamed binder takes the next ID after those of its free
+/// indices, and must not collide with another symbol.
 static VariableRef newSymbol(StringRef name, uint32_t rank) {
   constexpr uint32_t First = 1 << 29, Distance = 1 << 24;
   std::shared_ptr<Variable> symbol = newVariable(name, DataType(), Storage::Bound);
@@ -20,7 +21,7 @@ static VariableRef newSymbol(StringRef name, uint32_t rank) {
 }
 
 static ArrayRef<VariableRef> allSymbols() {
-  // They are never destroyed, because other threads may still use them when the process ends.
+  // The symbols are never destroyed, because other threads may still use them when the process ends.
   static const auto &all =
       *new std::array{newSymbol("N", 0), newSymbol("position", 1), newSymbol("first", 2), newSymbol("second", 3)};
   return all;
@@ -98,7 +99,7 @@ std::optional<DataType> parametricRangeOf(const ExprRef &low, const ExprRef &hig
 std::vector<VariableRef> freeVariablesOf(const Expr &e) {
   std::vector<VariableRef> all;
   DenseSet<const Variable *> seen;
-  auto note = [&](const Expr &part) { // A binder comes before the uses of its variable.
+  auto note = [&](const Expr &part) { // The walk visits a binder before the uses of its variable.
     if (part.variable && seen.insert(part.variable.get()).second && part.op == Op::Variable &&
         !isSymbol(*part.variable))
       all.push_back(part.variable);
@@ -131,14 +132,14 @@ bool needsAllOperands(const Expr &e) {
                       e.op);
 }
 
-/// Whether the model computes a node from constant operands, unless a run would fail in it.
+/// Returns true if, for a concrete N, this node is folded to a constant when its operands are, unless it fails.
 static bool isFoldedByModel(const Expr &e) {
-  if (e.op == Op::And || e.op == Op::Or) // The model needs the second operand even where the first one decides.
+  if (e.op == Op::And || e.op == Op::Or) // Folding needs the second operand even if the first decides.
     return !e.operand(1).mayFail;
   return e.constant || is_contained({Op::Variable, Op::Conditional, Op::Fail}, e.op) || needsAllOperands(e);
 }
 
-/// The set of all values of a range is a literal in the model.
+/// Returns true for the set of all values of a parametric range, which is a constant for each concrete N.
 static bool isWholeRange(const Expr &e) {
   return e.op == Op::Collect && !e.domain().effects.has(Effects::Binds) && !e.domain().mayFail &&
          e.variable->type.isOpen() && e.instance().op == Op::SetOf && e.instance().operands.size() == 1 &&

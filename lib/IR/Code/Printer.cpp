@@ -178,7 +178,7 @@ private:
     return inner.empty() ? "{}" : "{\n" + inner + std::string(2 * depth, ' ') + "}";
   }
 
-  /// The flags change how a statement is cut into steps.
+  /// Returns the text of a statement's remark, and of the flags that affect how it is divided into steps.
   static std::string flagsOf(const Stmt &s) {
     std::string all;
     for (auto [isSet, word] : {std::pair<bool, StringRef>(s.takesStep && s.value()->constant, "step"),
@@ -190,7 +190,7 @@ private:
     return s.remark.empty() ? all : all + " " + quoted(s.remark);
   }
 
-  /// As in `send c <- x`, `receive c -> x` and `invoke f(x) -> y`.
+  /// Returns the head of a communication, such as `send c <- x`, `receive c -> x` or `invoke f(x) -> y`.
   std::string headOfExchange(const Stmt &s) {
     std::string head = shapeOf(s.kind).word.str() + " ";
     head += s.name                   ? text(*s.name)
@@ -203,7 +203,7 @@ private:
     return s.target ? head + " -> " + text(*s.target) : head;
   }
 
-  /// All of a statement but its flags and its children.
+  /// Returns the text of a statement without its flags and children.
   std::string headOf(const Stmt &s) {
     if (s.name || s.isSynchronization() || s.usesQueue())
       return headOfExchange(s);
@@ -219,7 +219,7 @@ private:
     return head;
   }
 
-  /// The words between the children of a statement whose children do not simply follow each other.
+  /// Returns the keywords printed between a statement's children, such as `then` and `else`. A plain sequence has none.
   static std::vector<std::string> jointsOf(const Stmt &s) {
     switch (s.kind) {
     case Kind::If:

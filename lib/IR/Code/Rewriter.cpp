@@ -35,7 +35,7 @@ NameRef Rewriter::name(const NameRef &written) {
 }
 
 ExprRef Rewriter::rewriteParts(const ExprRef &e) {
-  // Most nodes stay as they are, and a copy of one is costly.
+  // Copy the node only if a part changes, since copying is costly and most nodes are unchanged.
   NameRef ownName = name(e->name);
   SmallVector<ExprRef, 4> operands;
   for (const ExprRef &operand : e->operands)
@@ -60,7 +60,7 @@ StmtRef Rewriter::rewriteParts(const StmtRef &s) {
   copy.name = name(s->name);
   if (s->target)
     copy.target = expression(s->target);
-  // The domain of a `choose` is a part of its first step.
+  // The domain of a `choose` is evaluated within its first step.
   SaveAndRestore within(isWithinStep, isWithinStep || s->kind == Stmt::Kind::Choose);
   for (ExprRef &operand : copy.operands)
     operand = expression(operand);
@@ -119,7 +119,7 @@ private:
       if (first->isConstantBool(e->op == Op::Or))
         return placed(folded(first), e->range);
     }
-    // A formula can stand within its own argument, and then binds its variables again.
+    // Respect shadowing: an inlined call such as `f(f(x))` binds the same variable twice.
     if (e->variable && values.contains(e->variable.get())) {
       Bindings others = values;
       others.erase(e->variable.get());
@@ -154,7 +154,7 @@ StmtRef substitute(const StmtRef &s, const Bindings &values) {
 void substitute(Unit &unit, const Bindings &values) {
   if (values.empty())
     return;
-  Unit old = unit; // The substitution knows nodes by their addresses, so they have to outlive it.
+  Unit old = unit; // Keeps the old nodes alive, since the substitution caches them by address.
   Substitution(values).run(unit);
 }
 

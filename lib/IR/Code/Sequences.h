@@ -19,7 +19,8 @@ inline ExprRef lengthOf(const ExprRef &sequence) {
 }
 // Lists.cpp
 
-/// Returns the number of stored items. Under a bound, a step may add items beyond the capacity, which are only counted.
+/// Returns the length, capped at the capacity. Under a `bound`, a step may add items beyond the capacity, which count
+/// in the length but are not stored.
 ExprRef storedLengthOf(const ExprRef &sequence);
 /// Returns the item in a slot, which must be within the capacity.
 ExprRef itemAt(const ExprRef &sequence, const ExprRef &place);

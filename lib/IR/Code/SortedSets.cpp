@@ -8,13 +8,14 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// The two sequences have the same length.
+/// Compares the items of two equally long sequences lexicographically. The result is `ifEqual` if all items are equal.
 static ExprRef areItemsBeforeOr(const ExprRef &a, const ExprRef &b, const ExprRef &ifEqual) {
   ExprRef first = overSlots(
       Op::First, a, [&](const ExprRef &place) { return binary(Op::NotEqual, itemAt(a, place), itemAt(b, place)); });
-  // The uses share one node, because buffers are lowered in a stage that has no `let` any more.
+  // Share the node instead of binding it with a Let, because buffers are lowered after the last Let has been removed.
   ExprRef found = valueIfPresent(first);
-  // This loop has one round. Whoever writes it out gets items at constant places, which suits diagrams and solvers.
+  // Wrap the comparison in a loop with one iteration. Unrolling it gives constant indices, which suit decision diagrams
+  // and solvers.
   VariableRef place = newVariable("place", DataType::positions(a->type.size()), Storage::Bound);
   ExprRef isLess = isBefore(itemAt(a, use(place)), itemAt(b, use(place)));
   return choiceOf(make({Op::HasValue, DataType::boolean(), {first}}),
@@ -22,7 +23,7 @@ static ExprRef areItemsBeforeOr(const ExprRef &a, const ExprRef &b, const ExprRe
                   ifEqual);
 }
 
-/// `ifEqual` is the outcome if the two are equal.
+/// Returns the lexicographic comparison `a < b`, except that the result is `ifEqual` if the two are equal.
 static ExprRef isBeforeOr(const ExprRef &a, const ExprRef &b, ExprRef ifEqual) {
   if (a->type == DataType::boolean())
     return choiceOf(binary(Op::Equal, a, b), ifEqual, b);
@@ -42,7 +43,8 @@ ExprRef isBefore(const ExprRef &a, const ExprRef &b) {
 }
 
 ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts) {
-  // A count of the lesser members would be the same place, but diagrams pay more for a sum than for cases.
+  // Find the insertion point by searching. Counting the lesser members would also work, but a sum costs more in
+  // decision diagrams.
   ExprRef next =
       overSlots(Op::First, set, [&](const ExprRef &place) { return negation(isBefore(itemAt(set, place), value)); });
   ExprRef lesser =

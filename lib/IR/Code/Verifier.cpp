@@ -27,7 +27,7 @@ static bool isTestNode(const StmtRef &s) {
   return s->kind >= Stmt::Kind::Test && s->kind <= Stmt::Kind::Not;
 }
 
-/// Whether an operator is meant for such types at all.
+/// Returns true if a node's operator applies to these kinds of types, as Size does only to containers.
 static bool hasFittingKinds(const Expr &e) {
   if (isBinder(e.op) && !isDomainNode(e.operand(0)))
     return false;
@@ -70,7 +70,7 @@ static bool hasFittingKinds(const Expr &e) {
   }
 }
 
-/// Whether the types of the operands agree with each other, and with that of the result.
+/// Returns true if the types of the operands agree with each other and with the result type.
 static bool hasFittingTypes(const Expr &e) {
   auto areOwn = [&](ArrayRef<ExprRef> operands) {
     return all_of(operands, [&](const ExprRef &operand) { return operand->type == e.type; });
@@ -198,7 +198,8 @@ public:
 private:
   using Kind = Stmt::Kind;
 
-  /// One node can be used both within a step and outside, where other rules hold.
+  /// Returns true at the first visit to a node. Visits inside and outside a step count separately, since the rules
+  /// differ.
   bool isNew(const void *node, Context context) {
     return (context.isWithinStep ? seenWithinStep : seen).insert(node).second;
   }
@@ -272,7 +273,7 @@ std::string findFault(const Unit &unit) {
 
 bool isValid(const Unit &unit) {
   std::string fault = findFault(unit);
-  if (!fault.empty()) // The fault comes first, because the printer relies on the invariants.
+  if (!fault.empty()) // Print the fault first, because the printer may crash on invalid IR.
     errs() << "The IR is broken: " << fault << ".\n" << print(unit);
   return fault.empty();
 }

@@ -33,14 +33,14 @@ std::string AccessSite::placeAt(uint64_t scalar) const {
   return name;
 }
 
-/// Whether an expression is a place of shared data. What threads synchronize with is no data.
+/// Returns true for a place in a shared variable, other than a mutex, a condition variable, a thread link or a queue.
 static bool canRace(const Expr &e) {
   const Variable *root = rootOf(e);
   return isSharedPlace(e) && !root->isMutex && !root->isCond && !root->linksThreads &&
          !root->type.innermost().is(DataType::Kind::Queue);
 }
 
-/// The variable of a place and its parts on the way there, up to the first container.
+/// Returns the prefixes of a place, such as `a`, `a[i]` and `a[i].x`, stopping at the first container.
 static ExprList pathTo(const ExprRef &place) {
   if (place->op == Op::Variable)
     return {place};
@@ -65,7 +65,7 @@ static bool changesItsTarget(const Stmt &s) {
 
 namespace {
 
-/// Replaces the places of shared data that expressions read.
+/// The base of rewriters that replace each read of shared data.
 class ReadRewriter : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
@@ -81,7 +81,7 @@ protected:
     return mapIndices(place, [&](const ExprRef &index, DataType) { return expression(index); });
   }
 
-  /// rewriteParts(), with a target that is given.
+  /// Rewrites all parts of a statement except its target, which is replaced by `target`.
   StmtRef withTarget(Stmt s, ExprRef target) {
     s.target = temporary({}, s.target->type, {});
     s = *rewriteParts(make(s));
@@ -92,11 +92,12 @@ protected:
   RewriteCache done;
 };
 
-/// Gives the variable of each place a site, while the code still shows its calls and what is atomic.
+/// Attaches an AccessSite to the variable of each shared place. Runs early, while calls and atomic blocks are visible.
 class SiteMarker final : public ReadRewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
-    // A built-in function has no text but that of its call, and the call of an operation stands elsewhere.
+    // Record the call for the call stack, unless it is built in (and so has no source of its own) or has no source
+    // range.
     if (e->op == Op::Inlined && e->range.isValid() && e->function->range.Start != e->range.Start)
       callOf[e->body.get()] = {e->function->name, e->range};
     return ReadRewriter::expression(e);
@@ -134,10 +135,10 @@ private:
 
   SMRange range;
   std::vector<AccessSite::Call> calls;
-  DenseMap<const Stmt *, AccessSite::Call> callOf; ///< By the body.
+  DenseMap<const Stmt *, AccessSite::Call> callOf; ///< The call that each inlined function body belongs to.
 };
 
-/// Moves each site to a Touch in front of its place, before places are taken apart.
+/// Replaces each AccessSite by a Touch before the access. Runs before places are split into columns.
 class TouchInserter final : public ReadRewriter {
 public:
   StmtRef statement(const StmtRef &s) override {
@@ -151,7 +152,8 @@ public:
   }
 
 private:
-  /// A statement reads its values even if its target does not exist, which later passes may test first.
+  /// Evaluates a statement's values before it. Their reads happen even if the target does not exist, which later passes
+  /// may test first.
   static StmtRef withValuesFirst(const StmtRef &s) {
     if (!s->target || !s->target->mayFail || !s->effects.has(Effects::ReadsShared))
       return s;
@@ -167,7 +169,8 @@ private:
     return pathTo(place).front()->site->isRead ? after(touchOf(place, /*isWrite=*/false), plain) : plain;
   }
 
-  /// The indices come first. A place outside of its array is not read, and a step that would write it fails later.
+  /// Returns the Touch for a place, preceded by the evaluation of its indices. An out-of-bounds read fails before the
+  /// Touch, and an out-of-bounds write fails later in its step.
   static ExprRef touchOf(const ExprRef &place, bool isWrite) {
     ExprList path = pathTo(place), before = indicesOf(*place);
     std::shared_ptr<const AccessSite> site = path.front()->site;
@@ -191,7 +194,7 @@ private:
 
 bool runPassesWithSites(Unit &unit, const PassContext &context) {
   return runPasses(unit, context, [&] {
-    Unit old = unit; // The marker knows bodies by their addresses, so they have to outlive it.
+    Unit old = unit; // Keeps the old function bodies alive, since SiteMarker identifies them by address.
     if (old.stage == Stage::Inline)
       SiteMarker().run(unit);
     else if (old.stage == Stage::Restart)

@@ -18,7 +18,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Whether the step that finds a condition false can owe that to what an earlier step has read.
+/// Returns true if a condition can be false because of a value read in an earlier step, as `a || b` can but `a && b`
+/// cannot.
 static bool needsOldValues(const Expr &condition) {
   if (condition.op == Op::And)
     return any_of(make_pointee_range(condition.operands), needsOldValues);
@@ -103,7 +104,8 @@ private:
 
   const PassContext &context;
   bool isProvider;
-  DenseMap<const Function *, std::pair<FunctionRef, FunctionRef>> functions; ///< Before and after.
+  /// Caches each function's original and lowered form.
+  DenseMap<const Function *, std::pair<FunctionRef, FunctionRef>> functions;
 };
 
 } // namespace

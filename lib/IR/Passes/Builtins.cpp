@@ -75,7 +75,7 @@ class CallBuilder {
 public:
   CallBuilder(StringRef name, SMRange range) : function{.name = name, .range = range, .isSimple = true} {}
 
-  /// These add an argument, and return what the body calls it.
+  /// value() and place() add an argument to the call, and return the expression that denotes it in the body.
   ExprRef value(const ExprRef &argument) { return passValue(argument, arguments, function.parameters); }
   ExprRef place(const ExprRef &argument) { return passPlace(argument, arguments, function.parameters); }
 
@@ -124,7 +124,7 @@ ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, SMRange rang
   return call.finish({atomic(range, {make(std::move(read)), assign(target, call.value(value), range)})});
 }
 
-/// What an update reads, in one access that fails if the place does not exist.
+/// Returns the expression that an update reads in one access. It fails if the updated place does not exist.
 static ExprRef checkedSourceOf(const UpdatedPlace &updated) {
   const ExprRef &source = updated.source();
   if (updated.valueIn(source) == source)
@@ -155,7 +155,8 @@ ExprRef countOne(const ExprRef &place, Op op, bool givesOld, SMRange range) {
   return isShared ? reading.finish({reading.returns(write)}) : write;
 }
 
-/// The value whose largest enumerable parts are the members of the record `row`, from `next` on.
+/// Assembles a value of `type` from the members of the record `row`, starting at `next`. Each member supplies one
+/// maximal enumerable part.
 static ExprRef fromRow(const ExprRef &row, DataType type, uint32_t &next) {
   if (type.isEnumerable())
     return memberOf(row, next++);

@@ -21,7 +21,7 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// The least range that has the ints which the statement returns, if there is one. Otherwise it is `declared`.
+/// Returns the smallest range that contains all ints that `body` returns, or `declared` if there is no such range.
 static DataType returnedType(const Stmt &body, DataType declared) {
   std::optional<Interval> all;
   bool isUnbounded = declared != DataType() || contains(body, [&](const Stmt &s) {
@@ -36,7 +36,7 @@ static DataType returnedType(const Stmt &body, DataType declared) {
 
 namespace {
 
-/// Lowers the returns of one call. Those of the calls within it have no values any more.
+/// Lowers the `return` statements of one call. Those of nested calls have already been lowered.
 class ReturnLowering final : public Rewriter {
 public:
   ReturnLowering(Stmt call, DataType type, bool isOneStep) : call(std::move(call)), type(type) {
@@ -52,7 +52,7 @@ public:
       return s;
     if (s->kind != Kind::Synchronized || isUnderLock || isWithinStep || !contains(*s, returnsValue))
       return rewriteParts(s);
-    // The value waits in a variable until the outermost lock is released.
+    // Keep the result in a scratch variable until the outermost lock is released.
     ExprRef kept = scratch(returnedType(*s, type), call.function->range);
     StmtRef handOver = atomic(s->range, {give(kept, s->range)}, "returns the value");
     SaveAndRestore result(call.target, kept);
@@ -64,7 +64,7 @@ private:
   static bool returnsValue(const Stmt &s) { return s.kind == Kind::Return && !s.operands.empty(); }
 
   StmtRef give(const ExprRef &value, SMRange range) const {
-    // The value has to fit the type of the result, whatever takes it afterwards.
+    // Check the value against the function's result type, even if the target's type is wider or there is no target.
     bool fits = call.target && (storedType(*call.target) == type || staysWithin(*value, type));
     return compound(isWithinStep || (fits && !call.isInExpression && !isUnderLock) ? Kind::Block : Kind::Atomic, range,
                     {fits ? nullptr : assign(temporary(call.function->name, type, range), value, range),
@@ -95,7 +95,7 @@ public:
   StmtRef statement(const StmtRef &s) override {
     if (s->kind == Kind::Call)
       return lower(*s);
-    if (s->kind == Kind::Test) { // Its children come first.
+    if (s->kind == Kind::Test) { // A Test runs its children before its condition.
       StmtRef before = s->children.empty() ? nullptr : statement(s->children.front());
       return withChildren(rewriteParts(withChildren(s, {})), {before});
     }
@@ -106,7 +106,8 @@ public:
     return rewriteParts(s);
   }
 
-  Bindings values; ///< What stands for the parameters at work, and for the variables that have been narrowed.
+  /// The replacements for the parameters of the current calls, and for variables with a narrowed type.
+  Bindings values;
 
 private:
   void narrow(const ExprRef &place, DataType type) {
@@ -122,8 +123,8 @@ private:
         !staysWithin(argument, parameter.type))
       return false;
     return argument.constant || !mentions(argument, [&](const Variable &variable) {
-             // Between steps, a temporary ends and an operation may come. Within one, a partner may store in shared
-             // variables.
+             // Between steps, a temporary dies and an operation may change own variables. Within a step, a
+             // communication partner may write shared variables.
              if (!isWithinStep &&
                  (variable.storage == Storage::Temporary || (isProvider && variable.storage == Storage::Own)))
                return true;
@@ -177,10 +178,10 @@ private:
 bool passArguments(Unit &unit, const PassContext &) {
   if (!hasStatement(unit, Kind::Call))
     return true;
-  Unit old = unit; // The lowering knows variables by their addresses, so they have to outlive it.
+  Unit old = unit; // Keeps the old variables alive, since the lowering identifies them by address.
   CallLowering lowering(old);
   lowering.run(unit);
-  // The branch that resets a variable can stand before the one that has narrowed it.
+  // Substitute again, because a variable's reset may have been visited before the branch that narrowed its type.
   substitute(unit, lowering.values);
   return true;
 }

@@ -34,8 +34,9 @@ bool readsShared(const Expr &e) {
   return e.effects.has(Effects::ReadsShared);
 }
 
-/// An element has no columns of its own, so a long message gets there through a temporary. An index that the partner
-/// can change is then computed before the meeting, where it must not fail.
+/// Returns true if a long message is received into an array element, and should go through a temporary because an
+/// element has no columns of its own. An index that reads shared variables is then evaluated before the
+/// synchronization, so it must not be able to fail.
 bool takesLongMessageIntoElement(const Stmt &s) {
   if ((s.kind != Kind::Receive && s.kind != Kind::Invoke) || !holdsLongSequence(s.target->type))
     return false;
@@ -44,15 +45,15 @@ bool takesLongMessageIntoElement(const Stmt &s) {
          none_of(indices, [](const ExprRef &index) { return index->mayFail && readsShared(*index); });
 }
 
-/// The same value, with the mark that the order within its sets matters.
+/// Wraps a value in NeedsOrder, which tells the symmetry proof that the order within its sorted sets matters.
 ExprRef inOrder(const ExprRef &value) {
   return hasMembersInOrder(value->type) && !value->constant
              ? placed(choiceOf(make({Op::NeedsOrder, DataType::boolean()}), value, leastOf(value->type)), value->range)
              : value;
 }
 
-/// `forall` and `exists` stop as soon as their value is known, so the order of the members decides whether they get to
-/// one that fails. Their index then no longer stands for any position.
+/// Clears Variable::isAnyPosition on the index of a `forall` or `exists` whose body may fail. Such a quantifier
+/// short-circuits, so the order of the members decides whether it reaches the failure.
 ExprRef withCertainPositions(const ExprRef &e) {
   if ((e->op != Op::Forall && e->op != Op::Exists) || !e->variable->isAnyPosition || !e->operand(1).mayFail)
     return e;
@@ -62,8 +63,8 @@ ExprRef withCertainPositions(const ExprRef &e) {
   return make(std::move(copy));
 }
 
-/// Marks the sets of which a certain position is read, as `first` and `for` do, those within records that are
-/// ordered, and those that become a part of a label.
+/// Marks the sorted sets whose order matters: those read at a specific position (as by `first` and `for`), those inside
+/// records compared with `<`, and those that become part of a label.
 class OrderMarking final : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
@@ -103,7 +104,7 @@ public:
 
   StmtRef statement(const StmtRef &s) override {
     Stmt own = *s;
-    if (dropsPaddedResult(*s)) // The result still is a part of the label.
+    if (dropsPaddedResult(*s)) // An unused result is still part of the label.
       own.target = temporary("result", s->signature->result.value_or(DataType()), s->range);
     if (!own.target || s->kind == Kind::Declare)
       return rewriteParts(s);
@@ -120,7 +121,7 @@ public:
       ExprRef element = withKeptIndices(std::exchange(own.target, message), readsShared, parts);
       delivery = rewriteParts(assign(element, message, s->range));
     }
-    // The environment could send or answer any row of scalars.
+    // The environment could send or return any scalars, so assume that they are well formed.
     if (s->kind == Kind::Receive || s->kind == Kind::Invoke)
       for (const ExprRef &part : own.target->op == Op::Tuple ? ArrayRef(own.target->operands) : ArrayRef(own.target))
         if (part->type.isPadded())
@@ -135,8 +136,8 @@ public:
   }
 
 private:
-  /// The writer can change a shared container within the step. So the indices come before the message, but only the
-  /// store behind it finds out whether the part exists.
+  /// Lowers a receive into a part of a shared container, which the sender may change in the same step. The indices are
+  /// evaluated before the message arrives, but only the store after it checks that the part exists.
   StmtRef receiveIntoPart(Stmt receive) {
     std::vector<StmtRef> parts;
     ExprRef target = mapIndices(receive.target, [&](const ExprRef &index, DataType) {
@@ -150,7 +151,8 @@ private:
     return statement(block(receive.range, std::move(parts)));
   }
 
-  /// The place as it can be named after a store to it. That needs some `stores` before, if its indices read it.
+  /// Returns an expression that still denotes `place` after a store to it. Indices that read the same variable, as in
+  /// `a[a[0]]`, are saved by statements added to `stores`.
   ExprRef withLastingIndices(const ExprRef &place, std::vector<StmtRef> &stores) {
     auto isRoot = [&](const Variable &variable) { return &variable == rootOf(*place); };
     return withKeptIndices(
@@ -186,7 +188,8 @@ private:
     return placed(expansion.value, place->range);
   }
 
-  /// Sets are equal if they are so place by place, provided that they are sorted.
+  /// Expands `==` or `!=` on values with sequences. Sets are compared slot by slot if sorted, and otherwise by
+  /// inclusion and size.
   ExprRef equalityOf(const Expr &e) const {
     const ExprRef &a = e.operands[0], &b = e.operands[1];
     ExprRef same = areEqualByParts(a, b);
@@ -202,7 +205,7 @@ private:
   }
 
   ExprRef lower(const ExprRef &e) {
-    if (e->op == Op::Let) // An expansion has made it.
+    if (e->op == Op::Let) // At this stage, only an expansion creates a Let.
       return expression(substitute(e->operands[1], {{e->variable.get(), e->operands[0]}}));
     Expansion expansion = expansionWithin(*e);
     if (!expansion.value && e->op != Op::Collect)

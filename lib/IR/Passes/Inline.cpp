@@ -41,7 +41,7 @@ public:
       declare(s->target->variable);
     if (s->kind != Kind::Evaluate || s->value()->op != Op::Call || !spend(1, s->range))
       return rewriteParts(s);
-    // A call that is a statement takes the steps of its function, even if that only computes.
+    // A call used as a statement runs its function's statements as steps, even if they only compute.
     Function function = *s->value()->function;
     function.effects.kinds |= Effects::HasSteps;
     Stmt copy = *s;
@@ -54,7 +54,7 @@ public:
 private:
   static constexpr size_t MaxSize = 100'000;
 
-  /// The statements that are left of a block, and what follows that block.
+  /// A continuation: the remaining statements of a block, and what follows that block.
   struct Rest {
     ArrayRef<StmtRef> items;
     const Rest *next = nullptr;
@@ -112,8 +112,8 @@ private:
     return value;
   }
 
-  /// What the statements of a formula return. Its variables are renamed to their values, and what follows an `if`
-  /// follows each of its branches.
+  /// Converts the statements of a formula into the expression that they return. Variables are replaced by their values,
+  /// and the code after an `if` is copied into both branches.
   ExprRef valueOf(const Rest &all, DataType type) {
     if (all.items.empty())
       return all.next ? valueOf(*all.next, type) : failure(type);
@@ -144,13 +144,13 @@ private:
   const PassContext &context;
   Bindings renamed;
   DenseMap<const Function *, Formula> formulas;
-  size_t size = 0; ///< The calls so far, and the statements of their formulas.
+  size_t size = 0; ///< The number of calls and formula statements inlined so far.
 };
 
 } // namespace
 
 bool inlineCalls(Unit &unit, const PassContext &context) {
-  Unit old = unit; // The inliner knows variables by their addresses, so they have to outlive it.
+  Unit old = unit; // Keeps the old variables alive, since the inliner identifies them by address.
   Inliner inliner(old, context);
   inliner.run(unit);
   return !inliner.hasFailed();

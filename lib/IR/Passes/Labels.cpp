@@ -23,7 +23,7 @@ std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *wi
     return (all.high - all.low + 1) * std::max<int64_t>(std::ssize(cases), 1) <= MaxLabelCases;
   };
   for (auto [number, part] : enumerate(name.parts)) {
-    // An index may be computed from a stretched value, but the types decide the alphabet.
+    // An index may be temporarily out of range (Stretching.h), but the alphabet follows from the declared types.
     ExprRef plain = part.index ? withoutStretching(part.index) : nullptr;
     std::optional<Interval> all = plain ? plain->bounds : std::nullopt;
     if (channels && part.index && part.index->type == DataType() && !(all && areFew(*all))) {
@@ -139,8 +139,8 @@ private:
     std::optional<Ports::Channel> channel = labels.empty() ? std::nullopt : context.ports->channel(labels.front(), s);
     if (!channel)
       return atomic(s.range, {compound(Kind::Fail, s.range)});
-    // The channels of one name can have different types. Sema has checked a receiver against the first of them, and has
-    // given a message a type that holds the values of all.
+    // Channels with the same name can have different types, so check the type for this channel. Sema has checked a
+    // receiver only against the first channel, and has given a message a type that covers all of them.
     const ExprRef &own = s.target ? s.target : s.value();
     ExprRef passed = s.target ? converted(temporary({}, channel->type, {}), own->type) : converted(own, channel->type);
     if (s.target && own->type != channel->type.valueType() && !(own->type.isScalar() && channel->type.isScalar()))

@@ -55,9 +55,9 @@ public:
   explicit ValueLayout(Unit &unit) : table(unit) {}
 
   ExprRef scalar(const ExprRef &e);
-  /// Returns one element of a column. It need not fail where the whole value would.
+  /// Returns one element of a column of `e`. The result may omit the failures of `e`, which checked() adds.
   ExprRef elementAt(const ExprRef &e, uint32_t column, const ExprRef &position);
-  /// Returns a whole column. It need not fail where the whole value would.
+  /// Returns a whole column of `e`. The result may omit the failures of `e`, which checked() adds.
   ExprRef columnOf(const ExprRef &e, uint32_t column);
   /// Returns the number of used elements at the front of a column that holds the items of one sequence, or else null.
   ExprRef usedLengthOf(const ExprRef &e, uint32_t column);
@@ -79,7 +79,7 @@ public:
 
   /// Lays out a statement (LayoutStatements.cpp).
   StmtRef statement(const StmtRef &s);
-  /// These two change a parametric array or set (LayoutParametric.cpp, like the private functions for such values).
+  /// Lay out a store to a parametric array or set, and a removal from such a set (LayoutParametric.cpp).
   StmtRef parametricStore(llvm::SMRange range, const ExprRef &target, const ExprRef &value);
   StmtRef parametricRemoval(const Stmt &s);
 

@@ -35,7 +35,8 @@ std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column) {
   return {field, column};
 }
 
-/// Looks through the nodes that only pass a column on, and leaves their failures behind.
+/// Returns the subexpression and column that a column comes from, looking through Member, Aggregate, Then and Sure
+/// nodes. The failures of those nodes are dropped.
 std::pair<ExprRef, uint32_t> ValueLayout::holderOf(ExprRef e, uint32_t column) {
   while (!e->constant && !rootOf(*e)) {
     if (e->op == Op::Member) {
@@ -79,13 +80,13 @@ ValueLayout::Window ValueLayout::windowOf(const ExprRef &given, uint32_t givenCo
   return {all.whole, sumOf(all.first, surely(scaled(scalar(e->operands.back()), length)))};
 }
 
-/// The array `whole` has a column of the first operand of a Copy from the position `first` on.
+/// Applies a Copy to one column of its destination, which lies in the array `whole` from position `first` on.
 ExprRef ValueLayout::withCopy(const ExprRef &whole, const ExprRef &first, const Expr &copy, uint32_t column) {
   uint32_t width = copy.type.element().columns()[column].length();
   auto operand = [&](size_t number) { return scaled(scalar(copy.operands[number]), width); };
   Window source = windowOf(copy.operands[3], column);
   ExprRef count = operand(2);
-  // Where one item replaces another, the places that are free in both of their long lists stay as they are.
+  // When one item replaces another and both contain long lists, skip the slots that are unused in both lists.
   const Expr &items = copy.operand(3);
   bool isOneItem = copy.operand(2).constant && copy.operand(2).number() == 1 && items.type.size() == 1;
   if (isOneItem && holdsLongSequence(copy.type.element())) {

@@ -31,7 +31,7 @@ ValueLayout::Domain ValueLayout::parametricDomain(const ExprRef &set, StringRef 
   return {make({Op::Span, {}, {checked(set, number(range.low())), lastValueOf(range), counts}}), index, member};
 }
 
-/// The size of a set, or the comparison of two.
+/// Lays out the size of a parametric set, or the comparison of two such sets.
 ExprRef ValueLayout::parametricScalar(const Expr &e) {
   const ExprRef &a = e.operands.front(), &b = e.operands.back();
   auto over = [&](Op op, const ExprRef &set, const ExprRef &value) {
@@ -53,7 +53,7 @@ ExprRef ValueLayout::parametricColumn(const ExprRef &e, uint32_t column) {
   if (e->op == Op::Variable)
     return columnOf(e, column);
   ExprRef at = newIndex("at", DataType(), Storage::Bound), element;
-  if (e->constant) // It is the value nearest to zero.
+  if (e->constant) // The only supported constant is the least value, whose elements are all equal.
     element = elementAt(e, column, number(0));
   else if (e->op == Op::Tabulate)
     element = elementAt(substitute(e->operands[1], {{e->variable.get(), at}}), column, number(0));
@@ -63,7 +63,7 @@ ExprRef ValueLayout::parametricColumn(const ExprRef &e, uint32_t column) {
   return make({Op::Tabulate, e->type.columns()[column].type, {span, element}, e->range, at->variable});
 }
 
-/// Whoever makes a Tabulate before the layout has tested its elements.
+/// A Tabulate value needs no range check here, because the pass that created it has checked its elements.
 StmtRef ValueLayout::parametricStore(SMRange range, const ExprRef &target, const ExprRef &value) {
   Expr places{Op::Tuple, {}}, values{Op::Tuple, {}};
   for (uint32_t column = 0; column < target->type.columns().size(); ++column) {

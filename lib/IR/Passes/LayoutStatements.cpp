@@ -16,7 +16,7 @@ static ExprRef tupleOf(std::vector<ExprRef> parts, SMRange range) {
   return make({Op::Tuple, {}, std::move(parts), range});
 }
 
-/// A column in which the `length` elements of one place have new values.
+/// Returns the column `whole` with its `index`-th block of `length` elements replaced by the values from `valueAt`.
 static ExprRef withSlice(ValueLayout &layout, const ExprRef &whole, const ExprRef &index, uint32_t length,
                          ExprMapper valueAt) {
   ExprRef first = folded(binary(Op::Multiply, number(length), index));
@@ -27,7 +27,7 @@ static ExprRef withSlice(ValueLayout &layout, const ExprRef &whole, const ExprRe
   });
 }
 
-/// The new value of a column that has the items of a sequence. It costs only as much as these are many.
+/// Returns the new value of a column that holds a sequence's items. Computing it costs time only for the items in use.
 static ExprRef storedItems(ValueLayout &layout, const ExprRef &target, const ExprRef &value, uint32_t column) {
   ValueLayout::Place place = layout.placeOf(target).value_or(ValueLayout::Place());
   if (!place.index) {
@@ -40,7 +40,7 @@ static ExprRef storedItems(ValueLayout &layout, const ExprRef &target, const Exp
                             choiceOf(binary(Op::Less, before, now), now, before), value, column);
 }
 
-/// All parts are stored at once.
+/// Lays out a store as one simultaneous assignment to all columns of the target.
 static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const ExprRef &target, const ExprRef &value) {
   if (target->type.isScalar())
     return simple(kind, range, layout.scalar(target), layout.scalar(value));
@@ -77,7 +77,8 @@ static StmtRef layOutMemberChange(ValueLayout &layout, const Stmt &s) {
   DataType type = s.target->type.element();
   auto [fits, position] = layout.positionOf(s.value(), type);
   bool adds = s.kind == Kind::Insert;
-  // An addition has failed by now unless the value fits. To fall back on the first flag would hide symmetries.
+  // An insertion has already failed if the value does not fit. So it needs no fallback to flag 0, which would hide
+  // symmetries.
   ExprRef flag =
       layout.elementAt(s.target, 0, adds && !fits->constant ? position : choiceOf(fits, position, number(0)));
   if (!adds)
@@ -98,7 +99,7 @@ static StmtRef layOutPick(ValueLayout &layout, const Stmt &s) {
   return block(s.range, {make(std::move(pick)), layOutStore(layout, Kind::Store, s.range, s.target, domain.value)});
 }
 
-/// What a row is made of. Those who send or receive a message can take the columns of a part in place of its scalars.
+/// The purpose of a flattened tuple. A message that is sent or received may list whole columns instead of scalars.
 enum class Row : uint8_t { Values, Sent, Received };
 
 static std::vector<ExprRef> piecesOf(ValueLayout &layout, const ExprRef &part, Row kind) {
@@ -112,7 +113,7 @@ static std::vector<ExprRef> piecesOf(ValueLayout &layout, const ExprRef &part, R
   return columns;
 }
 
-/// Several values or places in one row.
+/// Flattens several values or places into one Tuple.
 static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, Row kind) {
   std::vector<ExprRef> row;
   for (const ExprRef &part : parts) {
@@ -121,14 +122,14 @@ static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, Row kind) {
       own.front() = layout.checked(part, own.front());
     append_range(row, own);
   }
-  // A value that a pass has made may have no text, or that of a function.
+  // A generated value may have no source range, or one inside an inlined function.
   bool isWritten = !parts.empty() && parts.front()->range.isValid() &&
                    parts.front()->range.Start.getPointer() <= parts.back()->range.Start.getPointer();
   return tupleOf(std::move(row), isWritten ? SMRange(parts.front()->range.Start, parts.back()->range.End) : SMRange());
 }
 
-/// The values of a duty are laid out like a message. Behind them, a number for each array says how many of its elements
-/// are in use, so that nobody has to look at the others.
+/// Lays out the operands of a fairness mark like a message. Appends the used length of each array column, so that
+/// engines can ignore the unused elements.
 static ExprRef layOutDuty(ValueLayout &layout, ArrayRef<ExprRef> parts) {
   ExprRef values = rowOf(layout, parts, Row::Sent);
   std::vector<ExprRef> row = values->operands;

@@ -14,7 +14,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// The alternative with this index among those from `first` on. An index outside gives any of them.
+/// Returns a binary decision tree that selects `at(index)` among `count` alternatives from `first` on. An index out of
+/// range selects an arbitrary one.
 static ExprRef pickAmong(const ExprRef &index, uint32_t first, uint32_t count, function_ref<ExprRef(uint32_t)> at) {
   if (count == 1)
     return at(first);
@@ -52,14 +53,14 @@ std::optional<ValueLayout::Place> ValueLayout::placeOf(const ExprRef &e) {
   ExprRef index = scalar(e->operands.back());
   if (isParametricContainer(rootOf(*e)->type))
     return Place{place->columns, parametricIndex(whole, place->index, index)};
-  // An index outside of its own row must not reach another one, so it becomes one outside of all.
+  // Map an out-of-bounds inner index to -1, so that the flattened index fails instead of reaching another row.
   if (place->index)
     index = choiceOf(isWithin(index, DataType::positions(whole.size())),
                      flatPosition(DynamicAPInt(whole.size()), place->index, index), number(-1));
   return Place{place->columns, index};
 }
 
-/// The number of the scalar of a value that stands at a position of a column.
+/// Converts a position within a column to the position of that scalar within the whole value.
 static uint64_t scalarInColumn(DataType type, uint32_t column, uint32_t position) {
   if (type.columns().size() == 1)
     return position;
@@ -79,7 +80,7 @@ ExprRef ValueLayout::constantAt(const Expr &e, uint32_t column, const ExprRef &p
   if (position->constant)
     return at(int64_t(std::clamp(position->number(), DynamicAPInt(0), DynamicAPInt(shape.length() - 1))));
   if (!e.type.isSet()) {
-    // Equal elements at the end, such as the free places of a list, are one alternative.
+    // Treat equal elements at the end, such as the unused slots of a list, as one alternative.
     auto scalarAt = [&](uint32_t i) -> const Rational & { return (*e.constant)[scalarInColumn(e.type, column, i)]; };
     uint32_t count = isAllZero(e.constant) ? 1 : shape.length();
     while (count > 1 && scalarAt(count - 2) == scalarAt(count - 1))
@@ -125,7 +126,7 @@ ExprRef ValueLayout::flagAt(const Expr &set, const ExprRef &position) {
   return bothOf(flags[0], set.op == Op::Intersection ? flags[1] : negation(flags[1]));
 }
 
-/// The condition c of `set [x:s if c] (x)`. It is null if the members are anything but the index itself.
+/// Returns the filter c of a comprehension `set [x:s if c] (x)`, or null if its members are not the index itself.
 static ExprRef filterOfMembers(const Expr &body, const Variable &index) {
   if (body.op == Op::Conditional && body.operand(2).constant && *body.operand(2).constant == body.type.leastValue()) {
     ExprRef inner = filterOfMembers(body.operand(1), index);
@@ -147,7 +148,7 @@ ExprRef ValueLayout::collectedAt(const Expr &set, const ExprRef &position) {
     return bothOf(whole->type == set.type ? elementAt(whole, 0, position) : scalar(isInDomain(member, whole)),
                   scalar(substitute(filter, {{set.variable.get(), member}})));
   }
-  // With a constant position, most instances come out as false.
+  // For a constant position and a small domain, unroll the comprehension, since most instances then fold to false.
   constexpr int64_t FewValues = 16;
   std::optional<DynamicAPInt> count = capacityOf(set.operand(0));
   if (!position->constant || !count || *count > FewValues) {
@@ -248,7 +249,7 @@ ExprRef ValueLayout::computeColumn(const ExprRef &e, uint32_t column) {
                   e->range);
   if (e->op == Op::Fill && type.size() == e->type.size())
     return make({Op::Fill, type, {elementAt(e, column, number(0))}, e->range});
-  // The items of a sequence are in use only as far as that is long.
+  // If the column holds a sequence's items, copy only those in use.
   if (ExprRef owner = e->op == Op::Member ? e->operands.front() : e;
       owner->type.isPadded() && (rootOf(*e) || e->op == Op::Element))
     if (uint32_t own = e->op == Op::Member ? owner->type.columnOf(e->field) + column : column; usedLengthOf(owner, own))
@@ -309,8 +310,8 @@ ExprRef ValueLayout::overPositions(Op op, uint32_t count, ExprMapper body, ExprM
       {op, op == Op::Tabulate ? DataType::array(value->type, count) : value->type, {span, value}, {}, index->variable});
 }
 
-/// Takes a constant run of neighbors out of an intersection, as the members with one tag are. It returns their
-/// positions, or else all positions.
+/// If `set` is an intersection with a constant run of consecutive values, such as all values with one tag, removes that
+/// operand and returns the run's positions. Otherwise returns all positions.
 static DataType takeRunOf(ExprRef &set) {
   DataType all = DataType::range(DynamicAPInt(0), memberType(*set).valueCount() - 1);
   if (set->op != Op::Intersection || !set->operand(1).constant)
@@ -442,7 +443,7 @@ ExprRef ValueLayout::computeScalar(const ExprRef &e) {
     return checked(e, elementAt(e, 0, number(0)));
   case Op::In: {
     auto [fits, position] = positionOf(a, b->type.element());
-    // To ask whether a number is in its own range makes sense only where it may not be, as under a bound.
+    // Keep the range test even if the types make it redundant, since a variable under a `bound` can leave its range.
     if (DataType all = b->type.element(); b->constant && all.is(DataType::Kind::Range) && !a->constant)
       fits = bothOf(binary(Op::LessEqual, number(all.low()), scalar(a)),
                     binary(Op::LessEqual, scalar(a), number(all.high())));

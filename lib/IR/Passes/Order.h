@@ -91,8 +91,9 @@ private:
   std::vector<ExprRef> scratches;
   Bindings bound;
   size_t pendingValues = 0, accesses = 0;
-  unsigned unstable = 0; ///< Effects::ReadsOwn and ReadsShared, if such variables can change before the statement.
-  /// True if the step can end, or a call within it can happen, between the current operand and its use.
+  /// The kinds of variables that can change before the statement runs, as Effects::ReadsOwn and ReadsShared.
+  unsigned unstable = 0;
+  /// True if a step boundary or a call can come between evaluating the current operand and using it.
   bool isSplit = false;
   bool marksAccesses = false; ///< True if there may be several accesses, so each must be marked.
   bool isConditional = false; ///< True if the current operand may be skipped.

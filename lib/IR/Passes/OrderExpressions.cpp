@@ -133,7 +133,8 @@ ExprRef Prelude::load(const ExprRef &place, bool isLast) {
   if (around.notesReads)
     parts.push_back(simple(Kind::Note, range, place));
   isSplit &= !isLast;
-  // Where a read is left out, the statement shares its step with an earlier access, and must not name this variable.
+  // If the read may be skipped, the statement may share its step with an earlier access. It must then use a copy
+  // instead of naming the shared variable.
   if (isLast && !(isConditional && marksAccesses))
     return place;
   ExprRef kept =
@@ -171,7 +172,7 @@ ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
   case Op::Variable:
     return atOnce(e);
   case Op::Sure:
-  case Op::Then: // It is a part of a formula.
+  case Op::Then: // At this stage, a Then comes only from an inlined formula.
     return keep(atOnce(e));
   case Op::And:
   case Op::Or:
@@ -235,8 +236,8 @@ ExprRef Prelude::onlyIf(ExprRef &condition, bool when, const ExprRef &operand, b
     return value->constant ? value : failure(value->type);
   }
   SMRange written = condition->range, shown = written.isValid() ? written : range;
-  // Old values would only make more states. So the variables of an operand that is left out are reset, and of those
-  // that the condition has read only its outcome is kept.
+  // Dead values would only add states. So reset the scratch variables of a skipped operand, and keep only the
+  // condition's outcome instead of the values that it read.
   std::vector<StmtRef> resets;
   for (const ExprRef &place : drop_begin(scratches, firstScratch))
     resets.push_back(simple(Kind::Reset, shown, place));
@@ -254,8 +255,8 @@ Stmt Prelude::callOf(const Expr &call, SMRange shown, ExprMapper evaluate) {
   Stmt result{call.name ? Kind::Invoke : Kind::Call, call.name ? written : shown};
   result.name = mapIndices(call.name, evaluate);
   result.function = call.function;
-  // The values for a function are used at once, unless there is an access from the first of them on. Its prefix, and
-  // the indices of its references, are used later.
+  // Value arguments need not be saved if no access occurs from the first of them on. The indices of the call's prefix
+  // and of its references are always used later.
   auto isValue = [&](size_t i) { return !call.name && call.function->parameters[i]->storage != Storage::Prefix; };
   size_t firstValue = 0;
   while (firstValue < call.operands.size() && !isValue(firstValue))
@@ -268,7 +269,7 @@ Stmt Prelude::callOf(const Expr &call, SMRange shown, ExprMapper evaluate) {
     result.operands.push_back(evaluate(argument));
   }
   if (call.name) {
-    // A trace shows the arguments as they are written, whatever has become of them.
+    // Restore the source ranges, so that a trace shows the arguments as written.
     for (auto [value, argument] : zip(result.operands, call.operands))
       value = placed(value, argument->range);
     return result;

@@ -20,8 +20,8 @@ namespace tenon::ir {
 
 namespace {
 
-/// Makes an expression fail where it would begin an access, so that it can be computed within any step. It has to find
-/// just the accesses that Prelude::lower() marks, or else a step would have too few or too many rounds.
+/// Replaces each access in an expression by a failure, so that evaluating it tests whether it would need an access.
+/// This must find exactly the accesses that Prelude::lower() marks, or a step would run too few or too many iterations.
 class AccessRemoval final : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
@@ -33,7 +33,7 @@ public:
   StmtRef statement(const StmtRef &s) override {
     if (s->kind == Kind::Declare)
       asTemporary(s->target->variable);
-    // The indices of a target come first, and a failure cannot stand in its place.
+    // A failure cannot be a target. So if the target has an access, which comes first, the whole statement fails.
     if (s->target && expression(s->target)->op == Op::Fail)
       return simple(Kind::Evaluate, s->range, nullptr, failure(DataType::boolean()));
     return rewriteParts(s);
@@ -43,7 +43,7 @@ private:
   ExprRef withoutAccesses(const ExprRef &e) {
     if (isSharedPlace(*e) || e->op == Op::Invoke || (e->function && e->function->form() == Function::Form::Steps))
       return failure(e->type);
-    // The operands come first, because nothing can be made of a failure in the place of a Span.
+    // If an operand that is always evaluated fails, replace the whole node, since a Fail cannot serve as a Span.
     bool isLazy = isBinder(e->op) || is_contained({Op::And, Op::Or, Op::Conditional}, e->op);
     ArrayRef<ExprRef> evaluated = ArrayRef(e->operands).take_front(isLazy ? 1 : e->operands.size());
     if (any_of(evaluated, [&](const ExprRef &operand) { return expression(operand)->op == Op::Fail; }))
@@ -52,7 +52,8 @@ private:
     return e->function && e->function->form() == Function::Form::Reads ? withinOneStep(*result) : result;
   }
 
-  /// The call of a function that no longer reads shared variables.
+  /// Turns a call whose shared reads have been removed into one that runs within a step, with temporaries as its
+  /// locals.
   ExprRef withinOneStep(Expr call) {
     Function function = *call.function;
     for (VariableRef &parameter : function.parameters)
@@ -75,7 +76,7 @@ private:
   Bindings temporaries;
 };
 
-/// What a binder has found in the rounds so far.
+/// The accumulated result of a binder over the iterations so far.
 class PartialResult {
 public:
   using VariableMaker = function_ref<ExprRef(DataType)>;
@@ -89,14 +90,14 @@ public:
                          isFound ? store(isFound, truth(false)) : nullptr});
   }
 
-  /// The condition that later rounds can still change it.
+  /// Returns the condition that later iterations can still change the result.
   ExprRef isOpen() const {
     if (op == Op::Forall || op == Op::Exists)
       return op == Op::Forall ? value : negation(value);
     return op == Op::First ? negation(isFound) : truth(true);
   }
 
-  /// Adds what the binder gives for the next positions, while the result is open.
+  /// Returns code that adds `part`, the binder's value over the next positions. The result must still be undecided.
   StmtRef add(const ExprRef &part, bool isKnownToSucceed) const {
     auto update = [&](const ExprRef &place, const ExprRef &given) {
       return store(place, isKnownToSucceed ? surely(given) : given);
@@ -120,7 +121,7 @@ private:
   Op op;
   SMRange range;
   ExprRef value;
-  ExprRef isFound; ///< It says that there is a value so far, and is null if the binder always has one.
+  ExprRef isFound; ///< A flag for whether there is a value yet. Null if the binder always has one.
 };
 
 } // namespace
@@ -129,8 +130,8 @@ static ExprRef plus(const ExprRef &position, int64_t distance) {
   return binary(Op::Add, position, number(distance));
 }
 
-/// Runs the rounds from `next` on, up to the first that has an access or fails. `binder` has no accesses any more, and
-/// ranges over all rounds that are left.
+/// Returns code that runs the iterations from `next` on, stopping before the first that has an access or fails.
+/// `binder` ranges over all remaining iterations, and has been through AccessRemoval.
 static StmtRef runUpToAccess(const Expr &binder, const ExprRef &next, const PartialResult &result) {
   ExprRef succeeds = make({Op::Succeeds, DataType::boolean(), {after(binder.operands[1], truth(true))}});
   ExprRef found = make({Op::First, {}, {binder.operands[0], negation(succeeds)}, {}, binder.variable});
@@ -159,17 +160,18 @@ ExprRef Prelude::lowerAsLoop(const Expr &binder) {
   SaveAndRestore outer(bound);
   StmtRef test = simple(Kind::Test, {}, nullptr, goesOn);
   if (ExprRef body = AccessRemoval().expression(binder.operands[1]); !around.isWithinStep && body->op != Op::Fail) {
-    // The index of the binder may be marked with Variable::isAnyPosition, which does not hold for a part of the domain.
+    // Use a fresh index. The binder's own may have Variable::isAnyPosition, which is wrong for a part of the domain.
     VariableRef index = newVariable({}, binder.variable->type, Storage::Bound);
     bound[binder.variable.get()] = ir::use(index);
     ExprRef rest = make({binder.op, binder.type, {binary(Op::Span, next, last), atOnce(body)}, {}, index});
     test = withChildren(test, {runUpToAccess(*rest, next, result)});
-    // Only this first test depends on what has been read, so a step can still be cut at its shared variables.
+    // Test the result separately. Only that test depends on the values read, so a step can still be split at its shared
+    // variables.
     if (ExprRef isOpen = result.isOpen(); !isOpen->constant)
       test = compound(Kind::All, {}, {simple(Kind::Test, {}, nullptr, placed(isOpen, {})), test});
   }
 
-  // A round has its position in a variable of the binder's own type, on which the bounds within its body rest.
+  // Copy the position to a variable of the index's own type, because the bounds within the body depend on that type.
   ExprRef position = bound[binder.variable.get()] = newPlace(binder.variable->type);
   std::vector<StmtRef> round = std::exchange(parts, {simple(Kind::Store, range, position, next)});
   ExprRef instance = lower(binder.operands[1], /*isTail=*/false);

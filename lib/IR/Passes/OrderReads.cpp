@@ -1,7 +1,8 @@
 //===- OrderReads.cpp - Where an atomic step reads shared variables -------===//
 //
-// A step that reads shared variables and changes none may be mere spinning, whatever else it stores. Later passes drop
-// reads whose values are unused, and add reads to write part of a variable. So a Read records the source's own reads.
+// A step that reads shared variables and changes none may be a busy wait, whatever else it stores. Later passes drop
+// reads whose values are unused, and add reads to write part of a variable. So a Read statement records the reads that
+// the source has.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,14 +15,15 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// `next = (next + 1) % N` is a plain write in a ring of one place, where it can never change its variable.
+/// Returns true for `x % 1`, which does not count as a read. So `next = (next + 1) % N` with N = 1 is a plain write,
+/// not a busy wait.
 static bool isRemainderByOne(const Expr &e) {
   return e.op == Op::Remainder && !e.effects.has(Effects::Calls) && e.operand(1).constant && e.operand(1).number() == 1;
 }
 
 namespace {
 
-/// Computes the condition under which expressions read a shared variable. When in doubt, they do.
+/// Computes the condition under which expressions read a shared variable. If unsure, assumes that they do.
 class ReadCondition {
 public:
   explicit ReadCondition(bool areOwnVariablesStable) : areOwnVariablesStable(areOwnVariablesStable) {}
@@ -58,7 +60,7 @@ private:
     return bothOf(e.op == Op::And ? first : negation(first), second);
   }
 
-  /// Whether a condition can be computed in front of its statement.
+  /// Returns true if a condition can safely be evaluated before its statement.
   bool isKnownBefore(const Expr &condition) const {
     return condition.constant || (areOwnVariablesStable && !condition.mayFail &&
                                   !condition.effects.has(Effects::ReadsShared | Effects::Calls));

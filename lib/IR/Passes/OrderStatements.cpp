@@ -21,13 +21,13 @@ unsigned ownAccessesOf(const Stmt &s) {
   return s.isSynchronization() || s.usesQueue() || s.kind == Kind::Synchronized ? 1 : 0;
 }
 
-/// Whether a statement within a step looks at the shared place that it changes. There, `+=` on a container only writes.
+/// Returns true if a statement within a step reads the shared place that it changes. `+=` on a container does not.
 static bool readsItsTarget(const Stmt &s) {
   return s.usesQueue() || (is_contained({Kind::Update, Kind::Lock, Kind::Unlock, Kind::Synchronized}, s.kind) &&
                            s.target && isSharedPlace(*s.target));
 }
 
-/// Whether the statement is no more than a call, which can store its result by itself.
+/// Returns true if a statement is just a call, such as `f()` or `x = f()`, that can store its result directly.
 static bool isDirectCall(const Stmt &s) {
   if (s.kind != Kind::Evaluate && (s.kind != Kind::Assign || isSharedPlace(*s.target)))
     return false;
@@ -51,7 +51,7 @@ static StmtRef behind(const StmtRef &before, const StmtRef &own) {
 
 namespace {
 
-/// Orders one statement.
+/// Rewrites one statement so that its accesses and calls precede it as a prelude.
 class StatementOrder {
 public:
   explicit StatementOrder(const StatementContext &around) : around(around) {}
@@ -78,7 +78,7 @@ private:
       return choose(*s);
     case Kind::Switch:
       return dispatch(*s);
-    case Kind::Prelude: // A function can also run within the step that tests an `assume` as a whole.
+    case Kind::Prelude: // Within a step, as when an `assume` is retested atomically, this is a Block.
       return compound(around.isWithinStep ? Kind::Block : Kind::Prelude, s->range, orderAll(s->children));
     case Kind::Rounds:
       around.notesReads = s->notesReads;
@@ -110,7 +110,7 @@ private:
       return make(Stmt{.range = s->range,
                        .children = {bare, lower(assign(s->target, s->value(), s->range))},
                        .joinsBranch = s->joinsBranch});
-    // A loop within the step comes here again, and the variable must not keep its value from the round before.
+    // Within a step, reset the variable, so that it does not keep its value from an earlier loop iteration.
     return around.isWithinStep ? simple(Kind::Reset, s->range, s->target) : bare;
   }
 
@@ -118,7 +118,7 @@ private:
     return place ? mapIndices(place, [&](const ExprRef &index, DataType) { return prelude.next(index); }) : nullptr;
   }
 
-  /// Returns the old value, and replaces the place by the one that gets the new value.
+  /// Reads the target of an update. Returns the old value, and sets `place` to where the new value must be written.
   static ExprRef loadForUpdate(ExprRef &place, Prelude &prelude) {
     UpdatedPlace updated(place);
     ExprRef read = prelude.load(updated.source()), old = updated.valueIn(read);
@@ -157,7 +157,7 @@ private:
     ExprRef old = loads ? loadForUpdate(own.target, prelude) : nullptr;
     for (ExprRef &operand : drop_begin(own.operands, s.usesQueue() ? 1 : 0))
       operand = prelude.next(operand);
-    if (old && changesMember(s)) { // The write stores the container that was read, with its change.
+    if (old && changesMember(s)) { // Write back the container that was read, then change it.
       StmtRef restore = assign(own.target, converted(old, own.target->type), s.range);
       own.target = unwrapped(own.target);
       prelude.markAccess();
@@ -179,7 +179,8 @@ private:
     return behind(prelude.statement(), asOneStep(make(std::move(own))));
   }
 
-  /// Shared variables and the parts of sets are named only within atomic steps. Locks and queues get theirs later.
+  /// Wraps a statement in an Atomic if it uses shared variables or changes a container. Locks and queues are wrapped by
+  /// their own passes.
   StmtRef asOneStep(const StmtRef &s) const {
     bool computes = s->kind == Kind::Assign || s->kind == Kind::Return;
     bool needsStep = computes ? s->effects.has(Effects::ReadsShared) || ownAccessesOf(*s) != 0 : changesMember(*s);
@@ -196,8 +197,8 @@ private:
                      .takesStep = !condition->constant});
   }
 
-  /// In a condition with several accesses, the operators that can stop early become control. So `a && b` is two steps,
-  /// and keeps no value between them.
+  /// Lowers a condition to a test. If it has several accesses, `&&` and `||` become control flow. So `a && b` is two
+  /// steps, and saves no value between them.
   StmtRef test(const ExprRef &condition, StatementContext where) {
     const ExprRef &inner = condition->op == Op::Not ? condition->operands.front() : condition;
     if (where.isWithinStep || condition->constant || (inner->op != Op::And && inner->op != Op::Or) ||
@@ -260,7 +261,8 @@ private:
                                                                        : result;
   }
 
-  /// Each case is a branch whose first step tests the value. Within a step, the cases are tested in turn.
+  /// Lowers a `switch` to a Select with one branch per case, whose first step tests the value. Within a step, lowers it
+  /// to a chain of `if` statements.
   StmtRef dispatch(const Stmt &s) {
     Prelude prelude(s.range, s.operands, Use::Local, around, unreached);
     ExprRef kept = temporary("value", s.value()->type, s.value()->range);

@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// The count knows only the types of shared variables.
+/// Returns true if the thread analysis considers this outcome possible for every N. It does not track shared variables,
+/// so the test may use only those.
 static bool mayGiveAtEachSize(bool outcome, const Expr &test) {
   auto isShared = [](const VariableRef &variable) { return variable->storage == Storage::Shared; };
   return !dependsOnSymbols(test) && all_of(freeVariablesOf(test), isShared) && mayEvaluateTo(outcome, test);
@@ -21,14 +22,14 @@ static bool fitsAtEachSize(const ExprRef &value, const Variable &receiver) {
   DataType type = receiver.type;
   if (receiver.storage == Storage::Shared || !type.isScalar() || staysWithin(*value, type))
     return true;
-  // No proof covers N = 0.
+  // N is at least 1, since no proof covers N = 0.
   std::optional<int64_t> offset = offsetFrom(value, *sizeSymbol());
   return offset && offset <= type.parametricOffset() && type.low() <= *offset + 1;
 }
 
 static bool isAlwaysPassed(const Stmt &s, bool isInFunction);
 
-/// The count lets any argument of a `spawn` pass.
+/// Returns true if the thread analysis continues past all calls in an expression. It accepts any argument of a `spawn`.
 static bool hasPassableCalls(const ExprRef &e) {
   bool passes = true;
   auto check = [&](const Expr &call) {
@@ -46,7 +47,7 @@ static bool isPassableLoop(const Stmt &loop, bool isInFunction) {
   if (!isAlwaysPassed(loop.test(), isInFunction))
     return false;
   std::optional<CountedLoop> counted = asCountedLoop(loop, [](const Variable &) { return number(0); });
-  if (!counted) // A loop over an index has the type of its cursor, which has room for the value that ends it.
+  if (!counted) // A finite type marks a `for` over an index, whose cursor can hold the end value.
     return loop.type.isFinite() || mayGiveAtEachSize(false, *loop.test().value());
   ExprRef end = counted->ascends ? shifted(counted->high, 1) : shifted(counted->low, -1);
   return fitsAtEachSize(end, *counted->counter) && isAlwaysPassed(*counted->body, isInFunction);
@@ -69,7 +70,7 @@ static bool isAlwaysPassed(const Stmt &s, bool isInFunction) {
     return isPassableLoop(s, isInFunction);
   case Kind::Return:
     return isInFunction;
-  case Kind::Choose: // This is the choice of `any`, which the count does not look at.
+  case Kind::Choose: // The choice of the built-in `any`, which the thread analysis ignores.
     return isInFunction && s.child(0).kind == Kind::Return && isAlwaysPassed(s.child(0), isInFunction);
   default:
     return is_contained({Kind::Block,  Kind::Atomic,       Kind::Idle,    Kind::Unfair,   Kind::If,      Kind::Test,

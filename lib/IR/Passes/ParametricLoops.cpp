@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// What a statement adds to a variable, if it does nothing else.
+/// Returns c if a statement only adds the constant c to an int variable.
 static std::optional<int64_t> incrementOf(const Stmt &s) {
   if ((s.kind != Kind::Update && s.kind != Kind::Assign) || s.target->op != Op::Variable ||
       s.target->type != DataType())
@@ -14,7 +14,7 @@ static std::optional<int64_t> incrementOf(const Stmt &s) {
   return offsetFrom(s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : s.value(), *s.target->variable);
 }
 
-/// The last value of the counter that passes the test of its loop, or null.
+/// Returns the last value of the counter that passes the loop's test, or null if the test is not a simple comparison.
 static ExprRef lastCounted(const Expr &test, const Variable &counter, int64_t increment) {
   if (test.op < Op::Less || test.op > Op::GreaterEqual)
     return nullptr;
@@ -38,7 +38,7 @@ std::optional<CountedLoop> asCountedLoop(const Stmt &loop, function_ref<ExprRef(
   items.pop_back();
   StmtRef body = block(loop.range, items);
   ExprRef first = startOf(*counter), last = lastCounted(*loop.test().value(), *counter, increment);
-  // With `!=`, the counter must not start beyond its end at any size.
+  // A test with `!=` is accepted only if the counter cannot start beyond its end for any N.
   if (const Expr &test = *loop.test().value(); first && test.op == Op::NotEqual && increment > 0) {
     last = lastCounted(*binary(Op::Less, test.operands[0], test.operands[1]), *counter, increment);
     if (std::optional<DataType> all = last ? parametricRangeOf(first, last) : std::nullopt;
@@ -77,10 +77,11 @@ StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef
   return block(range, std::move(parts));
 }
 
-/// It is null if the ordinary loop is as good, or is needed.
+/// Builds a counted loop whose counter is the index itself. Returns null if the ordinary loop is as good or is
+/// required.
 static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWithinStep) {
   ExprRef whole = index.values.whole;
-  if (isParametricContainer(whole->type)) { // The loop goes through a copy of the set, unless that stays as it is.
+  if (isParametricContainer(whole->type)) { // Iterate over a copy of the set if the body may change it.
     bool stays = whole->op == Op::Variable && isWithinStep && !is_contained(changedBy(*body), whole->variable) &&
                  !reaches(*body, std::mem_fn(&Stmt::isSynchronization));
     ExprRef copy = stays ? whole : use(newHelper("_members", whole->type, range));
@@ -95,7 +96,8 @@ static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWi
     body = ifElse(range, index.filter, body, block(range));
   if (index.variable->type == DataType())
     return countingLoop(index.variable, *whole, body, range);
-  // The counter goes one beyond the range. A function that gets the index by reference would not see another one.
+  // The counter ends one beyond the range, so it must be a new int variable. Give up if a callee still names the old
+  // index, which it got by reference.
   auto counter = std::make_shared<Variable>(*index.variable);
   counter->type = DataType();
   StmtRef counted = substitute(body, {{index.variable.get(), use(counter)}});

@@ -13,8 +13,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Whether the model has it as a variable too, with the type that is written. Only the index of a `for` or a `choose`
-/// is local and has an initial value.
+/// Returns true if a variable stays a variable of its declared type for a concrete N, and never becomes a constant. A
+/// local with an initial value is the index of a `for` or a `choose`, which may be unrolled.
 static bool keepsItsType(const Variable &variable, const ParametricUnit &own) {
   if (variable.storage == Storage::Local || variable.storage == Storage::Temporary)
     return variable.isAssigned && !variable.initial;
@@ -28,7 +28,7 @@ bool hasSameBounds(const Expr &e, const ParametricUnit &own) {
   }));
 }
 
-/// Whether the bounds that an index has in the model allow all values of an open range.
+/// Returns true if, for each concrete N, the bounds of an index allow all values of a parametric range.
 static bool allowsAllOf(DataType range, const Expr &index, const ParametricUnit &own) {
   const Variable *root = rootOf(index);
   auto bound = own.indexRanges.find(root ? root->range.Start.getPointer() : nullptr);
@@ -94,7 +94,8 @@ public:
   }
 
 private:
-  /// A member can use its own channel. A single thread has a branch for that of each representative.
+  /// Lowers the use of a channel that is indexed by family members. A member may use only its own channel. A single
+  /// thread gets one branch for the channel of each of the two representative members.
   StmtRef onMemberChannel(const StmtRef &s, const MemberChannels &channels) {
     auto withIndex = [&](LabelId label) {
       Stmt copy = *s;

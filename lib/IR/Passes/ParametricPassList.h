@@ -15,7 +15,7 @@
 
 namespace tenon::ir {
 
-// Each has a file of its own, which says what it does.
+// Each pass is explained in its own source file.
 void checkParametricUses(const Unit &unit, ParametricContext &open, const ParametricUnit &own);
 void lowerParametricThreads(Unit &unit, ParametricContext &open, ParametricUnit &own);
 void lowerParametricSteps(Unit &unit, ParametricContext &open);
@@ -32,7 +32,7 @@ const Stmt *builtinOf(const Expr &e, Kind kind);
 // ParametricNames.cpp
 /// Fills ParametricUnit::indexRanges.
 void noteIndexRanges(const Unit &unit, ParametricUnit &own);
-/// Returns the parametric range over which the model unrolls a `choose`, if any.
+/// Returns the parametric range over which a `choose` is unrolled for a concrete N, if there is one.
 std::optional<DataType> parametricRangeOfChoice(const Stmt &choice);
 /// Returns true if a value has the same bounds with symbols as for every concrete N.
 bool hasSameBounds(const Expr &e, const ParametricUnit &own);

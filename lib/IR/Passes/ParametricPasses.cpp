@@ -79,7 +79,7 @@ ExprRef CallRewriter::expression(const ExprRef &e) {
   return make(std::move(call));
 }
 
-/// Whether anything in a checked unit may differ with the size or the position.
+/// Returns true if anything in a checked unit may depend on N or on the member's position.
 static bool variesWithSymbols(const Unit &unit, const ParametricUnit &own) {
   bool varies = !own.doubtful.empty();
   auto note = [&](const Stmt &s) {
@@ -94,7 +94,7 @@ static bool variesWithSymbols(const Unit &unit, const ParametricUnit &own) {
 
 bool runParametricPasses(Unit &unit, const PassContext &context, ParametricContext &open, ParametricUnit &own) {
   own.varies = variesWithSymbols(unit, own);
-  erase_if(unit.shared, std::mem_fn(&Variable::isCond)); // The layout adds those whose indices are tested.
+  erase_if(unit.shared, std::mem_fn(&Variable::isCond)); // The layout re-adds those whose indices are checked.
   for (const Pass &pass : allPasses()) {
     if (pass.stage == Stage::Threads) {
       checkParametricUses(unit, open, own);

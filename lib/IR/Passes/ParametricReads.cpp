@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// The call of a function that computes an expression in the steps that `bodyOf` makes of it.
+/// Moves an expression into a new function, whose body `bodyOf` builds, and returns the call.
 static ExprRef inOwnSteps(const ExprRef &e, function_ref<StmtRef(const ExprRef &)> bodyOf) {
   Function function{.name = "scan", .range = e->range, .result = e->type};
   std::vector<ExprRef> arguments;
@@ -77,20 +77,22 @@ public:
     if ((s->kind == Kind::Declare || s->kind == Kind::Assign) && !s->operands.empty() &&
         s->value()->op == Op::Aggregate && isParametricContainer(s->target->type))
       return simple(s->kind, s->range, s->target, paddedArray(*s->value(), storedType(*s->target).element()));
-    // Single reads can do all that a test of the whole can, if the first is not tied to what comes before.
+    // Drop the atomic retest of an Await with loops. The separate reads can simulate it, provided that an empty step
+    // separates them from the preceding code.
     if (s->kind == Kind::Await && s->children.size() > 1 && s->effects.has(Effects::Loops | Effects::Binds))
       return block(s->range, {atomic(s->range, {}), rewriteParts(withChildren(s, {s->children.front()}))});
     SaveAndRestore several(hasOtherAccesses, s->effects.accesses + ownAccessesOf(*s) > 1 || s->kind == Kind::Return);
     if (s->kind != Kind::Rounds)
       return rewriteParts(s);
-    // It may always start over, and so need not remember what it has read.
+    // Overapproximate by letting the loop retry at any time, so that it need not remember the values it read.
     Stmt rounds = *rewriteParts(s);
     rounds.notesReads = false;
     return make(std::move(rounds));
   }
 
 private:
-  /// An initializer such as `{true}` gives constants to the first elements. The others have no place in the source.
+  /// Converts an initializer such as `{true}`, which lists only the first elements, to a Tabulate. The remaining
+  /// elements are recognized by their missing source range.
   ExprRef paddedArray(const Expr &list, DataType type) {
     VariableRef at = newVariable("at", DataType(), Storage::Bound);
     ExprRef rest = list.operands.back(), element = rest;

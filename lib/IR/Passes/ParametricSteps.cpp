@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Whether the number of rounds seems to grow with the size. Lower refuses a loop that this overlooks.
+/// Returns true if a loop's iteration count appears to grow with N. Lower rejects any such loop that this test misses.
 static bool loopsOverThreads(const Stmt &s) {
   if (std::optional<CountedLoop> loop = loopWithOwnCounter(s))
     return !loop->low->bounds || !loop->high->bounds;
@@ -26,16 +26,16 @@ static bool loopsOverThreads(const Stmt &s) {
 
 namespace {
 
-/// Makes a step of each largest part that has no such loop.
+/// Splits an atomic step into several: each maximal part without a loop over the threads becomes one step.
 class StepSplitter final : public CallRewriter {
 public:
   StmtRef statement(const StmtRef &s) override {
     if (s->kind == Kind::Declare && s->operands.empty()) {
       const Variable &variable = *s->target->variable;
-      isGood &= variable.function.empty() || variable.initial; // Calls between steps would keep a value in it.
+      isGood &= variable.function.empty() || variable.initial; // As state, it would keep its value between calls.
       return simple(Kind::Declare, s->range, s->target, leastOf(variable.type));
     }
-    // A variable must outlast the piece that declares it.
+    // Do not make a declaration atomic, since its variable must outlive that step.
     bool declares = any_of(itemsOf(s), [](const StmtRef &item) { return item->kind == Kind::Declare; });
     if (s->kind == Kind::Test || s->kind == Kind::Case || declares || itemsOf(s).empty() ||
         reaches(*s, loopsOverThreads)) {

@@ -25,15 +25,15 @@ static ExprRef linkAt(const VariableRef &link, const ExprRef &position) {
 
 namespace {
 
-/// How the parent names the thread that a `spawn` starts.
+/// How the parent identifies the thread that one `spawn` starts.
 struct SpawnRound {
-  ExprRef position;                  ///< It is null outside of a loop.
+  ExprRef position; ///< The number of the loop iteration, from 0. Null outside a loop.
   int64_t firstHandle = 1;           ///< All members of a family have the same handle.
-  const Variable *handles = nullptr; ///< This open array keeps the handles of a family.
-  int64_t shift = 0;                 ///< The index of a handle is greater than the position by this.
+  const Variable *handles = nullptr; ///< The parametric array that stores the handles of a family.
+  int64_t shift = 0; ///< A handle's index in that array is its position plus this offset.
 };
 
-/// Finds the sites, in the order of the text.
+/// Finds the `spawn` sites of a unit, in source order.
 class SitePlanner {
 public:
   SitePlanner(const Unit &unit, ParametricContext &open) : open(open), isProvider(!unit.operations.empty()) {
@@ -97,7 +97,7 @@ private:
     SaveAndRestore range(positions, all);
     size_t first = sites.size();
     visit(*counted->body);
-    // The threads of two such sites would be numbered in turns.
+    // Two sites in one loop that start the same component would interleave their thread numbers, so neither is certain.
     for (SpawnSite &site : drop_begin(sites, first))
       site.isCertain &=
           count(map_range(drop_begin(sites, first), std::mem_fn(&SpawnSite::component)), site.component) == 1;
@@ -111,8 +111,8 @@ private:
     return link;
   }
 
-  /// The argument over the symbols, if the model has it as a constant. Beside an argument that acts, the count of
-  /// threads does not look at the counter.
+  /// Returns an argument as an expression over the symbols if it is constant for a concrete N, and otherwise null. If
+  /// any argument has side effects, the thread analysis treats the loop counter as unknown.
   ExprRef fixedArgument(ExprRef value, const Expr &call) const {
     if (loop && none_of(call.operands, [](const ExprRef &argument) { return argument->effects.has(Effects::Acts); }))
       value = substitute(value, {{loop->counter.get(), shifted(use(positionSymbol()), int64_t(loop->low->number()))}});
@@ -165,7 +165,7 @@ private:
 
   ParametricContext &open;
   bool isProvider, isCertain = true;
-  Bindings known; ///< What has last been assigned to a variable. Only constants and symbols are still the same.
+  Bindings known; ///< The last value assigned to each variable. Only its constants and symbols are still current.
   CountedLoop *loop = nullptr;
   std::optional<DataType> positions;
   int64_t nextHandle = 1;
@@ -233,7 +233,8 @@ private:
     return atomic(range, std::move(waits));
   }
 
-  /// If the handle comes from an open array, it has this index there.
+  /// Returns the step that waits for the thread with this handle. If the handle is stored in a parametric array,
+  /// `array` and `index` say where.
   StmtRef join(const ExprRef &handle, const Variable *array, const ExprRef &index, SMRange range) {
     joins = true;
     auto is = [&](int64_t wanted) {

@@ -18,7 +18,8 @@ static bool holdsHandles(DataType type) {
   return type.size() != 0 ? holdsHandles(type.element()) : any_of(type.parts(), holdsHandles);
 }
 
-/// Handles have other values than in the model, so they may only be copied and joined.
+/// Declines any use of a thread handle other than copying or joining it, since handles differ from those for a concrete
+/// N.
 static void checkUsesOfHandles(const Unit &unit, ParametricContext &open) {
   auto check = [&](const Expr &e) {
     if (!is_contained({Op::Element, Op::Call, Op::Let, Op::Then, Op::Conditional}, e.op) &&
@@ -28,7 +29,8 @@ static void checkUsesOfHandles(const Unit &unit, ParametricContext &open) {
   walk(unit, {.expression = check, .entersCalls = true});
 }
 
-/// A constant takes the width of the bits beside it after it is computed, and any other value before.
+/// Declines `<<` and `~` on bits that depend on symbols. A constant is converted to bits after such an operator, but a
+/// variable before it, so a symbol could give a different result.
 static void checkUsesOfBits(const Unit &unit, ParametricContext &open) {
   auto check = [&](const Expr &e) {
     if (e.type.is(DataType::Kind::Bits) && is_contained({Op::ShiftLeft, Op::Complement}, e.op) && dependsOnSymbols(e))
@@ -37,7 +39,7 @@ static void checkUsesOfBits(const Unit &unit, ParametricContext &open) {
   walk(unit, {.expression = check, .entersCalls = true});
 }
 
-/// Whether some code adds anything to the alphabet that others can notice.
+/// Returns true if the code adds labels to the alphabet that other components can observe.
 template <typename Code> static bool hasSeenLabels(const Code &code, const ParametricContext &open) {
   bool found = false;
   auto note = [&](const Stmt &s) {
@@ -47,8 +49,8 @@ template <typename Code> static bool hasSeenLabels(const Code &code, const Param
   return found;
 }
 
-/// The head of a `choose` belongs to its first step, and so sees what a partner stores in that step. Code that takes no
-/// step in the model may take one with the symbols, and so come between the two.
+/// Returns true if a `choose` reads shared variables in its head and may then synchronize. The head belongs to the
+/// first step, and so sees what the partner writes in that step. With symbols, an extra step could separate the two.
 static bool mayPartHeadFromPartner(const Stmt &choice, const ParametricContext &open) {
   auto isReadingHead = [](const Stmt &s) { return s.kind == Kind::Prelude && s.effects.has(Effects::ReadsShared); };
   auto followsPartner = [&](const Stmt &s) {
@@ -58,7 +60,8 @@ static bool mayPartHeadFromPartner(const Stmt &choice, const ParametricContext &
          reaches(choice, followsPartner);
 }
 
-/// The body of a `choose` counts for the alphabet with each value that the bounds of its domain allow.
+/// Checks that a `choose` with labels has the same alphabet as for a concrete N. Its body contributes labels for every
+/// value within the bounds of its domain.
 static void checkChoiceWithLabels(const Stmt &choice, ParametricContext &open, const ParametricUnit &own) {
   if (mayPartHeadFromPartner(choice, open))
     open.decline(choice.range,

@@ -16,7 +16,8 @@ namespace tenon::ir {
 
 namespace {
 
-/// As a rewriter, it expresses a value in the middle of a round by those before the loop.
+/// Symbolically executes one iteration of a loop. expression() rewrites a value within the iteration in terms of the
+/// values before the loop.
 class RoundRunner final : public Rewriter {
 public:
   RoundRunner(const CountedLoop &loop, SMRange range) : loop(loop), range(range), changed(changedBy(*loop.body)) {
@@ -53,7 +54,8 @@ public:
         stores;
     for (const auto &[variable, change] : changes) {
       ExprRef kept = temporary("after", variable->type, range), value = finalValueOf(change);
-      // The range of a sum or a flag is tested behind all waits, but a round may leave it before another one waits.
+      // The range of a sum or flag is checked only after all assumptions. So decline if one iteration could overflow it
+      // before a later one blocks.
       isGood &= change.before || passes->isConstantBool(true) || staysWithin(*value, variable->type);
       parts.push_back(assign(kept, value, range));
       stores.push_back(simple(Kind::Store, range, change.place, kept));
@@ -65,10 +67,10 @@ public:
 private:
   struct Change {
     ExprRef place;
-    ExprRef value;         ///< The element of this round, what it adds to a sum, or whether it sets a flag.
-    ExprRef before = {};   ///< The element before the loop.
-    int64_t offset = 0;    ///< The position of the element is greater than the counter by this.
-    ExprRef constant = {}; ///< What a flag is set to.
+    ExprRef value; ///< The iteration's new element, what it adds to a sum, or whether it sets a flag.
+    ExprRef before = {}; ///< The element's value before the loop. Null for a sum or a flag.
+    int64_t offset = 0; ///< The element's position is the counter plus this offset.
+    ExprRef constant = {}; ///< The constant that a flag is set to. Null for an element or a sum.
   };
 
   ExprRef over(Op binder, const ExprRef &body) const { return bindOver(binder, {span}, index, body, range); }
@@ -112,7 +114,8 @@ private:
       isGood &= staysWithin(*value, type);
   }
 
-  /// A loop that only looks for a round in which to leave, and then does the same in each.
+  /// Converts a search loop, such as `for (...) if (c) { found = true; break; }`, to an Exists. The exit code must not
+  /// depend on the counter. Returns null for any other loop.
   StmtRef search() {
     std::vector<StmtRef> items = itemsOf(loop.body);
     ExprRef condition = truth(true);
@@ -133,7 +136,7 @@ private:
   }
 
   void execute(const Stmt &s) {
-    constexpr size_t MaxStatements = 40; // The values share their parts, which some passes visit each time.
+    constexpr size_t MaxStatements = 40; // Values share subexpressions, which some passes visit once per use.
     isGood &= ++statements <= MaxStatements;
     if (!isGood)
       return;
@@ -155,7 +158,7 @@ private:
       return;
     case Kind::Declare:
       isGood &=
-          !isParametricContainer(s.target->type); // Its elements would count as those of one that outlasts the loop.
+          !isParametricContainer(s.target->type); // It would be mistaken for a container outside the loop.
       locals[s.target->variable.get()] = leastOf(s.target->variable->type);
       return s.operands.empty() ? void() : store(s.target, s.value());
     case Kind::Assign:
@@ -229,7 +232,7 @@ private:
       return;
     ExprRef more = choiceOf(isActive, valueOf(value->operands[1]), number(0));
     auto [entry, isNew] = changes.insert({place->variable.get(), {place, number(0)}});
-    // Only the last sum is tested against the range, so all rounds have to move it in one direction.
+    // Only the final sum is checked against the variable's range, so a bounded sum must be monotonic.
     isGood &= !entry->second.constant &&
               (place->variable->type == DataType() || (isNew && more->bounds && more->bounds->low >= 0));
     if (isGood)
@@ -262,10 +265,10 @@ private:
   SMRange range;
   std::vector<VariableRef> changed;
   VariableRef index = newVariable(loop.counter->name, DataType(), Storage::Bound);
-  Bindings locals; ///< The counter, and the variables that a round declares.
+  Bindings locals; ///< The values of the counter and of the variables declared in the body.
   MapVector<const Variable *, Change> changes;
   ExprRef span, isActive = truth(true), passes = truth(true);
-  ExprRef tests = truth(true); ///< It fails if the round does.
+  ExprRef tests = truth(true); ///< An expression that fails if the iteration does.
   size_t statements = 0;
   bool isGood = true;
 };

@@ -7,7 +7,7 @@
 
 namespace tenon::ir {
 
-// Each has a file of its own, which says what it does.
+// Each pass is explained in its own source file.
 bool lowerThreads(Unit &unit, const PassContext &context);
 bool lowerAssumptions(Unit &unit, const PassContext &context);
 bool inlineCalls(Unit &unit, const PassContext &context);
@@ -20,7 +20,7 @@ bool resolveLabels(Unit &unit, const PassContext &context);
 bool lowerRetryLoops(Unit &unit, const PassContext &context);
 bool shareScratch(Unit &unit, const PassContext &context);
 bool completeRestart(Unit &unit, const PassContext &context);
-/// The first part of lowerContainers().
+/// Splits quantifiers over a union of sorted sets into one for each operand. lowerContainers() runs this first.
 void divideQuantifiers(Unit &unit);
 bool lowerContainers(Unit &unit, const PassContext &context);
 bool layOut(Unit &unit, const PassContext &context);

@@ -62,11 +62,12 @@ StmtRef QueueCode::insert(const ExprRef &message, Fate fate) const {
 }
 
 StmtRef QueueCode::remove(uint32_t place) const {
-  // Single stores have constant positions, which suits saturation and the solver. They cost little for so many places.
+  // Shift a short queue slot by slot, since constant indices suit saturation and the solver. Shift a long one by a
+  // Copy.
   constexpr uint32_t FewPlaces = 32;
   std::vector<StmtRef> stores{grow(-1)};
   for (const ExprRef &row : drop_begin(fields)) {
-    // In an array of queues, a store to a whole row would go through the places of all of them.
+    // In an array of queues, a Copy would touch the slots of all queues, so it is not used there.
     if (queue.size() > FewPlaces && indicesOf(*row).empty()) {
       ExprRef later = binary(Op::Subtract, fields[0], number(place));
       stores.push_back(storeSafely(row, make({Op::Copy, row->type, {row, number(place), later, row, number(1)}})));

@@ -15,8 +15,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Adds to `parts` the failure at an index that is not declared, and returns the place with its indices computed. It
-/// fails as an array does, because a bound would excuse a value that only leaves the range of a variable.
+/// Adds to `parts` a check that the indices of a queue are declared, and returns the place with its indices evaluated.
+/// The check fails as an array access, because a `bound` would excuse a mere range error.
 static ExprRef withDeclaredIndices(const ExprRef &place, SMRange use, std::vector<StmtRef> &parts) {
   const DataType *declared = rootOf(*place)->indexTypes.data();
   std::vector<ExprRef> tests;
@@ -37,7 +37,7 @@ static ExprRef withDeclaredIndices(const ExprRef &place, SMRange use, std::vecto
   return computed;
 }
 
-/// The code for a queue, whose indices `parts` check and keep.
+/// Returns the QueueCode for a queue. Adds the statements that check and save its indices to `parts`.
 static QueueCode codeOfQueue(const ExprRef &place, SMRange use, std::vector<StmtRef> &parts) {
   const DataType *declared = rootOf(*place)->indexTypes.data();
   ExprRef queue = mapIndices(withDeclaredIndices(place, use, parts), [&](const ExprRef &index, DataType) {

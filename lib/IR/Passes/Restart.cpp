@@ -1,7 +1,8 @@
 //===- Restart.cpp - The values after a restart ---------------------------===//
 //
-// A variable that is not durable gets its initial value again. Without one, it gets any value if it is the component's
-// own, and otherwise the value nearest to zero. Its parts with variants are `{}` in either case, as at the start.
+// A restart gives each variable that is not durable its initial value again. Without an initializer, an own variable
+// gets any value, and a local the value nearest to zero. Parts with variants, such as lists, become `{}` in either
+// case, as at the start.
 //
 // This pass comes late because earlier passes add variables.
 //

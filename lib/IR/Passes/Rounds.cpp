@@ -25,10 +25,11 @@ public:
   }
 
   std::vector<StmtRef> resets;
-  std::vector<StmtRef> repeats; ///< Each is possible if its reading was done, and gives another value now.
+  /// One step per reading, enabled if that reading was made and would now give another value.
+  std::vector<StmtRef> repeats;
 
 private:
-  /// A new variable that lasts for one round, and gets this value in one of the `stores`.
+  /// Returns a new scratch variable that lives for one attempt, and adds the assignment of `value` to `stores`.
   ExprRef remember(const ExprRef &value, DataType type, std::vector<StmtRef> &stores) {
     ExprRef place = scratch(type, range);
     resets.push_back(simple(Kind::Reset, range, place));

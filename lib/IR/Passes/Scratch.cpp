@@ -19,7 +19,7 @@ namespace tenon::ir {
 
 namespace {
 
-/// Numbers the statements in the order of the text.
+/// Computes the lifetimes of scratch variables. Statements are numbered in preorder.
 struct ScratchLifetimes {
   void visit(const Stmt &s) {
     size_t own = path.emplace_back(ends.size());
@@ -37,9 +37,9 @@ struct ScratchLifetimes {
     path.pop_back();
   }
 
-  MapVector<const Variable *, size_t> homes; ///< The statement that each lives in.
-  std::vector<size_t> ends;                  ///< For each statement, the first one behind it.
-  std::vector<size_t> path;                  ///< The statements around the one at work.
+  MapVector<const Variable *, size_t> homes; ///< For each variable, the smallest statement with all its uses.
+  std::vector<size_t> ends; ///< For each statement, the number after its last descendant.
+  std::vector<size_t> path; ///< The current statement and its ancestors.
 };
 
 } // namespace

@@ -17,14 +17,14 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// A container has no room for what does not fit, so only ranges outside of containers count.
+/// Returns true if a type has a range outside any container. A container cannot hold an out-of-range value.
 static bool hasStretchableRange(DataType type) {
   type = type.innermost();
   return type.is(DataType::Kind::Range) ||
          (type.is(DataType::Kind::Record) && any_of(type.parts(), hasStretchableRange));
 }
 
-/// The value of a place, with a mark on each number that has a range.
+/// Returns the value of a place, with each scalar of a range type marked as stretched.
 static ExprRef stretchedParts(const ExprRef &place) {
   DataType type = storedType(*place);
   if (!hasStretchableRange(type))
@@ -39,7 +39,7 @@ static ExprRef stretchedParts(const ExprRef &place) {
   return make({Op::Aggregate, type, std::move(parts), place->range});
 }
 
-/// A domain that has to have finitely many values fails if a limit is beyond what the types give it.
+/// Returns a domain with finite bounds again: a stretched limit now fails if it is outside its declared range.
 static ExprRef confined(const ExprRef &domain) {
   std::vector<ExprRef> limits = domain->operands;
   for (ExprRef &limit : limits)
@@ -49,7 +49,7 @@ static ExprRef confined(const ExprRef &domain) {
   return withOperands(domain, std::move(limits));
 }
 
-/// Whether code has an action, a communication or a call of an operation. The name of a `step` is none of these.
+/// Returns true if the code has an action, a communication or a call of an operation. A named `step` does not count.
 static bool usesLabels(const Stmt &code) {
   bool found = false;
   walk(code, {[&](const Stmt &s) { found |= s.name && (s.kind != Kind::Action || !s.name->signature); },
@@ -77,7 +77,7 @@ public:
     if (!isRead || (e->constant && !e->function))
       return e;
     ExprRef result = rewriteParts(e);
-    // The type of a set is settled, and a quantifier with effects is copied for each value.
+    // These binders need a finite domain: a Collect has a fixed set type, and a quantifier with effects is unrolled.
     if (isBinder(e->op) && (e->op == Op::Collect || !e->operand(1).effects.isPure()))
       return withOperands(result, {confined(result->operands[0]), result->operands[1]});
     if (e->op != Op::Call)
@@ -105,7 +105,7 @@ public:
     if (!isWithinStep || !stretches(*result))
       return result;
     stretched.insert(rootOf(*s->target));
-    // The plan of the threads follows these variables, and has to know that the step goes on.
+    // Mark the stored value too, so that the thread analysis does not treat an out-of-range store as a failure.
     return result->kind == Kind::Assign && stretchesOwnNumber(*result)
                ? withValue(*result, make({Op::ToInt, {}, {result->value()}, result->value()->range}))
                : result;
@@ -114,7 +114,7 @@ public:
 private:
   using Variables = std::set<const Variable *>;
 
-  /// A name comes before the target of its statement, and its indices are read.
+  /// Rewrites the indices of a name as reads. The name is visited before the target, while `isAtTarget` is already set.
   NameRef name(const NameRef &written) override {
     SaveAndRestore reads(isAtTarget, false);
     return Rewriter::name(written);
@@ -134,7 +134,7 @@ private:
            s.value()->type == DataType();
   }
 
-  /// Takes all stores into account that may stretch a variable, also by copying one that has been stretched.
+  /// Adds to `stretched` every variable that the code may stretch, directly or by copying, iterating to a fixpoint.
   void noteStores(const Stmt &code) {
     auto isStretched = [&](const Variable &variable) { return stretched.contains(&variable); };
     auto note = [&](const Stmt &s) {
@@ -160,9 +160,9 @@ private:
   }
 
   function_ref<bool(const Variable &)> mayStretch;
-  Variables stretched;     ///< In the step at work, so far.
-  bool isAtTarget = false; ///< The next expression is what a statement changes.
-  bool hasLabels = false;  ///< The step at work has some, so its choices need finite types.
+  Variables stretched; ///< The variables stretched so far in the current step.
+  bool isAtTarget = false; ///< True if the next expression visited is a statement's target.
+  bool hasLabels = false; ///< True if the current step has labels, so its choices need finite domains.
   std::map<std::tuple<FunctionRef, bool, bool, Variables>, FunctionRef> functions;
 };
 

@@ -48,7 +48,7 @@ bool mayEvaluateTo(bool outcome, const Expr &e) {
          (a->low <= b->high && b->low <= a->high && wants({Op::Equal, Op::LessEqual, Op::GreaterEqual}));
 }
 
-/// Looks through some code and all that it calls, and also notes the variables that it changes.
+/// Returns the first `spawn` in the code or its callees, or null. Also adds the variables that they write to `changed`.
 static const Stmt *firstSpawnIn(const Stmt &code, DenseSet<const Variable *> &changed) {
   const Stmt *found = nullptr;
   auto note = [&](const Stmt &s) {
@@ -62,7 +62,7 @@ static const Stmt *firstSpawnIn(const Stmt &code, DenseSet<const Variable *> &ch
 
 namespace {
 
-/// What earlier runs have learned.
+/// The precision that earlier attempts of the analysis have given up.
 struct Coarsening {
   DenseSet<const Variable *> untracked;
   std::set<std::pair<const char *, size_t>> passed; ///< The arguments that are not fixed, by site and position.
@@ -94,7 +94,7 @@ public:
 private:
   using Bounds = std::pair<DynamicAPInt, DynamicAPInt>;
   using Values = std::map<const Variable *, Bounds>;
-  /// A site with fixed arguments, or a site with any.
+  /// A `spawn` site with its fixed arguments, or with nullopt to count all threads of the site.
   using Start = std::pair<const char *, std::optional<std::vector<DynamicAPInt>>>;
   using Counts = std::map<Start, size_t>;
   using Ways = MapVector<Values, Counts, std::map<Values, unsigned>, std::vector<std::pair<Values, Counts>>>;
@@ -112,7 +112,8 @@ private:
     return ways;
   }
 
-  /// Returns the ways that are new, or have more starts than before.
+  /// Merges the abstract states of `more` into `all`. Returns those that are new, or whose counts of threads have
+  /// grown.
   Ways add(Ways &all, const Ways &more) {
     constexpr size_t MaxWays = 2048;
     Ways fresh;
@@ -145,7 +146,8 @@ private:
     status = Status::Coarsened;
   }
 
-  /// The expression with the bounds that the values give it. A call that acts may have changed those.
+  /// Substitutes the known intervals into an expression, to tighten its bounds. An expression with side effects is
+  /// unchanged, since it may invalidate them.
   static ExprRef narrowed(const ExprRef &e, const Values &values) {
     Bindings known;
     walk(*e, {.expression = [&](const Expr &part) {
@@ -160,8 +162,8 @@ private:
     return substitute(e, known);
   }
 
-  /// Returns false if the value cannot fit. Without a value, the variable can have any. One that `isStretched` has to
-  /// fit only at the end of its step.
+  /// Records the interval of an assigned value, and returns false if it cannot fit the variable. A null value means any
+  /// value. If `isStretched`, the value has to fit only at the end of the step.
   bool store(Values &values, const Variable &variable, const ExprRef &value, bool isStretched = false) const {
     values.erase(&variable);
     DataType type = variable.type;
@@ -176,7 +178,7 @@ private:
     return low <= high;
   }
 
-  /// Ends a step. Returns false if a variable cannot be back within its range.
+  /// Clamps all intervals to their variables' ranges at the end of a step. Returns false if one becomes empty.
   static bool fitRanges(Values &values) {
     for (auto &[variable, bounds] : values) {
       if (DataType type = variable->type; type.isFinite())
@@ -187,7 +189,7 @@ private:
     return true;
   }
 
-  /// Changes each way, and drops those for which `change` returns false.
+  /// Applies `change` to each abstract state, and drops those for which it returns false.
   static Ways changed(const Ways &ways, function_ref<bool(Values &)> change) {
     Ways after;
     for (const auto &[before, counts] : ways)
@@ -200,7 +202,7 @@ private:
     return changed(ways, [&](Values &values) { return mayEvaluateTo(outcome, *narrowed(condition, values)); });
   }
 
-  /// Runs the calls within an expression.
+  /// Interprets the calls within an expression.
   Ways run(const Expr &e, Ways ways) {
     if (!e.effects.has(Effects::Acts))
       return ways;
@@ -215,7 +217,7 @@ private:
     return e.function ? call(e, ways) : ways;
   }
 
-  /// Runs an expression any number of times, up to the `limit` if there is one.
+  /// Interprets an expression zero or more times, up to `limit` if there is one.
   Ways repeated(const Expr &e, const std::optional<DynamicAPInt> &limit, Ways ways) {
     Ways fresh = ways;
     for (int64_t round = 0; !fresh.empty() && (!limit || *limit > round); ++round)
@@ -284,7 +286,7 @@ private:
     });
   }
 
-  /// The position of a `for` over an index never goes back, even where it skips to the next member of a set.
+  /// Like store(), for the cursor of a `for` over an index. Keeps the lower bound, since a cursor never moves back.
   bool advance(Values &values, const Variable &cursor, const ExprRef &value) const {
     DynamicAPInt least = values.at(&cursor).first;
     bool fits = store(values, cursor, value);
@@ -358,7 +360,7 @@ private:
           .note(parameter.range, "a parameter with a type, as in `int id`, can get any value");
   }
 
-  /// Gives up the arguments in which the threads of a site differ, if no way starts all of them.
+  /// Stops treating an argument as fixed if it differs between a site's threads, unless one path starts all of them.
   void passDifferences(const Stmt &spawn) {
     SMLoc site = spawn.target->range.Start;
     auto own = make_filter_range(threads, [&](const Thread &thread) { return thread.site.Start == site; });

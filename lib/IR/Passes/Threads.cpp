@@ -24,7 +24,8 @@ static VariableRef newLink(const Twine &name, DataType type, Storage storage, SM
   return link;
 }
 
-/// No run counts beyond the type. The test shows that to the engines, for which the step then cannot fail.
+/// Returns a saturating increment. The counter never overflows anyway, but this shows engines that the step cannot
+/// fail.
 static StmtRef countUp(const VariableRef &counter, SMRange range) {
   ExprRef old = use(counter), hasRoom = binary(Op::Less, old, number(counter->type.high()));
   return simple(Kind::Store, range, old, choiceOf(hasRoom, binary(Op::Add, old, number(1)), old));
@@ -86,7 +87,7 @@ public:
   }
 
 private:
-  /// Threads that are alike take turns by a counter.
+  /// A thread's rank among those with the same site and fixed arguments. The shared `counter` says which starts next.
   struct Turn {
     VariableRef counter;
     int64_t number = 0;
@@ -102,7 +103,7 @@ private:
   }
 
   static StmtRef oneOf(SMRange range, std::vector<StmtRef> steps) {
-    if (steps.empty()) // No run gets here.
+    if (steps.empty()) // The `spawn` is unreachable.
       return atomic(range, {assume(truth(false, range))});
     return steps.size() == 1 ? steps.front() : compound(Kind::Select, range, std::move(steps));
   }
@@ -142,8 +143,8 @@ private:
 
   MutableArrayRef<Thread> threads;
   std::vector<Turn> turns;
-  VariableRef started, ended;                   ///< They are null without `joinAll()`.
-  std::map<FunctionRef, FunctionRef> functions; ///< Before and after.
+  VariableRef started, ended; ///< The counters for `joinAll()`, or null if it is not used.
+  std::map<FunctionRef, FunctionRef> functions; ///< Maps each function to its lowered form.
 };
 
 } // namespace

@@ -23,7 +23,7 @@ bool isMemberAt(const Expr &e, const Variable &position) {
   return e.op == Op::Element && e.operand(1).op == Op::Variable && e.operand(1).variable.get() == &position;
 }
 
-/// Appends the sets that a union is made of. It is false if the members of one have another type.
+/// Appends the operands of a nested union to `operands`. Returns false unless all are sorted sets of `member`.
 bool addOperands(const ExprRef &set, DataType member, SmallVectorImpl<ExprRef> &operands) {
   if (!set->type.isSortedSet() || set->type.element() != member)
     return false;
@@ -33,7 +33,7 @@ bool addOperands(const ExprRef &set, DataType member, SmallVectorImpl<ExprRef> &
   return true;
 }
 
-/// Puts another member in the place of the one at a position.
+/// Replaces each element access at the index `position` by another expression.
 class MemberExchange final : public Rewriter {
 public:
   MemberExchange(const Variable &old, ExprRef other) : position(old), member(std::move(other)) {}
@@ -64,7 +64,7 @@ public:
   }
 
 private:
-  /// The quantifier over one operand, with what `finish` makes of the condition.
+  /// Returns a quantifier like `whole` over one operand of the union, with `finish` applied to its condition.
   static ExprRef over(const ExprRef &set, Op binder, const Expr &whole, function_ref<ExprRef(const ExprRef &)> finish) {
     ExprRef span = binary(Op::Span, number(0), binary(Op::Subtract, sizeOf(set), number(1)));
     std::shared_ptr<Variable> position = newVariable({}, memberType(*span), Storage::Bound);
@@ -76,7 +76,7 @@ private:
 
   static ExprRef divided(const ExprRef &e) {
     ExprRef set;
-    bool hasAccesses = false; // The search for races has to know at which member a quantifier stops.
+    bool hasAccesses = false; // Race detection needs to know at which member a quantifier stops.
     walk(e->operand(1), {.expression = [&](const Expr &part) {
            hasAccesses |= part.op == Op::Touch;
            if (isMemberAt(part, *e->variable))

@@ -4,9 +4,9 @@
 // domain depends on the state and it would have many copies. The `order` pass then turns it into a loop. But a solver
 // needs the copies where it would otherwise have to multiply or divide an unbounded number by a variable.
 //
-// A `choose` of one step stays a loop, unless it has a short, fixed range. One with labels or further steps is unrolled
-// if it has few values, because reductions work better with constants, or if the steps or the alphabet depend on its
-// variable being constant. Otherwise it keeps its value in a scratch variable.
+// A `choose` of one step stays a loop, unless it has a short, fixed range. A `choose` with labels or further steps is
+// unrolled if it has few values, because reductions work better with constants. It is also unrolled if its steps or its
+// alphabet depend on the variable being constant. Otherwise it keeps its value in a scratch variable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -36,7 +36,7 @@ static bool isOneStep(const Stmt &s) {
   case Kind::Unfair:
   case Kind::Choose:
     return s.children.size() == 1 && isOneStep(s.child(0));
-  case Kind::Confined: // It comes from withHead().
+  case Kind::Confined: // Created by withHead(), so the body is the last child.
     return isOneStep(*s.child(0).children.back());
   case Kind::Select:
     return all_of(make_pointee_range(s.children), isOneStep);
@@ -45,7 +45,7 @@ static bool isOneStep(const Stmt &s) {
   }
 }
 
-/// Whether a function in an expression has a loop that does not simply count. Only constants may show that it ends.
+/// Returns true if an expression calls a function with a loop other than a counted one. Bounding it may need constants.
 static bool hasUncountedLoop(const Expr &e) {
   DenseSet<const Stmt *> counted;
   bool isFound = false;
@@ -57,7 +57,7 @@ static bool hasUncountedLoop(const Expr &e) {
   return isFound;
 }
 
-/// Whether an expression combines a number without bounds and another variable one in a way that is not linear.
+/// Returns true if an expression applies a nonlinear operator such as `*` to two non-constants, one of them unbounded.
 static bool hasNonlinearArithmetic(const Expr &whole) {
   auto isUnbounded = [](const ExprRef &e) {
     return !e->bounds && (e->type.is(DataType::Kind::Int) || e->type.is(DataType::Kind::Real));
@@ -71,8 +71,8 @@ static bool hasNonlinearArithmetic(const Expr &whole) {
   return isFound;
 }
 
-/// Whether the state may decide that an expression has no access. One step can then pass through many copies of it, and
-/// their ways multiply.
+/// Returns true if, depending on the state, an expression may have no access. One step can then run through many
+/// unrolled copies of it, and the number of paths multiplies.
 static bool maySkipAccesses(const Expr &whole) {
   auto isTestWithinStep = [](const Expr &test) {
     return test.effects.accesses == 0 &&
@@ -89,7 +89,7 @@ static bool maySkipAccesses(const Expr &whole) {
 
 namespace {
 
-/// How the body of a `choose` uses its variable, and those that depend on it.
+/// Analyzes how the body of a `choose` uses the chosen variable, and the variables that depend on it.
 class ChosenUses {
 public:
   explicit ChosenUses(const Stmt &choice) : chosen(choice.target->variable.get()), dependent{chosen} {
@@ -97,8 +97,8 @@ public:
   }
 
   bool isInLabel = false;
-  bool decidesAlphabet = false;    ///< Each value has a label of its own, or its bounds would allow other labels.
-  bool affectsEnabledness = false; ///< A test would take no step, or a loop have a bound, if it were a constant.
+  bool decidesAlphabet = false; ///< True if each value has its own label, or the variable's bounds would add labels.
+  bool affectsEnabledness = false; ///< True if a constant value could remove a test's step, or bound a loop.
 
 private:
   bool depends(const ExprRef &e) const {
@@ -148,7 +148,7 @@ public:
       return folded(e);
     if (needsStatements(e->instance(), isWithinStep))
       return withSteps(e);
-    // Constants give a label exact bounds, and a loop in a function its bound.
+    // Unroll in a label, which then gets exact bounds, and around a function's loop, which may need a constant bound.
     constexpr int64_t CheapCopies = 1024;
     bool boundsLoops = e->instance().effects.has(Effects::Loops) && !e->variable->isAnyPosition &&
                        (!isLargeAndVariable(*e) || hasUncountedLoop(e->instance()));
@@ -169,7 +169,7 @@ public:
     ChosenUses uses(*s);
     bool needsCopies = uses.decidesAlphabet || (!isSingle && uses.affectsEnabledness);
     const Variable &bound = *s->target->variable;
-    // A position only fetches a member, so its copies would all go on in the same way.
+    // Never unroll over positions. A position only selects a member, so the copies would gain nothing.
     if (!bound.isAnyPosition && isAtMost(domain, needsCopies                   ? MaxCopies
                                                  : uses.isInLabel || !isSingle ? FewCopies
                                                  : isFixed                     ? ShortRange
@@ -186,7 +186,7 @@ public:
 private:
   static constexpr int64_t MaxCopies = 65536, ShortRange = 8;
 
-  /// Whether a binder is a `first` over the members of a variable `set<T>`. Its domain is all positions of that set.
+  /// Returns true for a `first` over the members of a non-constant `set<T>`, whose domain is all positions of that set.
   static bool isFirstAmongFlags(const Expr &binder) {
     bool testsFlag = false;
     if (binder.op == Op::First)
@@ -197,7 +197,8 @@ private:
     return testsFlag;
   }
 
-  /// Whether the state decides which values a binder takes, and so many copies of each would be more than a few.
+  /// Returns true if a binder's domain depends on the state, and unrolling it with `copiesOfEach` copies per value
+  /// would make more than a few.
   static bool isLargeAndVariable(const Expr &binder, int64_t copiesOfEach = 1) {
     const Expr &domain = binder.domain();
     std::optional<DynamicAPInt> count = capacityOf(domain);
@@ -205,8 +206,9 @@ private:
            ((!isFixed(domain) && !domain.constant) || isFirstAmongFlags(binder));
   }
 
-  /// The labels and loops of a call may need the constant that a copy has for its value. A copy for a position in a
-  /// list has none. An `assume` that starts over needs copies, because it remembers what each has read.
+  /// Returns true if a binder with steps may become a loop instead of being unrolled. The labels and loops of a call
+  /// may need a constant index, but unrolling over list positions would not give them one. A retrying `assume` needs
+  /// the copies, because it remembers what each has read.
   bool canBeLoopOfStatements(const Expr &binder) const {
     if (context.unrollsStepQuantifiers || isInLabel || isInRounds)
       return false;
@@ -214,7 +216,7 @@ private:
     return binder.variable->isAnyPosition || (body.isPure() && !body.has(Effects::HasSteps));
   }
 
-  /// The most values of a quantifier within an expression, among those whose values take steps. It is at least 1.
+  /// Returns the largest domain size among the quantifiers in an expression whose instances take steps, or at least 1.
   int64_t mostValuesWithin(const Expr &whole) const {
     int64_t most = 1;
     walk(whole, {.expression = [&](const Expr &e) {
@@ -228,17 +230,18 @@ private:
     return int64_t(std::min(capacityOf(binder.domain()).value_or(DynamicAPInt(1)), DynamicAPInt(MaxCopies)));
   }
 
-  /// Whether the constants of its copies may be all that lets a solver follow a binder, and the copies are affordable.
+  /// Returns true if unrolling a binder may make its arithmetic linear for the solver, and the copies are affordable.
   bool needsCopiesForSolver(const Expr &binder) const {
-    // Their time grows with the third power of their number, and is lost if the data turns out to be finite.
+    // The cost of the copies is cubic in their number, and is wasted if the data turns out to be finite.
     constexpr int64_t FewCopies = 32;
     return !binder.variable->isAnyPosition && hasNonlinearArithmetic(binder.instance()) &&
            outerValues * valuesOf(binder) * mostValuesWithin(binder.instance()) <= FewCopies &&
            !maySkipAccesses(binder.instance());
   }
 
-  /// One step can pass through all copies of nested quantifiers, and their ways multiply. So they count together,
-  /// unless each copy has a constant for its value, which decides tests and helps the provers.
+  /// Unrolls a binder whose instances take steps, or prepares it to become a loop. The copies of nested quantifiers
+  /// over positions are counted together, since their paths multiply within a step. Other copies are counted
+  /// separately, because their constant values decide tests and help the provers.
   ExprRef withSteps(const ExprRef &binder) {
     int64_t copiesOfEach = binder->variable->isAnyPosition ? outerValues * mostValuesWithin(binder->instance()) : 1;
     bool isLoop =
@@ -252,7 +255,7 @@ private:
     return Rewriter::name(written);
   }
 
-  /// Whether the copies for a domain, with those around them, are at most so many.
+  /// Returns true if unrolling a domain gives at most `most` copies, counting those of the enclosing binders.
   bool isAtMost(const Expr &domain, int64_t most) const {
     std::optional<DynamicAPInt> count = capacityOf(domain);
     return count && *count * copies <= most;
@@ -282,7 +285,8 @@ private:
                          ? withOperands(written, {keep(written->operands[0]), keep(written->operands[1])})
                          : keep(written);
     std::vector<ExprRef> instances = instancesOf(*e, domain);
-    // A step passes over the values that the domain lacks. In a balanced tree, the ways for that would multiply.
+    // Join the instances as a chain. A step skips the values that the domain lacks, and in a balanced tree those paths
+    // would multiply.
     constexpr size_t LongestChain = 256;
     if (e->op <= Op::Exists && !kept.empty() && !isWithinStep && instances.size() <= LongestChain)
       for (; instances.size() > 2; instances.pop_back())
@@ -294,7 +298,7 @@ private:
     return placed(whole, e->range);
   }
 
-  /// The conditions belong to the numbers from `least` on.
+  /// Returns the first number whose condition holds, where `conditions[i]` belongs to the number `least + i`.
   static ExprRef firstAmong(ArrayRef<ExprRef> conditions, const DynamicAPInt &least) {
     ExprRef first = neutralOf(Op::First);
     for (int64_t i = std::ssize(conditions); i-- > 0;)
@@ -317,7 +321,7 @@ private:
     return instances;
   }
 
-  /// The test whether the domain of a `choose` has a value. It is null if that is sure.
+  /// Returns the statement that assumes that the domain of a `choose` contains `value`, or null if it always does.
   StmtRef testOf(const Stmt &choice, const ExprRef &value) {
     ExprRef counts = isInDomain(value, choice.value());
     if (counts->isConstantBool(true))
@@ -346,8 +350,8 @@ private:
   }
 
   const PassContext &context;
-  int64_t copies = 1;      ///< Of the code at work.
-  int64_t outerValues = 1; ///< Of the quantifiers around it whose values take steps.
+  int64_t copies = 1; ///< The number of unrolled copies of the current code.
+  int64_t outerValues = 1; ///< The product of the domain sizes of the enclosing quantifiers with steps.
   bool isInLabel = false, isInRounds = false;
 };
 

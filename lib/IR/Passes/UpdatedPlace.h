@@ -7,16 +7,16 @@
 
 namespace tenon::ir {
 
-/// A place that is read now and written later, and whose variable can change in between. The write still goes to the
-/// element that `last` denoted at the read, and an option gets its value even if it has become `none`.
+/// The target of an update whose variable can change between the read and the write. The write to `list.last` still
+/// goes to the element that was read. An option gets the new value even if it has become `none`.
 class UpdatedPlace {
 public:
   explicit UpdatedPlace(const ExprRef &written);
 
   /// Returns what must be read: the outermost list whose `last` the place names, or else the place itself.
   const ExprRef &source() const { return outermost; }
-  /// These two take the value that source() had. valueIn() returns the old value of the place, with an option
-  /// unwrapped.
+  /// Given the value that was read from source(), these return the old value of the place (with an option unwrapped)
+  /// and the place to write.
   ExprRef valueIn(const ExprRef &read) const { return within(place, read); }
   ExprRef targetAfter(const ExprRef &read) const;
 

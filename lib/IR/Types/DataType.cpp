@@ -24,20 +24,20 @@ struct DataType::Node {
   QueueTraits traits = {};
   std::vector<std::string> members = {};
   std::vector<DataType> fields = {};
-  std::optional<DataType> index = {}; ///< Unless it is the positions from 0.
+  std::optional<DataType> index = {}; ///< An array's index type, unless that is `0..size-1`.
   std::vector<DataType> alternatives = {};
   std::vector<std::vector<uint32_t>> fieldsByTag = {};
   std::vector<DynamicAPInt> numbers = {};
   std::optional<int64_t> parametricOffset = {};
 
-  // These follow from the others.
+  // The remaining members are computed from those above.
   size_t number = 0;
   uint64_t scalarCount = 1;
   std::vector<Column> columns = {};
   bool isOpen = false;
 };
 
-/// The size() of an array or a set over an open range. No pass writes out a column of this length.
+/// The placeholder size() of an array or a set over a parametric range. It is too large for any pass to unroll.
 static constexpr uint32_t ParametricPlaces = 67;
 
 static DataType::Node parametricArrayNode(DataType element, DataType index, uint32_t size) {
@@ -128,7 +128,7 @@ DataType DataType::numbered(std::vector<DynamicAPInt> numbers) {
       {.kind = Kind::Range, .name = all.name(), .low = all.low(), .high = all.high(), .numbers = std::move(numbers)});
 }
 
-/// Its high() is its value nearest to zero. The least size of a system is so large that the range has that value.
+/// The range's high() is its value nearest to zero. ParametricContext::admit() makes N large enough to include it.
 DataType DataType::parametricRange(int64_t low, int64_t offset) {
   std::string name =
       std::to_string(low) + "..N" + (offset > 0 ? "+" : "") + (offset == 0 ? "" : std::to_string(offset));
@@ -421,7 +421,7 @@ static void distributeScalars(DataType type, MutableArrayRef<std::vector<uint32_
   uint32_t count = type.partCount(), first = next;
   if (count == 0)
     return;
-  // The other elements repeat the pattern of the first.
+  // All elements have the same layout, so shift the positions of the first one.
   distributeScalars(type.part(0), columns, next);
   uint32_t stride = next - first;
   for (auto [column, positions] : zip_first(type.part(0).columns(), columns)) {

@@ -13,7 +13,7 @@ static ScalarBounds scalarBetween(uint64_t scalar, int64_t low, int64_t high) {
   return {scalar, DynamicAPInt(low), DynamicAPInt(high)};
 }
 
-/// Adds the gaps of a part that begins at the scalar `first`, and that exists where `around` holds.
+/// Adds to `all` the gaps of a part that starts at the scalar `first`. The part is in use only where `around` holds.
 static void addGaps(DataType type, uint64_t first, const Gap &around, std::vector<Gap> &all) {
   if (!type.hasGaps())
     return;

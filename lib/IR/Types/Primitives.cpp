@@ -32,7 +32,7 @@ bool isRendezvous(const MessageType *message) {
          isRendezvous(message->parameters.front());
 }
 
-/// The primitive in which a column lies, with the number of steps that lead to it.
+/// Returns the primitive that contains a column, if any, and the length of the path to it.
 static std::optional<std::pair<DataType, size_t>> findPrimitive(const ColumnPath &column) {
   DataType type = column.type;
   for (auto [count, step] : enumerate(column.steps)) {

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A fraction as a decimal number, or as a division where it has no end.
+/// Formats a fraction as a decimal number, or as a division such as `1.0/3` if that needs too many digits.
 static std::string textOfReal(const Rational &value) {
   constexpr int MaxDigits = 40;
   std::string sign = value.numerator < 0 ? "-" : "", digits;

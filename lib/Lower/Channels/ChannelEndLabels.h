@@ -7,6 +7,7 @@
 
 namespace tenon {
 
+/// The role in which a component uses a channel.
 enum class ChannelMark : char {
   Write = '!',
   Read = '?',
@@ -14,15 +15,15 @@ enum class ChannelMark : char {
   Others = '*', ///< A read that fails with every value that the component has no label for.
 };
 
-/// One side of a communication that has not been joined yet.
+/// One side of a communication, before it is paired with the other side.
 struct ChannelEndLabel {
   ChannelMark mark = ChannelMark::Write;
   LabelId channel = 0;
-  std::optional<LabelPath> values; ///< There are none if the message is undefined.
+  std::optional<LabelPath> values; ///< The message. Empty if computing the message fails.
 };
 using ChannelEndLabels = llvm::DenseMap<LabelId, ChannelEndLabel>;
 
-/// This is lowerToLts(), which also says what the labels of the communications stand for.
+/// Like lowerToLts(), but also records in `open` which side of which communication each label stands for.
 llvm::Expected<Lts> lowerToUnpairedLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
                                        const Budget &budget, uint64_t maxStates, StateMeanings *meanings,
                                        ChannelEndLabels &open);

@@ -22,7 +22,7 @@ const ChannelNames &Lowering::channelsOf(StringRef system) const {
   const SystemModel *data = model.findSystem(system);
   ChannelNames channels = data ? ChannelNames(*data, model) : ChannelNames(*model.labels);
   if (any_of(substitutes, [](const auto &entry) { return !entry.second.channels.empty(); })) {
-    DiagnosticEngine unheard(diagnostics.sourceManager()); // Lowering the system reports its errors.
+    DiagnosticEngine unheard(diagnostics.sourceManager()); // Discards errors, which lowering reports later.
     Evaluator quiet(*model.labels, unheard, options);
     SystemModel parts = flattenToProcesses(system, model, quiet).value_or(SystemModel());
     for (const SystemLeaf &leaf : parts.leaves)
@@ -55,8 +55,8 @@ static bool isMadeOfParts(const SystemLeaf &leaf) {
   return leaf.kind == DefinitionKind::Composite || leaf.kind == DefinitionKind::Constraint;
 }
 
-/// The messages that a leaf names beside their plain channel. It is composed before it is renamed, so its own names
-/// tell which values it has.
+/// Returns the messages that a leaf names explicitly, grouped by their plain channel action. Uses the leaf's own
+/// labels, because the leaf is composed before it is relabeled.
 static ChannelValues namedValuesOf(const SystemLeaf &leaf, const Alphabet &own, const ChannelNames &channels) {
   ChannelNames joined(*own.table());
   for (LabelId action : own.labels())
@@ -106,7 +106,7 @@ Lowered<SystemParts> withOuterValues(SystemParts parts, const SystemModel &speci
   return parts;
 }
 
-/// The names that these actions of a leaf have when one of its operations applies.
+/// Returns the names that these actions of a leaf have just before one of its relabeling or hiding operations.
 static std::vector<LabelId> namesBefore(const LabelOperation *operation, const SystemLeaf &leaf,
                                         ArrayRef<LabelId> actions, LabelTable &labels) {
   size_t level = find(leaf.operations, operation) - leaf.operations.begin();

@@ -25,7 +25,8 @@ LoweredLts processWithOuterValues(const SystemLeaf &leaf, const ChannelNames &ch
 /// Adds the event `value` to a program, enabled wherever `event` is.
 void addValueOfEvent(Program &program, LabelId event, LabelId value);
 
-/// Returns true if one of a leaf's actions has the `longer` label at the point where that label's operation applies.
+/// Returns true if one of a leaf's actions is named `longer.label` just before the relabeling or hiding
+/// `longer.operation`.
 bool hasExtendedLabel(const SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, const ExtendedLabel &longer,
                       LabelTable &labels);
 

@@ -34,7 +34,7 @@ const ChannelModel &ChannelNames::signal() {
   return Signal;
 }
 
-/// A value that is renamed or hidden by itself may end up on a channel that nobody has declared.
+/// Registers the undeclared channels that arise when a single message is relabeled or hidden, as in `/{yes/c[1]}`.
 void ChannelNames::addRenamedValues(const SystemLeaf &leaf, const ChannelModel &channel) {
   for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, leaf, *labels)) {
     if (!channel.valuesNamed(longer.parts))

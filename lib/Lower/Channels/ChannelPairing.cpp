@@ -1,7 +1,7 @@
-//===- ChannelPairing.cpp - The rule of a channel, value by value ---------===//
+//===- ChannelPairing.cpp - Pairing the writers and readers of channels ---===//
 //
-// In a network, a label synchronizes all components that have it, but a channel is between one writer and one reader.
-// So each pair that can pass a value gets a label of its own, `ch.v.#2`, unless it is the only one.
+// In a network, a label synchronizes all components that have it, but a message passes between one writer and one
+// reader. So if several pairs can pass a value, each pair gets its own label, such as `ch.v.#2`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,7 +19,7 @@ using namespace tenon;
 
 namespace {
 
-/// The LTS of a program. Copies of a component share one, and have other rules for its labels.
+/// The LTS of one program. Copies of a component share the LTS, and `rules` maps its labels to those of the copy.
 struct LocalStates {
   LtsRef lts;
   std::shared_ptr<const StateMeanings> meanings;
@@ -28,22 +28,22 @@ struct LocalStates {
   LabelId ruleOf(LabelId label) const { return rules.empty() ? label : rules.lookup(label); }
 };
 
-/// Some labels of each of some components.
+/// Maps a component's index to the local labels with which it takes part in a synchronization.
 using Offers = std::map<uint32_t, llvm::SmallVector<LabelId, 1>>;
 
 struct ValueUse {
   Offers writes, reads, fails;
-  bool isWritten = false; ///< A transition writes it.
+  bool isWritten = false; ///< True if some transition writes this value.
   bool isUndefined = false;
 };
 
 struct ChannelUse {
   std::vector<uint32_t> users;
   llvm::MapVector<LabelId, ValueUse> values;
-  Offers others; ///< The reads that fail with values that their component does not know.
+  Offers others; ///< The reads that fail on any value for which their component has no label.
   const MessageType *message = nullptr;
 
-  /// Each side of an operation has only the labels that it does.
+  /// Returns true for an operation, whose caller and provider have only the labels that occur on their transitions.
   bool isOperation() const { return message && message->isOperation; }
 };
 
@@ -121,7 +121,8 @@ private:
     }
   }
 
-  /// Who can pass a value. The environment sends nothing that makes a read fail.
+  /// Returns each writer-reader pair that can pass a value. A sole user communicates with the environment, which sends
+  /// no value that makes a read fail.
   static std::vector<Offers> pairsOf(const ChannelUse &use, const ValueUse &value) {
     Offers readers = value.reads;
     for (const auto &[m, labels] : use.users.size() == 1 ? value.writes : value.fails)
@@ -137,14 +138,15 @@ private:
     return pairs;
   }
 
-  /// Makes the rules for one value.
+  /// Adds the synchronization rules for one value of a channel.
   void pair(LabelId channel, LabelId label, LabelId seen) {
     ChannelUse &use = channels[channel];
     const ValueUse &value = use.values[label];
-    // Every reader waits for undefined values, but few writers have any.
+    // Skip an undefined value that nobody writes. Every reader accepts one, but few writers produce one.
     bool isVoid = !value.isWritten && value.isUndefined;
     std::vector<Offers> pairs = isVoid ? std::vector<Offers>() : pairsOf(use, value);
-    // A message can look like another channel, as `door[open]` does beside the operation `door.open`.
+    // Add the processes that follow this message as a plain action, unless its label is also a channel, as the message
+    // `door[open]` and the operation `door.open` are.
     Offers followers = channels.contains(label) ? Offers() : events.lookup(label);
     followers.merge(events.lookup(channel));
     size_t &count = ruleCounts[label];
@@ -155,7 +157,8 @@ private:
     }
     if (!pairs.empty())
       return;
-    // What nobody takes or nobody offers is blocked. A channel whose writes cannot be reached keeps one label.
+    // A value without a writer-reader pair gets a blocked rule. So a channel whose writes are unreachable keeps one
+    // label in the alphabet.
     if (isVoid ? use.values.size() > 1 || value.writes.empty() || !value.fails.empty() : use.isOperation())
       return;
     LabelId rule = newRule();
@@ -174,7 +177,8 @@ private:
         images[m][label].push_back(rule);
   }
 
-  /// If the states get other numbers, `order` gets the old ones.
+  /// Returns a component's LTS, relabeled with its rules. If its states are renumbered, `order` receives the old
+  /// numbers.
   LtsRef mapped(uint32_t m, std::vector<StateId> &order) {
     const Program &program = system.components[m];
     Lts lts = mapLabels(
@@ -199,7 +203,7 @@ private:
 
 } // namespace
 
-/// If a program is another one with other labels, this returns the label that it has for each of the other's.
+/// If `copy` equals `original` up to a renaming of labels, returns the map from the original's labels to the copy's.
 static std::optional<llvm::DenseMap<LabelId, LabelId>> renamingBetween(const Program &original, const Program &copy) {
   auto variablesMatch = [](const ProgramVariable &a, const ProgramVariable &b) {
     return std::tie(a.sort, a.low, a.high, a.initial) == std::tie(b.sort, b.low, b.high, b.initial);
@@ -223,7 +227,8 @@ static std::optional<llvm::DenseMap<LabelId, LabelId>> renamingBetween(const Pro
   return isCopy ? std::optional(std::move(forth)) : std::nullopt;
 }
 
-/// A program that is a process keeps the numbers of its states, by which they are named and marked.
+/// Converts a program without data directly to an LTS, or returns nothing. Keeps the state numbers, which names and
+/// marks refer to.
 static std::optional<Lts> asProcess(const Program &program, const std::shared_ptr<LabelTable> &labels) {
   auto isPlain = [](const ProgramTransition &t) {
     return t.action.kind == ActionKind::Event && t.action.terms().empty();

@@ -1,4 +1,4 @@
-//===- InputGaps.cpp - What the environment does not send -----------------===//
+//===- InputGaps.cpp - Restricting the environment's inputs to enum members -===//
 
 #include "InputGaps.h"
 

@@ -1,4 +1,4 @@
-//===- InputGaps.h - What the environment does not send -------------------===//
+//===- InputGaps.h - Restricting the environment's inputs to enum members -===//
 
 #ifndef TENON_LIB_LOWER_CHANNELS_INPUTGAPS_H
 #define TENON_LIB_LOWER_CHANNELS_INPUTGAPS_H

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Takes a part off the front of a row, and gives its columns or its scalars.
+/// Removes the terms of one message part from the front of `row`, and returns them as columns or as scalars.
 static std::vector<Term> takePart(ArrayRef<Term> &row, DataType part, bool wantsColumns, TermContext &terms) {
   auto isArray = [](Term value) { return value->sort().kind == SortKind::Array; };
   bool hasColumns = any_of(row.take_front(part.columns().size()), isArray);
@@ -38,8 +38,9 @@ std::vector<Term> sentOfRow(ArrayRef<Term> row, ArrayRef<DataType> parts, bool i
   return sent;
 }
 
-/// The copy keeps the inputs together, until TermContext::copy() can put the array of a writer in their place. It goes
-/// over the old value, as the stores of a short list do, so the same variables are live at every capacity.
+/// Returns a Copy of a received column over the old value. The Copy groups the inputs, so that TermContext::copy() can
+/// later replace them by the writer's array. Reading the old value, as the stores of a short list do, keeps the same
+/// variables live at every capacity.
 static Term overwritten(Term old, Term column, TermContext &terms) {
   Term start = terms.integer(0), count = terms.integer(static_cast<int64_t>(column->sort().length));
   return terms.copy(old, start, count, column, start);

@@ -47,7 +47,7 @@ SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
 // Values in labels
 //===----------------------------------------------------------------------===//
 
-/// The whole message, as the events that join a communication see it.
+/// Returns one input per field of a channel's message, as seen by the events that synchronize with the communication.
 static std::vector<StepInput> messageOf(const ChannelModel &channel, TermContext &terms, bool inColumns = false) {
   std::vector<StepInput> fields;
   for (const DataType &type :
@@ -89,7 +89,7 @@ bool SystemChannels::checkValues(const Program &program, bool isMonitor, const P
   return true;
 }
 
-/// When the message has these single values.
+/// Returns the condition that a channel's message has exactly these scalar values.
 static Term isMessage(const ChannelModel &channel, ArrayRef<int64_t> values, TermContext &terms,
                       bool inColumns = false) {
   std::vector<Term> row, parts;
@@ -106,7 +106,7 @@ static Term isMessage(const ChannelModel &channel, ArrayRef<int64_t> values, Ter
 
 void SystemChannels::followValues(Program &program, TermContext &terms, bool inColumns) const {
   DenseMap<LabelId, ProgramAction> picks;
-  MapVector<LabelId, ProgramAction> others; // By channel.
+  MapVector<LabelId, ProgramAction> others; // For each channel, the action for the values not named.
   for (LabelId label : program.events)
     if (std::optional<ChannelNames::Suffix> suffix = known.suffixOf(label); suffix && suffix->message) {
       ProgramAction &pick = picks[label], &rest = others[suffix->name];
@@ -174,8 +174,9 @@ void SystemChannels::findSingleValues(uint32_t leaf, const ChannelModel &channel
   }
 }
 
-/// An event with the name of a channel stands for all its values, so it follows those that go their own way.
-/// The result is the leaf as it renames the new events.
+/// Splits an event that has a channel's name. Such an event matches all messages, so it needs a separate event for each
+/// message that is relabeled or hidden individually. Returns the leaf with the relabeling clauses that apply to the new
+/// events.
 SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
   SystemLeaf result = system.leaves[leaf];
   const std::vector<LabelId> events = program.events;
@@ -191,7 +192,7 @@ SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
       addValueOfEvent(program, event, own);
       splitOff.push_back({leaf, own});
     }
-  // A value that has been renamed can be renamed again.
+  // Keep the clauses that name a message, including one that an inner relabeling has already renamed.
   auto isOfValue = [&](const ExtendedLabel &longer) {
     for (auto [user, values] : zip(system.leaves, singleValues))
       if (is_contained(user.operations, longer.operation) &&
@@ -204,7 +205,7 @@ SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
   return result;
 }
 
-/// The message with these single values, as constants.
+/// Returns constant terms for the message with these scalar values.
 static std::vector<Term> constantMessage(const ChannelModel &channel, ArrayRef<int64_t> values, TermContext &terms) {
   std::vector<Term> message;
   for (const StepInput &field : messageOf(channel, terms)) {
@@ -216,7 +217,7 @@ static std::vector<Term> constantMessage(const ChannelModel &channel, ArrayRef<i
   return message;
 }
 
-/// Lets a communication pass only the messages that meet the condition.
+/// Restricts a communication to the messages that satisfy the condition.
 static void restrictMessages(ProgramAction &action, Term condition, TermContext &terms) {
   auto orTrue = [&](Term term) { return withInputs(terms, term, {}); };
   if (action.kind == ActionKind::Write) {
@@ -230,8 +231,8 @@ static void restrictMessages(ProgramAction &action, Term condition, TermContext 
   action.isCompound = true;
 }
 
-/// Makes a communication of one message, which its leaf calls `own`, pass the message `values` of another channel. A
-/// reader that cannot store it fails, but the environment does not send it.
+/// Relabels the communication of one message, `own`, to the message `values` of another channel. A reader that cannot
+/// store `own` fails if it has a partner, and is blocked if only the environment sends.
 static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const ChannelModel &channel,
                              ArrayRef<int64_t> values, bool hasPartner, TermContext &terms) {
   action.message = channel.message;
@@ -268,7 +269,7 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
 // Rules
 //===----------------------------------------------------------------------===//
 
-/// The bounds of the numbers that a leaf itself expects in one of its communications.
+/// Returns the range of the numbers that a leaf declares for one of its communications.
 ProgramVariable SystemChannels::boundsOf(const SyncRule::Part &part) const {
   if (!singleValues[part.action.leaf].contains(part.action.label))
     return variableOf({}, model.channels[*model.findChannel(part.action.label)].type.innermost());
@@ -287,7 +288,8 @@ static ProgramVariable hullOf(ProgramVariable one, const ProgramVariable &other)
   return one;
 }
 
-/// A relabelling can connect channels of different ranges. A reader then takes whatever fits its variable.
+/// Sets a read's input range to the values that its writers can send and its variable can store. A relabeling can
+/// connect channels with different ranges.
 void SystemChannels::admitPassing(ProgramAction &read) const {
   auto users = channels.find(read.label);
   if (!read.storable || users == channels.end() || !users->second.passing)
@@ -299,7 +301,7 @@ void SystemChannels::admitPassing(ProgramAction &read) const {
   }
 }
 
-/// A joint step counts for a whole channel, also if it has only some of the values.
+/// Relabels a program's joint steps. Each gets the label of the whole channel, even if it passes only some messages.
 void SystemChannels::renameJointSteps(uint32_t leaf, Program &program, const RuleLabels &images) const {
   for (const JointStep &step : std::exchange(program.jointSteps, {})) {
     SmallVector<LabelId, 1> owns{step.label};
@@ -353,7 +355,7 @@ void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabel
   }
 }
 
-/// False after an error.
+/// Records a rule's label, visibility and channel users. Returns false after an error.
 bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics) {
   if (rule.scope != 0)
     result.hidden.push_back(rule.label);
@@ -389,7 +391,7 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
 }
 
 void sendArguments(ProgramAction &step, TermContext &terms) {
-  // What fails behind the arguments does so without waiting for the guard, as it does in an event.
+  // A failure after the arguments must not wait for the guard, just as in an event.
   if (step.defined && step.guard)
     step.guard = terms.orOf({terms.notOf(step.defined), step.guard});
   std::swap(step.defined, step.definedAfter);
@@ -405,8 +407,8 @@ void SystemChannels::limitEnvironment(Program &program, TermContext &terms) cons
         avoidGapsInInputs(action, *known.find(action.label), terms);
 }
 
-/// A step whose arguments are a part of its labels writes them to a channel that nobody reads. Returns false after an
-/// error.
+/// Turns each named step whose labels include its arguments into a write to a channel without a reader. Returns false
+/// after an error.
 static bool spellSteps(const SyncRules &rules, const SystemModel &system, const ChannelNames &known,
                        ProgramSystem &result, DiagnosticEngine &diagnostics) {
   DenseMap<LabelId, SMRange> spelled;
@@ -416,7 +418,8 @@ static bool spellSteps(const SyncRules &rules, const SystemModel &system, const 
       const ComponentModel *component = system.leaves[part.action.leaf].component;
       const ChannelModel *channel = component && component->isStep(part.action.label) ? known.find(rule.name) : nullptr;
       Program &program = result.components[part.action.leaf];
-      // A step that is relabelled to one message has no arguments that could spell it.
+      // Mark a step that is relabeled to a single message as an error, since it has no arguments that could form that
+      // label.
       auto isMessage = [&](LabelId event) { return event != rule.label && known.channelOf(event) == rule.label; };
       if (channel && !is_contained(program.events, rule.label) && any_of(program.events, isMessage))
         spelled[rule.name] = channel->range;
@@ -468,7 +471,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     for (LabelId event : program.events)
       connected.push_back({number, event});
     for (LabelId channel : program.channels)
-      if (!used.contains({number, channel})) // Only an extension of the alphabet has it.
+      if (!used.contains({number, channel})) // The channel occurs only in an alphabet extension.
         connected.push_back({number, channel, LeafAction::Role::Reads});
   }
   std::optional<SyncRules> rules = resolveRules(
@@ -486,7 +489,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     return std::nullopt;
   llvm::sort(result.hidden);
   std::vector<RuleLabels> images = rules->byLeaf(system.leaves.size());
-  // An event with several names has values only where it is a channel.
+  // An event relabeled to several names keeps its split-off messages only under the names that are channels.
   for (const LeafAction &value : splitOff)
     erase_if(images[value.leaf][value.label], [&](LabelId label) { return !known.find(known.channelOf(label)); });
   result.servers = serverParts(*rules, system, processes, images, lowering.theModel());
@@ -523,7 +526,7 @@ bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) 
     const MessageType *own = action.message.get(), *common = channel ? channel->message.get() : nullptr;
     if (!action.communicates() || (!isLongMessage(own) && !isLongMessage(common)))
       return true;
-    // A named step writes the scalars of its arguments.
+    // A named step cannot use columns, since it always sends its arguments as scalars.
     return !action.signature && own && common && (own == common || *own == *common) &&
            (action.inputs.empty() || channels.lookup(action.label).isShared);
   };
@@ -534,9 +537,10 @@ bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) 
 // Calls
 //===----------------------------------------------------------------------===//
 
-/// As a plain action, `c.clear` would happen by itself without a user.
+/// Removes a buffer's `clear` transitions if no other component uses that action. Otherwise it would occur
+/// spontaneously.
 void SystemChannels::dropUnusedClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
-  bool isUsed = known.find(known.channelOf(clear)); // It may have got the name of a channel or a message.
+  bool isUsed = known.find(known.channelOf(clear)); // It may have been relabeled to a channel or a message.
   for (auto [leaf, program] : zip(system.leaves, programs))
     isUsed |= !leaf.isProperty && !(leaf.component && leaf.component->isBuffer) && binary_search(program.events, clear);
   if (!isUsed)

@@ -52,14 +52,14 @@ private:
   void resolveCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const;
 
   struct Users {
-    llvm::SmallVector<size_t, 2> readers, writers; ///< Numbers of leaves.
+    llvm::SmallVector<size_t, 2> readers, writers; ///< The indices of the leaves that use the channel.
     bool isShared = false; ///< True if several leaves share the channel's rule, which excludes the environment.
-    /// For a channel of numbers, bounds on all values that the rule's leaves can write or read, by their declarations.
+    /// For a channel of numbers, the range of all values that its users' declarations allow.
     std::optional<ProgramVariable> passing;
   };
   void dropUnusedClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const;
 
-  /// One value of a leaf's channel that a relabelling or hiding names, and that is therefore an action of its own.
+  /// One message, such as `c.3`, that a relabeling or hiding names, and that therefore becomes a separate action.
   struct SingleValue {
     const ChannelModel *channel = nullptr;
     std::vector<int64_t> values;
@@ -77,7 +77,7 @@ private:
   std::vector<LeafAction> connected;
   std::vector<llvm::MapVector<LabelId, SingleValue>> singleValues; ///< For each leaf, by labels such as `c.3`.
   llvm::DenseSet<std::pair<const LabelOperation *, LabelId>> namedValues;
-  std::vector<LeafAction> splitOff; ///< The values that splitEvents() has added to events.
+  std::vector<LeafAction> splitOff; ///< The messages that splitEvents() has added as separate events.
   const SystemModel &system;
   const Model &model;
   LabelTable &labels;

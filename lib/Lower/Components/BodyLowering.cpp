@@ -1,4 +1,4 @@
-//===- BodyLowering.cpp - Statements to a graph of control ----------------===//
+//===- BodyLowering.cpp - Translating statements to a control-flow graph --===//
 
 #include "tenon/Lower/Components/ControlGraph.h"
 
@@ -14,7 +14,8 @@ using namespace tenon;
 
 namespace {
 
-/// One pass over the statements. A statement begins at a point without edges, and returns such a point for its end.
+/// Builds the graph in one pass. Lowering a statement takes its entry point and returns its exit point, both without
+/// outgoing edges so far.
 class BodyLowering {
 public:
   explicit BodyLowering(const ComponentModel &source) : component(source), isAccepting(!source.hasAccept) {}
@@ -33,11 +34,11 @@ public:
 private:
   using Edge = ControlEdge::Kind;
   using Kind = ir::Stmt::Kind;
-  /// Where a test goes on, and whether its step ends there.
+  /// The target of one outcome of a test, and whether the step ends there.
   struct Outcome {
     Point to;
     bool endsStep;
-    std::optional<Point> failsAssume = {}; ///< As in ControlEdge.
+    std::optional<Point> failsAssume = {}; ///< The start of the `assume` that this outcome falsifies.
   };
 
   //===--------------------------------------------------------------------===//
@@ -96,7 +97,7 @@ private:
       }
   }
 
-  /// A statement that is done uses up the `idle` in front of it.
+  /// Clears the pending `idle` mark once its statement has been lowered. A prelude leaves the mark in place.
   void useMark() { isMarked &= isInPrelude; }
 
   //===--------------------------------------------------------------------===//
@@ -113,7 +114,7 @@ private:
     }
     for (auto [number, state] : llvm::enumerate(component.code->states))
       for (const ir::State::Transition &transition : state.transitions) {
-        // The places between the steps of an action are marked as the state that it leaves.
+        // The points within an action inherit the `accept` and `idle` marks of its source state.
         isAccepting = state.accepting;
         isCovered = state.isIdle;
         auto from = static_cast<Point>(number);
@@ -177,7 +178,7 @@ private:
     case Kind::Continue:
       return jump(at, continueTo);
     case Kind::Return:
-      if (returnsIntoExpression) // The step goes on with the expression, wherever that is.
+      if (returnsIntoExpression) // The step continues in the caller's expression, so lift any confinement.
         graph.points[at].confinement = {0, ErrorPoint};
       return jump(at, returnTo);
     case Kind::Body:
@@ -208,14 +209,15 @@ private:
     return after;
   }
 
-  /// No step goes on beyond the points that have been made since `first`.
+  /// Confines steps to the points created since `first`: a step ends when it leaves them.
   void confineFrom(Point first) {
     for (ControlPoint &point : llvm::drop_begin(graph.points, first))
       if (!point.confinement)
         point.confinement = {first, static_cast<Point>(graph.points.size() - 1)};
   }
 
-  /// What follows cannot be reached, but its locations are the program's all the same until it is cleaned.
+  /// Adds a jump, and returns a new point for the unreachable code after it. Cleaning the program removes that code
+  /// later.
   Point jump(Point from, Point to) {
     link(from, Edge::Pass, to);
     useMark();
@@ -241,7 +243,8 @@ private:
     return next;
   }
 
-  /// The mark belongs to the edges with which the statement begins, and not to a point, which others may share.
+  /// Lowers `idle`. The mark goes on the statement's first edges, because its entry point may be shared with other
+  /// code.
   Point lowerIdle(const ir::Stmt &statement, Point at) {
     bool wasMarked = std::exchange(isMarked, true);
     at = lowerBlock(statement, at);
@@ -253,7 +256,7 @@ private:
   // Conditions
   //===--------------------------------------------------------------------===//
 
-  /// Adds the edges that test a condition, and go on at `yes` or `no`. Without such an outcome, they wait instead.
+  /// Adds the edges that test a condition and continue at `yes` or `no`. An outcome without a target blocks.
   void branch(const ir::Stmt &test, Point at, std::optional<Outcome> yes, std::optional<Outcome> no) {
     if (test.kind == Kind::Not)
       return branch(*test.children.front(), at, no, yes);
@@ -291,7 +294,7 @@ private:
     return next;
   }
 
-  /// An `assume` that starts over. An `idle` in front of it also covers the pause between its rounds.
+  /// Lowers an `assume` that retries. An `idle` before it also covers the pause between attempts.
   Point lowerRounds(const ir::Stmt &statement, Point at) {
     Point next = restPoint(), pause = restPoint();
     for (Point point : {at, pause})
@@ -310,7 +313,8 @@ private:
            llvm::all_of(llvm::make_pointee_range(statement.children), staysWithinStep);
   }
 
-  /// An atomic action joins its ways again, whereas the paths of a step would double with each `if`.
+  /// Lowers a statement as one atomic action, whose branches are merged again. As edges, each `if` would double the
+  /// paths.
   Point lowerAsOneAction(const ir::StmtRef &statement, Point at) {
     const ir::Stmt &action = *graph.actions.emplace_back(ir::atomic({}, {statement}));
     Point next = newPoint();
@@ -361,7 +365,7 @@ private:
     return after;
   }
 
-  /// The loop of a quantifier has no jumps, and only its accesses end steps.
+  /// Lowers the loop of a quantifier within an expression. It has no jumps, and only its accesses end steps.
   Point lowerLoopOfExpression(const ir::Stmt &statement, Point at) {
     Point head = follow(at, Edge::Pass), body = newPoint(), after = newPoint();
     addCondition(statement, "If", head, body, after);
@@ -373,7 +377,7 @@ private:
   // Locks
   //===--------------------------------------------------------------------===//
 
-  /// Whether a jump of this kind leads out of a statement.
+  /// Returns true if a statement contains a jump of this kind that leaves the statement.
   static bool isLeftBy(const ir::Stmt &statement, Kind jump) {
     if (statement.kind == Kind::Body || (statement.isLoop() && jump != Kind::Return) ||
         (statement.kind == Kind::Breakable && jump == Kind::Break))
@@ -382,7 +386,7 @@ private:
            llvm::any_of(statement.children, [&](const ir::StmtRef &child) { return isLeftBy(*child, jump); });
   }
 
-  /// The point at which a jump to `target` has to go on, so that it releases the lock on its way.
+  /// Returns the target for a jump out of a locked block: code that releases the lock and then continues at `target`.
   Point detour(const ir::Stmt &locked, Kind jump, Point target) {
     if (!isLeftBy(*locked.lockedBody(), jump))
       return target;
@@ -406,7 +410,7 @@ private:
   // Calls
   //===--------------------------------------------------------------------===//
 
-  /// Whether control can get from one point to a later one without any work.
+  /// Returns true if a path without Work edges leads from one point to another.
   bool passesFreely(Point from, Point to) const {
     llvm::SmallSetVector<Point, 8> reached;
     reached.insert(from);
@@ -417,7 +421,8 @@ private:
     return reached.contains(to);
   }
 
-  /// The arguments belong to the next step, also where they stand for their parameters and the function has no step.
+  /// Lowers a call's arguments as part of the next step, even if they were all substituted and the function has no
+  /// step.
   Point lowerArguments(const ir::Stmt &statement, Point at) {
     Point end = lowerBlock(statement, follow(at, Edge::Pass));
     if (passesFreely(at, end))
@@ -452,16 +457,16 @@ private:
   std::string chosen;
   bool isAccepting;
   bool isUnfair = false;
-  bool isInPrelude = false;           ///< No statement ends a step.
-  bool returnsIntoExpression = false; ///< Nor does a `return`.
-  bool joinsBranch = false;           ///< The statement at work is the constant initializer of a local variable.
-  bool isMarked = false;              ///< An `idle` stands in front of the statement at work.
-  bool isCovered = false;             ///< One covers the call or the action that the statement is in.
+  bool isInPrelude = false; ///< True inside a prelude, where no statement ends a step.
+  bool returnsIntoExpression = false; ///< True if a `return` continues the caller's step.
+  bool joinsBranch = false; ///< True while lowering the constant initializer of a local variable.
+  bool isMarked = false; ///< True if an `idle` directly precedes the current statement.
+  bool isCovered = false; ///< True if an `idle` covers the enclosing call or automaton action.
 };
 
 } // namespace
 
-/// Prints a fault with the graph on standard error.
+/// Returns true if the graph has no fault. Otherwise prints the fault and the graph to standard error.
 [[maybe_unused]] static bool isValid(const ControlGraph &graph) {
   std::string fault = findFault(graph);
   if (!fault.empty())

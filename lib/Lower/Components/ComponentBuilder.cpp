@@ -59,12 +59,12 @@ public:
   Program build(const StepRules &rules);
 
 private:
-  /// A location whose transitions still lead to points.
+  /// A location under construction, whose transitions still have control points as their targets.
   struct Draft {
     Point point = 0;
     ProgramLocation location;
     std::vector<ProgramTransition> transitions = {};
-    uint32_t firstWork = ~uint32_t(0); ///< The least ControlEdge::order of what it can do.
+    uint32_t firstWork = ~uint32_t(0); ///< The least ControlEdge::order of its steps, for sorting.
     bool isAsleep = false;
   };
 
@@ -149,7 +149,7 @@ std::vector<ComponentBuilder::Draft> ComponentBuilder::drafts() {
   while (all.size() < points.size())
     for (const ProgramTransition &transition : all.emplace_back(draftOf(points[all.size()])).transitions)
       add(transition.to);
-  // They stand as the source is read.
+  // Sort the locations into source order.
   llvm::sort(all, [&](const Draft &a, const Draft &b) {
     return component.isAutomaton ? a.point < b.point : std::tie(a.firstWork, a.point) < std::tie(b.firstWork, b.point);
   });
@@ -196,7 +196,8 @@ void ComponentBuilder::addStep(Location from, const ir::Stmt &step, Location to)
   }
 }
 
-/// A thread does nothing before its start, and takes no call either. A crash is an end like any other.
+/// Adds a thread's start step and its finish steps. Before its start, a thread neither moves nor accepts calls. It also
+/// finishes after a crash.
 void ComponentBuilder::addStartAndFinish() {
   auto points = static_cast<Point>(graph.points.size() + 1);
   auto add = [&](ProgramLocation location) {
@@ -217,8 +218,7 @@ void ComponentBuilder::addStartAndFinish() {
                     [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
 }
 
-/// Operations and restarts are offered between any two steps and after the last. A crash can come wherever the
-/// component waits.
+/// Adds the transitions that can occur at any location: operations and restarts, also after the last step, and crashes.
 void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
   std::vector<ProgramTransition> offers, restarts, added;
   for (const ir::StmtRef &operation : component.code->operations) {
@@ -259,7 +259,7 @@ void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
                     [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
 }
 
-/// What a location without a name of its own is called: after what it does.
+/// Derives a name for an unnamed location from its first transition, such as `SetX` for an assignment to `x`.
 static std::string nameAfter(llvm::ArrayRef<ProgramTransition> transitions, const Program &program,
                              const LabelTable &labels) {
   if (transitions.empty())

@@ -1,4 +1,4 @@
-//===- ComponentBuilder.h - A component as a program ----------------------===//
+//===- ComponentBuilder.h - Translating a component to a program ----------===//
 
 #ifndef TENON_LIB_LOWER_COMPONENTS_COMPONENTBUILDER_H
 #define TENON_LIB_LOWER_COMPONENTS_COMPONENTBUILDER_H
@@ -7,9 +7,9 @@
 
 namespace tenon {
 
-/// The program of a component, in either form. It has a location for each place where control can rest, also if no run
-/// gets there. `problem` gets the error of an invalid step. `mayGoOn` is asked now and then with the statement at work,
-/// and the program is incomplete if it says no.
+/// Translates a C-like or automaton component to a program, with a location for each point where control can rest, even
+/// an unreachable one. `problem` receives the error of an invalid step. `mayGoOn` is polled with the current statement.
+/// If it returns false, translation stops and the program is incomplete.
 Program lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
                   std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn,
                   const StepRules &rules = {});

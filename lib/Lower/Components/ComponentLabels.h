@@ -10,7 +10,7 @@
 namespace tenon {
 
 struct ComponentLabels {
-  std::vector<LabelId> events, channels; ///< The same as in the component's Program.
+  std::vector<LabelId> events, channels; ///< The alphabet, as Program::events and Program::channels.
   llvm::DenseSet<LabelId> done;          ///< The labels on some transition, even an unreachable one.
 };
 

@@ -20,7 +20,7 @@ static std::string markIf(bool isSet, const Twine &word) {
   return isSet ? (" @" + word).str() : "";
 }
 
-/// All of an edge but its statement. It shows where a jump leads if the action has one.
+/// Returns the text of an edge without its statement, including the targets of any jumps in its action.
 static std::string headOfEdge(const ControlEdge &edge) {
   using Kind = ir::Stmt::Kind;
   static constexpr const char *Words[] = {"pass", "gate",  "choice", "accept", "access", "entry",
@@ -50,7 +50,7 @@ static std::string headOfPoint(const ControlGraph &graph, Point number, bool isR
   return head + markIf(last != ErrorPoint, "confined(" + textOfPoint(first) + ".." + textOfPoint(last) + ")");
 }
 
-/// The edges of a point, and then its retest.
+/// Returns the edges of a point, followed by its retest edge if it has one.
 static std::vector<const ControlEdge *> printedEdgesOf(const ControlPoint &point) {
   std::vector<const ControlEdge *> all;
   append_range(all, make_pointer_range(point.edges));
@@ -59,7 +59,7 @@ static std::vector<const ControlEdge *> printedEdgesOf(const ControlPoint &point
   return all;
 }
 
-/// The statement of each edge that has one. What a test runs before its condition has edges of its own.
+/// Returns the text of each edge's statement. A test is printed without its prelude, which has separate edges.
 static DenseMap<const ControlEdge *, std::string> statementTextsOf(const ControlGraph &graph,
                                                                    const ir::PrintNames &names) {
   std::vector<const ControlEdge *> edges;

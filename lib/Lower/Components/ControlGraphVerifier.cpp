@@ -33,7 +33,7 @@ static StringRef faultOfEdge(const ControlEdge &edge, const ControlGraph &graph)
   return edge.action || edge.test ? "an edge that does no work has a statement" : "";
 }
 
-/// The two outcomes of a test follow each other.
+/// Returns true if a branch edge is not adjacent to the edge for the opposite outcome of its test.
 static bool lacksOtherOutcome(ArrayRef<ControlEdge> edges, size_t position) {
   const ControlEdge &edge = edges[position];
   size_t other = edge.isNegated ? position - 1 : position + 1;

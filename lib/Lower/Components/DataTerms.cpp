@@ -49,7 +49,7 @@ bool tenon::checkLoopsOf(const ir::Expr &condition, DiagnosticEngine &diagnostic
   return !expressions.problem;
 }
 
-/// An operator's range goes from its first operand to its last, and theirs leave out the parentheses around them.
+/// Adds missing parentheses at both ends. The source range of `(a + b) * c` starts at `a`, and so omits the first one.
 static std::string withBalancedParentheses(const std::string &text) {
   size_t open = 0, unopened = 0;
   for (llvm::StringRef rest = text; !rest.empty();
@@ -195,7 +195,7 @@ DefinedTerm DataTerms::lowerBinder(const ir::Expr &e) {
   auto over = [&](TermOp op, Term filter, Term value, Term otherwise = nullptr) {
     return terms.bind(op, index, low.value, high.value, filter, value, otherwise);
   };
-  if (e.op == ir::Op::Tabulate) // The layout tests by itself whether the array fails.
+  if (e.op == ir::Op::Tabulate) // The layout pass adds the failure checks of a Tabulate separately.
     return {terms.tabulate(index, e.type.size(), body.value), always};
   Term value = nullptr, stops = terms.boolean(false);
   if (e.op >= ir::Op::Sum) {
@@ -214,7 +214,7 @@ DefinedTerm DataTerms::lowerBinder(const ir::Expr &e) {
       : e.op >= ir::Op::Sum
           ? terms.notOf(over(TermOp::Exists, counts.value, fails))
           : over(TermOp::First, terms.andOf({counts.value, terms.orOf({fails, stops})}), body.defined, always);
-  // The low bound fails if a set does. Only the filter of a minimum or maximum evaluates more than that.
+  // The failure of a set domain is part of the lower bound. Only the filter of a Min or Max can fail on its own.
   Term isFilterDefined =
       e.op > ir::Op::Sum ? terms.notOf(over(TermOp::Exists, always, terms.notOf(counts.defined))) : always;
   return {value, terms.andOf({low.defined, high.defined, isFilterDefined, isBodyDefined})};
@@ -245,12 +245,12 @@ DefinedTerm DataTerms::lowerOperator(const ir::Expr &expression) {
     conditions.push_back(isInside(values[1], expression.operand(0).type));
   else if (expression.op == ir::Op::Divide || expression.op == ir::Op::Remainder)
     conditions.push_back(terms.notEqual(values[1], terms.number(values[1]->sort(), {})));
-  else if (failsByItself(expression)) // It is a shift or a power.
+  else if (failsByItself(expression)) // A shift or a power needs a nonnegative count.
     conditions.push_back(terms.lessEqual(terms.integer(0), values[1]));
   return {apply(expression, values), terms.andOf(conditions)};
 }
 
-/// A constant count makes a shift or a power what all engines can take.
+/// Lowers a shift or a power. With a constant count, uses a form that all engines support, such as a product.
 Term DataTerms::applyCount(const ir::Expr &e, Term base, Term count) {
   constexpr int64_t MaxFactors = 64;
   const Sort &sort = base->sort();

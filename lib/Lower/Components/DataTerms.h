@@ -1,4 +1,4 @@
-//===- DataTerms.h - Expressions over columns to terms --------------------===//
+//===- DataTerms.h - Translating IR expressions to terms ------------------===//
 
 #ifndef TENON_LIB_LOWER_COMPONENTS_DATATERMS_H
 #define TENON_LIB_LOWER_COMPONENTS_DATATERMS_H
@@ -15,14 +15,14 @@
 
 namespace tenon {
 
-/// A term and when it is well-defined: divisors are not zero, indices inside, `&&`, `||` and `?:` evaluated from the
-/// left as far as needed. An operand counts even where its value cannot matter (`0*(x/y)`).
+/// A term, with the condition under which evaluating it succeeds: no divisor is zero, and no index is out of bounds.
+/// `&&`, `||` and `?:` short-circuit. Any other operand counts even if its value is irrelevant, as in `0*(x/y)`.
 struct DefinedTerm {
   Term value = nullptr;
-  Term defined = nullptr; ///< The constant `true` where it always is.
+  Term defined = nullptr; ///< The constant `true` if evaluation never fails.
 };
 
-/// What the statements of an ir::Op::Do leave in their variables, and how they fail.
+/// The result of executing the statements of an ir::Op::Do: the final values of its variables, and how it can fail.
 struct ComputedBody {
   llvm::DenseMap<const ir::Variable *, Term> values = decltype(values)();
   Term defined = nullptr;
@@ -32,32 +32,32 @@ struct ComputedBody {
 
 using VariableIds = std::function<VariableId(const ir::Variable &)>;
 
-/// Turns expressions that have been laid out into terms. Shared nodes are done once.
+/// Translates expressions to terms, after the `layout` pass. Each shared node is translated once.
 class DataTerms {
 public:
-  /// `variables` has the sorts and outlives this.
+  /// `variables` supplies the sorts, and must outlive this object.
   DataTerms(TermContext &terms, llvm::ArrayRef<ProgramVariable> variables, VariableIds idOf)
       : terms(terms), variables(variables), idOf(std::move(idOf)) {}
 
   DefinedTerm lower(const ir::Expr &e);
-  /// For each failure with a text that an expression may meet, the condition under which it meets only that one.
+  /// Returns each failure with a message that an expression may raise, with the condition that it raises only that one.
   std::vector<FailureCauses::Cause> namedFailures(const ir::Expr &e);
-  /// What an expression that has been lowered touches, up to its first failure (Touches.cpp).
+  /// Returns the shared accesses that an already lowered expression makes before its first failure (Touches.cpp).
   std::vector<SharedAccess> accessesOf(const ir::Expr &e);
-  /// That an index is inside of an array.
+  /// Returns the condition that an index is within the bounds of an array.
   Term isInside(Term index, const Sort &array);
-  /// The same for a column. The index of an open one carries its own test.
+  /// An overload for an array type. Returns `true` for a parametric array, whose index has its own bounds check.
   Term isInside(Term index, DataType array);
-  /// That a number lies within a DataType::parametricRange().
+  /// Returns the condition that a number lies within a DataType::parametricRange().
   Term isWithinParametric(Term value, DataType range);
 
   TermContext &terms;
   const llvm::ArrayRef<ProgramVariable> variables;
   const VariableIds idOf;
-  /// It is set if a loop in a function has no bound. The call is undefined then.
+  /// The error if a loop in a function has no bound. The call then counts as undefined.
   std::optional<Diagnostic> problem;
-  llvm::function_ref<bool(llvm::SMRange statement)> mayGoOn = {}; ///< As in StepRules, for the bodies of functions.
-  bool trustsRanges = true; ///< An index that the types keep inside of its array is not tested.
+  llvm::function_ref<bool(llvm::SMRange statement)> mayGoOn = {}; ///< Polled in function bodies. Returns false to stop.
+  bool trustsRanges = true; ///< True to omit the bounds checks that the types make redundant.
 
 private:
   DefinedTerm compute(const ir::Expr &e);
@@ -72,19 +72,20 @@ private:
   std::vector<SharedAccess> accessesOfBinder(const ir::Expr &e);
 
   llvm::DenseMap<const ir::Expr *, DefinedTerm> done;
-  llvm::DenseMap<const ir::Stmt *, ComputedBody> bodies; ///< The columns of one value share theirs.
-  std::vector<llvm::StringRef> failures;                 ///< Those that have been lowered so far.
+  llvm::DenseMap<const ir::Stmt *, ComputedBody> bodies; ///< A cache, shared by the columns of one result.
+  std::vector<llvm::StringRef> failures; ///< The messages of the failures lowered so far.
+  /// The failure that this translator treats as success, for namedFailures().
   llvm::StringRef ignoredFailure;
-  DataTerms *strict = nullptr; ///< With an ignored failure, this has lowered the same expressions without one.
-  /// It is empty until something with a Touch is lowered.
+  DataTerms *strict = nullptr; ///< If `ignoredFailure` is set, the translator that ignores no failure.
+  /// A cache of each expression's accesses. Stays empty until an expression with a Touch is lowered.
   llvm::DenseMap<const ir::Expr *, std::vector<SharedAccess>> touched;
 };
 
-/// Adds accesses that happen only under a condition. Those that differ in nothing but their conditions become one.
+/// Appends accesses, restricted to a condition. Accesses that differ only in their conditions are merged.
 void addAccesses(std::vector<SharedAccess> &list, llvm::ArrayRef<SharedAccess> more, Term condition,
                  TermContext &terms);
 
-/// The ids that the variables of the leaves have in what lowerSystem() makes of a system.
+/// Returns the map from the leaves' IR variables to their IDs in the result of lowerSystem().
 VariableIds variablesOfLeaves(const SystemModel &system);
 
 } // namespace tenon

@@ -38,8 +38,8 @@ private:
   std::vector<int64_t> row;
   BitVector isOpen;
   size_t triesLeft = 0, termsOfElement = 1;
-  /// In a sample, an element begins with a random value once in so many times, and else with its least. It is 0 in a
-  /// list.
+  /// When sampling, an element's search starts at a random value with probability 1/`rarity`, and otherwise at its
+  /// least value. It is 0 when listing all solutions.
   unsigned rarity = 0;
   std::minstd_rand random; // NOLINT(cert-msc*): Each run must find the same.
   InitialRows found;
@@ -47,7 +47,7 @@ private:
 
 } // namespace
 
-/// The condition with a variable for each element. It is null if these are too many, or have too many values.
+/// Rewrites the condition with one variable per array element. Returns null if there are too many elements or values.
 Term InitialSolver::overElements(Term condition) {
   constexpr size_t MaxElements = 4096;
   DenseMap<VariableId, Term> wholes;
@@ -69,7 +69,8 @@ Term InitialSolver::overElements(Term condition) {
   return condition;
 }
 
-/// It is false if it has stopped, which a sample does at its first row.
+/// Extends the partial assignment by backtracking. Returns false if it stops early: at a limit, or at a sample's
+/// solution.
 bool InitialSolver::extend(Term condition) {
   constexpr Work WorkOfTerm = 50;
   if (!condition->hasVariables() && !isConstant(condition))
@@ -113,12 +114,12 @@ std::shared_ptr<const InitialRows> InitialSolver::listAll(Term condition) {
   return plain && extend(plain) ? takeRows() : nullptr;
 }
 
-/// Each attempt begins anew, so that no early choice that has no solution takes all the time. Some are sparse, because
-/// a large set seldom meets an invariant.
+/// Samples solutions with a restart for each, so that one bad early choice cannot use up the time. Some attempts prefer
+/// least values, because large random sets rarely satisfy an invariant.
 std::shared_ptr<const InitialRows> InitialSolver::sample(Term condition, size_t most) {
   constexpr size_t TriesOfElement = 8;
   constexpr unsigned Rarities = 4;
-  // Any other variable would multiply the rows by all its values.
+  // Assign all uninitialized variables, since each one left out would multiply the initial states by its values.
   for (auto [id, variable] : enumerate(system.variables))
     if (!variable.initial)
       found.variables.push_back(id);
@@ -128,7 +129,7 @@ std::shared_ptr<const InitialRows> InitialSolver::sample(Term condition, size_t 
     rarity = 1U << attempt % Rarities;
     triesLeft = TriesOfElement * names.size();
     isOpen.set();
-    if (extend(plain)) // It has tried everything, and there is no solution.
+    if (extend(plain)) // The search was exhaustive, so there is no solution.
       break;
   }
   return found.rows.empty() ? nullptr : takeRows();

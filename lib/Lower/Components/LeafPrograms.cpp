@@ -41,8 +41,8 @@ void PartCache::add(PartCacheKey source, Program program, ComponentLabels ownLab
   labels.push_back(std::move(ownLabels));
 }
 
-/// The components that are no copies for a single leaf. Such a copy has the code of the original, but may have other
-/// names for its views of buffers (BufferMirrors.h).
+/// Returns the model's own components, as opposed to the copies made for single leaves. A copy shares the original's
+/// code, but may name its mirrors of buffers differently (BufferMirrors.h).
 static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
   llvm::DenseSet<const ComponentModel *> originals;
   for (const ComponentModel &component : model.components)
@@ -52,7 +52,8 @@ static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
   return originals;
 }
 
-/// `earlier` may be null. It has to be made with the same options.
+/// Lowers each leaf, reusing the programs of `earlier`. That may be null, and must have been built with the same
+/// options.
 static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
                                         bool inColumns, const PartCache *earlier = nullptr) {
   if (std::string why = whyPeeksUndefined(system, lowering.theModel()); !why.empty())
@@ -106,7 +107,7 @@ void tenon::reusePartsOf(Lowering &earlier, Lowering &lowering) {
   lowering.memo<EarlierVersion>().lowering = &earlier;
 }
 
-/// Returns the parts that an earlier version has of this system, or null.
+/// Returns the cached parts of this system from the previous version of the model, or null.
 static const PartCache *earlierPartsOf(const SystemModel &system, Lowering &lowering, bool inColumns) {
   Lowering *earlier = lowering.memo<EarlierVersion>().lowering;
   if (!earlier || earlier->theModel().writesOutDecisions != lowering.theModel().writesOutDecisions)

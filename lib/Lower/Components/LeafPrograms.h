@@ -32,7 +32,8 @@ struct PartCache {
   SystemParts parts;
   std::vector<PartCacheKey> sources = {};
   std::vector<ComponentLabels> labels = {};
-  llvm::DenseMap<const void *, std::vector<size_t>> positions{}; ///< By PartCacheKey::code.
+  /// The indices of the parts with each PartCacheKey::code.
+  llvm::DenseMap<const void *, std::vector<size_t>> positions{};
 };
 
 /// The parts of the most recently lowered system, which its goals and its review all start from.

@@ -25,7 +25,7 @@ using namespace llvm;
 namespace tenon {
 
 static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms, uint64_t most) {
-  // The proof of symmetry has to see how a condition depends on the order of a set.
+  // Keep the binders over sorted sets, since the symmetry proof must see how a condition depends on a set's order.
   auto isSorted = [&](VariableId id) {
     return variables[id].written && variables[id].written->type.sortedCapacity() > 1;
   };
@@ -35,8 +35,8 @@ static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, T
   return expandBinders(plain, variables, terms, Budget(), {.maxInstances = most}) ? condition : plain;
 }
 
-/// A step changes few elements of an array, and the instances for the others then drop out of its guard. Those for the
-/// free places of a list do not.
+/// Unrolls the small binders of a condition that steps must check. A step changes few array elements, so most instances
+/// then drop out of its guard. That fails for the unused slots of a long list, so its binders stay.
 static Term withInstancesForSteps(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms) {
   constexpr uint64_t FewInstances = 256;
   auto isLongList = [&](VariableId id) { return hasLongLists(variables[id]); };
@@ -44,7 +44,8 @@ static Term withInstancesForSteps(Term condition, ArrayRef<ProgramVariable> vari
                                                     : withInstances(condition, variables, terms, FewInstances);
 }
 
-/// Whether a value outside of its ranges loses nothing. A container that has grown too long has lost what came last.
+/// Returns true if a type can hold an out-of-range value without loss. An overfull list cannot: it drops its last
+/// items.
 static bool isElastic(DataType type) {
   type = type.innermost();
   return type.isScalar() || type.isSet() || (type.is(DataType::Kind::Record) && all_of(type.parts(), isElastic));
@@ -106,7 +107,7 @@ namespace {
 struct InitialSolutions {
   std::shared_ptr<const InitialRows> rows;
   bool isEmpty = false;
-  Work tried = 0; ///< So much work was too little for the rows. It is AnyWork if there is no more to try.
+  Work tried = 0; ///< The work limit that was too low to list the rows, or AnyWork if more work would not help.
 };
 
 constexpr Work AnyWork = UINT64_MAX;
@@ -142,8 +143,8 @@ static InitialSolutions solveInitially(const ProgramSystem &programs, const Budg
   return {nullptr, solver.checkWith(condition, budget) == SmtAnswer::Unsatisfiable, tried};
 }
 
-/// Solutions are remembered only for the model's own systems. A premise has the name of one, but other restrictions.
-/// The rows refer to variables by number, and the numbers change if a check adds variables to the parts.
+/// Solves `initially`, with a cache. Only the model's own systems are cached, since a premise of a proof rule has the
+/// same name but other restrictions. The key includes the variable IDs, which change if a check adds variables.
 static InitialSolutions solutionsOf(const ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
                                     Work most) {
   const Budget &budget = lowering.theBudget();

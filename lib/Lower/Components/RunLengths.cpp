@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// How many numbers at the front of a row are equal. The row is not empty.
+/// Returns the number of equal values at the front of a nonempty row.
 static size_t lengthOfRun(ValueRow row) {
   constexpr size_t Block = 32;
   size_t length = 1;

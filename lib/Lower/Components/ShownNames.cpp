@@ -27,14 +27,15 @@ std::string declaredName(const ProgramVariable &column) {
   return column.written ? column.written->root : column.name;
 }
 
-/// The first field of these types says which of the others are in use.
+/// Returns the source expression for the selector field of an option, a union or a list, such as `#jobs` for a length.
 static std::string shownFirstField(DataType type, const std::string &whole) {
   if (type.isOption())
     return "(" + whole + " != none)";
   return type.isUnion() ? "(tag of " + whole + ")" : "#" + whole;
 }
 
-/// Indices at the end are left out, because whoever prints an element adds its own.
+/// Returns a column's source expression, prefixed by `owner`. Omits trailing indices, which the caller adds per
+/// element.
 static std::string shownColumnBehind(StringRef owner, const ProgramVariable &column) {
   if (!column.written)
     return column.name;
@@ -77,7 +78,7 @@ std::string shownColumn(const ProgramSystem &system, VariableId id) {
   return shownColumnBehind(owner.isShared || column.isScratch ? "" : shownNameOfProgram(owner) + ".", column);
 }
 
-/// What cannot be said becomes true where the condition is wanted to be true, and false under a negation.
+/// Weakens a condition by replacing each atom over auxiliary variables by true, or by false under a negation.
 static Term weakened(Term condition, bool isWanted, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
   if (condition->op() == TermOp::Not)
@@ -112,7 +113,7 @@ std::string shownLocation(const Program &program, Location location) {
     return "not started";
   if (program.isBuffer || program.isShared)
     return "idle";
-  // The location of a local process is at its name.
+  // A location whose source range is its own name is a local process.
   if (own.range.isValid() && sourceText(own.range) == own.name)
     return own.name;
   if (own.idle)

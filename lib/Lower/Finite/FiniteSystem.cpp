@@ -20,7 +20,7 @@ namespace tenon {
 
 namespace {
 
-/// The compiled steps of a system, and all its states. What the states mean is read from here.
+/// The compiled steps of a system with its explored state graph, from which the meanings of LTS states are read.
 struct ExploredSystem {
   ExploredSystem(const ProgramSystem &source, std::shared_ptr<const CompiledSteps> compiled, StateGraph states)
       : system(source), steps(std::move(compiled)), graph(std::move(states)) {}
@@ -33,16 +33,16 @@ struct ExploredSystem {
   Lts withEnd(const Lts &whole) const;
   const uint64_t *vector(StateId s) const { return graph.vector(s + skipped); }
   bool isStart(StateId s) const { return s + skipped == 0; }
-  /// Whether a state is one of the system, and has a vector.
+  /// Returns true for a real state of the system, as opposed to the artificial start or the state beyond the bound.
   bool isReal(StateId s) const { return !isStart(s) && s + skipped != beyond; }
   StateMeaning meaningOf(StateId s) const;
 
   const ProgramSystem &system;
   std::shared_ptr<const CompiledSteps> steps;
   StateGraph graph;
-  DenseSet<StateId> atBound;     ///< The states of the graph that have lost a step by dropCutSteps().
-  std::optional<StateId> beyond; ///< The state of the graph that stands for all that lies beyond the bound.
-  StateId skipped = 0; ///< It is 1 if the LTS begins with the only initial state, and not with the zero vector.
+  DenseSet<StateId> atBound; ///< The states from which dropCutSteps() has removed a step.
+  std::optional<StateId> beyond; ///< The artificial state that stands for everything beyond the bound.
+  StateId skipped = 0; ///< 1 if the LTS omits the artificial start state because there is only one initial state.
 };
 
 } // namespace
@@ -59,7 +59,8 @@ void ExploredSystem::dropCutSteps() {
   }
 }
 
-/// Moves the rows into an LTS whose alphabet also has `labels`. States in which the system may rest are idle.
+/// Moves the graph's transitions into an LTS, whose alphabet also has `labels`. States where the system may rest are
+/// idle.
 Lts ExploredSystem::takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> labelOfAction, bool keepsStart) {
   append_range(labels, labelOfAction);
   Alphabet alphabet(system.labels, std::move(labels));
@@ -90,7 +91,7 @@ StateMeaning ExploredSystem::meaningOf(StateId s) const {
   return meaning;
 }
 
-/// Gives the states the marks that the product of a network has. An LTS has one END, which stands for all such states.
+/// Marks END and idle states as the product of a network would. An LTS has only one END, so all end states are merged.
 Lts ExploredSystem::withEnd(const Lts &whole) const {
   std::vector<RestProfile> profiles;
   for (uint32_t component = 0; component < system.components.size(); ++component)
@@ -178,7 +179,7 @@ private:
   LivenessSteps &viewed;
   const GraphOptions &view;
   std::shared_ptr<BeyondBound> beyondBound;
-  DenseSet<LabelId> usedChannels; ///< Some step passes a value on each of these.
+  DenseSet<LabelId> usedChannels; ///< The channels on which some step passes a value.
   ArrayRef<ir::ExprRef> conditions = view.conditions;
   std::shared_ptr<ExploredSystem> explored;
   std::shared_ptr<ComponentOrigin> origin = std::make_shared<ComponentOrigin>();
@@ -191,7 +192,8 @@ private:
 
 } // namespace
 
-/// The position in `rules` for a step between two valuations. Steps share a rule unless something tells them apart.
+/// Returns the index in `rules` for a step that changes the conditions from valuation `from` to `to`. Steps share a
+/// rule if their labels, movers and thread roles agree.
 Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) {
   LabelId own = ruleWithValues(system, named);
   SeenStep step = seenAs(system, named, own);
@@ -236,7 +238,7 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
   return entry->second;
 }
 
-/// A run may stay for ever where nothing but crashes and unfair steps can happen.
+/// Adds a silent self-loop to each state that has only crashes and unfair steps, since a run may stay there forever.
 void GraphBuilder::addRests() {
   StateGraph &graph = explored->graph;
   BitVector isOptional;
@@ -256,7 +258,8 @@ void GraphBuilder::addRests() {
   }
 }
 
-/// The compiled steps stay where they are if they are cut. In the graph, they lead to a state of their own.
+/// Redirects the steps that the bound cuts, which are self-loops so far, to a new state that stands for all states
+/// beyond it.
 void GraphBuilder::addStateBeyond() {
   StateGraph &graph = explored->graph;
   StateId beyond = explored->beyond.emplace(graph.size());
@@ -277,8 +280,8 @@ void GraphBuilder::addStateBeyond() {
   };
 }
 
-/// A formula takes what is outside of the alphabet for a constant, and would then hold of runs that end without it. So
-/// the alphabet also has the changes of conditions and the values of channels that never occur.
+/// Adds the condition changes and channel messages that never occur to the alphabet. A formula treats a label outside
+/// the alphabet as a constant, and would then wrongly hold on runs that end without it.
 void GraphBuilder::addAbsentLabels() {
   for (unsigned i = 0; i < 2 * conditions.size(); ++i) {
     BitVector nothing(conditions.size());
@@ -291,12 +294,13 @@ void GraphBuilder::addAbsentLabels() {
     for (LabelId channel : component.channels)
       if (LabelId seen = system.visible(channel); seen != LabelTable::Tau)
         for (LabelId label : view.labels)
-          // A longer label may be a channel itself, as `c.out` is. In the alphabet, it would not stand for its values.
+          // Skip a label that is itself a channel, such as `c.out`. In the alphabet, it would not match its messages.
           if (system.labels->covers(seen, label) && !usedChannels.contains(label))
             plainLabels.push_back(label);
 }
 
-/// Rules are numbered as they first occur, which does not depend on the jobs. Nothing holds in the zero vector.
+/// Replaces each transition's action by a rule. Rules are numbered in order of first occurrence, which is independent
+/// of the number of jobs. No condition holds in the artificial start state.
 void GraphBuilder::numberRules() {
   StateGraph &graph = explored->graph;
   const std::deque<NamedStep> &named = explored->steps->namedSteps();

@@ -79,7 +79,7 @@ uint32_t LivenessSteps::valuationOf(const uint64_t *state) {
   return position;
 }
 
-/// Whether it can depend on the location or the variables of this component that another thread is able to move.
+/// Returns true if another thread's steps may be enabled or disabled by this component's location or variables.
 bool LivenessSteps::isAwaited(uint32_t component) const {
   return any_of(system.components[component].transitions, [&](const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
@@ -124,7 +124,8 @@ void observeWrites(ProgramSystem &system) {
       system.observed.push_back(id);
 }
 
-/// The passes keep whatever a monitor sees, so they are shown one that sees what the view does.
+/// Plans the reductions. They preserve all that a monitor observes, so this adds a monitor that observes the requested
+/// labels and conditions.
 StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
   ProgramSystem &watched = planned.emplace(system);
   if (!conditions.empty() || !view.labels.empty()) {
@@ -138,7 +139,8 @@ StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
           monitor.events.push_back(system.visible(rule));
     llvm::sort(monitor.events);
   }
-  // A duty is about the steps that change the state, also in a variable that nobody reads.
+  // A `weak` or `strong` obligation counts only steps that change the state. So keep the variables that such steps
+  // write, even if nobody reads them.
   if (any_of(leaves, [](const SystemLeaf &leaf) { return leaf.component && leaf.component->fairness.isValid(); }) &&
       isFair) {
     for (VariableId id = 0; const SystemLeaf &leaf : leaves)
@@ -154,7 +156,7 @@ StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
   }
   if (view.threads == GraphOptions::Threads::Stuck)
     observeWrites(watched);
-  // Whether a call has changed its provider shows only in the variables that are kept.
+  // The search for stuck threads keeps unused variables, to see whether a call has changed its provider.
   StepPasses passes{.resetDead = view.passes.resetDead,
                     .dropUnused = view.passes.dropUnused && view.threads != GraphOptions::Threads::Stuck,
                     .mergeLocal = view.passes.mergeLocal,
@@ -167,7 +169,8 @@ StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
   isSymmetric = hasSymmetry(steps);
   if (isFair)
     keepOrderAtContestedQueues(system, steps);
-  // An eager component has to move, but it never has to crash or to take an unfair step.
+  // Disable eager steps where they would distort fairness. An eager component must move, but a crash or an unfair step
+  // is never forced.
   bool seesThreads = view.threads != GraphOptions::Threads::Ignored || view.crashesAreSpurious;
   for (uint32_t component = 0; seesThreads && component < leaves.size(); ++component)
     if (const ComponentModel *source = leaves[component].component;
@@ -178,7 +181,8 @@ StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
   return steps;
 }
 
-/// A component with `weak` or `strong` has no fairness as a thread, and is no reliable partner without a duty.
+/// Updates a role for the `weak` and `strong` obligations (duties) that a step serves. A component with such statements
+/// loses its default fairness as a thread, and its steps without a duty are never forced.
 void LivenessSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) const {
   BitVector served;
   const std::string *values = named.dutyValues.data();
@@ -227,14 +231,14 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
     const ProgramTransition &transition = transitionAt(system, mover);
     const ProgramAction &action = transition.action;
     isQuiet |= transition.isQuiet;
-    // A step that is cut stays where it is, so its change does not show.
+    // A cut step does not change the state, so assume that its stores would have.
     writes |= transition.isQuiet && (named.changesReader || step.isCut) && storesShared(action, system.variables);
     if (action.kind == ActionKind::Read && action.isOperation())
       onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesReader));
     else if (!transition.isBystander && !passive[mover.first])
       role.moves.set(mover.first);
   }
-  // The environment is as fair as a thread.
+  // If only passive components move, the environment drives the step, and gets the fairness of a thread.
   if (role.moves.none())
     role.moves.set(movers.front().first);
   role.due = role.moves;

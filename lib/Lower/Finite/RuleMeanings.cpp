@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// FSP has to quote a word of a label that begins with a capital.
+/// Converts a name to a dotted label, such as `worker.1` for `Worker[1]`. FSP would need quotes for capitalized words.
 static std::string asActionPath(StringRef name) {
   SmallVector<StringRef, 4> words;
   SplitString(name, words, "[].#(), ");
@@ -26,7 +26,7 @@ static std::string sharedNameOf(const ProgramVariable &variable) {
   return asActionPath(variable.written ? variable.written->root : variable.name);
 }
 
-/// A parent's `spawn` sets a flag. A thread that ends clears its own, or counts.
+/// Names a step that uses thread flags: `starts`, `spawns` (sets a flag), `ends` (clears a flag or counts), or `joins`.
 static std::string linkNameOf(const ProgramTransition &step, const Program &user) {
   if (user.isSpawned && step.from == user.initial)
     return "starts";

@@ -34,7 +34,7 @@ static Lts withFirstStepsNamed(const Lts &lts, LabelId name) {
 }
 
 Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budget) {
-  // A search makes all successors of a state before it asks the budget again.
+  // Limit the initial states up front, since a search creates all successors of a state before it polls the budget.
   constexpr uint64_t DefaultMaxChoices = 20'000'000;
   if (!network || network->components.size() == 1 || none_of(network->components, choosesValues))
     return network;

@@ -24,7 +24,7 @@ static void addSharedTargets(const ir::Stmt &s, const ComponentModel &component,
       addIfShared(rootOf(*place), component, ids);
 }
 
-/// Visits the code that can run in one step with a meeting. That leaves out the branches beside the one that has it.
+/// Visits the code that can run in the same step as the synchronization `meeting`, skipping its sibling branches.
 static void walkWaysThrough(const ir::Stmt &meeting, const ir::Stmt &code, const ir::Visitor &visitor) {
   using Kind = ir::Stmt::Kind;
   auto hasMeeting = [&](const ir::Stmt &part) {

@@ -11,10 +11,10 @@
 
 namespace tenon {
 
-/// Returns a JointStep for each communication, call and action in the code of a path, if the component uses shared
-/// variables. `notes` belong to the path. An operation runs in one piece and needs no ProgramAction::halves, so it has
-/// an obstacle only if it `mayEndOutOfRange`. The time is the size of the code times the number of these
-/// synchronizations.
+/// Returns a JointStep for each communication, call and action on a path, if the component uses shared variables.
+/// `notes` come from atomicSteps() for that path. The provider's side of an operation is never split into
+/// ProgramAction::halves, so it has an obstacle only if `mayEndOutOfRange`. The time is the size of the code times the
+/// number of synchronizations.
 std::vector<JointStep> jointStepsOf(const StepPath &path, llvm::SMRange range, const StepNotes &notes,
                                     bool mayEndOutOfRange, const ComponentModel &component, const Model &model);
 

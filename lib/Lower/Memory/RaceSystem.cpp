@@ -18,7 +18,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A plain action is its own attempt, unless it picks among the results of an operation, whose attempts have none.
+/// Adds an attempt (ProgramTransition::isAttempt) for each event that filters the results of an operation. An attempted
+/// call has no result, so the event needs an unfiltered copy. Other events serve as their own attempts.
 static void addAttemptsOfWatchers(ProgramSystem &system) {
   DenseSet<LabelId> withResults;
   for (const Program &program : system.components)
@@ -56,13 +57,13 @@ Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lo
   return programs;
 }
 
-/// The condition that the place of an access has one of so many scalars from `first` on.
+/// Returns the condition that an access touches one of the `count` scalars from `first` on.
 static Term overlaps(const SharedAccess &access, Term first, int64_t count, TermContext &terms) {
   return terms.andOf({terms.less(first, terms.add(access.offset, terms.integer(access.site->size))),
                       terms.less(access.offset, terms.add(first, terms.integer(count)))});
 }
 
-/// Lets an action happen only if it makes the access of its origin, at a place that is sought.
+/// Guards an action so that it is enabled only if it makes its origin's access, and that access satisfies `isSought`.
 static void requireAccess(ProgramAction &action, const RaceSystem::Origin &origin,
                           function_ref<Term(const SharedAccess &)> isSought, TermContext &terms) {
   for (auto [number, access] : enumerate(origin.accesses)) {
@@ -80,7 +81,7 @@ void RaceSystem::narrow(ProgramAction &probe, const Origin &origin, int64_t firs
       terms);
 }
 
-/// Whether the action is the part of a provider in a call.
+/// Returns true if an action is the provider's side of a call.
 static bool answersCall(const ProgramAction &action) {
   return action.kind == ActionKind::Read && action.isOperation();
 }
@@ -126,22 +127,23 @@ private:
   struct Use {
     uint32_t component;
     Location from;
-    const ProgramTransition *step;      ///< It has to be possible, unless it is null.
-    std::vector<SharedAccess> accesses; ///< As in Origin.
-    int64_t begin = 0, end = 0;         ///< It stays between these scalars.
-    int64_t claim = 0;                  ///< The number of the claim that it makes, from 1.
-    std::set<int64_t> rivals = {};      ///< Those that it may conflict with.
+    const ProgramTransition *step; ///< The step that must be enabled for the access, or null.
+    std::vector<SharedAccess> accesses; ///< The access, followed by its form in the step's second half, if any.
+    int64_t begin = 0, end = 0; ///< The half-open range of scalars that the access may touch.
+    int64_t claim = 0; ///< The 1-based number of the claim that it makes, or 0.
+    std::set<int64_t> rivals = {}; ///< The numbers of the claims that it may conflict with.
 
     const SharedAccess &access() const { return accesses.front(); }
     bool isAlone() const { return !step || step->action.label == LabelTable::Tau; }
     bool isOfOperation() const { return step && answersCall(step->action); }
-    /// An operation runs for its caller, so it is a rival of what its own provider does next.
+    /// Returns true if the two accesses can be concurrent. An operation runs on its caller's behalf, so it is
+    /// concurrent with its own provider's next step.
     bool isBeside(const Use &other) const {
       return component != other.component || (isOfOperation() && from == other.from);
     }
   };
 
-  /// All that a claim says beside its offset.
+  /// The description of a claim, apart from its offset within the variable.
   struct Claim {
     const ir::Variable *variable;
     int64_t size;
@@ -149,8 +151,8 @@ private:
     friend bool operator==(const Claim &, const Claim &) = default;
   };
 
-  /// A step such as `a -> ERROR` does not fail, so its accesses and those of its partners count. No run goes on after
-  /// it.
+  /// Turns explicit steps to ERROR, such as `a -> ERROR`, into self-loops, and records them as final. They are not
+  /// failures, so their accesses and their partners' can race, but no run continues after them.
   void keepFinalSteps() {
     for (auto [component, program] : enumerate(system.components))
       for (auto [position, step] : enumerate(program.transitions))
@@ -192,7 +194,8 @@ private:
     return 1 + (find(claims, claim) - claims.begin());
   }
 
-  /// One of two accesses has to claim. If both could, a read leaves that to the write.
+  /// Finds the conflicting pairs among the uses of one variable, and lets one of each pair claim. If both could, the
+  /// write claims.
   void findRivals(MutableArrayRef<Use> list) {
     for (Use &use : list) {
       if (use.access().site->isAtomic || !use.isAlone())
@@ -229,7 +232,8 @@ private:
     memory.locations.push_back({"Idle", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
   }
 
-  /// An action that is possible where the step of a use is. It has effects only if partners may depend on them.
+  /// Returns a transition that is enabled where the step of a use is. It keeps the step's effects only if it has
+  /// partners.
   ProgramTransition testOf(const Use &use, Location to) const {
     ProgramTransition test{
         use.from, ProgramAction::constraint(terms.boolean(true)), to, use.access().site->statement, {}};
@@ -250,8 +254,8 @@ private:
       (use.step->isAttempt ? attempted : probed).insert(use.step->action.label);
   }
 
-  /// Gives a component the location at which it waits after a claim. A provider still takes calls there, so it has one
-  /// for each location from which it claims.
+  /// Adds the location at which a component waits after a claim. A provider still accepts calls there, so it gets one
+  /// such location for each location that it claims from.
   void addStop(uint32_t component, Location from) {
     Program &program = system.components[component];
     std::map<Location, Location> &known = stops[component];
@@ -273,7 +277,8 @@ private:
     }
   }
 
-  /// An operation may change what the claim rests on. It cannot wait instead, because its caller may be a probe.
+  /// Makes an operation clear the claim, since it may change the variables that the claim depends on. Blocking the
+  /// operation instead could block a caller that is a probe.
   void withdrawClaim(ProgramAction &operation) const {
     for (Term variable : {claimed, claimedOffset})
       operation.stores.push_back({variable->variable(), nullptr, terms.integer(0)});
@@ -291,7 +296,8 @@ private:
       if (system.variables[id].isShared)
         grounds.insert(id);
     addGuard(action, isUnclaimed, terms);
-    // A claim is either for whole steps or for attempts, so that the probe of a whole step meets only whole steps.
+    // Each claim is either for complete steps or for attempts, so that a complete step's probe synchronizes only with
+    // complete steps.
     for (int64_t mode = 0; mode < (attempted.empty() ? 1 : 2); ++mode) {
       ProgramTransition &added =
           steps[use.component].emplace_back(claim, Origin{Origin::Kind::Claim, 0, use.accesses}).first;
@@ -304,7 +310,7 @@ private:
     auto isClaimed = [&](const SharedAccess &access) {
       std::vector<Term> cases;
       for (int64_t number : use.rivals) {
-        int64_t size = claims[number - 1].size; // Two places of one size are the same, or have nothing in common.
+        int64_t size = claims[number - 1].size; // Two places of the same size are either equal or disjoint.
         cases.push_back(terms.andOf({terms.equal(claimed, terms.integer(number)),
                                      size == access.site->size ? terms.equal(claimedOffset, access.offset)
                                                                : overlaps(access, claimedOffset, size, terms)}));
@@ -328,8 +334,8 @@ private:
       addGuard(part, condition, terms);
   }
 
-  /// Leaves an action only as a partner for probes. If it meets an ordinary step instead, the run is no longer one of
-  /// the system, so it rules out all later probes.
+  /// Restricts an action to serving as a probe's partner. If it synchronizes with an ordinary step instead, the run is
+  /// spurious, so it sets a flag that disables all later probes.
   void reserveForProbes(ProgramAction &action) const {
     addGuardToHalves(action, terms.notOf(terms.orOf({isUnclaimed, isSpoiled})));
     ProgramAction::Store spoils{spoiled->variable(), nullptr, terms.integer(1)};
@@ -338,7 +344,8 @@ private:
       action.halves.back().stores.push_back(spoils);
   }
 
-  /// An attempt that ends at a read is only a probe itself.
+  /// Returns true if a step can be a probe's partner. An attempt that ends at a read cannot, since it is only a probe
+  /// itself.
   bool mayMeetProbe(const ProgramTransition &step) const {
     LabelId label = step.action.label;
     if (step.isAttempt)
@@ -346,7 +353,8 @@ private:
     return label != LabelTable::Tau && (attempted.contains(label) || probed.contains(label));
   }
 
-  /// Puts the new steps of a component among its own. None of these may take away the grounds of a claim.
+  /// Merges a component's claims and probes with its original steps. Steps that could invalidate a claim either wait
+  /// while one exists, or clear it.
   void mergeSteps(uint32_t component) {
     Program &program = system.components[component];
     std::vector<std::pair<ProgramTransition, Origin>> &all = steps[component];
@@ -385,12 +393,13 @@ private:
   int64_t lastOffset = 0;
   Term claimed = nullptr, claimedOffset = nullptr, isUnclaimed = nullptr;
   Term forAttempts = nullptr, awaitsAttempt = nullptr, spoiled = nullptr, isSpoiled = nullptr;
-  /// The labels of the probes that are attempts, and of those that are whole steps.
+  /// The labels of the probes that are attempts, and of those that are complete steps.
   DenseSet<LabelId> attempted, probed;
-  std::set<std::pair<size_t, size_t>> finalSteps; ///< These transitions of these components have led to ERROR.
-  DenseSet<VariableId> grounds;                   ///< The shared variables that decide what a thread can claim.
-  std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< By component.
-  std::vector<std::map<Location, Location>> stops; ///< By component, and by the location of the claim.
+  std::set<std::pair<size_t, size_t>> finalSteps; ///< The steps that led to ERROR, by component and position.
+  DenseSet<VariableId> grounds; ///< The shared variables that the conditions of claims read.
+  std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< The new steps of each component.
+  /// For each component, maps a location to where it waits after claiming there.
+  std::vector<std::map<Location, Location>> stops;
 };
 
 } // namespace

@@ -22,12 +22,12 @@ namespace tenon {
 
 namespace {
 
-/// The sides of a step, without labels. Both are over the variables of the component.
+/// The two sides of a split step, without labels. Both still use the component's variable IDs.
 struct AccessSides {
   ProgramAction caller, provider;
 };
 
-/// Equal signatures are one object, so that equal steps of different components stay equal.
+/// Interns signatures, so that equal steps of different components compare equal.
 using AccessSignatures = StringMap<std::shared_ptr<const MessageType>>;
 
 class AccessCutter {
@@ -38,7 +38,8 @@ public:
 
 private:
   enum Owners : unsigned { Own = 1, Shared = 2 };
-  /// The terms that one side gets from the other, and what its own terms have become.
+  /// The state of translating one side: the terms that it receives from the other side, and a cache of translated
+  /// terms.
   struct Side {
     Owners lacks;
     MapVector<Term, DataType> received = {};
@@ -73,14 +74,15 @@ unsigned AccessCutter::ownersOf(Term term) {
   return owners[term] = all;
 }
 
-/// An index of an unrolled loop is a constant, and can still be outside of its array.
+/// Returns true if a Select has a constant index within bounds. Unrolling a loop can produce one that is out of bounds.
 static bool isSurelyInside(Term element) {
   Term index = element->operand(1);
   return isConstant(index) && index->constant().numerator >= 0 &&
          index->constant().numerator < static_cast<int64_t>(element->operand(0)->sort().length);
 }
 
-/// The type with which a term passes. There is none if its operands had better pass, because they have fewer values.
+/// Returns the type with which a term is passed to the other side, or nothing if passing its operands needs fewer
+/// values.
 std::optional<DataType> AccessCutter::typeOf(Term term) const {
   constexpr int64_t FewValues = 256;
   DataType type;
@@ -92,7 +94,7 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
            : sort.kind == SortKind::Bits ? DataType::bits(sort.width)
                                          : DataType::real();
   }
-  // It is computed even where the step does not need it, and an element outside of its array is then 0.
+  // Include 0 in the range of array elements. The term is computed even if unneeded, and an out-of-bounds element is 0.
   std::vector<ProgramVariable> widened;
   for (Term part : subtermsOf(term))
     if (part->op() == TermOp::Select && part->operand(0)->op() == TermOp::Variable && !isSurelyInside(part))
@@ -109,8 +111,8 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
   return isStored || (type.hasBounds() && type.valueCount() <= FewValues) ? std::optional(type) : std::nullopt;
 }
 
-/// The operands of a term. In a conjunction or disjunction, all conditions that the other side computes are joined into
-/// one operand, because each condition that is passed doubles the values of the call.
+/// Returns the operands of a term. In a conjunction or disjunction, those that the other side computes are combined
+/// into one, because each passed condition doubles the call's values.
 SmallVector<Term, 4> AccessCutter::operandsToPass(Term term, const Side &side) {
   SmallVector<Term, 4> operands(term->operands());
   if (term->op() != TermOp::And && term->op() != TermOp::Or)
@@ -129,7 +131,7 @@ Term AccessCutter::translated(Term term, Side &side) {
     return term;
   if (Term known = side.done.lookup(term))
     return known;
-  // The provider picks the element of a shared array, so that only the index and the element pass.
+  // Let the provider select from a shared array, so that only the index and the element are passed.
   bool isForeign = ownersOf(term) == side.lacks ||
                    (side.lacks == Shared && term->op() == TermOp::Select && (ownersOf(term->operand(0)) & Shared));
   Term result = nullptr;
@@ -182,7 +184,7 @@ AccessSides AccessCutter::cut(const ProgramAction &action, AccessSignatures &sig
   Side callers{Shared}, providers{Own};
   SplitCondition defined = splitBySharing(action.defined, variables, terms);
   provider.definedAfter = unlessTrue(translated(defined.shared, providers));
-  // A step fails even where its guard does not hold, so the caller must not hold back one that can fail later.
+  // If the provider's side can fail, move the whole guard there, since a step fails even if its guard is false.
   SplitCondition guard = provider.definedAfter && action.guard ? SplitCondition{terms.boolean(true), action.guard}
                                                                : splitBySharing(action.guard, variables, terms);
   provider.guardAfter = unlessTrue(translated(guard.shared, providers));
@@ -210,7 +212,7 @@ AccessSides AccessCutter::cut(const ProgramAction &action, AccessSignatures &sig
   return sides;
 }
 
-/// What is left of a side as a plain action, if these values pass.
+/// Specializes one side of a split step to fixed sent and received values, which turns it into a plain action.
 static ProgramAction asEvent(const ProgramAction &side, ArrayRef<Term> sent, ArrayRef<Term> received,
                              TermContext &terms) {
   auto given = [&](Term term) { return withInputs(terms, term, received); };
@@ -268,7 +270,7 @@ private:
   LabelTable &labels = *programs.labels;
   StringMap<Home> homes;
   DenseSet<LabelId> taken;
-  DenseMap<LabelId, unsigned> numbers; ///< The last one that a rule of this name has got.
+  DenseMap<LabelId, unsigned> numbers; ///< The last number given to a rule with each name.
   MapVector<LabelId, Joint> joints;
   AccessSignatures signatures;
 };
@@ -290,7 +292,8 @@ Error SharedConnector::payForCopies(const ProgramAction &action, uint64_t count)
 void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule,
                               AccessSides sides) {
   sides.caller.label = sides.provider.label = rule;
-  // A memory that is about to fail, because a guess about its values was wrong, needs no further states.
+  // Block the provider in states where a guessed range is violated. It goes to ERROR there, and needs no other
+  // successors.
   if (ArrayRef<ProgramTransition> own = programs.components[provider].transitions;
       !own.empty() && own.front().to == ErrorLocation)
     sides.provider.guard = terms.andOf(
@@ -327,7 +330,7 @@ Error SharedConnector::addEvents(uint32_t user, uint32_t provider, const Program
     addStep(user, provider, step, rule,
             {asEvent(sides.caller, arguments, results, terms), asEvent(sides.provider, results, arguments, terms)});
   });
-  // A step fails even where its guard does not hold, so a failure of the user's own must not wait for the provider.
+  // Add a separate transition for the component's own failure, which must not wait for the provider's guard.
   if (sides.caller.defined && sides.provider.guardAfter) {
     ProgramAction failure;
     failure.label = action;
@@ -363,7 +366,7 @@ Error SharedConnector::connect(uint32_t user, const ProgramTransition &step, Arr
   return Error::success();
 }
 
-/// The others who take part in an action do so by each of its new rules.
+/// Lets a component take part in all the new rules of each action whose steps were split for another component.
 void SharedConnector::followJoints(uint32_t number) {
   Program &program = programs.components[number];
   for (const auto &[action, joint] : joints) {
@@ -420,7 +423,7 @@ Error splitSharedAccesses(ProgramSystem &programs, const SystemModel &system, fu
   return SharedConnector(programs, system, isChannel, budget, meanings).run();
 }
 
-/// Makes a communication take what it receives from new shared variables.
+/// Turns a communication into a plain action that reads its inputs from fresh shared variables.
 static void receiveFromMemory(ProgramAction &action, std::vector<ProgramVariable> &variables, TermContext &terms) {
   std::vector<Term> received;
   for (const StepInput &input : action.inputs) {

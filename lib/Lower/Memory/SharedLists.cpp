@@ -25,7 +25,8 @@ static bool sharesLists(const SystemModel &system) {
   });
 }
 
-/// By itself, each user of such a channel has a label for every possible list.
+/// Returns true if a component passes lists over a channel. In isolation, it would have a label for every possible
+/// list.
 static bool passesLists(const SystemModel &system, const Model &model) {
   auto hasList = [&](uint32_t channel) {
     const MessageType *message = model.channels[channel].message.get();
@@ -41,7 +42,8 @@ static bool hasSmallerWhole(const SystemModel &system, Lowering &lowering, uint6
   auto graph = lowering.graph(system, {.maxStates = maxStates});
   if (!graph)
     return false;
-  // The parts tell more about the runs that end in ERROR, and those with short lists are often small too.
+  // Decomposing may still pay off: the parts explain runs to ERROR better, and are often small if their lists are
+  // short.
   const Component &whole = graph->network.components.front();
   bool mayPay = whole.lts->hasError() || !hasLongLists(whole.origin->system->variables);
   return !mayPay || (!lowering.hasSmallParts(system, FewTransitions) && lowering.whyIndivisible(system.name).empty());

@@ -37,7 +37,7 @@ public:
   }
 
 private:
-  DenseSet<const ir::Expr *> visited; ///< Expressions share their parts.
+  DenseSet<const ir::Expr *> visited; ///< Avoids revisiting shared subexpressions.
 };
 
 } // namespace
@@ -78,7 +78,7 @@ static bool namesSharedVariable(const ComponentModel &component) {
 }
 
 bool usesSharedVariables(const ComponentModel &component, Lowering &lowering) {
-  // The passes drop a read whose value nobody needs, unless it has a site.
+  // Look again with access sites, because without them the passes drop a read whose value is unused.
   return namesSharedVariable(component) || (component.ports && namesSharedVariable(withSites(component, lowering)));
 }
 

@@ -17,7 +17,7 @@ static bool hasSharedVariables(const Program &program) {
   return !program.isShared && any_of(program.variables, std::mem_fn(&ProgramVariable::isShared));
 }
 
-/// For the name of each shared variable that is used, this says whether it is written.
+/// Maps the name of each used shared variable to whether it is written.
 using SharedNames = std::map<StringRef, bool>;
 
 static void addSharedNames(const ProgramAction &action, const Program &user, SharedNames &names) {
@@ -26,10 +26,11 @@ static void addSharedNames(const ProgramAction &action, const Program &user, Sha
     names[user.variables[id].name] |= is_contained(written, id);
 }
 
-/// What the steps with one label use, by their component and their kind.
+/// The shared variables that the steps with one label use, grouped by component and kind of action.
 using UsersOfLabel = std::map<std::pair<const Program *, ActionKind>, SharedNames>;
 
-/// Whether a step of this kind and a partner use one variable, which one of them writes.
+/// Returns true if a step of this kind and one of its partners use the same variable, and at least one of them writes
+/// it.
 static bool isContested(const SharedNames &own, ActionKind kind, const Program &user, const UsersOfLabel &users) {
   for (const auto &[partner, theirs] : users) {
     if (partner.first == &user || (partner.second == kind && kind != ActionKind::Event))
@@ -46,7 +47,8 @@ static void addSharedNames(const JointStep &step, const Program &user, SharedNam
     names[user.variables[id].name] |= is_contained(step.stored, id);
 }
 
-/// Whether a step takes a variable out of its range and back, beside a partner that uses it anywhere.
+/// Returns true if a step temporarily takes a shared variable out of its range, and a partner's program has that
+/// variable.
 static bool returnsBesideUser(const JointStep &step, const Program &own, const ProgramSystem &system) {
   auto isUser = [&](const Program &other) {
     return any_of(other.variables, [&](const ProgramVariable &variable) {
@@ -64,7 +66,8 @@ static bool returnsBesideUser(const JointStep &step, const Program &own, const P
   });
 }
 
-/// Reports the first step that cannot let a partner use its shared variables, and has such a partner.
+/// Reports an error and returns false if a step conflicts with a partner on shared variables, but cannot be split in
+/// halves.
 static bool checkJointSteps(const ProgramSystem &system, DiagnosticEngine &diagnostics) {
   std::map<LabelId, UsersOfLabel> users;
   for (const Program &program : system.components)

@@ -44,14 +44,14 @@ std::vector<SharedAccess> DataTerms::accessesOf(const ir::Expr &e) {
   return touched[&e] = all;
 }
 
-/// A binder goes through its values up to the first that fails or decides.
+/// Returns the accesses of a binder. It evaluates its instances up to the first that fails or short-circuits.
 std::vector<SharedAccess> DataTerms::accessesOfBinder(const ir::Expr &e) {
   const ir::Expr &span = e.domain();
   DefinedTerm low = lower(span.low()), high = lower(span.high()), counts = lower(span.filter()),
               body = lower(e.instance());
   std::vector<SharedAccess> all = accessesOf(span.low()), inner;
   addAccesses(all, accessesOf(span.high()), low.defined, terms);
-  if (e.op > ir::Op::Sum) // Only the filter of a minimum or maximum is evaluated in the source.
+  if (e.op > ir::Op::Sum) // Only the filter of a Min or Max makes accesses of the source.
     inner = accessesOf(span.filter());
   else
     counts.defined = terms.boolean(true);

@@ -14,7 +14,7 @@ namespace tenon {
 using PlacedLabels = std::map<LabelId, SMRange>;
 
 static void checkMemberIndices(const PlacedLabels &all, const ParametricConstant &open, const LabelTable &labels) {
-  StringMap<DataType> ranges; // By the path in front of the index.
+  StringMap<DataType> ranges; // The range of the member index after each label prefix.
   for (const auto &[label, range] : all) {
     LabelPath path = labels.path(label);
     for (size_t i = 0; i < path.size(); ++i)

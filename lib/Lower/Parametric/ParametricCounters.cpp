@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The constant that a guard asks a variable to be, or null.
+/// Returns c if the guard has the conjunct `variable == c` for a constant c, and otherwise null.
 static Term constantRequiredBy(Term guard, Term variable) {
   for (Term part : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard))
     for (unsigned side : {0, 1})

@@ -1,6 +1,7 @@
 //===- ParametricFamilies.cpp - Grouping components into family members ---===//
 //
-// Components belong to one member if they have the same prefix, or an action that the other representative lacks.
+// Two components belong to the same family member if they have the same prefix, or share an action that the family's
+// other representative lacks.
 //
 //===----------------------------------------------------------------------===//
 
@@ -35,7 +36,7 @@ public:
   }
 
 private:
-  /// One component of one representative.
+  /// One component of one representative: an index into `sides[side]`.
   struct Owner {
     unsigned pair, side;
   };
@@ -79,7 +80,8 @@ private:
     }
   }
 
-  /// If no member has an action with a member index, one lends its position to it, and is always ready for it.
+  /// If an action has a member index but no member has the action, gives it to one as a self-loop at every location.
+  /// That member then supplies the position.
   void adopt(LabelId label) {
     std::optional<MemberIndex> index = open.memberIn(labels.path(label));
     for (unsigned pair = 0; index && pair < sides[0].size(); ++pair)
@@ -113,7 +115,7 @@ private:
       }
   }
 
-  /// The prefix in front of the member index. It is empty if there is none.
+  /// Returns the label prefix before the member index, such as `w` for `w[i]`, or an empty string.
   std::string stemOf(unsigned pair) const {
     const SystemLeaf &leaf = open.system.leaves[sides[0][pair]];
     return sourceName(
@@ -144,9 +146,10 @@ private:
   const ParametricConstant &open;
   ProgramSystem &programs = system.programs;
   const LabelTable &labels = *programs.labels;
-  std::array<std::vector<uint32_t>, 2> sides; ///< The components at the same place are a *pair*.
-  IntEqClasses together;                      ///< Of pairs.
-  DenseMap<LabelId, Owner> owners;            ///< The labels that only one representative has.
+  /// The components of each representative. Those at the same index form a *pair*.
+  std::array<std::vector<uint32_t>, 2> sides;
+  IntEqClasses together; ///< Groups the pairs that belong to the same family.
+  DenseMap<LabelId, Owner> owners; ///< The owner of each label that only one representative has.
 };
 
 } // namespace

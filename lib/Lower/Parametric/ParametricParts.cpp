@@ -65,8 +65,8 @@ private:
     return std::move(program).value_or(Program());
   }
 
-  /// The ordinary lowering fails at a symbolic constant. But it would take a symbolic parameter for a label, also in a
-  /// process that this one runs.
+  /// Returns true if this process, or one that it runs in sequence, may have a symbolic parameter. The ordinary
+  /// lowering rejects a symbolic constant, but would silently mistake such a parameter for a label.
   bool mayHaveSymbolicParameter(const ProcessModel &process, const ParametricLeaf &own) const {
     auto isSymbolic = [&](const ParameterModel &one) { return open.unpacked(one.defaultValue).symbolic != nullptr; };
     return any_of(own.arguments, [](const ParametricValue &value) { return value.symbolic != nullptr; }) ||
@@ -112,12 +112,14 @@ private:
     return program;
   }
 
-  /// A value outside of the range would leave no initial state, and so none from which to fail.
+  /// Returns an initial value, replaced by the least value where computing it fails. An out-of-range value would leave
+  /// no initial state from which to report the failure.
   Term keptInRange(const ProgramVariable &variable, Term value, Term defined) {
     return variable.low && defined ? terms.ifThenElse(defined, value, constantOf(terms, leastValue(variable))) : value;
   }
 
-  /// Where an initial value fails, the `reporters` can go to ERROR at once. A memory takes no steps.
+  /// Sets the initial values of the variables of `owners`. If computing one fails, the `reporters` can go to ERROR at
+  /// once, since the owner may be a shared memory without steps.
   void initialize(const ComponentModel *initializer, MutableArrayRef<Program> owners,
                   MutableArrayRef<Program> reporters) {
     if (!initializer)
@@ -151,7 +153,7 @@ private:
         position = terms.variable(id, variable.sort);
     for (ProgramTransition &transition : program.transitions)
       transition.action.rewrite([&](Term term) { return terms.instantiate(simplified(term), symbol, position); });
-    // An initial value keeps the symbol until the variables have their ids in the system.
+    // Initial values keep the position symbol until the variables have their system-wide IDs.
     for (ProgramVariable &variable : program.variables)
       variable.initial = simplified(variable.initial);
     std::vector<ProgramVariable> variables = program.variables;

@@ -36,13 +36,13 @@ public:
 private:
   using ExprRef = ir::ExprRef;
 
-  /// The indices and guards around a place in the text.
+  /// The indices and guards that enclose a position in the source.
   struct Context {
     ParametricEnvironment env;
-    ExprRef isWritten = ir::truth(true);                   ///< The ordinary lowering would get here.
-    std::vector<std::pair<ExprRef, ExprRef>> domains = {}; ///< Each variable with its Span.
+    ExprRef isWritten = ir::truth(true); ///< The condition that expansion for a concrete N gets here.
+    std::vector<std::pair<ExprRef, ExprRef>> domains = {}; ///< Each index variable in scope, with its Span.
   };
-  /// A transition on its way to a location.
+  /// A transition whose target is still being resolved.
   struct Move {
     Location from = 0;
     LabelId label = LabelTable::Tau;
@@ -85,8 +85,8 @@ private:
   Program program;
   StringMap<ExprRef> variables;
   std::map<std::pair<const void *, std::vector<std::pair<LabelId, int32_t>>>, Location> locations;
-  ScopedVariables scopes;                        ///< It has the locations whose transitions have been added.
-  std::map<LabelId, std::vector<Term>> alphabet; ///< An action is in it where one of its conditions holds.
+  ScopedVariables scopes; ///< Has an entry for each location whose transitions have been added.
+  std::map<LabelId, std::vector<Term>> alphabet; ///< An action is in the alphabet if one of its conditions holds.
 };
 
 } // namespace
@@ -167,7 +167,7 @@ void ParametricProcessLowering::addLocal(const LocalModel &local, size_t index, 
   }
 }
 
-/// Adds the transitions of each choice in a body, whether or not a run gets there.
+/// Adds the transitions of each choice in a body, even an unreachable one.
 void ParametricProcessLowering::addBody(const BodyModel &body, const Context &context) {
   if (evaluator.hasFailed())
     return;
@@ -258,7 +258,8 @@ void ParametricProcessLowering::arrive(const Move &move, Location target) {
     program.transitions.push_back({move.from, std::move(action), target, move.range, {}});
 }
 
-/// The values in `env` are over the variables before the move.
+/// Completes a move by following a body's conditions and references to a location. `env` is over the variables before
+/// the move.
 void ParametricProcessLowering::enter(const BodyModel &body, const ParametricEnvironment &env, const Move &move) {
   constexpr unsigned MaxHops = 16;
   if (move.hops > MaxHops)
@@ -292,7 +293,8 @@ void ParametricProcessLowering::enter(const BodyModel &body, const ParametricEnv
   arrive(rest.onlyIf(negation(isDefined)), ErrorLocation);
 }
 
-/// `values` are for the last indices of the definition. Returns the condition that it has them.
+/// Continues a move into a local process, binding its remaining indices to `values`. Returns the condition that it is
+/// defined for these values.
 ir::ExprRef ParametricProcessLowering::enterLocal(const LocalModel &local, ArrayRef<ParametricValue> values,
                                                   ParametricEnvironment env, Move move) {
   if (values.empty()) {
@@ -349,7 +351,8 @@ void ParametricProcessLowering::rename() {
   sortBySourceLocation(program);
 }
 
-/// A property goes to ERROR with what it does not offer.
+/// Adds the default transitions. A property goes to ERROR on each action that it does not offer, and any process
+/// ignores an action that may be outside its alphabet.
 void ParametricProcessLowering::complete() {
   std::vector<ProgramTransition> added;
   for (const auto &entry : alphabet) {
@@ -375,7 +378,7 @@ void ParametricProcessLowering::complete() {
   sortBySourceLocation(program);
 }
 
-/// The first location only finds out where the process begins. That is mostly known.
+/// Skips the first location, which only selects the initial state, if it has a single transition.
 void ParametricProcessLowering::skipStart() {
   ArrayRef<ProgramTransition> starts = program.from(0);
   if (starts.size() != 1 || starts.front().to == ErrorLocation)

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// What an action stores in a variable, or null.
+/// Returns the value that an action stores in a variable, or null.
 static Term valueStoredIn(const ProgramAction &action, Term variable) {
   auto found =
       find_if(action.stores, [&](const ProgramAction::Store &store) { return store.variable == variable->variable(); });
@@ -18,7 +18,7 @@ static bool interruptsCode(const ProgramTransition &transition, const ComponentM
          (source.crash && transition.range.Start == source.crash->range.Start);
 }
 
-/// The locations at which a component holds the lock.
+/// Returns the locations at which a component holds the lock of split steps.
 static DenseSet<Location> locationsWithinSteps(const Program &program, const ComponentModel &source, Term lock,
                                                Term taken) {
   DenseSet<Location> inside;
@@ -63,7 +63,7 @@ Term guardSplitSteps(ParametricSystem &system, const ParametricConstant &open) {
   if (found == programs.variables.end())
     return terms.boolean(false);
   Term lock = terms.variable(found - programs.variables.begin(), Sort::boolean());
-  // A component without shared variables cannot tell that a step is under way.
+  // A component without shared variables cannot observe a partial step, so it need not be blocked.
   for (const SystemLeaf &leaf : open.system.leaves)
     system.mayMove.push_back(leaf.component->shared.empty() ? nullptr : terms.notOf(lock));
   for (uint32_t number = 0; number < programs.components.size(); ++number)

@@ -34,7 +34,7 @@ namespace tenon {
 
 namespace {
 
-/// Adds to the joined programs what an ParametricSystem says about their variables.
+/// Records the arrays, selectors, initial condition and violation of a ParametricSystem, given its joined programs.
 class OpenVariables {
 public:
   OpenVariables(ParametricSystem &system, const ParametricConstant &open) : system(system), open(open) {}
@@ -74,7 +74,8 @@ private:
     }
     if (Term position = variable.initial ? addedVariableOf(programs, variable.component, PositionName) : nullptr)
       variable.initial = terms.instantiate(variable.initial, termOfSymbol(ir::positionSymbol(), terms), position);
-    // A local variable is mostly assigned before it is read, and more initial values do no harm.
+    // Skip the range of a local. It is usually assigned before it is read, and extra initial values only
+    // overapproximate.
     if (variable.initial || column.isLocal || !column.item.parametricOffset())
       return;
     DataTerms ranges(terms, {}, {});
@@ -107,7 +108,7 @@ private:
     walk(condition, {.expression = note});
   }
 
-  /// It holds where the condition is defined and true.
+  /// Returns a term that holds where the condition is defined and true.
   Term termOf(const ir::Expr &condition) {
     DataTerms expressions(terms, programs.variables, [&](const ir::Variable &variable) {
       VariableId id = idsInRows(variable);
@@ -127,14 +128,15 @@ private:
   Term sizeSymbol = termOfSymbol(ir::sizeSymbol(), terms);
   ParametricSimplifier simplified{terms, open.code, std::nullopt};
   VariableIds idsInRows = variablesOfLeaves(open.system);
-  DenseMap<VariableId, VariableId> selectors; ///< By their ids in the second row.
+  DenseMap<VariableId, VariableId> selectors; ///< The selector array for each variable ID that stands for any member.
   std::vector<Term> initially;
 };
 
 } // namespace
 
 static std::string whyNotParametric(const Model &model, StringRef system, StringRef property) {
-  // An `initially` is not among them, because it applies only at the sizes at which the system uses its variables.
+  // Feature::Initially is unsupported, since an `initially` applies only at the sizes where the system uses its
+  // variables.
   constexpr FeatureSet Handled{Feature::Invariant, Feature::Acceptance, Feature::Fairness, Feature::StepArguments,
                                Feature::StepValues};
   if (!model.analyzeAgain)
@@ -148,7 +150,7 @@ static std::string whyNotParametric(const Model &model, StringRef system, String
   return whyDeclined(featuresOf(system, property, model), Handled);
 }
 
-/// People see `w[i]` and `w[j]`.
+/// Gives the representatives the user-visible names `w[i]` and `w[j]`.
 static void nameRepresentatives(ParametricConstant &open) {
   for (SystemLeaf &leaf : open.system.leaves) {
     leaf.shownName.clear();
@@ -175,7 +177,7 @@ static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, Diagnos
     return std::nullopt;
   ParametricSystem system{.programs = std::move(*programs), .leastSize = open.code.leastSize};
   findFamilies(system, open);
-  // Only a number of threads or copies cannot come near the end of 32 bits.
+  // Ignore 32-bit overflow only if N counts threads or copies, since it then stays far below that limit.
   if (system.families.empty() && open.code.overflowProneRange.isValid())
     open.code.decline(open.code.overflowProneRange,
                       "FSP computes this with 32 bits, which a large " + open.code.constant + " may exceed");
@@ -183,7 +185,8 @@ static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, Diagnos
   return diagnostics.hasErrors() ? std::nullopt : std::optional(std::move(system));
 }
 
-/// The model has no errors with a value for the constant. So one that is not a clause already is due to the symbol.
+/// Converts the first error to an obstacle. The model has no errors for a concrete N, so any error that is not among
+/// the declined `clauses` is caused by the symbol.
 static SizeObstacle firstObstacleIn(const DiagnosticEngine &diagnostics, const StringSet<> &clauses,
                                     StringRef constant) {
   for (const Diagnostic &error : diagnostics.all()) {

@@ -20,7 +20,7 @@ ParametricSimplifier::ParametricSimplifier(TermContext &terms, const ir::Paramet
                       terms.add(size, terms.integer(ir::sizeOffsetOf(member->range) - 1))});
 }
 
-/// The factor of each summand. The constant has the key null.
+/// A linear sum, as a map from each term to its coefficient. The constant part has the key null.
 using ParametricSummands = SmallDenseMap<Term, DynamicAPInt, 8>;
 
 static void addParametricSummands(Term term, const DynamicAPInt &factor, ParametricSummands &sum) {
@@ -37,7 +37,7 @@ static void addParametricSummands(Term term, const DynamicAPInt &factor, Paramet
       addParametricSummands(operand, factor, sum);
 }
 
-/// Whether `a + gap <= b` is sure. Each index is replaced by its worse bound, the innermost first.
+/// Returns true if `a + gap <= b` certainly holds. Replaces each index by its worst-case bound, innermost first.
 bool ParametricSimplifier::isAtMost(Term a, Term b, int64_t gap) const {
   ParametricSummands excess;
   addParametricSummands(a, DynamicAPInt(1), excess);
@@ -53,7 +53,7 @@ bool ParametricSimplifier::isAtMost(Term a, Term b, int64_t gap) const {
          all_of(excess, [](const auto &summand) { return !summand.first || summand.second == 0; });
 }
 
-/// A binder or a loop may hide an outer index, of which nothing is known within it.
+/// Forgets all bounds that involve an index, because a binder or a loop shadows it.
 void ParametricSimplifier::hide(Term index) {
   auto mentions = [&](Term term) { return term && term->mentionsIndex(index); };
   erase_if(limits, [&](const Limits &one) { return one.index == index || mentions(one.low) || mentions(one.high); });

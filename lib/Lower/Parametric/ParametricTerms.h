@@ -25,7 +25,7 @@ public:
 
 private:
   struct Limits {
-    Term index, low, high; ///< `high` may be null. The bounds mention only earlier indices.
+    Term index, low, high; ///< An index and its bounds, which mention only earlier indices. `high` may be null.
   };
 
   Term compute(Term term);

@@ -17,7 +17,7 @@ namespace tenon {
 
 namespace {
 
-/// Adds the members of a spec to a task that has its plant.
+/// Adds the members of a controller specification to a task whose plant is already set.
 class SpecLowering {
 public:
   SpecLowering(Lowering &lowering, ControlTask &task)
@@ -32,7 +32,7 @@ private:
   static TemporalFormulaRef apply(Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
     return std::make_shared<TemporalFormula>(TemporalFormula{op, {}, 0, std::move(lhs), std::move(rhs)});
   }
-  /// An operand that is null is left out.
+  /// Applies a binary operator. If one operand is null, returns the other.
   static TemporalFormulaRef combine(Op op, const TemporalFormulaRef &lhs, const TemporalFormulaRef &rhs) {
     return !lhs ? rhs : !rhs ? lhs : apply(op, lhs, rhs);
   }
@@ -54,7 +54,7 @@ private:
   ControlTask &task;
   const SpecModel &spec;
   ControlProblem &problem;
-  DenseSet<LabelId> known; ///< The actions of the plant, and those that a warning has named.
+  DenseSet<LabelId> known; ///< The plant's actions, plus the absent ones already warned about.
   std::map<std::tuple<std::vector<LabelId>, std::vector<LabelId>, bool, bool>, uint32_t> tracked;
   bool hasErrors = false;
 };

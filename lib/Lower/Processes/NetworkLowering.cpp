@@ -23,7 +23,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The operands of a system with operations or buffers are named after their first leaves.
+/// Groups a network's components by the top-level operand that they come from. In a flat system (one with operations or
+/// buffers), an operand is named after its first leaf.
 static std::vector<Operand> operandsOf(const SystemModel &system, const Network &network) {
   MapVector<uint32_t, Operand> operands;
   for (auto [leaf, component] : zip(system.leaves, network.components)) {
@@ -56,8 +57,8 @@ std::string Lowering::unitOf(const Network &network, StringRef component) const 
   return known != units.end() && known->second.contains(component) ? known->second.at(component) : component.str();
 }
 
-/// Moves the components that compete for a value of a channel to the operand of the first, so that an assumption need
-/// not tell their pairs apart.
+/// Moves all components that compete for a message into the operand of the first one, so that an assumption need not
+/// distinguish the writer-reader pairs.
 static std::vector<Operand> withRivalsTogether(ArrayRef<Operand> operands, const LabelTable &table) {
   IntEqClasses rivals;
   DenseMap<LabelId, unsigned> firstWith;
@@ -111,9 +112,9 @@ Lowered<std::vector<Operand>> Lowering::operands(const DefinitionRef &definition
 // Processes
 //===----------------------------------------------------------------------===//
 
-/// Tells the network what its rules look like. It counts the rules of each name anew, so that the labels of copies
-/// differ only in their prefixes, by which symmetries are found. The system's own hiding is left to the network,
-/// because it comes after priority.
+/// Gives each rule its label in the network, and records its visible name. Rules are numbered per name, so that the
+/// labels of copies differ only in their prefixes, which symmetry detection relies on. The system's own hiding is left
+/// to the network, because it applies after priority.
 static void spellRules(SyncRules &rules, const SystemModel &system, Network &network) {
   DenseMap<LabelId, unsigned> counts;
   for (SyncRule &rule : rules.all) {
@@ -167,7 +168,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
   std::vector<LtsRef> plain, processes;
   std::vector<LeafAction> actions;
   std::vector<std::pair<uint32_t, const Substitute *>> outlined;
-  // A process that runs this composite in sequence goes on at its END.
+  // END states also matter inside a sequential composition, which continues from them.
   auto restMatters = [&](const Substitute *other) { return other->restMatters || !processesInProgress.empty(); };
   auto hasMarks = [](const Component &part) { return part.lts->end() || part.lts->hasIdle(); };
   for (uint32_t number = 0; number < system->leaves.size(); ++number) {
@@ -209,7 +210,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
         nestedComposites.insert(operation.composite);
   }
   std::vector<Operand> operands = outlined.empty() ? operandsOf(*system, network) : std::vector<Operand>();
-  // Whether a part of a server serves depends on its state, which is that of the product.
+  // Whether a part of a server is serving depends on the state of the product. So compose that part, and start over.
   for (auto [number, other] : outlined)
     if (restMatters(other) && network.components[number].rest && network.restRule().isPossible()) {
       if (LoweredLts composed = process(system->leaves[number]); !composed)
@@ -225,7 +226,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
 // Finite data
 //===----------------------------------------------------------------------===//
 
-/// The whole system as the only component of a network. There is none if the budget ends.
+/// Returns a network whose only component is the LTS of the whole system, or nothing if the budget runs out.
 static std::optional<Network> undividedNetwork(std::shared_ptr<const ProgramSystem> programs, const std::string &name,
                                                const Budget &budget) {
   auto origin = std::make_shared<ComponentOrigin>();
@@ -249,7 +250,7 @@ static void boundAllCounters(ProgramSystem &parts, const SystemModel &system) {
       inferCounterRanges(part, *leaf.component, *parts.terms);
 }
 
-/// Why some part by itself has too many states or steps. It is empty if none has.
+/// Returns a message if some part has too many states or input values in isolation, and otherwise an empty string.
 static std::string whyInfiniteParts(const ProgramSystem &parts) {
   for (const Program &part : parts.components) {
     std::vector<ProgramVariable> variables = part.variables;
@@ -277,9 +278,9 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
   }
   if (!system.isFlat || !outer.empty())
     return lowerApart(system, budget, /*mayStayWhole=*/true, {}, outer);
-  // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
-  // the parts and the whole are tried in turn, with a limit of transitions that grows.
-  // If a part has too many states, the whole may have as many. That is worth its time only if liveness is asked for.
+  // In isolation, a buffer or provider takes every value, and can have far more states than the whole system. So try
+  // the parts and the whole alternately, with a growing limit on transitions. If a part has too many states, the whole
+  // may too, so try it then only if the model has liveness goals.
   constexpr uint64_t SpeedOfWhole = 16;
   bool isPartTooLarge = false;
   LoweringFailure failureOfParts;
@@ -315,7 +316,7 @@ bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions)
     return dataCache.contains(system.name);
   Budget limits;
   limits.inherit(budget);
-  // A part with few transitions is not small either if each takes long to find.
+  // Limit the work too, since a part with few transitions may still be slow to explore.
   constexpr Work MostWorkOfTransition = 5000;
   limits.limitWork(SaturatingMultiply<Work>(MostWorkOfTransition, maxTransitions));
   limits.onProgress = [&](const SearchProgress &progress) {
@@ -370,8 +371,8 @@ Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_r
   return std::move(divided->network);
 }
 
-/// Those who limit the lowering of parts count transitions, so the work of the expansion is shown to them as such.
-/// Loops over long lists stay, unless a step has to be cut at its uses of shared variables.
+/// Unrolls the binders of all parts. Loops over long lists are kept, unless the steps will be split at their shared
+/// variables. The work is reported as transitions, since callers limit the lowering by those.
 static LoweredInPlace writeOutParts(ProgramSystem &parts, bool areToBeCut, Lowering &lowering, const Budget &limits) {
   constexpr Work WorkOfTransition = 1000;
   Work spent = 0;
@@ -393,7 +394,7 @@ static LoweredInPlace writeOutParts(ProgramSystem &parts, bool areToBeCut, Lower
 Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
                                                        bool mayStayWhole, function_ref<void(ProgramSystem &)> extend,
                                                        const ChannelValues &outer) {
-  // No transition system has acceptance, so it is no reason to keep the system in one piece.
+  // An LTS ignores acceptance anyway, so that feature does not prevent splitting the system.
   std::string whole = whyDeclined(featuresOf(system), FeaturesOfParts | FeatureSet{Feature::Acceptance});
   if (!whole.empty() && !mayStayWhole)
     return LoweringFailure{Budget::Limit::States, indivisibleSystems[system.name] = whole, {}, /*isIndivisible=*/true};
@@ -409,7 +410,7 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   if (!system.isFlat)
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
-  // An integer that takes few values in the whole system may take any in a part.
+  // Infer ranges first, since an integer with few values in the whole system may take any value in an isolated part.
   bool lacksRanges = whole.empty() && !whyInfinite(system).empty();
   if (lacksRanges && !extend && outer.empty())
     addInferredRanges(*programs, system, *this);
@@ -448,7 +449,7 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   DenseSet<LabelId> values;
   for (auto [leaf, program] : zip(system.leaves, programs->components)) {
     channels.normalizeValueLabels(program, values);
-    // The names of the states of a process are found by the name of its LTS.
+    // Name a process's LTS after its instance, since state names are looked up by that name.
     program.name =
         leaf.component && system.isFlat ? leaf.name : instanceName(leaf.definition, leaf.arguments, *model.labels);
   }

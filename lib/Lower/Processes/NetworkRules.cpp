@@ -52,7 +52,7 @@ void splice(Network &network, size_t place, const Network &inner) {
     }
   std::vector<LabelId> blocked = outline.lts->alphabet().labels();
   erase_if(blocked, [&](LabelId label) { return outside.contains(label); });
-  // A component keeps the profile that it has now, so that the new labels have no say in where it may rest.
+  // Fix a component's rest profile before relabeling it, so that the new labels do not affect where it may rest.
   auto rename = [](Component &component, RuleLabels &images, ArrayRef<LabelId> extra) {
     if (!component.rest)
       component.rest = std::make_shared<const RestProfile>(restProfileOf(*component.lts));

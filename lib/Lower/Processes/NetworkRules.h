@@ -8,8 +8,9 @@
 
 namespace tenon {
 
-/// Returns RestProfile::inner and RestProfile::serves for the leaves that belong to servers, by leaf number.
-/// `processes` has the LTS of each leaf, or null for a component. `images` is SyncRules::byLeaf().
+/// Returns RestProfile::inner and RestProfile::serves for each leaf of a server, which is an inner composite with
+/// hidden actions whose processes never end or idle. `processes` has the LTS of each leaf, or null for a component.
+/// `images` is SyncRules::byLeaf().
 llvm::DenseMap<uint32_t, RestProfile> serverParts(const SyncRules &rules, const SystemModel &system,
                                                   llvm::ArrayRef<LtsRef> processes, llvm::ArrayRef<RuleLabels> images,
                                                   const Model &model);

@@ -32,7 +32,7 @@ LabelId withoutValue(LabelId label, const DenseSet<LabelId> &channels, const Lab
   return label;
 }
 
-/// The actions of a participant under the names of its definition.
+/// Returns a participant's actions under the names in its definition, or nothing if lowering it fails.
 static std::optional<std::vector<Participant::Part>> writtenParts(const Participant &participant, Lowering &lowering) {
   std::vector<Participant::Part> parts;
   DenseSet<LabelId> done;
@@ -74,7 +74,7 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
 
 std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager()); // Lowering the system reports its errors.
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager()); // Discards errors, which lowering reports later.
   Evaluator evaluator(*model.labels, unheard, lowering.theEvaluator().languageOptions());
   std::optional<SystemModel> system = flattenToProcesses(name, model, evaluator);
   if (!system)
@@ -84,7 +84,7 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
   DenseSet<LabelId> channels;
   std::vector<LeafAction> actions;
   for (auto [number, leaf] : enumerate(system->leaves)) {
-    if (leaf.component && leaf.component->isShared) // It has no action of its own.
+    if (leaf.component && leaf.component->isShared) // A shared memory has no actions.
       continue;
     Participant &participant = participants.emplace_back(Participant{leaf, leaf.isProperty, {}});
     std::optional<std::vector<Participant::Part>> written = writtenParts(participant, lowering);
@@ -105,7 +105,7 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
           channels.insert(image);
       }
   }
-  if (model.hasData(name)) // Most engines for data build no network, which would report these.
+  if (model.hasData(name)) // Warn here, since most engines for data never build a network.
     lowering.warnOfSlips(*system, actions);
   for (Participant &participant : participants)
     if (!participant.leaf.component)
@@ -126,7 +126,7 @@ static void collectPatterns(const BodyModel *body, std::vector<const LabelPatter
   }
 }
 
-/// Whether the pattern can stand for the label, if an index may have any value.
+/// Returns true if a pattern can match the label, assuming that its indices can have any value.
 static bool canSpell(ArrayRef<LabelPattern::Part> pattern, LabelPath label, const LabelTable &table) {
   if (pattern.empty() || label.empty())
     return pattern.empty() && label.empty();

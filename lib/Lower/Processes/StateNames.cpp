@@ -45,7 +45,7 @@ std::vector<SourceState> ProcessLowering::written() {
         text += ']';
       }
       locals.emplace_back(text.str());
-      // After `P = P[0]` the state is called by the definition that has its transitions.
+      // For an alias such as `P = P[0]`, prefer the name of the definition that has the transitions.
       StateId own = next++, state = resolved(own);
       if (state == own || (state != ErrorState && names[state].empty()))
         names[state] = text.str();
@@ -84,7 +84,7 @@ std::string quoteOf(SMRange range) {
   return text;
 }
 
-/// Whether the text is an `assert` or `assume` statement.
+/// Returns true if the text is an `assert` or `assume` statement.
 static bool isClaimText(StringRef text) {
   return (text.consume_front("assert") || text.consume_front("assume")) && text.ltrim().starts_with("(");
 }
@@ -94,7 +94,7 @@ std::string asWritten(const ProgramTransition &transition, const std::string &de
   if (!transition.range.isValid() || transition.action.label != LabelTable::Tau)
     return described;
   std::string statement = quoteOf(transition.range);
-  // A compound step quotes its statement, unless it is shown by its tests.
+  // A compound step's text is its quoted statement, unless the text lists its tests.
   bool isTest = transition.action.isCompound ? !transition.text.empty() && transition.text != statement
                                              : transition.action.kind == ActionKind::Constraint;
   return isAssignment || (isTest && isClaimText(statement)) ? statement : described;
@@ -109,7 +109,7 @@ std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {
 
 std::vector<SourceState> sourceStatesOf(StringRef instance, size_t count, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  // Operations on labels keep the name of the instance and the numbers of its states.
+  // Relabeling and hiding preserve the instance name and the state numbers, so the name identifies the process.
   auto [name, rest] = instance.split('(');
   const ProcessModel *process = model.findProcess(name);
   if (!process || process->modifiers.minimal || process->modifiers.deterministic)

@@ -38,12 +38,12 @@ namespace {
 struct ActionsOfSystem {
   DenseSet<LabelId> labels, channels;
   StringSet<> verbs;    ///< The last words of the labels.
-  bool isKnown = false; ///< It is false if the system is too large to be taken apart, and counts as having all actions.
+  bool isKnown = false; ///< False if the system is too large to analyze. It then counts as having all actions.
 };
 struct ActionsOfSystems : StringMap<ActionsOfSystem> {};
 } // namespace
 
-/// How many of these actions a system has. Unless the count `isExact`, their prefixes and indices may differ.
+/// Returns how many of these actions a system has. Unless `isExact`, only the last word of a label has to match.
 static size_t countActionsIn(StringRef system, ArrayRef<LabelId> labels, bool isExact, Lowering &lowering) {
   const LabelTable &table = *lowering.theModel().labels;
   auto [entry, isNew] = lowering.memo<ActionsOfSystems>().try_emplace(system);
@@ -63,7 +63,7 @@ static size_t countActionsIn(StringRef system, ArrayRef<LabelId> labels, bool is
   });
 }
 
-/// The systems on which the file itself may check a requirement.
+/// Returns the systems on which the file's own goals or default checks may check a requirement.
 static SetVector<StringRef> candidatesFor(StringRef requirement, const Model &model, const SourceMgr &sources) {
   SetVector<StringRef> systems;
   for (const Goal &goal : model.goals)
@@ -90,7 +90,7 @@ bool requirementAppliesTo(StringRef requirement, StringRef system, Lowering &low
   auto isNamedBy = [&](const Goal &goal) { return !goal.isPart && goal.property.text == requirement; };
   if (candidates.empty() || (exact == 0 && (!candidates.contains(system) || any_of(model.goals, isNamedBy))))
     return false;
-  // A system must not lose a requirement only because it has fewer threads, or calls them differently.
+  // Compare inexactly, so that a system keeps a requirement even if it has fewer threads or names them differently.
   auto fitOf = [&](StringRef one) { return countActionsIn(one, labels, /*isExact=*/false, lowering); };
   size_t own = fitOf(system);
   return all_of(candidates, [&](StringRef other) { return fitOf(other) <= own; });
@@ -108,7 +108,7 @@ std::vector<StringRef> defaultPropertiesOf(StringRef system, Lowering &lowering)
     return properties;
   for (const ast::Definition *requirement : standaloneRequirements(model.source.definitions, model)) {
     StringRef name = requirement->name.name;
-    // DEFAULT has the file's other properties among its parts.
+    // The DEFAULT system already includes the file's properties as parts.
     bool isApart = model.findObserver(name) ||
                    (model.findDefinition(name) && name != system && system != defaultSystemName(model));
     if (isApart && isa<ast::ProcessDefinition, ast::CompositeDefinition>(requirement) &&

@@ -46,7 +46,7 @@ TemporalFormulaRef invariantPartOf(const TemporalFormulaRef &formula, const Mode
   return std::make_shared<const TemporalFormula>(TemporalFormula{FormulaOp::And, {}, 0, left, right});
 }
 
-/// The formula without its temporal operators.
+/// Returns the state condition of an invariant formula, by dropping its temporal operators.
 static Term conditionIn(const TemporalFormula &formula, function_ref<Term(uint32_t)> ofFluent, TermContext &terms) {
   Term left = formula.lhs ? conditionIn(*formula.lhs, ofFluent, terms) : nullptr;
   Term right = formula.rhs ? conditionIn(*formula.rhs, ofFluent, terms) : nullptr;

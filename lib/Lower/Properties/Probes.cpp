@@ -22,7 +22,7 @@ namespace {
 
 class ProbeBuilder {
 public:
-  /// The programs still have their own variables.
+  /// The programs must still have their own variables.
   ProbeBuilder(ProgramSystem &programs, const BoundObserver &observer, const SystemModel &system,
                const GuessedRanges &imposed, RuleMeanings &meanings)
       : programs(programs), system(system), imposed(imposed), meanings(meanings), terms(*programs.terms),
@@ -56,7 +56,7 @@ public:
                        programs.components[component].name + "'");
       addLevel(component, variables);
     }
-    // A probe that comes out of its turn ends the reading.
+    // A probe that occurs out of order takes the property to a state where it accepts everything.
     for (StateId state = 0; state < property.stateCount(); ++state)
       for (LabelId probe : probes)
         if (!read.contains({state, probe}))
@@ -69,7 +69,8 @@ private:
   static constexpr size_t MaxExamples = 3;
   static constexpr StateId Done = 1;
 
-  /// A variable with such values is counted by their positions. With any other, its part fails.
+  /// Returns a variable's GuessedRange::sparse values, if any. Only these are enumerated, since any other makes its
+  /// part fail.
   ArrayRef<int64_t> sparseValuesOf(const StepInput &shown) const {
     auto found = imposed.find(joined.variables[shown.name->variable()].name);
     return found == imposed.end() ? ArrayRef<int64_t>() : ArrayRef(found->second.sparse);
@@ -89,7 +90,7 @@ private:
         find_if(joined.variables, [&](const ProgramVariable &v) { return v.component == component; }) -
         joined.variables.begin());
     MapVector<Term, StateId> before = std::exchange(level, {});
-    std::map<std::vector<StateId>, std::vector<Term>> classes; // By where they take the states of the level before.
+    std::map<std::vector<StateId>, std::vector<Term>> classes; // The valuations, grouped by their target states.
     std::map<std::vector<StateId>, std::string> examples;
     forEachValue(variables, [&](std::vector<DataValue> values) {
       for (auto [variable, value] : zip(variables, values))
@@ -112,7 +113,7 @@ private:
     Program &program = programs.components[component];
     auto stopped = static_cast<Location>(program.locations.size());
     for (ProgramLocation &location : program.locations)
-      location.end = false; // An END would forget the values.
+      location.end = false; // END states are merged, which would lose the values.
     program.locations.emplace_back().name = "Shown";
     size_t first = probes.size();
     for (const auto &[targets, tests] : classes) {
@@ -158,7 +159,7 @@ private:
   ProgramSystem joined;
   Term condition = nullptr;
   LtsBuilder property;
-  MapVector<Term, StateId> level; ///< What can be left of the condition after the components so far.
+  MapVector<Term, StateId> level; ///< The state for each residual condition after the components so far.
   std::vector<LabelId> probes;
   DenseSet<std::pair<StateId, LabelId>> read;
 };

@@ -17,12 +17,12 @@ namespace tenon {
 
 namespace {
 
-/// Finds out which threads can act or come to rest after each state of a quotient.
+/// Computes, for each state of a symmetry quotient, which threads can eventually act or come to rest.
 class WaitingThreads {
 public:
   WaitingThreads(const LivenessSteps &viewed, const StateGraph &states, const Budget &budget);
 
-  /// Whether all can, after all states. It is false if the budget ends.
+  /// Returns true if every thread can do so from every state. Returns false if the budget runs out.
   bool areAllFreed();
 
 private:
@@ -31,7 +31,7 @@ private:
   struct Move {
     SmallVector<uint32_t, 2> acts;
     ArrayRef<uint32_t> images;
-    bool leadsOn = false; ///< A thread can count on it: it is no crash, no spurious wakeup, and not cut.
+    bool leadsOn = false; ///< True unless the step is a crash, a spurious wakeup, or cut by the bound.
   };
 
   ArrayRef<Transition> rowOf(StateId s) const {
@@ -44,8 +44,8 @@ private:
   const StateGraph &graph;
   WorkMeter meter;
   const size_t threads = steps.system.components.size();
-  std::vector<Move> moves; ///< By action.
-  std::vector<bool> waits; ///< By state and thread.
+  std::vector<Move> moves; ///< Indexed by action.
+  std::vector<bool> waits; ///< For each state and thread, true if the thread is not yet known to be able to act.
   std::vector<uint32_t> waitingCount;
 };
 
@@ -54,7 +54,7 @@ private:
 WaitingThreads::WaitingThreads(const LivenessSteps &viewed, const StateGraph &states, const Budget &budget)
     : steps(viewed), graph(states), meter(budget), waits(graph.size() * threads), waitingCount(graph.size()) {
   for (const NamedStep &named : steps.compiled->namedSteps()) {
-    // The symmetries are not known to keep a condition under which a step overwrites.
+    // Count only unconditional overwrites, since the symmetries are not proved to preserve the condition.
     NamedStep certain{.step = named.step, .message = {}, .changesReader = named.changesReader};
     certain.overwrites = named.step->overwrites == steps.system.terms->boolean(true);
     ThreadRoles::Role role = steps.roleOf(certain);
@@ -78,15 +78,15 @@ void WaitingThreads::begin(StateId s) {
     waitingCount[s] += waits[s * threads + thread];
 }
 
-/// Frees the threads that are free in a successor, and says whether there were any.
+/// Clears the waiting flag of each thread that is not waiting in some successor. Returns true if any flag changed.
 bool WaitingThreads::follow(StateId s) {
   uint32_t before = waitingCount[s];
   for (size_t thread = 0; thread < threads && waitingCount[s] != 0; ++thread) {
     auto frees = [&](const Transition &t) {
       const Move &move = moves[t.action];
       meter.count(WorkOfLook);
-      // Nobody counts as stuck while ERROR can be reached. An eager step that fails hides only such states, because it
-      // stays possible whatever the others do.
+      // No thread counts as stuck while ERROR is reachable. An eager step that fails omits only such states, because it
+      // stays enabled whatever the other threads do.
       if (t.target == ErrorState)
         return move.leadsOn;
       return move.leadsOn && !waits[t.target * threads + (move.images.empty() ? thread : move.images[thread])];
@@ -100,7 +100,7 @@ bool WaitingThreads::follow(StateId s) {
 }
 
 bool WaitingThreads::areAllFreed() {
-  // The zero vector is no state. What is learnt goes backwards, so the deepest states come first.
+  // Skip state 0, which is artificial. Facts propagate backward, so visit the deepest states first.
   std::vector<StateId> open;
   for (StateId s = graph.size(); --s > 0 && meter.spend(WorkOfLook * (threads + rowOf(s).size()));) {
     begin(s);
@@ -151,7 +151,7 @@ std::optional<NoStuckThreadProof> proveNoneStuck(const SystemModel &system, Lowe
     room.guessLengths(*programs, walked);
   }
   for (;;) {
-    // The proofs get the more work, the more they can save.
+    // Give the symmetry proofs a budget in proportion to the reduction that they could achieve.
     Budget proofs;
     proofs.inherit(lowering.theBudget());
     proofs.limitWork(static_cast<Work>(WorkOfBit * bits));

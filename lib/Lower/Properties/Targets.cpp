@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The condition on the variables and inputs of an action under which it takes the monitor to ERROR.
+/// Returns the condition, over an action's variables and inputs, under which the action takes the monitor to ERROR.
 static Term hitsTarget(const ProgramAction &action, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
   if (!system.monitor)
@@ -49,7 +49,8 @@ static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) 
     }
   addGuard(action, std::exchange(action.defined, nullptr), terms);
   addGuard(action, std::exchange(action.definedAfter, nullptr), terms);
-  // A target is also tested after a step that passes both the bound and a range, so stepsFrom() has to see that step.
+  // Under a target, do not block a step that exceeds both the bound and a range. The target is still tested after it,
+  // so stepsFrom() must see it.
   if (!system.monitor || system.monitor->role != Monitor::Role::Target)
     addGuard(action, std::exchange(action.fits, nullptr), terms);
   action.causes = {};
@@ -76,7 +77,7 @@ void adaptToMonitor(ProgramSystem &system) {
 
 void blockFailures(ProgramSystem &system) {
   auto failsAtOnce = [](const Program &program) { return program.initial == ErrorLocation; };
-  if (system.monitor && any_of(system.components, failsAtOnce)) { // The system has no run at all.
+  if (system.monitor && any_of(system.components, failsAtOnce)) { // The system starts in ERROR, so it has no run.
     system.monitor->program.transitions.clear();
     system.monitor->program.events.clear();
   }
@@ -103,7 +104,7 @@ void blockFailures(Network &network, const Lts &property, MutableArrayRef<Operan
   LtsRef seen = network.restrictToVisible(property);
   DenseSet<LabelId> harmless = transitionLabelsOf(*seen, /*isProperty=*/true);
   auto isTarget = [&](LabelId rule) { return seen->alphabet().contains(rule) && !harmless.contains(rule); };
-  DenseMap<const Lts *, std::pair<LtsRef, LtsRef>> blocked; // The old one is kept, so that its address stays its own.
+  DenseMap<const Lts *, std::pair<LtsRef, LtsRef>> blocked; // Keeps each old LTS alive, since its address is the key.
   auto block = [&](Component &component) {
     const Lts &lts = *component.lts;
     if (!lts.hasError())

@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// No run spawns a thread twice, so this blocks only the `spawn` of a thread that has set its own flag.
+/// Blocks an action from setting the flag `runs` if that is already set. No run spawns a thread twice, so this affects
+/// only a thread that has taken its stay-unstarted step.
 static void blockSecondSpawn(ProgramAction &action, Term runs, TermContext &terms) {
   for (const ProgramAction::Store &store : action.stores)
     if (store.variable == runs->variable()) {
@@ -45,7 +46,7 @@ void letThreadsStayUnstarted(ProgramSystem &system) {
 }
 
 bool staysUnstarted(const Program &program, const ProgramTransition &transition) {
-  // The start waits for the flag of the thread, and this step for its negation.
+  // The start step's guard is the thread's flag, and the stay-unstarted step's guard is its negation.
   Term guard = transition.action.guard;
   return program.isSpawned && transition.from == program.initial && guard && guard->op() == TermOp::Not;
 }

@@ -10,7 +10,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The locations of `other` that stand for those of `own`. There are none if it lacks one.
+/// Maps each location of `own` to the location of `other` at the same control point. Returns an empty vector if one is
+/// missing.
 static std::vector<Location> sameLocations(const Program &own, const Program &other) {
   DenseMap<uint32_t, Location> byPoint;
   for (auto [number, location] : enumerate(other.locations))
@@ -24,8 +25,8 @@ static std::vector<Location> sameLocations(const Program &own, const Program &ot
   return same;
 }
 
-/// The programs of `bounded` lack what only values outside of their ranges could get to, as `when (now > 3)` for a
-/// `0..3`. So the system is lowered once more. That fails if some step is valid only because of a range.
+/// Lowers the system again without ranges, because `bounded` omits code that only out-of-range values reach, such as
+/// `when (now > 3)` for a `0..3`. Leaves `system` empty if some step is valid only because of a range.
 void BeyondBound::prepare() {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   size_t mark = diagnostics.all().size();
@@ -58,7 +59,7 @@ std::optional<ThreadRoles::Freed> BeyondBound::freed(StateMeaning state, const B
   std::optional<BitVector> open = roughIntervals ? roughIntervals->mayBeFreed(state, waiting, budget) : waiting;
   if (!open)
     return std::nullopt;
-  // Most threads go on within a few steps, which is much cheaper to see than to follow an interval for each scalar.
+  // Try a short search first. Most threads move within a few steps, and that is much cheaper than interval analysis.
   constexpr uint64_t FewSteps = 1000;
   std::optional<ThreadRoles::Freed> soon = runs && open->any() ? runs->freed(state, *open, budget, FewSteps)
                                                                : ThreadRoles::Freed{BitVector(waiting.size()), *open};

@@ -18,10 +18,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The values that a cell may have. The least and the greatest number stand for no limit.
+/// The interval of one cell. INT64_MIN and INT64_MAX mean unbounded.
 struct CellValues {
   int64_t low = INT64_MIN, high = INT64_MAX;
-  bool isForgotten = false; ///< The search within the bound has dropped its value, so it sees no store as a change.
+  bool isForgotten = false; ///< True if the bounded search has dropped the value as dead, so a store is no change.
   uint8_t growths = 0;
 
   static CellValues between(const std::optional<Rational> &low, const std::optional<Rational> &high) {
@@ -36,8 +36,8 @@ struct CellValues {
   }
   bool isKnown() const { return low == high; }
 
-  /// At first a limit moves only as far as it has to, since many cells take just a few values. Then it goes to that of
-  /// the declared range, and then away. Returns whether one has moved.
+  /// Widens the interval to include `more`, and returns true if it changed. The first two extensions are exact, since
+  /// many cells have few values. Later ones jump to the declared range, and then to infinity.
   bool widen(CellValues more, CellValues declared) {
     bool grows = more.low < low || more.high > high || (isForgotten && !more.isForgotten);
     isForgotten &= more.isForgotten;
@@ -57,7 +57,7 @@ public:
   Search(BeyondIntervals &owner, BitVector waiting, const Budget &budget)
       : owner(owner), system(owner.system), terms(*system.terms), waiting(std::move(waiting)), budget(budget) {}
 
-  /// Returns the threads that still wait.
+  /// Runs the analysis to a fixpoint. Returns the threads that stay blocked, or nothing if the budget runs out.
   std::optional<BitVector> run(const Place &start, CellRow values);
 
 private:
@@ -94,7 +94,8 @@ void BeyondIntervals::Search::reach(const Place &place, CellRow values) {
     pending.push_back(entry);
 }
 
-/// A variable with constants for its known cells. `intervals` learns the values of the others.
+/// Returns a variable's term, with constants for its exactly known cells. Records the other cells' bounds in
+/// `intervals`.
 Term BeyondIntervals::Search::termOf(VariableId id, const CellRow &values, RangeSimplifier &intervals) {
   if (size_t cell = owner.firstCell[id]; owner.isOneCell(id)) {
     intervals.assume(owner.cells[cell].term, values[cell].bounds());
@@ -111,7 +112,8 @@ Term BeyondIntervals::Search::termOf(VariableId id, const CellRow &values, Range
   return system.variables[id].sort.kind == SortKind::Array ? arrayOfElements(scalars, terms) : scalars.front();
 }
 
-/// There is no result if none of these values meets the condition, which includes the guard of the move.
+/// Returns the intervals after a move, or nothing if `values` cannot satisfy `condition`, which includes the move's
+/// guard.
 std::optional<CellRow> BeyondIntervals::Search::after(const Move &move, Term condition, CellRow values) {
   RangeSimplifier intervals({}, terms);
   DenseMap<VariableId, Term> known;
@@ -189,7 +191,7 @@ BeyondIntervals::BeyondIntervals(const ProgramSystem &system, ArrayRef<ProgramVa
   firstCell.push_back(cells.size());
 }
 
-/// A step that fails frees nobody.
+/// Returns the cached moves from a combination of locations. Omits steps to ERROR, which unblock no thread.
 ArrayRef<BeyondIntervals::Move> BeyondIntervals::movesFrom(const Place &place) {
   auto [known, isNew] = moves.try_emplace(place);
   for (SystemStep &step : isNew ? stepsFrom(system, place) : std::vector<SystemStep>()) {

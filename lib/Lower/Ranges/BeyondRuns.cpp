@@ -19,7 +19,7 @@ namespace tenon {
 
 class BeyondRuns::Search {
 public:
-  /// Unless it `comparesAll`, only the variables that decide steps tell states apart.
+  /// Unless `comparesAll`, states are compared only on the variables that can affect which steps are enabled.
   Search(BeyondRuns &owner, const BitVector &waiting, bool comparesAll)
       : owner(owner), system(owner.system), states(owner.states), comparesAll(comparesAll), waiting(waiting),
         doubtful(waiting.size()) {}
@@ -42,7 +42,7 @@ private:
   FiniteStates &states;
   bool comparesAll;
   BitVector waiting;
-  BitVector doubtful; ///< These might have acted in a state that was taken for the same as another.
+  BitVector doubtful; ///< The threads that might have acted in a state that was merged with another.
   bool isExhaustive = true;
   StringSet<> seen;
   std::deque<FiniteStates::UnstoredState> pending;
@@ -163,7 +163,7 @@ std::optional<ThreadRoles::Freed> BeyondRuns::freed(const StateMeaning &state, c
                                                     const Budget &budget, uint64_t maxSteps) {
   FiniteStates::UnstoredState start{state.locations, {}};
   for (auto [id, value] : enumerate(state.values)) {
-    // The search within the bound forgets a variable that is read only beyond it.
+    // Give up if the bounded search has dropped a variable that is live only beyond the bound.
     if (!value && states.isLive(start.place, id))
       return ThreadRoles::Freed{BitVector(waiting.size()), waiting};
     for (size_t i = 0; i < layout.size(id); ++i)

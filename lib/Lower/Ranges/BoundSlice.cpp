@@ -21,7 +21,7 @@ BoundSlice::BoundSlice(ArrayRef<StepPath::Piece> pieces, BitVector seen, Variabl
   } while (known != variables.count());
 }
 
-/// Whether the code has a Break, a Continue or a Return that leads out of it.
+/// Returns true if the code contains a jump of this kind (Break, Continue or Return) that leaves it.
 static bool isLeftBy(const ir::Stmt &code, ir::Stmt::Kind jump) {
   using Kind = ir::Stmt::Kind;
   bool endsHere = jump == Kind::Return ? code.kind == Kind::Body
@@ -30,7 +30,8 @@ static bool isLeftBy(const ir::Stmt &code, ir::Stmt::Kind jump) {
          (!endsHere && any_of(code.children, [&](const ir::StmtRef &child) { return isLeftBy(*child, jump); }));
 }
 
-/// Whether the statement matters apart from its children. A Branch is the one condition that a failed way has to meet.
+/// Returns true if a statement itself, ignoring its children, belongs in the slice. A Branch does, as the only kind of
+/// condition that still applies after a failure.
 bool BoundSlice::hasEffect(const ir::Stmt &statement) const {
   using Kind = ir::Stmt::Kind;
   if (statement.isSynchronization() || statement.isFairnessMark() ||
@@ -43,13 +44,14 @@ bool BoundSlice::hasEffect(const ir::Stmt &statement) const {
 
 void BoundSlice::addReads(const ir::Expr &expression) {
   walk(expression, {.expression = [&](const ir::Expr &e) {
-         // The indices of quantifiers, and the variables of a function within an expression, are not the step's.
+         // Skip bound indices and the locals of functions within expressions, which are not variables of the step.
          if (e.variable && e.variable->storage != ir::Storage::Bound && idOf(*e.variable) < variables.size())
            variables.set(idOf(*e.variable));
        }});
 }
 
-/// A jump matters only within a statement that does, because the others are not entered.
+/// Adds a statement to the slice, with the variables that it reads, if it has an effect or a jump leaves it. Jumps that
+/// stay inside an irrelevant statement are ignored.
 void BoundSlice::addIfItMatters(const ir::Stmt &statement) {
   using Kind = ir::Stmt::Kind;
   bool jumps =

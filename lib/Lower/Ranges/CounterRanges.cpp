@@ -66,7 +66,8 @@ void CounterAnalysis::reach(Location location, SmallDomain values, bool goesBack
     values = hullOf(values, *before);
     if (values.size() == before->size())
       return;
-    // A loop that spawns threads compares its counter with each value, so later steps go to the last threshold.
+    // After several widenings, jump to the outermost threshold. A loop that spawns threads has a threshold for each
+    // value.
     bool isLate = growths[location] >= MaxGrowths / 2;
     if (auto above = thresholds.lower_bound(values.high);
         goesBack && values.high > before->high && above != thresholds.end())
@@ -80,7 +81,7 @@ void CounterAnalysis::reach(Location location, SmallDomain values, bool goesBack
   pending.insert(location);
 }
 
-/// Returns false if the variable has no small bounds after the step.
+/// Propagates the variable's interval along a step. Returns false if the new interval is not small.
 bool CounterAnalysis::take(const ProgramTransition &step) {
   const ProgramAction &action = step.action.general();
   Term old = terms.variable(id, Sort::integer()), value = old;
@@ -95,7 +96,7 @@ bool CounterAnalysis::take(const ProgramTransition &step) {
   std::optional<SmallDomain> values = smallDomainWithin(intervals.bounds(value));
   if (!values)
     return false;
-  // A step that leaves the variable alone adds no value, however far its interval has been widened.
+  // Only a store adds to the inferred range, so that widening alone does not enlarge it.
   if (value != old)
     all = hullOf(all, *values);
   if (step.to != ErrorLocation)
@@ -126,7 +127,7 @@ void inferCounterRanges(Program &program, const ComponentModel &source, TermCont
   constexpr size_t MaxEffort = 100'000;
   size_t effort = 0;
   std::vector<BitVector> live;
-  // No goal can name a local variable, so its first value matters only if the program reads it.
+  // No goal can read a local variable, so its initial value matters only if it is live at the start.
   auto startsUnseen = [&](VariableId id) {
     if (!source.variables[id].isLocal)
       return false;

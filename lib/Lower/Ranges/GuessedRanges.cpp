@@ -27,8 +27,8 @@ static TermBounds boundsOfRange(SmallDomain range) {
   return {Rational(DynamicAPInt(range.low)), Rational(DynamicAPInt(range.high))};
 }
 
-/// A thread's copy of a shared variable gets all values of that. Otherwise a proof would have to show which of them the
-/// thread can read.
+/// Adds all sampled values of a shared variable to each thread-local copy of it. Otherwise the proof would have to show
+/// which of them the thread can read.
 static void widenCopies(std::map<VariableId, std::set<int64_t>> &values, const ProgramSystem &whole) {
   for (const Program &part : whole.components)
     for (const ProgramTransition &step : part.transitions)
@@ -41,8 +41,8 @@ static void widenCopies(std::map<VariableId, std::set<int64_t>> &values, const P
       }
 }
 
-/// Takes the initializers from the integers that are written before anybody reads them, since these would widen their
-/// ranges for nothing. It fails if another integer has none.
+/// Removes the initializers of wide integers that are written before they are read, since these would needlessly widen
+/// the ranges. Fails if an integer that is read first has no initializer.
 static Error dropUnseenStarts(ProgramSystem &whole, ArrayRef<VariableId> watched) {
   for (auto [number, part] : enumerate(whole.components)) {
     std::vector<BitVector> live = liveVariables(whole, number);
@@ -59,11 +59,11 @@ static Error dropUnseenStarts(ProgramSystem &whole, ArrayRef<VariableId> watched
   return Error::success();
 }
 
-/// There is none if the range would be too wide.
+/// Returns the range of a variable's sampled values and its initial value, or nothing if that range is too wide.
 static std::optional<GuessedRange> rangeAround(std::set<int64_t> values, const ProgramVariable &variable,
                                                const Program &owner) {
   constexpr size_t Sparseness = 4, MostTests = 256;
-  // The search has no room for the unused places of a long list, but a part has.
+  // Add the initial values. The search does not store the unused slots of a long list, but a part does.
   if (variable.initial)
     for (DataValue first = evaluate(variable.initial, [](VariableId) { return DataValue(); });
          const Rational &element : first.elements) {
@@ -118,13 +118,13 @@ static void narrowBounds(std::optional<Rational> &low, std::optional<Rational> &
   low = least;
 }
 
-/// All values that a step can send as this term.
+/// Returns the range of the values that a step can send as this term, if it is small.
 static std::optional<SmallDomain> rangeOfSent(Term sent, const ProgramAction &action, const Program &part,
                                               TermContext &terms) {
   if (sent->sort().kind != SortKind::Int)
     return std::nullopt;
   std::vector<ProgramVariable> variables = part.variables;
-  // An element outside of its array is 0.
+  // Include 0 in the range of each array, since an out-of-bounds element evaluates to 0.
   for (ProgramVariable &variable : variables)
     if (variable.sort.kind == SortKind::Array && variable.low) {
       variable.low = std::min(*variable.low, Rational());
@@ -138,7 +138,8 @@ static std::optional<SmallDomain> rangeOfSent(Term sent, const ProgramAction &ac
   return smallDomainWithin(boundsOf(withInputs(terms, sent, inputs), variables));
 }
 
-/// Narrows what the partners of one kind of step receive. The environment may still send anything.
+/// Narrows the inputs of communications to the values that partners of the kind `senders` can send. Inputs from the
+/// environment are unchanged.
 static void narrowMessagesOf(ActionKind senders, ProgramSystem &parts) {
   std::map<std::pair<LabelId, size_t>, std::optional<SmallDomain>> sent;
   DenseMap<LabelId, unsigned> users;
@@ -159,7 +160,7 @@ static void narrowMessagesOf(ActionKind senders, ProgramSystem &parts) {
       if (!action.communicates() || action.kind == senders || users[action.label] < 2)
         continue;
       for (auto [i, input] : enumerate(action.inputs)) {
-        // Where no partner sends, one value is as good as all.
+        // If no partner sends on this channel, a single value suffices.
         std::optional<SmallDomain> range = sent.try_emplace({action.label, i}, SmallDomain()).first->second;
         if (range && input.name->sort().kind == SortKind::Int && !smallDomainOf(input.type()))
           narrowBounds(input.low, input.high, *range);
@@ -167,7 +168,7 @@ static void narrowMessagesOf(ActionKind senders, ProgramSystem &parts) {
     }
 }
 
-/// Whether each element of a variable is one of these numbers.
+/// Returns the condition that each element of a variable is one of these numbers.
 static Term isAmong(Term variable, ArrayRef<int64_t> numbers, TermContext &terms) {
   bool isArray = variable->sort().kind == SortKind::Array;
   std::vector<Term> elements;
@@ -181,7 +182,7 @@ static Term isAmong(Term variable, ArrayRef<int64_t> numbers, TermContext &terms
   return terms.andOf(elements);
 }
 
-/// Where the condition is false, the only step of the part leads to ERROR.
+/// Makes ERROR the only successor of a part in the states where the condition is false.
 static void failUnless(Term condition, Program &part, TermContext &terms) {
   for (ProgramTransition &step : part.transitions)
     step.action.guard = step.action.guard ? terms.andOf({condition, step.action.guard}) : condition;
@@ -204,14 +205,14 @@ void imposeRanges(ProgramSystem &parts, const GuessedRanges &ranges) {
       if (smallDomainOf(variable))
         continue;
       narrowBounds(variable.low, variable.high, range);
-      // A range lacks the initial value only if nobody sees that.
+      // Drop an initializer outside the range. That happens only if the initial value is never read.
       if (variable.initial && isConstant(variable.initial) && !range.contains(variable.initial->constant()))
         variable.initial = nullptr;
     }
     if (!tests.empty())
       failUnless(terms.andOf(tests), part, terms);
   }
-  // The result of an operation depends on its arguments.
+  // Narrow arguments before results, since an operation's result depends on its arguments.
   narrowMessagesOf(ActionKind::Write, parts);
   narrowMessagesOf(ActionKind::Read, parts);
 }

@@ -20,8 +20,8 @@ namespace tenon {
 
 namespace {
 
-/// A graph with an edge wherever a value is copied. Its first nodes are the variables, and the others are the parts of
-/// messages.
+/// A data-flow graph with an edge wherever a value is copied. The first nodes are the variables, and the rest are the
+/// fields of messages.
 class CopyFlow {
 public:
   CopyFlow(ProgramSystem &programs, const SystemModel &model)
@@ -31,7 +31,7 @@ public:
 
 private:
   struct Node {
-    /// The unused places of a container hold 0. There are no values if they are too many.
+    /// The node's range, or nothing if it is too wide. It starts as 0, which the unused slots of a container hold.
     std::optional<SmallDomain> values = SmallDomain{0, 0};
     SmallVector<size_t, 2> copies = {};
   };
@@ -69,7 +69,7 @@ size_t CopyFlow::nodeOfMessage(LabelId label, bool isResult, size_t position) {
   return entry->second;
 }
 
-/// Says whether the node has changed.
+/// Extends a node's range to include `more`. Returns true if the range has changed.
 bool CopyFlow::widen(size_t node, std::optional<SmallDomain> more) {
   std::optional<SmallDomain> &values = nodes[node].values;
   if (!values || (more && more->low >= values->low && more->high <= values->high))
@@ -111,7 +111,7 @@ void CopyFlow::addValue(Term value, size_t target, const ProgramAction &action, 
 }
 
 void CopyFlow::addAction(const ProgramAction &action) {
-  // A partner may change the variables between the halves of a step.
+  // Give up on values in a step with halves, since a partner may change the variables between them.
   for (const ProgramAction &half : action.halves) {
     for (const ProgramAction::Store &store : half.stores)
       widen(store.variable, std::nullopt);
@@ -140,7 +140,7 @@ void CopyFlow::addDeclarations() {
   VariableId id = 0;
   for (auto [number, leaf] : enumerate(source.leaves)) {
     std::vector<BitVector> live;
-    // No goal can name a local variable, so its first value matters only if the program reads it.
+    // No goal can read a local variable, so its initial value matters only if it is live at the start.
     auto startsUnseen = [&, component = number](const VariableModel &declared) {
       Location initial = system.components[component].initial;
       if (!declared.isLocal || initial == ErrorLocation)
@@ -199,8 +199,8 @@ void CopyFlow::run() {
     }
 }
 
-/// inferCounterRanges() finds a range for each copy of a component by itself, and different ranges would tell them
-/// apart.
+/// Gives all copies of a declaration the same range. inferCounterRanges() treats each copy separately, and different
+/// ranges would break their symmetry.
 static void joinRangesOfCopies(ProgramSystem &system, const SystemModel &source) {
   std::map<const char *, SmallVector<ProgramVariable *, 4>> copies;
   ProgramVariable *variable = system.variables.data();

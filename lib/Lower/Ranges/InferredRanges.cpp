@@ -17,13 +17,14 @@ namespace tenon {
 namespace {
 
 struct SystemRanges {
-  StringMap<TermBounds> byName; ///< The names are qualified. There are none unless all variables are finite.
-  std::string whyInfinite;      ///< It names a variable for which no range was found.
+  StringMap<TermBounds> byName; ///< The range for each qualified name. Empty unless all variables are finite.
+  std::string whyInfinite; ///< A message that names a variable for which no range was found.
 };
 
 } // namespace
 
-/// By itself, a component has to take each value of the type of a message, even if it does not keep that.
+/// Returns true if a component receives a message with too many values. In isolation it must accept them all, even if
+/// it discards the message.
 static bool hasWideInputs(const Program &component) {
   return any_of(component.transitions, [](const ProgramTransition &step) {
     return step.action.communicates() &&
@@ -46,7 +47,7 @@ static const SystemRanges &rangesOf(const SystemModel &system, Lowering &lowerin
   return known[system.name] = std::move(ranges);
 }
 
-/// The declarations show most wide inputs, so that the system need not be lowered.
+/// Returns true if a leaf declares a received message with too many values. This finds most cases without lowering.
 static bool receivesIntegers(const SystemLeaf &leaf) {
   return leaf.component && any_of(leaf.component->received, [](const VariableModel &message) {
            return findInfiniteVariable(variableOf({}, message.type)) != nullptr;

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// How many operands of an expression, from the first on, may have any value.
+/// Returns how many leading operands of an expression may be out of range without making the lowered code wrong.
 static size_t untrustedOperandsOf(const ir::Expr &e) {
   using ir::Op;
   if (is_contained({Op::Element, Op::Divide, Op::Remainder}, e.op))
@@ -27,7 +27,7 @@ static size_t untrustedOperandsOf(const ir::Expr &e) {
   return onlyComputes ? e.operands.size() : 0;
 }
 
-/// The same for a statement.
+/// Returns how many leading operands of a statement may be out of range without making the lowered code wrong.
 static size_t untrustedOperandsOf(const ir::Stmt &s) {
   using Kind = ir::Stmt::Kind;
   bool onlyComputes = is_contained({Kind::Declare, Kind::Assign, Kind::Update, Kind::Evaluate, Kind::Action,
@@ -44,12 +44,12 @@ public:
     walk(unit, {[&](const ir::Stmt &s) { visit(s); }, [&](const ir::Expr &e) { visit(e); }, /*entersCalls=*/true});
   }
 
-  /// Where the trusted variables are declared.
+  /// Returns the source positions of the variables whose ranges the code relies on, directly or through assignments.
   DenseSet<const char *> declarations() {
     DenseSet<const char *> found;
     for (size_t next = 0; next < trusted.size();) {
       const ir::Variable *variable = trusted[next++];
-      // Nothing is assumed about an `int`, wherever its value comes from.
+      // The passes assume no range for an `int`, so its sources need none either.
       if (variable->type == DataType() && variable->storage != ir::Storage::Bound)
         continue;
       found.insert(variable->range.Start.getPointer());
@@ -90,7 +90,7 @@ private:
     trustIndices(s.name);
     for (const ir::ExprRef &operand : drop_begin(s.operands, untrustedOperandsOf(s)))
       trust(*operand);
-    // Within one step, the ranges may be what ends a loop.
+    // A loop within a step may be bounded only by the ranges of the variables in its test.
     auto trustTestOfLoop = [&](const ir::Stmt &inner) {
       if (inner.isLoop())
         trust(*inner.test().value());

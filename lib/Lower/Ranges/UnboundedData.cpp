@@ -20,7 +20,7 @@ struct UnboundedSystems {
 } // namespace
 
 static std::string hasTooManyValues(const ProgramVariable &variable) {
-  // The qualified name is fine if the source has its last part.
+  // Use the qualified name only if it ends with the column's name in the source.
   std::string shown = shownColumn(variable);
   return "'" + (variable.name.ends_with("." + shown) ? variable.name : shown) + "' has too many values (" +
          toString(variable.item) + ")";
@@ -30,7 +30,8 @@ std::string missingRangeMessage(const ProgramVariable &variable) {
   return hasTooManyValues(variable) + "; it takes a range or a few bits, with up to 65,536 values";
 }
 
-/// A partner sends one value at a time, but the environment sends all.
+/// Returns true if a communication has too many inputs to enumerate. A wide integer is acceptable from a partner, which
+/// sends one value, but not from the environment, which sends all.
 static bool receivesTooMany(const ProgramAction &action, const ProgramSystem &programs) {
   auto isUser = [&](const Program &program) { return binary_search(program.channels, action.label); };
   return action.communicates() && any_of(action.inputs, [&](const StepInput &input) {
@@ -39,7 +40,7 @@ static bool receivesTooMany(const ProgramAction &action, const ProgramSystem &pr
          });
 }
 
-/// The reasons that show without a search.
+/// Returns a reason why the data is unbounded that needs no search, such as an uninitialized `int`, or an empty string.
 static std::string whyArbitrary(const ProgramSystem &programs, const SystemModel &system) {
   for (const ProgramVariable &variable : programs.variables)
     if (!FiniteStates::domainOf(variable))
@@ -74,7 +75,7 @@ std::string whyUnbounded(const SystemModel &system, Lowering &lowering) {
   std::string byTypes = whyInfinite(system);
   if (byTypes.empty())
     return {};
-  // Lowering the system may ask again, and then gets the empty reason.
+  // Insert an empty entry first, since lowering the system may call this function recursively.
   StringMap<std::string> &reasons = lowering.memo<UnboundedSystems>().reasons;
   if (auto [known, isNew] = reasons.try_emplace(system.name); !isNew)
     return known->second;

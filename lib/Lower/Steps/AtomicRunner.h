@@ -25,13 +25,13 @@ namespace tenon {
 
 class AtomicRunner {
 public:
-  /// Maps each `weak` and `strong` to a temporary that counts its executions. One temporary per value follows that.
+  /// Maps each `weak` and `strong` to the temporary that counts its executions. The next temporaries hold its operands.
   using DutyRecords = llvm::DenseMap<const ir::Stmt *, VariableId>;
 
   /// How to translate loops over the members of a container that make choices, but have no label or fairness.
   enum class MemberLoops {
     BestForEach, ///< Each loop gets the form that would be best if it were the only one.
-    WhileFew,    ///< Like the previous mode, but the step is refused once these loops together cost too much.
+    WhileFew, ///< Like BestForEach, but the step is refused once these loops together cost too much.
     Compact,     ///< A loop is never unrolled if it has a compact form.
   };
 
@@ -44,7 +44,7 @@ public:
     StepRules rules = {};
     bool rangesEndLoops = false;     ///< True if ranges end loops even on a path where a value may have left its range.
     bool keepsLoops = true;          ///< If false, every loop is unrolled, which may make more of its results constant.
-    bool writesOutDecisions = false; ///< See SemaOptions::writesOutDecisions.
+    bool writesOutDecisions = false; ///< True to prefer unrolling a loop with decisions to a compact form.
     DutyRecords dutyRecords = DutyRecords();
     MemberLoops memberLoops = MemberLoops::BestForEach;
   };
@@ -70,7 +70,7 @@ private:
     Term failure = nullptr;
   };
 
-  /// A variable, or one of its elements, that may be outside of its range.
+  /// A variable, or one of its elements, that may be temporarily outside of its range.
   struct Stretched {
     VariableId variable;
     Term index;
@@ -78,8 +78,8 @@ private:
     bool operator==(const Stretched &other) const { return variable == other.variable && index == other.index; }
   };
 
-  /// The symbolic state of one path through the step. Paths with the same `choice` have mutually exclusive guards, and
-  /// agree up to their communication.
+  /// The symbolic state of one path through the step. Paths with the same `choice` have mutually exclusive guards and
+  /// agree up to their communication, so they can be merged.
   struct PathState {
     AtomicStep step;
     Phase before, now;
@@ -181,7 +181,7 @@ private:
     Paths ways = {};
     bool followsMembers = false; ///< True if the cost depends on the number of members in the current state.
     int64_t capacity = 0;        ///< The maximum number of iterations in any state, if each one multiplies the paths.
-    int64_t wastedNumbers = 0;   ///< A rough upper bound on the choice numbers that are tried but encode no path.
+    int64_t wastedNumbers = 0; ///< Roughly how many of the enumerated choice numbers encode no path.
   };
 
   Checkpoint mark() const { return {statements, effortOverMembers, earlyReads, attempts.size()}; }
@@ -214,9 +214,9 @@ private:
   struct DecisionCount {
     Term numbers = nullptr;                            ///< The maximum of PathState::numbers after any decision.
     std::optional<std::vector<Term>> commonGuard = {}; ///< The conditions that hold at every decision.
-    bool hasGaps = false;       ///< True if a path decides twice, so another may leave digits unused.
+    bool hasGaps = false; ///< True if a path decides twice, so other paths may leave digits unused.
     bool isComplete = true;     ///< True if every inner loop has been counted.
-    bool followsMembers = true; ///< True if no `choose` would get digits that it cannot use.
+    bool followsMembers = true; ///< True unless a `choose` has a fixed or filtered range, which wastes digits.
   };
 
   /// One symbolic iteration of a loop. It starts with a placeholder (an Index term) for each value that it may change.
@@ -274,10 +274,11 @@ private:
     VariableId unused; ///< The sum of the digits that earlier iterations have left unused.
   };
 
-  /// The count of numbers from which a loop chooses in a state. `all` is `ofIteration` to the power of `rounds`.
+  /// How many numbers encode a loop's decisions, as terms over the state. `all` is `ofIteration` to the power of
+  /// `rounds`.
   struct LoopNumbers {
     Term ofIteration = nullptr, rounds = nullptr, all = nullptr;
-    bool hasGaps = false, spansFollowMembers = true; ///< As in DecisionCount.
+    bool hasGaps = false, spansFollowMembers = true; ///< Copied from the DecisionCount of one iteration.
   };
 
   static bool makesDecisions(const ir::Stmt &code);
@@ -296,7 +297,7 @@ private:
 
   // Loops that ask for fairness (LoopDuties.cpp)
 
-  /// A `weak` or `strong` that, while its loop runs, only records its executions (passes) in temporaries.
+  /// A `weak` or `strong` inside a loop. While the loop runs, it only records its executions (passes) in temporaries.
   struct DeferredDuty {
     const ir::Stmt *statement;
     VariableId passes;
@@ -358,6 +359,7 @@ private:
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< Always Now, except during a store.
   Stretched storing{};
   Paths attempts;
+  /// The pieces of the step that is being executed.
   llvm::ArrayRef<StepPath::Piece> path;
   std::optional<BoundSlice> boundSlice; ///< Built on demand, since few steps need it.
   bool makesHalves = false;

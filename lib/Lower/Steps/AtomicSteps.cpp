@@ -38,7 +38,7 @@ ComputedBody AtomicRunner::compute(const ir::Stmt &body, const DenseMap<const ir
   PathState way = problem ? PathState() : std::move(ways.front());
   ComputedBody result{
       .defined = problem ? never : terms.notOf(way.now.failure), .causes = way.step.action.causes, .reads = earlyReads};
-  // The order of the ids keeps that of the terms free of addresses.
+  // Sort by ID, so that the order in which terms are created does not depend on addresses.
   std::map<VariableId, const ir::Variable *> byId;
   for (auto [variable, id] : own)
     byId[id] = variable;
@@ -96,7 +96,7 @@ Term AtomicRunner::substituted(Term term, const PathState &way, DenseMap<Term, T
   SmallVector<Term, 4> operands;
   for (Term operand : term->operands())
     operands.push_back(substituted(operand, way, done));
-  // Sums are flat, so one that is added to itself would double in length each time.
+  // Turn `x + x` into `2 * x`. Sums are flattened, so repeated doubling would grow exponentially.
   if (term->op() == TermOp::Add && operands.size() == 2 && operands[0] == operands[1])
     return done[term] = terms.multiply(terms.number(term->sort(), DynamicAPInt(2)), operands[0]);
   return done[term] = term->op() == TermOp::Select ? elements.of(operands[0], operands[1])
@@ -108,7 +108,7 @@ void AtomicRunner::noteAccess(SharedAccess access, PathState &way) {
   bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
   if (!access.isWrite && !isEarly)
     addAttempt(way, access);
-  // A partner may store before this way begins.
+  // Record an early read on the action too if there is a partner, whose stores may precede it.
   if (access.isWrite || (isEarly && needsPartner))
     addAccesses(way.step.action.accesses, access, isReached, terms);
   if (!isEarly)
@@ -118,27 +118,27 @@ void AtomicRunner::noteAccess(SharedAccess access, PathState &way) {
   addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
 }
 
-/// Ends a copy of a way that has met its partner, whatever the rest of the step would do.
+/// Adds an attempt: a copy of a path that ends here, after its synchronization, regardless of the rest of the step.
 void AtomicRunner::addAttempt(PathState way, ArrayRef<SharedAccess> reads) {
   if (!makesAttempts)
     return;
   way.now.guard.push_back(terms.notOf(orNever(way.lateFailure)));
   way.overflow = way.lateFailure = nullptr;
-  // A variable of the bound may still be outside of its range. No partner sees it, so the attempt leaves it alone.
+  // Drop the stores to variables that may still be out of range, since no partner can see them.
   for (const Stretched &place : std::exchange(way.stretched, {}))
     way.values.erase(place.variable);
   way.step.isAttempt = true;
   ProgramAction &action = way.step.action;
   action.accesses = reads;
-  // Nobody looks at the result of an operation that has not ended.
+  // An unfinished operation gets a dummy result, which is never used.
   if (action.kind == ActionKind::Read && action.isOperation() && action.sent.empty())
     for (const DataType &type : typesOfResult(action.message.get()))
       action.sent.push_back(constantOf(terms, leastValue(variableOf({}, type))));
   attempts.push_back(std::move(way));
 }
 
-/// Adds the attempts that end at the meeting. One lets the partners get to their reads. The other makes the reads so
-/// far, to which a partner may have opened the way by what it has stored in its first half.
+/// Adds the attempts that end at the synchronization. One lets the partners reach their own reads. The other makes this
+/// path's reads so far, which a partner's stores before the synchronization may have enabled.
 void AtomicRunner::addAttemptsAtSync(const PathState &way) {
   addAttempt(way);
   std::vector<SharedAccess> reads = way.step.action.accesses;
@@ -152,7 +152,8 @@ Term AtomicRunner::valueOf(const ir::Expr &expression, PathState &way) {
   return valueOf(expression, way, done);
 }
 
-/// `done` has the substitutions that were made since the last store of the way.
+/// Evaluates an expression on a path, and records its failures and accesses. `done` caches the substitutions since the
+/// path's last store.
 Term AtomicRunner::valueOf(const ir::Expr &expression, PathState &way, DenseMap<Term, Term> &done) {
   DefinedTerm lowered = expressions.lower(expression);
   if (!problem)
@@ -193,7 +194,7 @@ std::vector<Term> AtomicRunner::valuesOf(const ir::ExprRef &row, PathState &way)
   return values;
 }
 
-/// What passes of a message whose parts have these types.
+/// Evaluates a message whose parts have these types, and returns the terms to send.
 std::vector<Term> AtomicRunner::sentOf(const ir::ExprRef &row, ArrayRef<DataType> types, PathState &way) {
   std::vector<Term> values = valuesOf(row, way);
   return row->op == ir::Op::Tuple ? sentOfRow(values, types, inColumns, terms) : scalarsOf(values.front());
@@ -203,7 +204,7 @@ std::vector<DataType> AtomicRunner::typesOfResult(const MessageType *message) co
   return message && message->result ? typesOfRow(*message->result, inColumns) : std::vector<DataType>();
 }
 
-/// The way goes to ERROR unless the condition holds.
+/// Makes the path fail unless the condition holds. Under a bound, a failed range check is deferred.
 void AtomicRunner::check(PathState &way, Term condition, Cause cause) {
   Term broken = terms.notOf(simplified(condition));
   if (broken == never)
@@ -226,7 +227,7 @@ void AtomicRunner::check(PathState &way, Term condition, Cause cause) {
     way.now.failure = terms.orOf({way.now.failure, terms.andOf({cause.condition, terms.notOf(orNever(way.overflow))})});
 }
 
-/// Tests what the types alone would guarantee, on a way on which a variable may be outside of its range.
+/// Adds a check that the types would make redundant, because a variable on this path may be out of range.
 void AtomicRunner::checkDespiteTypes(PathState &way, Term condition) {
   check(way, terms.implies(way.overflow, condition));
 }
@@ -235,7 +236,7 @@ Term AtomicRunner::orNever(Term condition) const {
   return condition ? condition : never;
 }
 
-/// Tests the variables that have been outside of their ranges, at the end of the step.
+/// Checks, at the end of the step, that the variables which have left their ranges are back within them.
 void AtomicRunner::checkStretched(PathState &way) {
   SaveAndRestore late(rangeTest, RangeTest::Late);
   for (auto [id, index, statement] : way.stretched) {
@@ -252,20 +253,20 @@ void AtomicRunner::checkStretched(PathState &way) {
   }
 }
 
-/// Ways are copied at each branch, so a step that can fail in very many places names only the first of them.
+/// Appends causes of failure to a path. Keeps only the first 200, since paths are copied at each branch.
 void AtomicRunner::addCauses(PathState &way, ArrayRef<Cause> more) {
   constexpr size_t MaxCauses = 200;
   std::vector<Cause> &causes = way.step.action.causes.all;
   append_range(causes, more.take_front(MaxCauses - causes.size()));
 }
 
-/// Whether the partner has tested what it sends against the signature. Under a bound, a writer may do so too late.
+/// Returns true if the sender has checked the message against its type. Under a bound, a writer may check too late.
 bool AtomicRunner::trustsInputs(const ProgramAction &action) const {
   return action.isOperation() ||
          (action.message && action.message->parameters.front().isPadded() && rangeTests == RangeTests::AtOnce);
 }
 
-/// Whether a number, or each element of an array, is within the range of a type without any test.
+/// Returns true if a number, or each element of an array, is known to be within the range of a type.
 bool AtomicRunner::isKnownWithin(const PathState &way, const ProgramVariable &type, Term value) const {
   auto fits = [&](const auto &bounds) {
     return bounds.low && bounds.high && !(*bounds.low < *type.low) && !(*type.high < *bounds.high);
@@ -275,8 +276,8 @@ bool AtomicRunner::isKnownWithin(const PathState &way, const ProgramVariable &ty
   return value->op() == TermOp::Select ? isKnownWithin(way, type, value->operand(0)) : fits(ranges.bounds(value));
 }
 
-/// A condition without a part for each element, under which all of an array is within an open range. It is null unless
-/// the array is made of single values and of variables with that range.
+/// Returns a compact condition that all elements of an array are within a parametric range. Returns null unless the
+/// array is built from single values and from variables with that range.
 Term AtomicRunner::staysInParametricRange(DataType range, Term array, DenseMap<Term, Term> &done) {
   if (auto known = done.find(array); known != done.end())
     return known->second;
@@ -297,7 +298,8 @@ Term AtomicRunner::staysInParametricRange(DataType range, Term array, DenseMap<T
   return done[array] = result;
 }
 
-/// Each check copies the failures before it, so one for each element of an array would take the square of its length.
+/// Checks a value against a parametric range. An array gets a single check, since one per element would take quadratic
+/// time.
 void AtomicRunner::checkParametricRange(PathState &way, const ProgramVariable &type, Term value) {
   DenseMap<Term, Term> done;
   Term stays = value->sort().kind == SortKind::Array ? staysInParametricRange(type.item, value, done)
@@ -323,24 +325,26 @@ void AtomicRunner::checkRange(PathState &way, const ProgramVariable &type, Term 
   check(way, withinRange(terms, type, scalar, /*element=*/true), cause);
 }
 
-/// The way waits for a condition. No condition undoes a failure that only the bound can still excuse.
+/// Blocks the path until a condition holds, unless the path has a deferred failure that only the bound can still
+/// excuse.
 void AtomicRunner::await(PathState &way, Term condition) {
-  // A way that has failed still looks for its partner. Its guard must keep telling where it goes, because that ends a
-  // Loop, and decides among the ways that have left early when they are joined.
+  // A failed path that still needs its partner must not block either. Its guard must keep selecting its route, since
+  // guards end a Loop, and distinguish the paths that have left early when they are merged.
   Term hasFailed = mayLeaveEarly && looksForPartner(way) ? way.now.failure : never;
   assume(way, terms.orOf({condition, orNever(way.lateFailure), hasFailed}));
 }
 
 void AtomicRunner::assume(PathState &way, Term condition) {
   condition = simplified(condition);
-  // What does not depend on the message is tested before it, so that a partner does not fail in front of a closed
-  // door.
+  // Test a condition that does not depend on the message before the communication. Otherwise a partner could fail in a
+  // step that is not enabled.
   bool isEarly =
       way.step.action.communicates() && way.now.guard.empty() && way.now.failure == never && !mentionsInputs(condition);
   (isEarly ? way.before : way.now).guard.push_back(condition);
 }
 
-/// The same term, in which an element outside of its array is zero. Solvers would otherwise pick values of their own.
+/// Returns the term with each out-of-bounds array element defined as zero. Solvers would otherwise pick arbitrary
+/// values.
 Term AtomicRunner::withDefinedElements(Term term, DenseMap<Term, Term> &done) {
   if (term->operands().empty() || isBinder(term->op()) || term->sort().kind == SortKind::Array)
     return term;
@@ -356,8 +360,9 @@ Term AtomicRunner::withDefinedElements(Term term, DenseMap<Term, Term> &done) {
   return done[term] = result;
 }
 
-/// A way that has failed goes to ERROR only when its own partner is ready. So if a condition may decide which partner
-/// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
+/// Evaluates a branch condition. A failed path goes to ERROR only when its partner is ready. So if the branch may
+/// select the partner, this moves the path's earlier failure to `earlierFailure`, and keepFailure() restores it for
+/// each outcome.
 Term AtomicRunner::evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure,
                                   bool mayPartPartners) {
   earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
@@ -365,7 +370,8 @@ Term AtomicRunner::evaluateBranch(const ir::Expr &condition, PathState &way, Ter
   return simplified(valueOf(condition, way));
 }
 
-/// The failure may have been a wrong index, whose element then decides which way fails. All engines must agree on that.
+/// Makes a branch condition well defined after an earlier failure, such as a bad index, so that all engines pick the
+/// same branch.
 Term AtomicRunner::afterFailure(Term earlierFailure, Term condition) {
   DenseMap<Term, Term> done;
   return earlierFailure == never ? condition
@@ -377,7 +383,8 @@ void AtomicRunner::keepFailure(PathState &way, Term earlierFailure, Term outcome
     way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
 }
 
-/// Leaves the cases in which a condition is false to other ways. That includes a failure whose partner is still open.
+/// Restricts a path to a condition whose negation another path covers. Also restricts its failure, if it has no partner
+/// yet.
 void AtomicRunner::narrow(PathState &way, Term condition) {
   way.now.guard.push_back(condition);
   if (looksForPartner(way))
@@ -392,7 +399,7 @@ void AtomicRunner::require(PathState &way, const ir::Expr &condition, bool isNeg
   isBranch ? assume(way, outcome) : await(way, outcome);
 }
 
-/// Whether the elements of an array stand at positions that only a run can tell.
+/// Returns true if an array term is built with non-constant indices, copies or loops.
 bool AtomicRunner::hasComputedPositions(Term array, SmallPtrSetImpl<Term> &seen) {
   for (; array->op() == TermOp::Store; array = array->operand(0))
     if (!isConstant(array->operand(1)))
@@ -403,7 +410,7 @@ bool AtomicRunner::hasComputedPositions(Term array, SmallPtrSetImpl<Term> &seen)
   return is_contained({TermOp::Copy, TermOp::Result, TermOp::Index}, array->op());
 }
 
-/// A condition without loops that holds wherever an array has an element outside of a range.
+/// Returns a loop-free necessary condition for some element of an array to be out of range.
 Term AtomicRunner::mayLeaveRange(const PathState &way, const ProgramVariable &type, Term array,
                                  DenseMap<Term, Term> &done) {
   if (Term known = done.lookup(array))
@@ -432,7 +439,7 @@ Term AtomicRunner::mayLeaveRange(const PathState &way, const ProgramVariable &ty
   return done[array] = terms.orOf(reasons);
 }
 
-/// A position behind which all elements of an array are within a range, so that a test can skip a list's free places.
+/// Returns a position after which all elements of an array are known to be in range, so a check can skip unused slots.
 Term AtomicRunner::lastUncheckedPosition(const PathState &way, const ProgramVariable &type, Term array,
                                          DenseMap<Term, Term> &done) {
   if (Term known = done.lookup(array))
@@ -461,7 +468,8 @@ Term AtomicRunner::lastUncheckedPosition(const PathState &way, const ProgramVari
   return done[array] = result;
 }
 
-/// The elements that come from the array `tested` need no second test: if one is outside, the way has failed already.
+/// Checks the range of an array's elements with a binder. Skips elements from the array `tested`, which were checked
+/// before.
 void AtomicRunner::checkByLoop(PathState &way, const ProgramVariable &type, Term array, Term tested) {
   if (type.item.parametricOffset())
     checkParametricRange(way, type, array);
@@ -485,7 +493,8 @@ void AtomicRunner::checkByLoop(PathState &way, const ProgramVariable &type, Term
   checkRange(way, type, terms.ifThenElse(mayLeave, outside, inside));
 }
 
-/// The value that a whole array gets. A short one is made of its elements, and any other is checked by a loop.
+/// Returns the term to store for a whole array, checking its range if `checks`. A short array is rebuilt element by
+/// element, and any other is checked by a binder.
 Term AtomicRunner::storedArray(PathState &way, const ProgramVariable &type, Term array, bool checks, Term tested) {
   constexpr uint64_t Short = 64;
   if (SmallPtrSet<Term, 8> seen; type.sort.length > Short || hasComputedPositions(array, seen)) {
@@ -499,8 +508,8 @@ Term AtomicRunner::storedArray(PathState &way, const ProgramVariable &type, Term
   return arrayOfElements(scalars, terms);
 }
 
-/// Each part of the target gets one value. All indices are computed before anything is stored, from the values
-/// `earlier` if there are any.
+/// Assigns one value to each part of the target, simultaneously. All indices are evaluated first, over the values in
+/// `earlier` if that is given.
 void AtomicRunner::store(PathState &way, const ir::ExprRef &target, ArrayRef<Term> values, bool checks,
                          const decltype(PathState::values) *earlier) {
   auto indexOf = [&](const ir::Expr &index) {
@@ -529,7 +538,7 @@ void AtomicRunner::store(PathState &way, const ir::ExprRef &target, ArrayRef<Ter
     storing = {id, index, running};
     if (id >= ownVariables && is_contained(map_range(way.stretched, std::mem_fn(&Stretched::variable)), id))
       returning.insert(id);
-    // A variable that is tested at the end may be outside of its range now, on a way that has not failed.
+    // The old elements count as checked, unless the variable's check is deferred to the end of the step.
     if (sort.kind == SortKind::Array)
       value =
           storedArray(way, variables[id], value, checks, rangeTest == RangeTest::AtEnd ? nullptr : current(way, id));
@@ -556,7 +565,8 @@ void AtomicRunner::suggestSharing(const ir::Stmt &action) {
     problem->note("a step can use any number of buffers if they are declared `shared channel`");
 }
 
-/// Ends the first half. From here on, the shared variables have what the partners leave in them.
+/// Ends the first half of a step at its synchronization. From here on, shared variables have the values that the
+/// partners leave.
 void AtomicRunner::pause(PathState &way) {
   ProgramAction &first = way.step.action.halves.emplace_back();
   first.isCompound = true;
@@ -570,7 +580,7 @@ void AtomicRunner::pause(PathState &way) {
   }
 }
 
-/// The halves of a step rely on the ranges.
+/// Refuses to split a step into halves if a value may be out of range, since the halves rely on the ranges.
 void AtomicRunner::refuseOverflow(const PathState &way) {
   if (!way.overflow)
     return;
@@ -636,7 +646,7 @@ void AtomicRunner::communicate(PathState &way, const ir::Stmt &source) {
     action.inputs.push_back(input);
     append_range(received, message ? std::vector{input.name} : scalarsOf(input.name));
   }
-  // An operation ends before its caller goes on, and so does a writer before its reader.
+  // Add attempts on the side that continues second: a caller after its operation, or a reader after its writer.
   if (reads != channel.isOperation())
     addAttemptsAtSync(way);
   if (!source.target)
@@ -650,7 +660,8 @@ void AtomicRunner::communicate(PathState &way, const ir::Stmt &source) {
   store(way, source.target, received, /*checks=*/true, &beforeMeeting);
 }
 
-/// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.
+/// Executes a Pick as a choice of the step. The choice's range is never empty, since a step can fail even without a
+/// value. The guard enforces the exact bounds.
 AtomicRunner::Paths AtomicRunner::pick(const ir::Stmt &source, PathState way) {
   const ir::Expr &span = *source.value();
   Term low = valueOf(span.low(), way), high = valueOf(span.high(), way);
@@ -665,7 +676,7 @@ AtomicRunner::Paths AtomicRunner::pick(const ir::Stmt &source, PathState way) {
   } else if (!isEarly(low) || !isEarly(high)) {
     refuse(source.range, "after a communication, the bounds of a `choose` need types with finitely many values");
   }
-  // Each statement has an index of its own, by which the expansion knows its branches.
+  // Give each Pick its own index, so that expansion can tell its branches apart.
   size_t number = way.step.action.choices.size() * variables.size() + expressions.idOf(*rootOf(*source.target));
   choice.index = terms.index(FirstOwnIndex + 1 + number, least, most);
   Paths ways;
@@ -695,7 +706,7 @@ void AtomicRunner::askFairness(const ir::Stmt &s, PathState &way) {
     addDuty(s, {}, way);
 }
 
-/// Unless a loop has recorded the values, they are the present ones.
+/// Adds a fairness obligation to a path. Its values are those that a loop has `recorded`, or else the current operands.
 void AtomicRunner::addDuty(const ir::Stmt &s, std::vector<Term> recorded, PathState &way) {
   StepDuty duty{s.range.Start, s.kind == Kind::Strong, std::move(recorded)};
   if (duty.values.empty() && !s.operands.empty())
@@ -749,7 +760,8 @@ AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
     break;
   case Kind::Assume:
   case Kind::Branch:
-    // What waits behind the test of a message stays behind the message, so the test keeps its place (see assume()).
+    // Skip the well-formedness check, but add a trivial guard, so that assume() does not hoist later conditions before
+    // the message.
     if (inColumns && isMessageCheck(s) && isLongMessage(way.step.action.message.get()))
       way.now.guard.push_back(terms.boolean(true));
     else
@@ -773,7 +785,7 @@ AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
 // Control
 //===----------------------------------------------------------------------===//
 
-/// Makes `way` stand for `other`, too.
+/// Merges the path `other` into `way`, using conditional terms where their values differ.
 void AtomicRunner::join(PathState &way, const PathState &other) {
   way.surelyFails &= other.surelyFails;
   way.hasDecided |= other.hasDecided;
@@ -807,7 +819,7 @@ void AtomicRunner::join(PathState &way, const PathState &other) {
   addAccesses(way.step.action.accesses, other.step.action.accesses, terms.boolean(true), terms);
 }
 
-/// Those that leave by `arrived` go on from here.
+/// Merges the paths that have the same choice and exit. Paths that exit by the jump `arrived` resume normal execution.
 AtomicRunner::Paths AtomicRunner::joined(Paths ways, Kind arrived) {
   Paths result;
   std::map<std::pair<unsigned, Kind>, size_t> positions;
@@ -824,7 +836,7 @@ AtomicRunner::Paths AtomicRunner::joined(Paths ways, Kind arrived) {
   return result;
 }
 
-/// Runs a statement on those ways that have not left.
+/// Runs a statement on each path that has not jumped out.
 AtomicRunner::Paths AtomicRunner::advance(const ir::Stmt &statement, Paths ways) {
   Paths result;
   for (PathState &way : ways)
@@ -835,8 +847,8 @@ AtomicRunner::Paths AtomicRunner::advance(const ir::Stmt &statement, Paths ways)
   return result;
 }
 
-/// Whether constants and ranges rule a condition out. A variable that has been given another value than a constant is
-/// still within its range, unless the way has failed. The bounds of that value can be much wider.
+/// Returns true if constants and declared ranges make a condition false. A variable with a non-constant value is
+/// assumed to be in its range, since the path fails otherwise. That is often tighter than the bounds of the value.
 bool AtomicRunner::isRuledOut(const ir::Expr &condition, const PathState &way) {
   PathState known;
   Term value = expressions.lower(condition).value;
@@ -848,8 +860,8 @@ bool AtomicRunner::isRuledOut(const ir::Expr &condition, const PathState &way) {
   return declaredRanges.simplified(substituted(value, known, done)) == never;
 }
 
-/// Whether a loop is over because of the ranges, although its test has the value `goesOn`. If a value has left its
-/// range, nobody can tell then whether the bound would cut the step, so it fails.
+/// Returns true if the declared ranges end a loop, although its test evaluates to the term `goesOn`. If the loop would
+/// continue with an out-of-range value, the path fails, since it is unknown whether the bound would cut the step.
 bool AtomicRunner::endsByRanges(const ir::Expr &test, Term goesOn, PathState &way) {
   if (isConstant(goesOn) || (way.overflow && !rangesEndLoops) || !isRuledOut(test, way))
     return false;
@@ -858,7 +870,7 @@ bool AtomicRunner::endsByRanges(const ir::Expr &test, Term goesOn, PathState &wa
   return true;
 }
 
-/// The ways on which the condition of an `if` or a loop holds. The others are added to `others`.
+/// Returns the paths on which the condition of an `if` or a loop holds, and adds the rest to `others`.
 AtomicRunner::Paths AtomicRunner::branch(const ir::Stmt &statement, Paths ways, Paths &others) {
   Paths taken;
   const ir::Stmt &test = statement.test();
@@ -883,8 +895,8 @@ AtomicRunner::Paths AtomicRunner::branch(const ir::Stmt &statement, Paths ways, 
 // Statements
 //===----------------------------------------------------------------------===//
 
-/// A name with data in it is a `select` with a Branch for each value that the types of its indices allow. This is the
-/// condition that an index has none of these, because a value has left its range earlier in the step.
+/// Returns the condition that a label with data indices matches none of its cases. Such a label is a Select with a
+/// Branch per value that the types allow, so this happens only after a value has left its range.
 Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const PathState &way) {
   const ir::Stmt *first = select.children.empty() ? nullptr : &select.child(0);
   while (first && first->kind == Kind::Block && !first->children.empty())
@@ -907,7 +919,7 @@ Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const PathState &way) {
 }
 
 AtomicRunner::Paths AtomicRunner::runSelect(const ir::Stmt &select, PathState way) {
-  // Branches that each have a label part the ways anyway.
+  // If every branch has a label, the paths split anyway, so no digit is needed.
   if (decidingLoop && !all_of(select.children, [&](const ir::StmtRef &child) { return splitsPaths(*child); }))
     return decideBranch(select, std::move(way));
   Paths ways;
@@ -937,14 +949,14 @@ AtomicRunner::Paths AtomicRunner::withoutBlocked(Paths ways) const {
   return ways;
 }
 
-/// Counts a statement, and returns whether the step can go on.
+/// Counts an executed statement against the limits. Returns false if translating the step must stop.
 bool AtomicRunner::spend(const ir::Stmt &statement) {
   if (++effort > mostEffort && !problem)
-    refuse(running, "the loop is not worth writing out"); // unrollIfItFits() takes this back.
+    refuse(running, "the loop is not worth writing out"); // unrollIfItFits() discards this error.
   if (++statements > MaxStatements && !problem)
     refuse(statement.range.isValid() ? statement.range : running,
            "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
-  // Ways that are run again make no new terms.
+  // Poll after some statements too, since rerunning a path creates no new terms.
   constexpr size_t TermsBetweenPolls = 2000, StatementsBetweenPolls = 256;
   if (expressions.mayGoOn &&
       (terms.size() >= polledTerms + TermsBetweenPolls || effort % StatementsBetweenPolls == 0)) {
@@ -978,7 +990,7 @@ AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState way) 
   SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
   SaveAndRestore leaves(mayLeaveEarly, mayLeaveEarly || statement.isLoop() ||
                                            is_contained({Kind::Breakable, Kind::Body}, statement.kind));
-  // A way that gets a label within the deciding loop makes its own choices from there on.
+  // A path that synchronizes inside the deciding loop makes separate choices from there on.
   bool followsNumber = way.step.communication == labelBeforeLoop;
   SaveAndRestore deciding(decidingLoop, followsNumber ? decidingLoop : nullptr);
   SaveAndRestore counting(counted, followsNumber ? counted : nullptr);
@@ -1060,7 +1072,8 @@ AtomicStep AtomicRunner::finished(PathState &way) {
   Term guard = terms.andOf(way.now.guard);
   if (!action.communicates()) {
     way.before = way.now;
-    // A named step keeps here when it has its arguments, for sendArguments(). That follows from `defined`.
+    // For a named step, `definedAfter` says that its arguments were computed, for sendArguments(). `defined` implies
+    // that.
     if (action.definedAfter)
       action.definedAfter = unlessTrue(terms.orOf({action.definedAfter, terms.notOf(way.now.failure)}));
   } else {
@@ -1077,7 +1090,8 @@ AtomicStep AtomicRunner::finished(PathState &way) {
   return std::move(way.step);
 }
 
-/// An action that has paused becomes its own second half. Its members then say what it does if nobody comes between.
+/// Finishes an action that pause() has split. Stores it as the second half, and then rewrites the action itself to the
+/// effect of both halves without interference.
 void AtomicRunner::completeHalves(ProgramAction &action) {
   if (action.halves.empty())
     return;
@@ -1092,7 +1106,7 @@ void AtomicRunner::completeHalves(ProgramAction &action) {
   for (const StepInput &input : action.inputs)
     alone.values[input.name->variable()] = input.name;
   DenseMap<Term, Term> done;
-  // What it sends was computed before the pause, and a list in it has to stay one array.
+  // Do not rewrite the message. It was computed before the split, and a list in it must stay one array term.
   std::vector<Term> sent = std::exchange(action.sent, {});
   action.rewrite([&](Term term) { return substituted(term, alone, done); });
   action.sent = std::move(sent);
@@ -1128,7 +1142,7 @@ ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer) {
   auto idOf = [&](const ir::Variable &variable) {
     return own.contains(&variable) ? own.lookup(&variable) : outer.idOf(variable);
   };
-  // The step around the function may have taken a variable out of its range.
+  // Drop the ranges of stretched variables, since the calling step may have taken them out of range.
   walk(computation, {.expression = [&](const ir::Expr &e) {
          if (const ir::Variable *root = isStretchedValue(e) ? rootOf(e.operand(0)) : nullptr)
            variables[idOf(*root)].low = variables[idOf(*root)].high = std::nullopt;
@@ -1164,11 +1178,12 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
     return piece.edge->action &&
            contains(*piece.edge->action, [](const ir::Stmt &s) { return s.kind == ir::Stmt::Kind::Pick; });
   });
-  // A step may have bounded loops and one label only for each single value of a choice, which is then written out. Or
-  // it has them only because of what it has stored in shared variables. It then gets no halves, and is still good in a
-  // system whose partners leave these alone.
-  // Under a bound, the ranges end a loop only if nothing else does.
-  // A loop may be bounded only by the result of an earlier one that is written out.
+  // Try these options in turn, until the step is valid:
+  // - Unroll choices, since loops may be bounded, or the label unique, only for each single value.
+  // - Omit halves, since the same may depend on the step's own stores to shared variables. The step is then valid only
+  //   if its partners do not use them.
+  // - Under a bound, let the ranges end loops, but only as a last resort.
+  // - Unroll all loops, since one may be bounded only by the result of an earlier one.
   constexpr std::pair<bool, bool> Attempts[] = {{false, true}, {false, false}, {true, true}, {true, false}};
   bool hasLoops = any_of(pieces, [](const StepPath::Piece &piece) {
     return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::isLoop));

@@ -21,20 +21,21 @@ using namespace llvm;
 namespace tenon {
 
 //===----------------------------------------------------------------------===//
-// Any round
+// Symbolic iterations
 //===----------------------------------------------------------------------===//
 
-/// The conditions that a way keeps beside its variables, and that a loop may have to carry as well.
+/// Returns the conditions that a path tracks besides its variables, and that a loop may have to carry too.
 std::array<Term *, 5> AtomicRunner::flagsOf(PathState &way) {
   return {&way.now.failure, &way.overflow, &way.lateFailure, &way.hasRead, &way.overwrites};
 }
 
-/// The id tells the index from all that can be free in a value. A function has more variables than its caller.
+/// Returns a placeholder for a loop-carried value. Its ID cannot collide with a free index, even a caller's, since a
+/// function has more variables than its caller.
 Term AtomicRunner::carriedIndex(size_t number, const Sort &sort, const IndexRange &range) {
   return terms.index(FirstCarriedIndex + number * MaxLoopDepth + loopDepth, sort, range);
 }
 
-/// The variables that a loop stores to, each with an index that has its declared range.
+/// Returns a placeholder with the declared range for each variable that a loop assigns.
 std::map<VariableId, Term> AtomicRunner::indicesFor(const ir::Stmt &loop) {
   std::map<VariableId, Term> indices;
   auto add = [&](const ir::ExprRef &target) {
@@ -61,7 +62,7 @@ std::map<VariableId, Term> AtomicRunner::indicesFor(const ir::Stmt &loop) {
   return indices;
 }
 
-/// The way at the beginning of a round.
+/// Returns the symbolic state at the start of an iteration, with a placeholder for each value that the loop changes.
 AtomicRunner::PathState AtomicRunner::pathAtIterationStart(const Iteration &round, PathState way) const {
   for (auto [id, index] : round.indices)
     way.values[id] = index;
@@ -71,7 +72,8 @@ AtomicRunner::PathState AtomicRunner::pathAtIterationStart(const Iteration &roun
   return way;
 }
 
-/// Fills in the rest of a round. It is false unless the way on which the round begins goes on.
+/// Executes one symbolic iteration, and stores the results in `round`. Returns false unless the initial path continues
+/// the loop.
 bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iteration &round) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
   DenseMap<Term, Term> done;
@@ -86,7 +88,7 @@ bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iter
   first.hasDecided = false;
   Paths &left = round.ways = {}, ways = runIteration(loop, std::move(first), left);
   bool isValid = !problem;
-  // Behind the meeting, each read ends an attempt of its own.
+  // After the synchronization, each read ends a separate attempt.
   round.hasAttempts = attempts.size() != start.attempts && before.step.communication;
   round.reads = std::move(earlyReads);
   rollBack(start);
@@ -113,8 +115,8 @@ bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iter
   return true;
 }
 
-/// A round is run on the guess that ranges hold, and that flags and the variables without an index stay.
-/// This withdraws what it has refuted, and says whether there was anything.
+/// Weakens the guesses that an iteration has refuted, and returns true if there were any. The guesses are that ranges
+/// are preserved, and that flags and variables without a placeholder do not change.
 bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
   bool hasChanged = false;
   LoopBounds bounds(round.test, trustedVariables(), terms);
@@ -126,7 +128,8 @@ bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
   PathState &after = round.ways.back();
   for (auto [id, index] : round.spareIndices)
     if (Term first = current(before, id); current(after, id) != first && !round.indices.contains(id)) {
-      // A counter keeps one of the bounds that it starts with, and the Loop behind a deviation needs that.
+      // Guess a counter's initial bounds. It usually keeps one of them, which bounds the Loop after an unusual
+      // iteration.
       auto [low, high] = !variables[id].low && first->sort() == Sort::integer() ? ranges.bounds(first) : TermBounds();
       IndexRange range = index->range();
       if (low)
@@ -151,7 +154,7 @@ bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
   return hasChanged;
 }
 
-/// Runs a round until its guesses hold. It is false if the way on which the round begins does not go on.
+/// Repeats the symbolic iteration until its guesses hold. Returns false if the initial path does not continue the loop.
 bool AtomicRunner::findLoopFixpoint(const ir::Stmt &loop, PathState &before, Iteration &round) {
   round.stretched = before.stretched;
   do
@@ -161,7 +164,7 @@ bool AtomicRunner::findLoopFixpoint(const ir::Stmt &loop, PathState &before, Ite
   return true;
 }
 
-/// It is empty if the loop has no known bound.
+/// Returns an upper bound on a loop's iterations, or nothing if none is known.
 std::optional<int64_t> AtomicRunner::maxIterationsOf(const ir::Stmt &loop, const Iteration &round,
                                                      const PathState &before) {
   constexpr int64_t MostRounds = 1 << 20;
@@ -169,7 +172,7 @@ std::optional<int64_t> AtomicRunner::maxIterationsOf(const ir::Stmt &loop, const
   std::optional<DynamicAPInt> least = bounds.rounds(round.values);
   if (!least && loop.type.isFinite())
     least = loop.type.valueCount() - 1;
-  // A way on which a variable has left its range has failed, and what its loops do after that does not matter.
+  // Assume the declared ranges. A path that leaves one has already failed, so its further iterations are irrelevant.
   if (!least && rangeTests == RangeTests::AtOnce) {
     for (auto [id, value] : concat<const std::pair<const VariableId, Term>>(before.values, round.indices))
       if (variables[id].low && !isConstant(value) && value->sort() == Sort::integer())
@@ -181,11 +184,11 @@ std::optional<int64_t> AtomicRunner::maxIterationsOf(const ir::Stmt &loop, const
   return least && *least <= MostRounds ? std::optional(static_cast<int64_t>(*least)) : std::nullopt;
 }
 
-/// Copies of a round have constants in the place of its counter, which makes them quicker and tells the reductions
-/// more. That pays for few rounds, for plain ones, and for those that all run anyway.
+/// Returns true if a loop should be unrolled. Copies have a constant counter, which makes them faster and helps the
+/// reductions. That pays off for few iterations, for simple ones, and for those that always run.
 bool AtomicRunner::isWorthUnrolling(const Iteration &round, int64_t rounds) {
   constexpr int64_t FewRounds = 4, FewPlainRounds = 32;
-  // Each copy of an inner loop would have those of all earlier rounds within it.
+  // Do not unroll around an inner Loop, since each copy would contain those of all earlier iterations.
   auto hasLoop = [](const CarriedValue &one) {
     return any_of(subtermsOf(one.next), [](Term part) { return part->op() == TermOp::Loop; });
   };
@@ -198,13 +201,15 @@ bool AtomicRunner::isWorthUnrolling(const Iteration &round, int64_t rounds) {
   bool endsByState = round.test->hasVariables() || any_of(round.values, [&](const CarriedValue &one) {
                        return round.test->mentionsIndex(one.index) && one.first->hasVariables();
                      });
-  // The copies of nested loops multiply, and an inner one sees the state through the indices of the outer one.
+  // Be stricter in nested loops, whose copies multiply. An inner loop may depend on the state through the outer
+  // placeholders.
   if (isInLoopOverMembers && (endsByState || !firstTest->freeIndices().empty()))
     return rounds <= FewRounds;
   return rounds <= (endsByState ? FewPlainRounds : MaxIterations);
 }
 
-/// Sets the results of a Loop that carries only the wanted indices, and those that they or the test depend on.
+/// Builds a Loop that carries only the `wanted` values, plus those that they or the test depend on, and stores its
+/// results.
 void AtomicRunner::addResults(const Iteration &round, Term test, int64_t rounds, ArrayRef<Term> wanted,
                               std::vector<Term> &results) {
   SmallPtrSet<Term, 16> needed(test->freeIndices().begin(), test->freeIndices().end());
@@ -222,8 +227,8 @@ void AtomicRunner::addResults(const Iteration &round, Term test, int64_t rounds,
       result = *next++;
 }
 
-/// The results of a loop that ends where a test fails. The records of duties come from a Loop of their own, because
-/// nothing else may mention wantedPass().
+/// Returns the final value of each carried value, for a loop that runs while `test` holds. The fairness records get a
+/// separate Loop, because no other term may mention wantedPass().
 std::vector<Term> AtomicRunner::allResultsOf(const Iteration &round, Term test, int64_t rounds) {
   std::vector<Term> records, others, results(round.values.size());
   for (auto [id, index] : round.indices)
@@ -238,8 +243,8 @@ std::vector<Term> AtomicRunner::allResultsOf(const Iteration &round, Term test, 
   return results;
 }
 
-/// The same for the ways behind the loop. The temporaries that belong to its body are mostly of no use there, so the
-/// other values come from a Loop without them.
+/// Like allResultsOf(), but the values that outlive the loop come from a smaller Loop, without the body's unneeded
+/// temporaries.
 std::vector<Term> AtomicRunner::resultsOf(const Iteration &round, Term test, int64_t rounds, const PathState &before) {
   std::vector<Term> lasting(round.flagIndices.begin(), round.flagIndices.end());
   for (auto [id, index] : round.indices)
@@ -250,7 +255,7 @@ std::vector<Term> AtomicRunner::resultsOf(const Iteration &round, Term test, int
   return results;
 }
 
-/// Puts values in the place of the indices of a round.
+/// Substitutes `values` for the placeholders of an iteration, in each of the terms that `places` point to.
 void AtomicRunner::instantiate(ArrayRef<Term *> places, const Iteration &round, ArrayRef<Term> values) {
   std::vector<Term> indices, all;
   for (const CarriedValue &value : round.values)
@@ -262,8 +267,8 @@ void AtomicRunner::instantiate(ArrayRef<Term *> places, const Iteration &round, 
     *place = *place ? term : nullptr;
 }
 
-/// The ways behind a loop are those that leave its last round. A failure is explained by the first round that has
-/// one.
+/// Returns the paths after a loop, which are those that leave its last iteration. The cause of a failure is taken from
+/// the first iteration that fails.
 AtomicRunner::Paths AtomicRunner::pathsAfterLoop(Iteration round, int64_t rounds, const PathState &before) {
   size_t earlierCauses = before.step.action.causes.all.size();
   std::vector<Term> isSound{round.test};
@@ -283,8 +288,8 @@ AtomicRunner::Paths AtomicRunner::pathsAfterLoop(Iteration round, int64_t rounds
   }
   instantiate(places, round, resultsOf(round, round.test, rounds, before));
   instantiate(explanations, round, allResultsOf(round, terms.andOf(isSound), rounds));
-  // A step fails in a loop only if it gets there. With that in front, most states need not run the loop. A branch in
-  // it may have given an earlier failure to only some of the ways.
+  // Guard the loop's failure by the condition for reaching the loop, so that most states need not run it. A branch in
+  // the loop may have restricted an earlier failure to some of the paths.
   bool keepsEarlier = !looksForPartner(before);
   for (PathState &way : ways)
     if (Term &failure = way.now.failure; failure != before.now.failure)
@@ -293,8 +298,8 @@ AtomicRunner::Paths AtomicRunner::pathsAfterLoop(Iteration round, int64_t rounds
   return ways;
 }
 
-/// Behind a message, a wait may move in front of it (see assume()), which it cannot do from within a Loop. This returns
-/// whether no wait of the loop would, and then keeps them all behind.
+/// Keeps a loop's `assume` conditions after the step's message. Returns false if assume() would hoist one before the
+/// message, which is impossible from within a Loop.
 bool AtomicRunner::keepWaitsAfterMessage(const ir::Stmt &loop, PathState &way) {
   if (!way.step.action.communicates() || !way.now.guard.empty() ||
       !contains(loop, [](const ir::Stmt &s) { return s.kind == Kind::Assume; }))
@@ -310,16 +315,16 @@ bool AtomicRunner::keepWaitsAfterMessage(const ir::Stmt &loop, PathState &way) {
 }
 
 //===----------------------------------------------------------------------===//
-// Rounds with one way
+// Iterations with one path
 //===----------------------------------------------------------------------===//
 
-/// Whether each round continues the one way on which it begins.
+/// Returns true if an iteration never splits into paths that cannot be merged.
 bool AtomicRunner::hasSinglePathBody(const ir::Stmt &loop) const {
   return !splitsPaths(loop) && (decidingLoop || !makesDecisions(loop));
 }
 
-/// An inner loop may be bounded only by the counter of the outer one, as in `for (int j = i; j > 0; j--)`. So an `int`
-/// in the test is guessed to stay between its first value and the first that fails the test.
+/// Guesses that each `int` in the loop's test stays between its initial value and the first value that fails the test.
+/// An inner loop may be bounded only by such a counter, as in `for (int j = i; j > 0; j--)`.
 void AtomicRunner::guessCounters(const ir::Stmt &loop, const PathState &before, Iteration &round) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
   Checkpoint start = mark();
@@ -343,7 +348,7 @@ void AtomicRunner::guessCounters(const ir::Stmt &loop, const PathState &before, 
   }
 }
 
-/// The ways behind a loop that becomes a term of its own. There is no result if it has to be written out.
+/// Translates a loop to a Loop term, and returns the paths after it. Returns nothing if the loop should be unrolled.
 std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &loop, PathState way) {
   Iteration round{.indices = indicesFor(loop)};
   if (!keepsLoops || !keepWaitsAfterMessage(loop, way))
@@ -353,7 +358,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &l
   if (!findLoopFixpoint(loop, way, round))
     return std::nullopt;
   std::optional<int64_t> rounds = maxIterationsOf(loop, round, way);
-  // A loop that a number decides gains nothing by being written out, because its decisions stay variable.
+  // Never unroll the deciding loop for speed, since its decisions would still depend on the chosen number.
   if (!rounds || (&loop != decidingLoop && isWorthUnrolling(round, *rounds)))
     return std::nullopt;
   if (!round.hasAccesses)
@@ -365,11 +370,11 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &l
 }
 
 //===----------------------------------------------------------------------===//
-// Rounds with one usual way
+// Iterations with one usual path
 //===----------------------------------------------------------------------===//
 
-/// Fills in the round on which a way goes on as it is. The result bounds these rounds, and is empty if they cannot be a
-/// Loop.
+/// Finds the usual iteration, in which the current path continues without splitting, and stores it in `round`. Returns
+/// a bound on the number of such iterations, or nothing if they cannot form a Loop.
 std::optional<int64_t> AtomicRunner::findUsualIteration(const ir::Stmt &loop, PathState &way, Iteration &round) {
   round.spareIndices = indicesFor(loop);
   if (isSettled(way) || !keepWaitsAfterMessage(loop, way) || !findLoopFixpoint(loop, way, round))
@@ -377,8 +382,8 @@ std::optional<int64_t> AtomicRunner::findUsualIteration(const ir::Stmt &loop, Pa
   return maxIterationsOf(loop, round, way);
 }
 
-/// Notes the accesses of the usual rounds, each with an index that says in which round it happens. `counter` counts the
-/// rounds, and those that the way completes pass `isCompleted`.
+/// Records the accesses of the usual iterations, each with an index for the iteration in which it happens. `counter`
+/// counts the iterations, and `isCompleted` holds for those that the path completes.
 void AtomicRunner::noteLoopAccesses(Iteration &round, int64_t rounds, Term counter, Term isCompleted, PathState &way) {
   Term number = terms.index(FirstIterationIndex + loopDepth, DynamicAPInt(0), DynamicAPInt(rounds));
   std::vector<Term> values = allResultsOf(round, terms.andOf({round.test, terms.less(counter, number)}), rounds);
@@ -400,7 +405,7 @@ void AtomicRunner::noteLoopAccesses(Iteration &round, int64_t rounds, Term count
   addAccesses(way.step.action.accesses, inSomeRound(round.accesses, isCompleted), always, terms);
 }
 
-/// Lets a way choose after how many usual rounds it does something else.
+/// Adds a choice of how many usual iterations a path runs before it deviates, and returns that choice's index.
 Term AtomicRunner::choosePosition(const Iteration &round, int64_t rounds, PathState &way) {
   size_t id = way.step.action.choices.size() * variables.size();
   Term position = terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), DynamicAPInt(rounds));
@@ -409,11 +414,11 @@ Term AtomicRunner::choosePosition(const Iteration &round, int64_t rounds, PathSt
   return position;
 }
 
-/// Runs the usual rounds as a Loop, and then the first round that is not one of them. It adds the ways that leave the
-/// loop there to `left`, and returns those that go on.
+/// Runs the usual iterations as a Loop, followed by the first other iteration. Adds the paths that leave the loop there
+/// to `left`, and returns those that continue.
 AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Iteration round, int64_t rounds,
                                                      PathState way, Paths &left) {
-  // Only the round that is run for itself makes attempts, so a copy of the way stops at each position for them.
+  // Only the separately executed iteration creates attempts. So run a copy of the path that may stop at any iteration.
   if (round.hasAttempts && !round.hasRivals) {
     Iteration stopping = round;
     stopping.hasRivals = true;
@@ -446,8 +451,8 @@ AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Itera
       others.push_back(std::move(next));
       continue;
     }
-    // Here the usual way waits, or belongs to the next position, or has used up its rounds after a failure. Only that
-    // failure is left of it.
+    // The usual path cannot continue here: it blocks, is covered by the next position, or has exhausted its iterations
+    // after a failure. Keep only its failure.
     if (position) {
       Term goesOn = terms.andOf(ArrayRef(next.now.guard).drop_front(last.now.guard.size()));
       Term hasNextPosition = terms.andOf({goesOn, terms.less(position, terms.integer(rounds))});
@@ -460,7 +465,8 @@ AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Itera
   return others;
 }
 
-/// There is no result if the ways differ from the usual one too often.
+/// Builds a compact form from Loops over the usual iterations. Returns nothing if the paths deviate from those too
+/// often.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const ir::Stmt &loop, const PathState &start,
                                                                            UsualBranch usual) {
   constexpr unsigned MostDeviations = 3, MostLoops = 64;
@@ -487,7 +493,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const
         pending.emplace_back(std::move(next), deviations + 1);
         continue;
       }
-      // Behind its one label, a way may need another form for the rest of the loop.
+      // After its synchronization, a path may need another form for the rest of the loop.
       std::optional<CompactLoop> rest = compactLoop(loop, next);
       if (!rest)
         return std::nullopt;

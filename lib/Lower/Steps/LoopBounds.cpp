@@ -69,10 +69,10 @@ std::optional<DynamicAPInt> LoopBounds::iterationsBy(const CarriedValue &value) 
 // Bounds that depend on the state
 //===----------------------------------------------------------------------===//
 
-/// The cases of so many conditions are told apart in one sum.
+/// The maximum number of conditions on which isAtMost() splits cases within one sum.
 static constexpr unsigned MostConditions = 8;
 
-/// Whether the sum is at most `limit` where the test holds. It tells apart the cases of so many conditions.
+/// Returns true if the sum is at most `limit` wherever the test holds. Splits cases on at most `cases` conditions.
 bool LoopBounds::isAtMost(const LinearForm &sum, int64_t limit, unsigned cases) {
   std::optional<Rational> most = sum.constant;
   Term condition = nullptr;
@@ -96,14 +96,14 @@ bool LoopBounds::isAtMost(const LinearForm &sum, int64_t limit, unsigned cases) 
   return condition && cases > 0 && isAtMostInBranch(1) && isAtMostInBranch(2);
 }
 
-/// `number` with the first or the next values in the place of the indices.
+/// Returns `number` with each placeholder replaced by its initial or its next value, as `which` selects.
 static Term withValues(Term number, ArrayRef<CarriedValue> values, Term CarriedValue::*which, TermContext &terms) {
   terms.instantiate(number, to_vector(map_range(values, std::mem_fn(&CarriedValue::index))),
                     to_vector(map_range(values, std::mem_fn(which))));
   return number;
 }
 
-/// Whether each round that passes the test makes a number less by at least this amount.
+/// Returns true if each iteration that passes the test decreases a number by at least `amount`.
 bool LoopBounds::fallsBy(Term number, int64_t amount, ArrayRef<CarriedValue> values) {
   if (arbitrary && number->mentionsIndex(arbitrary))
     return false;
@@ -112,7 +112,8 @@ bool LoopBounds::fallsBy(Term number, int64_t amount, ArrayRef<CarriedValue> val
   return isNeverRun || isAtMost(change, -amount, MostConditions);
 }
 
-/// A number that is positive in each round in which the comparison holds, or null.
+/// Returns a term that is positive in each iteration in which the comparison holds, such as `n - i` for `i < n`, or
+/// null.
 Term LoopBounds::distanceOf(Term comparison, ArrayRef<CarriedValue> values) {
   bool isUnequal = comparison->op() == TermOp::Not && comparison->operand(0)->op() == TermOp::Equal;
   if (!isUnequal && comparison->op() != TermOp::Less && comparison->op() != TermOp::LessEqual)
@@ -130,7 +131,7 @@ Term LoopBounds::distanceOf(Term comparison, ArrayRef<CarriedValue> values) {
       within.assume(terms.less(low, high));
       return distance;
     }
-    // A distance that falls by at most 1 cannot jump over 0, where the loop ends.
+    // For `!=`, a distance that decreases by at most 1 cannot skip 0, where the loop ends.
     if (fallsBy(terms.subtract(low, high), -1, values) &&
         isNotNegative(withValues(distance, values, &CarriedValue::first, terms)))
       return distance;
@@ -138,7 +139,7 @@ Term LoopBounds::distanceOf(Term comparison, ArrayRef<CarriedValue> values) {
   return nullptr;
 }
 
-/// A sum with the first branch in the place of each conditional.
+/// Returns a sum with each conditional replaced by its first branch.
 static Term withFirstBranches(Term number, TermContext &terms) {
   if (number->op() == TermOp::IfThenElse)
     return withFirstBranches(number->operand(1), terms);
@@ -150,7 +151,7 @@ static Term withFirstBranches(Term number, TermContext &terms) {
   return terms.make(number->op(), parts, number->sort());
 }
 
-/// A number without the arbitrary index that is at least as great where the test holds, or null.
+/// Returns an upper bound on a number, valid where the test holds, that does not mention `arbitrary`. May return null.
 Term LoopBounds::withoutArbitrary(Term number) {
   constexpr int64_t MostSlack = 64;
   if (!number || !arbitrary || !number->mentionsIndex(arbitrary))
@@ -165,8 +166,8 @@ Term LoopBounds::withoutArbitrary(Term number) {
 
 namespace {
 
-/// The conditions that one implies. Each is simplified by those in front of it: `any(bool) && i < #q` reads `q` only
-/// behind the decision, so it compares with a conditional that has an old copy in its other branch.
+/// Splits a condition into conjuncts, and simplifies each by the earlier ones. For example, `any(bool) && i < #q` reads
+/// `q` only after the decision, so its comparison contains a conditional that the first conjunct resolves.
 class Conjuncts {
 public:
   Conjuncts(Term condition, TermContext &terms) : terms(terms) { add(condition); }
@@ -199,7 +200,7 @@ private:
   Term simplified(Term term) {
     if (Term value = known.lookup(term))
       return value;
-    // An index may have another value within a binder.
+    // Do not descend into binders, which may shadow an index.
     if (term->operands().empty() || isBinder(term->op()) || term->op() == TermOp::Result)
       return term;
     auto operands = to_vector<4>(map_range(term->operands(), [&](Term operand) { return simplified(operand); }));
@@ -208,7 +209,7 @@ private:
   }
 
   TermContext &terms;
-  DenseMap<Term, Term> known; ///< Each term equals its entry where the condition holds.
+  DenseMap<Term, Term> known; ///< Maps each term to an equal one, given that the condition holds.
 };
 
 } // namespace
@@ -234,7 +235,7 @@ std::optional<DynamicAPInt> LoopBounds::iterationsByDistance(ArrayRef<CarriedVal
   return most ? std::optional(most->numerator) : std::nullopt;
 }
 
-/// Intervals know nothing of a power that is too large to compute.
+/// Returns true if a number is known to be nonnegative. Recurses into products and powers too large for intervals.
 bool LoopBounds::isNotNegative(Term number) {
   if (std::optional<Rational> low = before.bounds(number).low; low && low->numerator >= 0)
     return true;
@@ -243,7 +244,7 @@ bool LoopBounds::isNotNegative(Term number) {
   return all_of(number->operands().take_back(2), [&](Term operand) { return isNotNegative(operand); });
 }
 
-/// A bound of a number in all rounds, also in the one that fails the test.
+/// Returns an upper or lower bound on a number over all iterations, including the one that fails the test, or null.
 Term LoopBounds::extreme(Term number, bool isGreatest, ArrayRef<CarriedValue> values) {
   if (none_of(values, [&](const CarriedValue &value) { return number->mentionsIndex(value.index); }))
     return number;

@@ -31,7 +31,8 @@ bool AtomicRunner::makesDecisions(const ir::Stmt &code) {
   });
 }
 
-/// Whether the ways through the code may differ in a label, a fairness or a reply, which no number can stand for.
+/// Returns true if the paths through the code may differ in a label, a fairness obligation or a reply, and so cannot be
+/// merged.
 bool AtomicRunner::splitsPaths(const ir::Stmt &code) const {
   return contains(code, [&](const ir::Stmt &s) {
     return s.isSynchronization() || (s.isFairnessMark() && !deferred(s)) || s.kind == Kind::Reply;
@@ -48,7 +49,7 @@ AtomicRunner::Digits AtomicRunner::digits() const {
   return {idOf(0), idOf(1), idOf(2)};
 }
 
-/// Removes the lowest digit from a temporary, and returns it.
+/// Removes the lowest digit, in the given base, from the number in a temporary, and returns that digit.
 Term AtomicRunner::takeDigit(PathState &way, VariableId from, Term base) {
   Term number = current(way, from);
   way.values[from] = terms.make(TermOp::Divide, {number, base}, Sort::integer());
@@ -62,7 +63,8 @@ void AtomicRunner::takeIterationDigit(PathState &way) {
   way.values[ofIteration] = digit;
 }
 
-/// The branches exclude each other by the number of the loop around them, so they are joined like those of an `if`.
+/// Runs a `select` whose branch is determined by a digit of the loop's number. The branches are then mutually
+/// exclusive, and are merged like those of an `if`.
 AtomicRunner::Paths AtomicRunner::decideBranch(const ir::Stmt &select, PathState way) {
   Term branches = terms.integer(std::max<int64_t>(std::ssize(select.children), 1));
   countDecision(way, branches);
@@ -85,7 +87,7 @@ AtomicRunner::Paths AtomicRunner::decideValue(const ir::Stmt &pick, PathState wa
   Term one = terms.integer(1), low = valueOf(span.low(), way), high = valueOf(span.high(), way);
   Term values = greaterOf(terms.add(terms.subtract(high, low), one), one, terms);
   countDecision(way, values);
-  // A choice of its own passes over what a filter excludes, and a digit does not.
+  // A fixed or filtered range wastes digits: a separate choice skips the excluded values, but a digit does not.
   if (counted && (isConstant(values) || !isConstant(expressions.lower(span.filter()).value)))
     counted->followsMembers = false;
   store(way, pick.target, terms.add(low, takeDigit(way, digits().ofIteration, values)), /*checks=*/false);
@@ -103,14 +105,14 @@ void AtomicRunner::countDecision(PathState &way, Term outcomes) {
     return;
   counted->hasGaps |= way.numbers != terms.integer(1) && outcomes != terms.integer(1);
   way.numbers = terms.multiply(way.numbers, outcomes);
-  // A way counts even if it is blocked later, because its reads can race.
+  // Count a path even if it blocks later, because its reads can race.
   counted->numbers = greaterOf(counted->numbers, way.numbers, terms);
   if (!counted->commonGuard)
     counted->commonGuard = way.now.guard;
   erase_if(*counted->commonGuard, [&](Term condition) { return !is_contained(way.now.guard, condition); });
 }
 
-/// An inner loop is one decision of the round that is being counted.
+/// Runs an inner loop, and counts all its decisions as one decision of the enclosing iteration.
 AtomicRunner::Paths AtomicRunner::countInnerLoop(const ir::Stmt &loop, PathState way) {
   if (std::optional<LoopNumbers> numbers = numbersOf(loop, way)) {
     countDecision(way, numbers->all);
@@ -122,28 +124,29 @@ AtomicRunner::Paths AtomicRunner::countInnerLoop(const ir::Stmt &loop, PathState
   return runLoop(loop, std::move(way));
 }
 
-/// There is no result if nothing that is known in front of the loop bounds its rounds or their decisions.
+/// Counts the numbers needed to encode a loop's decisions. Returns nothing if the state before the loop does not bound
+/// its iterations or their decisions.
 std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt &loop, PathState way) {
-  // The round that is counted takes all its digits from one index, which stands for any number.
+  // While counting, the iteration takes all its digits from one placeholder, which stands for any number.
   SaveAndRestore<Term> oneIndex(iterationBase, nullptr);
   way.numbers = terms.integer(1);
   Iteration round{.spareIndices = indicesFor(loop), .countsDecisions = true};
   round.indices.emplace(digits().ofIteration, round.spareIndices.at(digits().ofIteration));
   if (loopDepth == MaxLoopDepth || !findLoopFixpoint(loop, way, round) || !round.decisions.isComplete)
     return std::nullopt;
-  // A way that goes on with a label leaves the deciding loop, and an inner one has no such exit.
+  // Give up on an inner loop that continues after a synchronization. Only the deciding loop itself supports that.
   if (round.hasOtherPaths && &loop != decidingLoop)
     return std::nullopt;
   LoopBounds bounds(round.test, trustedVariables(), terms);
   bounds.arbitrary = round.indices.at(digits().ofIteration);
   LoopNumbers numbers{.ofIteration = bounds.greatest(round.decisions.numbers, round.values)};
-  // A loop over a set of flags decides only for its members.
+  // A loop over a set of flags makes decisions only for its members, and its operand gives their number.
   Term tested = terms.andOf(round.decisions.commonGuard.value_or(std::vector<Term>()));
   numbers.rounds = loop.operands.empty() ? bounds.iterationsBegun(round.values, tested)
                                          : greaterOf(valueOf(*loop.value(), way), terms.integer(0), terms);
   if (!numbers.ofIteration || !numbers.rounds)
     return std::nullopt;
-  // The length of a message has no range, so the most rounds bound it. One more round may begin and fail the test.
+  // A message's length has no range, so cap it by the maximum iteration count, plus one iteration that fails the test.
   if (std::optional<int64_t> most =
           ranges.bounds(numbers.rounds).high ? std::nullopt : maxIterationsOf(loop, round, way))
     numbers.rounds = lesserOf(numbers.rounds, terms.integer(*most + 1), terms);
@@ -158,25 +161,28 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
 // The choice
 //===----------------------------------------------------------------------===//
 
-/// About how many numbers somebody will try: a search in each state with a few members, or else whoever makes copies.
+/// Estimates how many numbers will be enumerated: by a search in a state with three members, or by unrolling the
+/// choice.
 static int64_t numbersTried(const DynamicAPInt &base, const DynamicAPInt &most) {
   DynamicAPInt ofFewMembers = base * base * base,
                copies = most <= int64_t(ExpansionOptions().maxCopies) ? most : DynamicAPInt(0);
   return static_cast<int64_t>(std::min(std::max(ofFewMembers, copies), DynamicAPInt(INT32_MAX)));
 }
 
-/// Lets the way choose the number for the deciding loop, which is at most `most` in any state.
+/// Adds the choice of the deciding loop's number to a path, and returns its index. The number is at most `most` in any
+/// state.
 Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &most, PathState &way) {
   size_t id = way.step.action.choices.size() * variables.size() + digits().ofIteration;
-  // Other engines need a copy for each number, and can make these only if its range is not huge.
+  // Give the index an upper bound only if that is not huge. Some engines use it to make one copy per number.
   Term index =
       terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), most < INT32_MAX ? std::optional(most) : std::nullopt);
   chooseUpTo(index, terms.subtract(numbers.all, terms.integer(1)), most, way);
   return index;
 }
 
-/// Runs the deciding loop for a number, and adds the ways behind it to `left`. The result has those that have got a
-/// label and go on to another round, for which the number does not decide. It is empty if the loop cannot be run so.
+/// Runs the deciding loop for the chosen number, and adds the paths after it to `left`. Returns the paths that have
+/// synchronized and continue the loop, where the number no longer decides. Returns nothing if the loop cannot be run
+/// this way.
 std::optional<AtomicRunner::Paths> AtomicRunner::runByNumber(const ir::Stmt &loop, Term number, PathState way,
                                                              Paths &left) {
   auto [ofLaterIterations, ofIteration, unused] = digits();
@@ -196,7 +202,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runByNumber(const ir::Stmt &loo
     left = runLoop(loop, std::move(way));
   }
   for (PathState &one : concat<PathState>(left, others)) {
-    // A way that has failed passes with any number, for the same reason as in await().
+    // Require all unused digits to be 0, except on a failed path, which must not block (see await()).
     Term hasFailed = looksForPartner(one) ? one.now.failure : never;
     for (VariableId id : {ofLaterIterations, ofIteration, unused})
       one.now.guard.push_back(terms.orOf({terms.equal(current(one, id), zero), hasFailed}));
@@ -215,7 +221,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir:
   std::optional<Rational> rounds = ranges.bounds(numbers->rounds).high, count = ranges.bounds(numbers->all).high;
   if (!count && mentionsInputs(numbers->all))
     return std::nullopt;
-  // Constant rounds are all run in every state, so the limit of a step applies to their numbers.
+  // A constant number of iterations runs in every state, so apply the step's size limit to the count of numbers.
   DynamicAPInt most = count ? count->numerator - 1 : DynamicAPInt(INT32_MAX);
   if (isConstant(numbers->rounds) && most >= MaxStatements)
     return std::nullopt;
@@ -227,12 +233,13 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir:
   if (rounds)
     result.capacity = static_cast<int64_t>(std::min(rounds->numerator, DynamicAPInt(INT32_MAX)));
 
-  // A loop over flags skips rounds, and a test decides before its round. Both take digits from the whole number.
+  // A loop over flags skips iterations, and a test with decisions precedes its iteration. Both take their digits
+  // directly from the whole number.
   bool hasDigitForEachRound = !isOverFlags && !makesDecisions(loop.test());
   SaveAndRestore base(iterationBase, hasDigitForEachRound ? numbers->ofIteration : nullptr);
   Term number = chooseNumber(*numbers, most, way);
   std::optional<Paths> others = runByNumber(loop, number, way, result.ways);
-  // A way has only one label, so this recursion ends.
+  // A path synchronizes at most once, so the recursion below terminates.
   auto hasGotLabel = [&](const PathState &one) { return one.step.communication != way.step.communication; };
   if (!others || !all_of(*others, hasGotLabel))
     return std::nullopt;

@@ -21,7 +21,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Adds the temporaries for each `weak` and `strong` of a step. These have no ranges, since nothing tests them.
+/// Appends temporaries that record each `weak` and `strong` of a step. They have no ranges, since they are never
+/// checked.
 AtomicRunner::DutyRecords AtomicRunner::addDutyRecords(ArrayRef<StepPath::Piece> pieces,
                                                        std::vector<ProgramVariable> &variables) {
   DutyRecords records;
@@ -39,7 +40,7 @@ AtomicRunner::DutyRecords AtomicRunner::addDutyRecords(ArrayRef<StepPath::Piece>
   return records;
 }
 
-/// It is null unless the statement is a duty that is being deferred.
+/// Returns the record of a `weak` or `strong` that is currently deferred, or null for any other statement.
 const AtomicRunner::DeferredDuty *AtomicRunner::deferred(const ir::Stmt &s) const {
   auto found = std::ranges::find(deferredDuties, &s, &DeferredDuty::statement);
   return found == deferredDuties.end() ? nullptr : &*found;
@@ -50,12 +51,14 @@ bool AtomicRunner::recordsDuty(VariableId id) const {
                 [&](const DeferredDuty &duty) { return id == duty.passes || is_contained(duty.values, id); });
 }
 
-/// This stands for the choice, which can only be made when the passes have been counted. Only records mention it.
+/// Returns a placeholder for the chosen pass, which can be chosen only after the passes are counted. Only the records
+/// mention it.
 Term AtomicRunner::wantedPass() const {
   return terms.index(WantedPassIndex, DynamicAPInt(0), std::nullopt);
 }
 
-/// A statement with too few passes keeps the values of its last one, so one choice does for all statements.
+/// Counts a pass, and records its values unless it comes after the chosen one. A statement with fewer passes keeps its
+/// last values, so one choice serves all statements.
 void AtomicRunner::recordPass(const DeferredDuty &duty, PathState &way) {
   Term passes = current(way, duty.passes);
   way.values[duty.passes] = terms.add(passes, terms.integer(1));
@@ -66,7 +69,7 @@ void AtomicRunner::recordPass(const DeferredDuty &duty, PathState &way) {
     way.values[id] = terms.ifThenElse(isWanted, value, current(way, id));
 }
 
-/// The greatest value of a count of passes in any state. Within a Loop, this is what one round adds to it.
+/// Returns the maximum of a pass count over all states. Inside a Loop, returns what one iteration adds to the count.
 static DynamicAPInt mostPasses(Term count, DenseMap<Term, DynamicAPInt> &done) {
   if (auto known = done.find(count); known != done.end())
     return known->second;
@@ -91,7 +94,7 @@ static DynamicAPInt mostPasses(Term count, DenseMap<Term, DynamicAPInt> &done) {
   return done[count] = most;
 }
 
-/// Lets a way choose the pass that it serves. The longest of its records has so many.
+/// Adds the choice of which pass a path serves, among `passes`, and returns the chosen number.
 Term AtomicRunner::choosePass(Term passes, PathState &way) {
   DenseMap<Term, DynamicAPInt> done;
   DynamicAPInt last = mostPasses(passes, done) - 1;
@@ -103,9 +106,9 @@ Term AtomicRunner::choosePass(Term passes, PathState &way) {
   return pass;
 }
 
-/// Gives a way the duties of which it has a record, and clears these records.
+/// Adds the recorded duties to a path, and clears the records.
 void AtomicRunner::serveRecorded(PathState &way) {
-  // A way fails even where its guard is false, so the choice needs a value there too.
+  // Offer at least one value, since a path can fail even where its guard is false.
   Term passes = terms.integer(1);
   for (const DeferredDuty &duty : deferredDuties)
     if (way.values.contains(duty.passes) && !duty.values.empty())
@@ -123,14 +126,14 @@ void AtomicRunner::serveRecorded(PathState &way) {
   std::erase_if(way.values, [&](const auto &entry) { return recordsDuty(entry.first); });
 }
 
-/// Parts the ways by the deferred duties that they have passed.
+/// Splits the paths by which deferred duties they have executed, and adds those duties to them.
 AtomicRunner::Paths AtomicRunner::claimDuties(Paths ways) {
   if (deferredDuties.empty())
     return ways;
   Term zero = terms.integer(0);
   for (const DeferredDuty &duty : deferredDuties)
     for (PathState &way : std::exchange(ways, {})) {
-      // The count is the same for each choice, but shares its Loop with the values.
+      // The count does not depend on the chosen pass, but shares a Loop with values that do. So substitute 0.
       Term passes = terms.instantiate(current(way, duty.passes), wantedPass(), zero);
       Term isServed = terms.less(zero, passes);
       way.values.erase(duty.passes);
@@ -147,7 +150,8 @@ AtomicRunner::Paths AtomicRunner::claimDuties(Paths ways) {
   return ways;
 }
 
-/// There is no result if the loop has no duties that are left to defer, or still no compact form.
+/// Builds a compact form of a loop with its duties deferred. Returns nothing if it has none left to defer, or still has
+/// no such form.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::deferDuties(const ir::Stmt &loop, const PathState &way) {
   std::map<VariableId, Term> stored = indicesFor(loop);
   auto changes = [&](const ir::ExprRef &value) {

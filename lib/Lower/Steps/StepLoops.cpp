@@ -21,13 +21,13 @@ namespace tenon {
 
 namespace {
 
-/// Foresees from the first rounds of a loop how large it gets when it is written out.
+/// Predicts the unrolled size of a loop from its first iterations.
 class LoopGrowth {
 public:
-  /// The loop has at most so many rounds.
+  /// `capacity` is the maximum number of iterations.
   explicit LoopGrowth(int64_t capacity) : roundsLeft(static_cast<double>(capacity)) {}
 
-  /// A round had so many statements on all its ways, and so many ways go on.
+  /// Records an iteration: the number of paths that continue, and the statements executed on all paths.
   void addRound(size_t ways, unsigned statements) {
     double previous = factor;
     factor = static_cast<double>(ways) / static_cast<double>(std::max<size_t>(lastWays, 1));
@@ -38,9 +38,11 @@ public:
     --roundsLeft;
   }
 
-  /// It is 0 while the ways are few. They are taken to go on multiplying only if they have done so evenly.
+  /// Estimates the remaining statements, or 0 while there are few paths. Assumes exponential growth only if the growth
+  /// factor has never decreased.
   double statementsToCome() const {
-    // A counter that limits the decisions, as in `if (faults < 3)`, slows the growth only after some rounds.
+    // Wait a few iterations, since a counter that limits decisions, as in `if (faults < 3)`, slows the growth only
+    // later.
     constexpr unsigned FewWays = 32, FewRounds = 3;
     if (lastWays <= FewWays || rounds <= FewRounds || roundsLeft <= 0)
       return 0;
@@ -53,45 +55,46 @@ private:
   double roundsLeft;
   unsigned rounds = 0, lastStatements = 0;
   size_t lastWays = 1;
-  double factor = 0; ///< By which the last round has multiplied the ways.
+  double factor = 0; ///< The factor by which the last iteration has multiplied the paths.
   bool isEven = true;
 };
 
 } // namespace
 
-/// Whether a way has failed, and more rounds can change neither its partner nor whether the bound cuts it.
+/// Returns true if a path has failed, and further iterations can change neither its partner nor whether the bound cuts
+/// it.
 bool AtomicRunner::isSettled(const PathState &way) const {
   return way.surelyFails && !looksForPartner(way) && !way.overflow;
 }
 
-/// Runs the body of a loop and what follows it, and returns the ways that come to its next test.
+/// Runs a loop's body and its increment. Returns the paths that reach the next test, and adds the others to `left`.
 AtomicRunner::Paths AtomicRunner::runBody(const ir::Stmt &loop, Paths ways, Paths &left) {
   if (&loop == decidingLoop && iterationBase)
     for (PathState &way : ways)
       takeIterationDigit(way);
   for (PathState &way : joined(advance(*loop.loopBody(), std::exchange(ways, {})), Kind::Continue))
     (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
-  // A way that is settled leaves, so a counter's range bounds its loop.
+  // A path that has definitely failed leaves the loop, so a counter's range bounds the iterations.
   for (PathState &way : advance(*loop.loopStep(), std::exchange(ways, {})))
     (isSettled(way) ? left : ways).push_back(std::move(way));
   return ways;
 }
 
-/// A round of a `while` begins with the test, and that of a `do` ends with it. The result is the ways that go on.
+/// Runs one iteration, with the test first for `while` and last for `do`. Returns the paths that continue.
 AtomicRunner::Paths AtomicRunner::runIteration(const ir::Stmt &loop, PathState way, Paths &left) {
   if (loop.kind == Kind::While)
     return joined(runBody(loop, branch(loop, only(std::move(way)), left), left));
   return joined(branch(loop, runBody(loop, only(std::move(way)), left), left));
 }
 
-/// Whether a loop seems to end without the help of a failure.
+/// Returns true if a loop appears to terminate without relying on a failure.
 bool AtomicRunner::endsByItself(const ir::Stmt &loop, PathState way) {
   SaveAndRestore branches(usualBranch, UsualBranch::First);
   Iteration round;
   return loop.type.isFinite() || (loopDepth < MaxLoopDepth && findUsualIteration(loop, way, round));
 }
 
-/// Whether more rounds of a loop can change if the bound cuts a step that has failed.
+/// Returns true if further iterations of a loop can affect whether the bound cuts a failed step.
 bool AtomicRunner::mattersToBound(const ir::Stmt &loop) {
   if (!boundSlice) {
     BitVector seen(variables.size());
@@ -106,7 +109,8 @@ bool AtomicRunner::mattersToBound(const ir::Stmt &loop) {
   return boundSlice->has(loop);
 }
 
-/// Whether a round may multiply the length of a number, which then soon fits into no memory.
+/// Returns true if an iteration may multiply the number of digits in a value, as `x = x * x` does, which soon exhausts
+/// memory.
 static bool growsQuickly(Term next, DenseSet<Term> &seen) {
   auto isCarried = [](Term operand) { return !operand->freeIndices().empty(); };
   if (!isCarried(next) || !seen.insert(next).second)
@@ -117,10 +121,10 @@ static bool growsQuickly(Term next, DenseSet<Term> &seen) {
   return any_of(next->operands(), [&](Term operand) { return growsQuickly(operand, seen); });
 }
 
-/// Runs as many more rounds as a loop without a limit may have, if they can be a Loop. The result is the ways that
-/// still go on.
+/// Runs up to MaxIterations more iterations on a failed path, if they can form a Loop. Returns the paths that still
+/// continue.
 AtomicRunner::Paths AtomicRunner::runFailedIterations(const ir::Stmt &loop, PathState way, Paths &left) {
-  // The way has passed the test already.
+  // The path has already passed the test, so continue as a `do` loop.
   ir::Stmt rest = loop;
   rest.kind = Kind::DoWhile;
   Iteration round{.indices = indicesFor(rest)};
@@ -135,8 +139,8 @@ AtomicRunner::Paths AtomicRunner::runFailedIterations(const ir::Stmt &loop, Path
   return runIteration(rest, std::move(behind.front()), left);
 }
 
-/// A way that only the bound can still excuse leaves a loop that nothing else ends. If it is left with rounds that
-/// matter, nobody can tell whether the bound would cut the step, so it fails.
+/// Takes the paths with a deferred failure out of a loop that would not otherwise end. A path that still has relevant
+/// iterations left fails, since it is unknown whether the bound would cut the step.
 void AtomicRunner::finishFailed(const ir::Stmt &loop, Paths &ways, Paths &left) {
   auto hasFailed = [&](const PathState &way) { return way.surelyFails && way.overflow && !looksForPartner(way); };
   const PathState *first = find_if(ways, hasFailed);
@@ -156,7 +160,8 @@ void AtomicRunner::finishFailed(const ir::Stmt &loop, Paths &ways, Paths &left) 
   }
 }
 
-/// There is no result if `givesUp` says so. It is told after each round how many ways go on.
+/// Unrolls a loop. After each iteration, calls `givesUp` with the number of continuing paths, and returns nothing if it
+/// returns true.
 std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &loop, Paths ways,
                                                                 function_ref<bool(size_t ways)> givesUp) {
   Paths left;
@@ -164,13 +169,13 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
     ways = branch(loop, std::move(ways), left);
   std::vector<std::map<VariableId, Term>> values;
   DynamicAPInt positions(0);
-  // A loop without a known limit mostly ends soon after a failure, so it is written out while that is cheap.
+  // An unbounded loop usually ends soon after a failure, so keep unrolling it while that is cheap.
   constexpr unsigned MostFailedRounds = 8, CheapStatements = 2000;
   unsigned failedRounds = 0;
-  // A round after which no way has left makes the terms no more conditional, and does not count.
+  // Count only the iterations in which some path leaves the loop, since the others add no conditions to the terms.
   for (size_t round = 0, exits = 0; !ways.empty() && !problem;
        round += std::exchange(exits, left.size()) != left.size() || cutsLoops) {
-    // After a round that has changed nothing, all later ones would be the same.
+    // If an iteration has changed nothing, the loop never ends.
     auto now = map_range(ways, std::mem_fn(&PathState::values));
     bool isEndless = round == MaxIterations || equal(values, now);
     values.assign(now.begin(), now.end());
@@ -184,8 +189,8 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
     failedRounds += any_of(ways, std::mem_fn(&PathState::surelyFails));
     if (!problem && (rangesEndLoops || failedRounds > MostFailedRounds || statements > CheapStatements))
       finishFailed(loop, ways, left);
-    // The type of a cursor ends its loop also where the length of a message has no known range. A way that would go on
-    // has failed.
+    // The cursor's type bounds the loop, even if a message's length has no known range. Any path that would continue
+    // has already failed.
     bool keepsRanges = rangeTests != RangeTests::Never && none_of(ways, std::mem_fn(&PathState::overflow));
     if (++positions; loop.type.isFinite() && positions > loop.type.valueCount() && keepsRanges)
       llvm::move(std::exchange(ways, {}), std::back_inserter(left));
@@ -195,9 +200,9 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
   return problem ? Paths() : joined(std::move(left), Kind::Break);
 }
 
-/// Adds a choice from 0 up to `high` for a loop. `most` is the greatest value of that in any state.
+/// Adds a choice of `index` from 0 to `high` to a path. `most` is the maximum of `high` over all states.
 void AtomicRunner::chooseUpTo(Term index, Term high, const DynamicAPInt &most, PathState &way) {
-  // What depends on a message is not known when the choice is made, so only the guard has it.
+  // A limit that depends on the message is unknown when the choice is made, so only the guard enforces it.
   bool isEarly = !mentionsInputs(high);
   way.step.action.choices.push_back({index, terms.integer(0), isEarly ? high : terms.number(Sort::integer(), most)});
   way.choice = ++choices;
@@ -207,7 +212,7 @@ void AtomicRunner::chooseUpTo(Term index, Term high, const DynamicAPInt &most, P
     way.now.failure = terms.andOf({isInside, way.now.failure});
 }
 
-/// Takes back what the attempt at one form of a loop has left, also its refusal.
+/// Restores the state from before a trial translation of a loop, and discards any error that the trial reported.
 void AtomicRunner::rollBack(const Checkpoint &mark) {
   if (!hasReachedLimit && !hasManyLoops)
     problem.reset();
@@ -217,13 +222,13 @@ void AtomicRunner::rollBack(const Checkpoint &mark) {
   attempts.truncate(mark.attempts);
 }
 
-/// There is no result as soon as the step is expected to get more than `most` statements. That is foreseen only if the
-/// most rounds of the loop are given.
+/// Unrolls a loop, or returns nothing once the step is expected to exceed `most` statements. Growth is predicted only
+/// if `capacity` gives the maximum number of iterations.
 std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfItFits(const ir::Stmt &loop, const PathState &way,
                                                                 unsigned most, int64_t capacity) {
   Checkpoint start = mark();
   LoopGrowth growth(capacity);
-  // Below the limit of a step, `most` says what the attempt is worth, so the attempts at inner loops count too.
+  // If `most` is below the step's limit, it is an effort budget, so rolled-back trials of inner loops count too.
   SaveAndRestore limited(mostEffort,
                          most < MaxStatements ? std::min(mostEffort, effort + (most - statements)) : mostEffort);
   std::optional<Paths> ways = unrollStepLoop(loop, only(way), [&, before = statements](size_t goingOn) mutable {
@@ -236,8 +241,8 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfItFits(const ir::Stmt &
   return std::nullopt;
 }
 
-/// Whether a number of rounds comes from a message, a buffer, or a list or set with a capacity. A capacity is seldom
-/// reached, whereas the range of a number usually is.
+/// Returns true if an iteration count depends on a message, a buffer, or a list or set with a capacity. A capacity is
+/// rarely reached, unlike the range of a number.
 bool AtomicRunner::countsMembers(Term rounds) const {
   return any_of(variablesOf(rounds), [&](VariableId id) {
     if (id >= FirstInput)
@@ -247,7 +252,8 @@ bool AtomicRunner::countsMembers(Term rounds) const {
   });
 }
 
-/// It is a guess from the first test, which a `for` over an index has at the beginning of its body.
+/// Guesses whether a loop iterates over a container's members, from its first non-constant test. A `for` over an index
+/// has that test at the start of its body.
 bool AtomicRunner::iteratesOverMembers(const ir::Stmt &loop, const PathState &way) {
   const ir::Expr *first = nullptr;
   contains(loop, [&](const ir::Stmt &s) {
@@ -259,7 +265,8 @@ bool AtomicRunner::iteratesOverMembers(const ir::Stmt &loop, const PathState &wa
   return first && countsMembers(substituted(expressions.lower(*first).value, way, done));
 }
 
-/// The first form that suits the loop. Positions have no more values than the loop has ways, and numbers may have.
+/// Returns the first compact form that suits the loop. Choosing the positions of deviations comes first, since numbered
+/// decisions may include numbers that encode no path.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stmt &loop, const PathState &way) {
   SaveAndRestore seeking(seeksCompactForm, true);
   Checkpoint start = mark();
@@ -277,7 +284,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stm
   return std::nullopt;
 }
 
-/// How many copies other engines need for these choices.
+/// Returns the number of copies that unrolling these choices would make.
 static double copiesFor(ArrayRef<StepChoice> choices) {
   double copies = 1;
   for (const StepChoice &choice : choices) {
@@ -287,8 +294,8 @@ static double copiesFor(ArrayRef<StepChoice> choices) {
   return copies;
 }
 
-/// Whether a loop goes through a few values of an index that no capacity limits. Its copies are preferred to any
-/// compact form, and the search for one would run more rounds than it has.
+/// Returns true if a loop has a few iterations that do not depend on a container. Unrolling it beats any compact form,
+/// and is cheaper than searching for one.
 bool AtomicRunner::hasFewFixedIterations(const ir::Stmt &loop, PathState way) {
   constexpr int64_t FewRounds = 4;
   auto isBranchingLoop = [&](const ir::Stmt &s) { return s.isLoop() && (makesDecisions(s) || splitsPaths(s)); };
@@ -305,11 +312,11 @@ bool AtomicRunner::hasFewFixedIterations(const ir::Stmt &loop, PathState way) {
   return hasRounds && !(inState && countsMembers(inState));
 }
 
-/// Runs a loop whose rounds have several ways. There is no result if it has to be written out, however large it gets.
+/// Runs a loop whose iterations have several paths. Returns nothing if it must be unrolled regardless of its size.
 std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const PathState &way) {
-  // So many statements or copies take about as long as the rest of a small check.
+  // This many statements or copies take about as long as the rest of a small check.
   constexpr unsigned FewStatements = 300, FewCopies = 1024;
-  // The search for a compact outer loop runs this one dozens of times. Decisions as numbers would cost more than that.
+  // Allow less for an inner loop without decisions, which the search for a compact outer loop runs dozens of times.
   constexpr unsigned FewInnerStatements = 40;
   unsigned allowance = seeksCompactForm && !makesDecisions(loop) ? FewInnerStatements : FewStatements;
   Checkpoint start = mark();
@@ -327,7 +334,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt
   std::optional<CompactLoop> form = compactLoop(loop, way);
   if (!form)
     return std::nullopt;
-  // Each way that is written out has constants for its decisions, which makes it quicker and may bound a later loop.
+  // Unrolled paths have constant decisions, which makes them faster and may bound a later loop.
   bool prefersCopies = !form->followsMembers || !keepsLoops || writesOutDecisions;
   int64_t worth = prefersCopies ? MaxStatements : std::min<int64_t>(form->wastedNumbers, MaxStatements);
   if (worth <= FewStatements)
@@ -341,12 +348,13 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt
   return form ? std::optional(std::move(form->ways)) : std::nullopt;
 }
 
-/// A loop that is cheap to write out still multiplies the ways, on each of which the next one is then written out.
+/// Runs a loop over a container's members, limiting the total effort of such loops. Each may be cheap to unroll, but
+/// multiplies the paths on which the next is unrolled.
 std::optional<AtomicRunner::Paths> AtomicRunner::runLoopOverMembers(const ir::Stmt &loop, const PathState &way) {
   constexpr unsigned ManyStatements = MaxStatements / 20;
   Checkpoint start = mark();
   if (memberLoops == MemberLoops::Compact) {
-    // In so few rounds, the positions of all decisions would be a form too, with as many ways as the copies have.
+    // For so few iterations, prefer numbered decisions. Choosing positions would give as many paths as unrolling.
     constexpr int64_t FewRounds = 4;
     std::optional<CompactLoop> form = numberDecisions(loop, way);
     if (!form || problem || form->capacity == 0 || form->capacity > FewRounds) {
@@ -358,7 +366,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runLoopOverMembers(const ir::St
     rollBack(start);
   } else if (effortOverMembers > ManyStatements && !problem) {
     hasManyLoops = true;
-    refuse(loop.range, "the loops are not worth writing out"); // atomicSteps() begins again.
+    refuse(loop.range, "the loops are not worth writing out"); // atomicSteps() retries with compact forms.
     return Paths();
   }
   uint64_t effortBefore = effort;
@@ -372,7 +380,7 @@ AtomicRunner::Paths AtomicRunner::runLoop(const ir::Stmt &loop, PathState way) {
     return countInnerLoop(loop, std::move(way));
   std::optional<Paths> ways;
   if (loopDepth < MaxLoopDepth && !isSettled(way)) {
-    // With labels or fairness, a compact form has several ways too, and costs more than the copies for a short list.
+    // With labels or fairness, a compact form has several paths too, and costs more than unrolling a short list.
     bool mayJoinWays = memberLoops != MemberLoops::BestForEach && !splitsPaths(loop) && deferredDuties.empty();
     if (hasSinglePathBody(loop))
       ways = buildLoopTerm(loop, way);

@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Follows the points whose only edge is of one of these kinds. On a cycle of them, it stops at the first that repeats.
+/// Follows the points whose only edge has one of these kinds, and returns the point reached. On a cycle, stops at the
+/// first repeat.
 Point StepFinder::skip(Point point, DenseMap<Point, Point> &known, ArrayRef<ControlEdge::Kind> kinds) const {
   SmallSetVector<Point, 8> passed;
   while (point != ErrorPoint && !known.contains(point) && passed.insert(point)) {
@@ -70,7 +71,7 @@ void StepFinder::walk(Point at, Progress progress) {
     SaveAndRestore within(isUnfair, isUnfair && !isDue);
     return add(at);
   }
-  // A round of a loop that has no step is a silent step, but it is no first step of a branch.
+  // A loop iteration without work is a silent step, unless it would be the first step of a `select` branch.
   if (onPath.contains({at, progress.laps})) {
     SaveAndRestore within(isUnfair, isUnfair || graph.points[at].edges.front().isUnfair);
     return progress.hasChosen ? void() : add(at);
@@ -115,11 +116,12 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
     progress.iterationsWithoutAccess = 0;
     break;
   case ControlEdge::Kind::Entry:
-    // A location has a mark for all values or for none, so it must not get that of a function that only some reach.
+    // End the step before a function with an `idle` or `accept` mark that only some values reach, since a location's
+    // marks cannot depend on values.
     if (progress.hasAccessed ||
         (any_of(pieces, [](const StepPath::Piece &piece) { return piece.edge->test; }) && addsMark(edge)))
       return add(from);
-    // A bad argument is an ERROR even if the first step of the function has to wait.
+    // An invalid argument leads to ERROR even if the function's first step is blocked.
     if (!pieces.empty())
       return enterWithArguments(from, edge, progress);
     break;
@@ -131,8 +133,8 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
     ++progress.iterationsWithoutAccess;
     break;
   case ControlEdge::Kind::Repeat:
-    // The test of the loop has run the rounds without an access up to one that fails (IR/Passes/OrderLoops.cpp). So a
-    // step takes this path only to ERROR.
+    // End the step after an iteration without an access. The loop's test has already run all such iterations up to one
+    // that fails (IR/Passes/OrderLoops.cpp), so this path can only lead to ERROR.
     if (progress.iterationsWithoutAccess != 0)
       return add(edge.to);
     ++progress.laps;
@@ -159,7 +161,7 @@ void StepFinder::enterWithArguments(Point from, const ControlEdge &entry, Progre
 
 void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
   using Paths = StepPath::Piece::Paths;
-  // Computing an argument can become a part of the next statement's step, which must not get the mark of the call.
+  // Computing an argument can merge into the next statement's step, which must not inherit the call's `idle` mark.
   place.isIdle |= edge.isIdle && (edge.endsStep || edge.test || progress.hasAccessed);
   if (edge.failsAssume && onPath.contains({*edge.failsAssume, progress.laps}))
     return;
@@ -170,7 +172,8 @@ void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
     endsStep ? add(std::nullopt) : walk(to, progress);
     pieces.pop_back();
   };
-  // An initializer is always possible, so as a step of its own it would choose the branch that it begins.
+  // An initializer at the start of a branch does not end the step. It is always enabled, so on its own it would commit
+  // to that branch.
   bool endsWithEdge = edge.endsStep && !(edge.joinsBranch && progress.hasChosen);
   if (!edge.isAtomic() || edge.returnEndsStep)
     return goOn(Paths::All, edge.to, endsWithEdge);

@@ -61,7 +61,7 @@ private:
   struct Progress {
     uint32_t path = 0; ///< A unique ID of the current list of pieces.
     uint32_t laps = 0; ///< The number of Repeat edges passed. After each, a point may be visited again.
-    uint32_t iterationsWithoutAccess = 0; ///< The iterations begun since the path's access, or since its start.
+    uint32_t iterationsWithoutAccess = 0; ///< The iterations begun since the path's last access, or since its start.
     bool hasAccessed = false, hasBegun = false, hasChosen = false;
   };
 

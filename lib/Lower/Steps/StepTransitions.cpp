@@ -20,7 +20,8 @@ namespace tenon {
 // Texts
 //===----------------------------------------------------------------------===//
 
-/// `x = e` is `x := e`; `x += e`, `x++` and what calls assign print as the assignments they stand for.
+/// Returns the text `x := e` for the source `x = e`. Returns an empty string for `x += e`, `x++` and calls, which are
+/// printed from their terms.
 static std::string assignmentText(const ir::Stmt &action) {
   std::string source = sourceText(action.range), target = sourceText(action.target->range);
   StringRef rest(source);
@@ -34,7 +35,7 @@ static std::string assignmentText(const ir::Stmt &action) {
   return target + " := " + rest.trim(" ;").str();
 }
 
-/// An operand of a comparison keeps its parentheses if it binds less tightly.
+/// Returns the text of a comparison's operand, in parentheses if its precedence is not higher.
 static std::string comparedText(const ir::Expr &operand) {
   bool isLoose = (operand.op >= ir::Op::Or && operand.op <= ir::Op::GreaterEqual) ||
                  (operand.op == ir::Op::Conditional && operand.operand(0).range.isValid());
@@ -45,7 +46,7 @@ static bool endsInTouch(const ir::Expr &e) {
   return e.op == ir::Op::Touch || (e.op == ir::Op::Then && endsInTouch(e.operand(1)));
 }
 
-/// The negation of a condition in the source's words.
+/// Returns the negation of a condition as source text, such as `a >= b` for `a < b`.
 static std::string negatedText(const ir::Expr &condition) {
   if (condition.op == ir::Op::Then && endsInTouch(condition.operand(0)))
     return negatedText(condition.operand(1));
@@ -57,7 +58,8 @@ static std::string negatedText(const ir::Expr &condition) {
                       : condition.op == ir::Op::NotEqual     ? " == "
                                                              : "";
   auto textOf = [](const ir::Expr &e) { return sourceText(e.range); };
-  // The operands of a call that has become a formula stand in its function, and have other names.
+  // Quote the operands only if they lie within the condition. Those of an inlined call lie in the function, and use its
+  // names.
   bool isSpelledOut = all_of(condition.operands, [&](const ir::ExprRef &operand) {
     return operand->range.Start.getPointer() >= condition.range.Start.getPointer() &&
            operand->range.End.getPointer() <= condition.range.End.getPointer();
@@ -67,14 +69,14 @@ static std::string negatedText(const ir::Expr &condition) {
   if (condition.op == ir::Op::Not && isSpelledOut)
     return textOf(condition.operand(0));
   std::string text = textOf(condition);
-  // A temporary has the text of the whole comparison or junction whose value it keeps.
+  // A temporary has the source range of the whole expression that it holds, so check the text for operators too.
   bool isAtom = (condition.op == ir::Op::Variable || condition.op == ir::Op::Element) &&
                 text.find_first_of("<>=&|?") == std::string::npos;
   return text.empty() ? text : isAtom ? "!" + text : "!(" + text + ")";
 }
 
 static std::string testText(const ControlEdge &edge) {
-  // The premise of `==>` stands under a negation that has no text.
+  // The premise of `==>` is wrapped in a generated negation, which has no source text of its own.
   if (const ir::Expr &test = *edge.test->value(); !edge.isNegated && test.op == ir::Op::Not && test.range.isValid() &&
                                                   test.operand(0).range.Start == test.range.Start &&
                                                   test.operand(0).range.End == test.range.End)
@@ -82,12 +84,13 @@ static std::string testText(const ControlEdge &edge) {
   return edge.isNegated ? negatedText(*edge.test->value()) : sourceText(edge.test->value()->range);
 }
 
-/// A test that Sema has added, such as whether the set of a quantifier has a member, has no text.
+/// Returns true for a test that appears in the source, unlike one that Sema adds, such as a quantifier's emptiness
+/// test.
 static bool isWrittenTest(const ControlEdge &edge) {
   return edge.test && edge.test->value()->range.isValid();
 }
 
-/// The written tests at the end of the pieces, as one condition.
+/// Returns the text of the source-level tests at the end of the pieces, as one conjunction.
 static std::string testsText(ArrayRef<StepPath::Piece> pieces) {
   size_t count = 0;
   while (count < pieces.size() && isWrittenTest(*pieces.rbegin()[count].edge))
@@ -101,7 +104,7 @@ static std::string testsText(ArrayRef<StepPath::Piece> pieces) {
   return "[" + join(texts, " && ") + "]";
 }
 
-/// The pieces up to the one that people know the step by. Those behind it only prepare the next step.
+/// Returns the pieces up to the one that a trace shows for the step. The later ones only prepare the next step.
 static ArrayRef<StepPath::Piece> shownPieces(ArrayRef<StepPath::Piece> pieces) {
   for (ArrayRef<StepPath::Piece> front = pieces; !front.empty(); front = front.drop_back())
     if (const ControlEdge &edge = *front.back().edge;
@@ -129,7 +132,7 @@ void StepTransitions::setDefined(ProgramAction &action, ArrayRef<Term> condition
   action.defined = defined == terms.boolean(true) ? nullptr : defined;
 }
 
-/// It is defined where it is inside. The value is null for a whole variable.
+/// Returns the index of an element target, which is defined only within bounds. Its value is null for a whole variable.
 DefinedTerm StepTransitions::indexOf(const ir::Expr &target) {
   if (target.op != ir::Op::Element)
     return {nullptr, terms.boolean(true)};
@@ -166,7 +169,7 @@ ProgramTransition StepTransitions::ofAssignment(const ir::Stmt &source) {
   return {0, action, 0, source.range, assignmentText(source)};
 }
 
-/// The negated test of an `assert` is the step by which it fails.
+/// Returns true for the edge on which an `assert` fails, which is its negated test.
 static bool failsAssertion(const ControlEdge &edge) {
   return edge.test && edge.isNegated && edge.test->kind == ir::Stmt::Kind::Assert;
 }
@@ -188,10 +191,10 @@ ProgramTransition StepTransitions::ofTest(const ControlEdge &edge) {
 bool StepTransitions::isPlain(const ControlEdge &edge) const {
   if (edge.test)
     return edge.endsStep && !edge.test->value()->effects.has(ir::Effects::ReadsShared);
-  if (model.open) // Only a compound action tests open ranges.
+  if (model.open) // Only a compound action checks parametric ranges.
     return false;
   const ir::Stmt &source = *edge.action;
-  // A plain action tests its ranges at once.
+  // A basic action checks its ranges immediately, so it cannot be used if checks are deferred or disabled.
   if (rules.tests == RangeTests::AfterBound ? source.target != nullptr : rules.tests == RangeTests::Never)
     return false;
   if (rules.makesAttempts && source.kind == ir::Stmt::Kind::Receive)
@@ -201,7 +204,7 @@ bool StepTransitions::isPlain(const ControlEdge &edge) const {
          !(communicates && model.channels[source.channel].message);
 }
 
-/// A set of labels is several transitions.
+/// Returns the transitions of an edge that isPlain(). An action with a set of labels gives one transition per label.
 std::vector<ProgramTransition> StepTransitions::ofPlain(const ControlEdge &edge) {
   if (edge.test)
     return {ofTest(edge)};
@@ -242,8 +245,8 @@ std::pair<bool, bool> StepTransitions::exitKinds(const ir::Stmt &action) {
   return known->second;
 }
 
-/// Makes an action wait unless it fails, and returns whether it can fail. A value that has left its range under a bound
-/// goes on into the function, where the step may be cut, unless it would have to wait for a partner there.
+/// Disables an action except for its failures, and returns true if it can fail. Under a bound, an out-of-range argument
+/// continues into the function, where the step may be cut. It fails here only if the function would wait for a partner.
 static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermContext &terms) {
   if (Term fits = std::exchange(action.fits, nullptr); fits && awaitsPartner) {
     Term isSpared = action.guard ? terms.implies(action.guard, fits) : fits;
@@ -267,7 +270,7 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
   for (AtomicStep &step : steps) {
     if (path.onlyFails && (step.isAttempt || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
       continue;
-    // A step that fails is part of no race, unlike any other step to ERROR.
+    // A failing step takes part in no race. Omit a failed assertion, which would look like an explicit step to ERROR.
     if (rules.makesAttempts && !step.isAttempt && failsAssertion(last))
       continue;
     noteAssertion(step.action, last, terms);

@@ -40,6 +40,7 @@ ExprRef partOf(const ExprRef &whole, uint32_t part);
 ExprRef binary(Op op, const ExprRef &a, const ExprRef &b, llvm::SMRange range = {});
 ExprRef let(const VariableRef &variable, const ExprRef &value, const ExprRef &body);
 ExprRef failure(DataType type, llvm::StringRef why = {});
+/// Returns the expression with another source range.
 ExprRef placed(const ExprRef &e, llvm::SMRange range);
 ExprRef withOperands(const ExprRef &e, std::vector<ExprRef> operands);
 /// Converts a scalar other than a real to an int.
@@ -57,6 +58,7 @@ ExprRef folded(const ExprRef &e);
 ExprRef bothOf(const ExprRef &a, const ExprRef &b);
 ExprRef eitherOf(const ExprRef &a, const ExprRef &b);
 ExprRef choiceOf(const ExprRef &condition, const ExprRef &a, const ExprRef &b);
+/// Returns `value`, made to fail if evaluating `earlier` does.
 ExprRef after(const ExprRef &earlier, const ExprRef &value);
 /// Returns the condition that an int lies within a range.
 ExprRef isWithin(const ExprRef &value, DataType range);

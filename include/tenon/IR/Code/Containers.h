@@ -28,7 +28,7 @@ ExprRef convertedContainer(const ExprRef &e, DataType type);
 
 /// Returns the same value, marked as unable to fail.
 ExprRef surely(const ExprRef &e);
-/// Returns the value of a minimum or maximum that is known to exist.
+/// Returns the value of a Min, Max or First whose domain is known to give it one.
 ExprRef valueIfPresent(const ExprRef &extreme);
 ExprRef sizeOf(const ExprRef &container);
 ExprRef lastOf(const ExprRef &list);
@@ -48,13 +48,14 @@ ExprRef unionOf(const ExprRef &a, const ExprRef &b);
 /// The equivalent of a node, in simpler nodes over the same operands.
 struct Expansion {
   ExprRef value;            ///< The result. Failures inside this expression are ignored.
-  ExprRef requirement = {}; ///< If not null, the node fails where this is false.
+  ExprRef requirement = {}; ///< The precondition: the node fails where this is false. Null if there is none.
+  /// The error message for a violated precondition.
   llvm::StringRef problem = {};
 };
 bool needsExpansion(const Expr &e);
-/// Expands a node, using loops over the members so that the size does not depend on the capacities. The node's
-/// attributes need not be set. Where `sorts` is false, the members of sets may be in any order, in the operands and in
-/// the result.
+/// Expands a node into simpler nodes. The expansion loops over the members, so its size does not depend on the
+/// capacities. The node's attributes need not be set. If the condition `sorts` is false, the members of sets may be in
+/// any order, both in the operands and in the result.
 Expansion expansionOf(const Expr &e, const ExprRef &sorts = truth(true));
 /// Returns the equality of two compound values. Sequences are compared only up to their lengths.
 ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b);
@@ -64,7 +65,7 @@ ExprRef isBefore(const ExprRef &a, const ExprRef &b);
 ExprRef withMember(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts = truth(true));
 /// Returns the condition that the scalars of a value encode a valid value of its type.
 ExprRef isWellFormed(const ExprRef &value);
-/// Returns the condition that a value lies in none of the gapsOf() a type.
+/// Returns the condition that a value contains no number that its `enum` lacks (see gapsOf()).
 ExprRef avoidsGaps(const ExprRef &value, DataType type);
 /// Returns the constant set from which arbitrary values of a type are chosen. The type is enumerable or a range with
 /// gaps.

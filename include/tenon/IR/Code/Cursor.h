@@ -1,7 +1,8 @@
 //===- tenon/IR/Code/Cursor.h - Iterating over the values of an index -----===//
 //
-// A binder (a quantifier or aggregate) ranges over a Span, over Every, or over a set of flags. An index over anything
-// else becomes a binder over positions, and its value is computed from the position.
+// A binder (a quantifier or aggregate) can range only over numbers (Op::Span), a whole type (Op::Every), or a set of
+// flags. An index over anything else, such as a list, becomes a binder over positions, and its value is computed from
+// the position.
 //
 //===----------------------------------------------------------------------===//
 
@@ -46,7 +47,8 @@ struct Loop {
   VariableRef variable;
   ExprRef filter;
 };
-/// Returns true if a `choose` over these values has a Bound variable. Otherwise its first step stores the value.
+/// Returns true if a `choose` can bind its variable to these values directly. Otherwise it chooses a position, and its
+/// first step stores the value at that position.
 bool choosesDirectly(const Values &values);
 StmtRef chooseAmong(const Loop &index, const StmtRef &body, llvm::SMRange range, bool isWithinStep);
 struct LoopTraits {
@@ -57,8 +59,8 @@ struct LoopTraits {
 /// variables like any other expression. A `break` in the body leaves all the loops.
 ///
 /// The `type` of each While is the type of its positions, each of which it visits at most once. If the body can make
-/// choices, the While's operand bounds its iterations. The `order` pass keeps that operand only within a step, and sets
-/// the target to two temporaries in which Lower tracks the choices.
+/// choices, the While's operand bounds its iterations. The `order` pass keeps that operand only for a loop within a
+/// step, and gives such a loop temporaries in which Lower tracks the choices.
 StmtRef forEach(llvm::ArrayRef<Loop> indices, const StmtRef &body, llvm::SMRange range, LoopTraits traits);
 
 } // namespace tenon::ir

@@ -40,21 +40,25 @@ struct Variable {
   bool isAssigned = false;          ///< True if a statement other than its declaration changes it.
   bool isPassedByReference = false; ///< True if it is passed by reference, so a call can change it.
   bool isDurable = false, isMutex = false, isCond = false;
-  bool isCursor = false;      ///< True if a `for` over an index keeps its position or its values here.
-  bool isAnyPosition = false; ///< True if a quantifier or a `choose` runs it over the positions of a container.
-  bool isChosen = false;      ///< True if a `choose` keeps the value of its index here.
-  bool isOpen = false;        ///< True for a parameter without an argument, of which even the variant is arbitrary.
-  bool linksThreads = false;  ///< True if the `threads` pass created it.
+  /// True if it holds the current position of a `for` over an index, or a copy of that loop's domain.
+  bool isCursor = false;
+  /// True for an index that visits all positions of a container, in an order that does not matter.
+  bool isAnyPosition = false;
+  bool isChosen = false; ///< True if it holds the value that a `choose` has selected.
+  /// True for a parameter without an argument. Its initial value is arbitrary, including its variant (see DataType).
+  bool isOpen = false;
+  bool linksThreads = false; ///< True if the `threads` pass created it to start or join threads.
   VariableRef waiters = {};   ///< The built-in condition variable of a mutex.
   std::vector<DataType> indexTypes = {}; ///< The declared index types of a shared channel.
-  /// The number of its first column (VariableModel.h), if it is Observed or laid out, and the leaf that owns it.
+  /// `number` is the ID of the variable's first column (VariableModel.h), and is set if it is Observed or laid out.
+  /// `leaf` is the component that owns an Observed variable.
   uint32_t number = 0, leaf = 0;
 };
 
 /// What code may do, including everything that it calls. Unreachable parts count too.
 struct Effects {
   enum Kind : uint16_t {
-    Acts = 1 << 0,     ///< Communicates, has marks, or assigns an own or shared variable.
+    Acts = 1 << 0, ///< Communicates, has marks such as `idle`, or assigns an own or shared variable.
     HasSteps = 1 << 1, ///< Has statements other than initialized declarations, assignments, `if` and `return`.
     ReadsShared = 1 << 2,
     ChecksRanges = 1 << 3, ///< Declares a variable whose type is a range or is not scalar.
@@ -203,7 +207,8 @@ struct Expr {
   bool isLazy = false;
   bool mayBeAbsent = false; ///< True for a Member that fails unless the variant of a has that field.
   bool isFromEnd = false;   ///< True for an Element that is the last one of a list.
-  bool mayBeNumber = false; ///< True for a file-level Constant, which is an int where its own type does not fit.
+  /// True for a file-level Constant that is treated as an int where its own type does not fit.
+  bool mayBeNumber = false;
   /// The access site of a Variable or a Touch, set by Passes/AccessSites.h. A node with a site counts as one that may
   /// fail, so that the passes evaluate it exactly where the source does.
   std::shared_ptr<const AccessSite> site = {};
@@ -258,7 +263,7 @@ std::optional<llvm::DynamicAPInt> capacityOf(const Expr &domain);
 /// Returns true if a domain always has all its possible values: it is Every, or an unfiltered Span of constants.
 bool isFixed(const Expr &domain);
 
-/// Returns true if a part of a minimum or maximum may have no value.
+/// Returns true if an expression may have no value, like the minimum of an empty domain.
 bool mayLackValue(const Expr &e);
 
 /// Returns true if an expression may fail even when its operands do not.

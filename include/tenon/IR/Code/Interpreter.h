@@ -22,7 +22,8 @@ ConstantRef computeConstant(const Expr &e);
 /// Visits the possible values of a domain that has a capacityOf(), in order, until `visit` returns false.
 void forEachCandidate(const Expr &domain, llvm::function_ref<bool(const ExprRef &)> visit);
 
-/// Returns the condition that a domain contains such a value. The condition evaluates the domain again.
+/// Returns the condition that a domain contains a value from forEachCandidate(). The condition evaluates the domain
+/// again.
 ExprRef isInDomain(const ExprRef &value, const ExprRef &domain);
 
 } // namespace tenon::ir

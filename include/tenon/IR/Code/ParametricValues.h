@@ -16,7 +16,8 @@ namespace tenon::ir {
 const VariableRef &sizeSymbol();
 /// Returns the symbol for the position of the member that runs the code.
 const VariableRef &positionSymbol();
-/// Returns the symbol for the position of representative 0 or 1, as seen by a single process that synchronizes with it.
+/// Returns the symbol for the position of one of the two members (side 0 or 1) that represent a family, as seen by a
+/// single process that synchronizes with that member.
 const VariableRef &partnerSymbol(unsigned side);
 bool isSymbol(const Variable &variable);
 
@@ -24,15 +25,16 @@ bool isSymbol(const Variable &variable);
 inline bool isParametricContainer(DataType type) {
   return type.isOpen() && (type.isSet() || (type.isArray() && type.index().isOpen()));
 }
-/// Returns true if a node's result or one of its operands is such an array or set.
+/// Returns true if a node's result or one of its operands is an array or a set over a parametric range.
 bool touchesParametricContainer(const Expr &e);
 /// Returns c such that a parametric range, or a container over one, has N + c elements.
 int64_t sizeOffsetOf(DataType type);
-/// Returns the parametric range that numbers those elements from 0.
+/// Returns the parametric range from 0 that numbers the elements of a parametric range or container.
 DataType parametricPositionsOf(DataType type);
 
+/// Returns `e + offset`, folding constants.
 ExprRef shifted(const ExprRef &e, int64_t offset);
-/// These two functions accept both ordinary and parametric ranges.
+/// Return the upper bound of a range, and the Span of its values. The range may be ordinary or parametric.
 ExprRef lastValueOf(DataType range);
 ExprRef spanOf(DataType range);
 /// Returns c if the expression equals `variable + c`, in whatever form it is written.
@@ -44,7 +46,7 @@ std::optional<DataType> parametricRangeOf(const ExprRef &low, const ExprRef &hig
 std::vector<VariableRef> freeVariablesOf(const Expr &e);
 /// Returns true if an expression or one of its callees uses a symbol or has a parametric type.
 bool dependsOnSymbols(const Expr &e);
-/// Returns true if no constant operand could make the model drop another operand of this node, as it can in `?:`.
+/// Returns true if a node keeps all its operands even when some become constants for a concrete N. `?:` does not.
 bool needsAllOperands(const Expr &e);
 /// Returns true if an expression is not constant, but becomes so for all values of the symbols for which it succeeds.
 bool dependsOnlyOnSymbols(const Expr &e);

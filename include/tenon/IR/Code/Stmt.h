@@ -100,17 +100,19 @@ struct Stmt {
   llvm::StringRef remark = {}; ///< A literal that a trace shows beside the step.
 
   bool takesStep = false; ///< Test: true if it is a step even when its condition is constant.
-  bool endsSleep = false; ///< Atomic: true if a thread that waits for this step must wake before it can crash.
-  /// Atomic: true if a thread that waits for this step has been woken, so `idle` no longer applies.
+  /// Atomic: true if it wakes a sleeping thread. A thread that waits for this step cannot crash.
+  bool endsSleep = false;
+  /// Atomic: true if it reacquires the lock after a wait. A thread that waits for this step is no longer `idle`.
   bool endsIdle = false;
   bool isSpurious = false;     ///< Atomic: true if it ends a wait without a signal. Fairness never forces such a step.
   bool isPlain = false;        ///< Atomic: true if it has one access, which is not atomic in the source.
-  bool notesReads = false;     ///< Rounds: true if they start over only when a value that they read has changed.
+  bool notesReads = false; ///< Rounds: true if the loop retries only after a value that it read has changed.
   bool isInExpression = false; ///< Call, Invoke: true if its last step continues with the enclosing expression.
   bool onlyComputes = false;   ///< Call, Body: true if its statements are part of the enclosing Prelude.
-  /// Declare, Block: true if it stores a constant, and does not end a step that has branched.
+  /// Declare, Block: true if it only stores a constant, and so can join a step that has already branched.
   bool joinsBranch = false;
-  bool takesIdle = false; ///< Evaluate, Call, Body: true if an `idle` before it covers the whole function.
+  /// Evaluate, Call, Body: true if an `idle` before the statement covers the whole called function.
+  bool takesIdle = false;
 
   Effects effects = {}; ///< Computed from the other members.
 

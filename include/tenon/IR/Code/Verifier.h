@@ -13,7 +13,8 @@ namespace tenon::ir {
 /// - Nodes have their operands, targets and children, and the types fit.
 /// - `break` and `continue` are inside a loop of their function. An atomic step contains no mark, and no statement with
 ///   several steps.
-/// - After `order`, only tests and atomic steps name shared variables, and locks and queues until their passes.
+/// - After `order`, shared variables occur only in tests, in atomic steps, and in lock and queue statements that have
+///   not been lowered yet.
 /// - After `layout`, all types are flat.
 ///
 /// Takes linear time.

@@ -1,8 +1,8 @@
 //===- tenon/IR/Passes/AccessSites.h - Recording accesses for race detection -===//
 //
-// Data races concern all accesses in the source, even those that change nothing or whose values are unused. The passes
-// may drop such accesses, but they evaluate everything that may fail exactly where the source does. So each access is
-// marked as something that may fail.
+// Race detection must see every access in the source, even one that changes nothing or whose value is unused. The
+// passes may drop such accesses, but they always keep an expression that may fail. So each access is marked as one that
+// may fail.
 //
 //===----------------------------------------------------------------------===//
 

@@ -32,7 +32,8 @@ ExprRef passPlace(const ExprRef &place, std::vector<ExprRef> &arguments, std::ve
 ExprRef compareAndSet(const ExprRef &place, const ExprRef &expected, const ExprRef &value, llvm::SMRange range);
 /// Stores the value or, with `op`, the old value combined with it. The call returns the old value.
 ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef &value, llvm::SMRange range);
-/// An `exchange` whose result is dropped. Its read can race, but the step counts as a plain write.
+/// Builds an `exchange` whose result is dropped. Its read takes part in race detection, but otherwise it counts as a
+/// write.
 ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
 /// Implements `y = e` inside another assignment: a plain store that yields the stored value without reading it again.
 ExprRef storeAndYield(const ExprRef &place, const ExprRef &value, llvm::SMRange range);

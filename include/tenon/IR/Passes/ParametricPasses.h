@@ -1,7 +1,7 @@
 //===- tenon/IR/Passes/ParametricPasses.h - The passes for a symbolic N ---===//
 //
-// For each value of the symbols (Code/ParametricValues.h), the result can do everything that the result of the ordinary
-// passes can. It may need more steps for that, and may wait where the model would not.
+// These passes overapproximate. For each value of the symbols (Code/ParametricValues.h), their result can do everything
+// that the result of the ordinary passes can. It may need more steps, and may wait where the concrete model would not.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,12 +25,14 @@ struct SpawnSite {
   std::optional<DataType> positions = {}; ///< For a `spawn` in a loop, a range from 0 that may be parametric.
   /// For each parameter, the argument as an expression over the symbols, or null if `links` passes it at run time.
   std::vector<ExprRef> arguments = {};
-  ThreadLinks links = {}; ///< These are arrays if `positions` is set.
+  /// The variables that link the threads to their parent. They are arrays if `positions` is set.
+  ThreadLinks links = {};
   /// True if the model has exactly these threads, in this order, for every N. Otherwise it may lack some.
   bool isCertain = false;
 };
 
-/// The channels of a declaration like `channel reply[0..N-1]`, one for each representative.
+/// The channels of a declaration like `channel reply[0..N-1]`: its index range, and the label of each of the two
+/// members that represent the family.
 struct MemberChannels {
   DataType range;
   std::array<LabelId, 2> indices;
@@ -57,7 +59,7 @@ struct ParametricContext {
 struct ParametricUnit {
   /// For a member of a family, returns the label part that represents its position plus an offset.
   std::function<LabelId(int64_t offset)> ownNumber = {};
-  /// The variables that may be constants in the model, although they are not constant here.
+  /// The variables that may be constants for a concrete N, although they are not constant for a symbolic one.
   std::vector<const Variable *> doubtful = {};
 
   // The passes fill the rest.

@@ -7,8 +7,9 @@
 
 namespace tenon::ir {
 
-/// Builds the statements for one buffer, shared or not. They run within one step. Unused slots hold the least value, so
-/// that equal contents are one state. A duplicate is a flag on the original, so even the smallest buffer can duplicate.
+/// Builds the statements that operate on one buffer, shared or not, within one step. Unused slots hold the least value,
+/// so that equal contents are one state. A duplicated message is stored once with a flag, so even a buffer of size 1
+/// can duplicate.
 class QueueCode {
 public:
   enum class Fate { Kept, Duplicated, Lost };

@@ -92,11 +92,11 @@ public:
   bool isFlat() const { return innermost().isScalar() && (isScalar() || element().isScalar()); }
   /// Returns true for a flat type that is not based on an enumeration.
   bool isNumeric() const { return isFlat() && !innermost().isEnum(); }
-  /// Returns true if the type, its index or one of its parts is an parametricRange().
+  /// Returns true if the type, its index or one of its parts is a parametricRange().
   bool isOpen() const;
-  /// Returns the offset of an parametricRange(), or nothing for other types. low() is also valid for such a range.
+  /// Returns the offset of a parametricRange(), or nothing for other types. low() is also valid for such a range.
   std::optional<int64_t> parametricOffset() const;
-  /// Returns true for a scalar that has fewer values than its sort.
+  /// Returns true for a range or an enumeration, which has fewer values than the integer sort that represents it.
   bool hasBounds() const { return is(Kind::Range) || isEnum(); }
 
   /// Returns the type as written in the source: `int`, `bits[8]`, `0..3`, `int[4]`, `Packet`.

@@ -26,7 +26,7 @@ struct ColumnPath {
 struct VariableModel {
   /// A name that is unique in the component: `f_x` for the `x` of the function `f`, and `x_2` for the second `x`.
   std::string name;
-  DataType type, item; ///< As in Column.
+  DataType type, item; ///< The column's flat type, and the scalar or set type of the source-level part that it stores.
   llvm::SMRange range; ///< The range of the name in the declaration.
   /// The initial value of each element. If empty, the column starts with any value of its type.
   std::optional<std::vector<Rational>> initial = {};
@@ -34,6 +34,7 @@ struct VariableModel {
   bool isLocal = false;
   std::optional<DataType> declared = {}; ///< The type of the whole variable. Set only in the first column.
   bool isScratch = false;                ///< True if it is generated, and not user-visible.
+  /// The column's path in the source.
   ColumnPath written = {};
   bool linksThreads = false; ///< True if it is one of the ir::ThreadLinks.
 };

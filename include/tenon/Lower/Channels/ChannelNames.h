@@ -23,7 +23,7 @@ class ChannelNames {
 public:
   /// Creates the table of a system without channels.
   explicit ChannelNames(LabelTable &labels) : labels(&labels) {}
-  /// Takes time for each channel of each process or component, and for each composition around it.
+  /// Collects the channels of a system. The time is linear in the channel uses, times the depth of composition.
   ChannelNames(const SystemModel &system, const Model &model);
 
   void add(LabelId name, const ChannelModel &channel) { channels[name] = &channel; }
@@ -53,8 +53,8 @@ public:
   /// Replaces each channel name by its messages in `occurring`. Other labels are kept, as is a channel name that has no
   /// such message or is itself in `occurring`. The time is about linear in the result.
   std::vector<LabelId> expandChannels(llvm::ArrayRef<LabelId> named, const Alphabet &occurring) const;
-  /// Expands the labels of a process likewise. A message that the process names explicitly keeps only its own
-  /// transitions.
+  /// Replaces each channel label of a process by its messages in `occurring`. A message that the process names
+  /// explicitly keeps only its own transitions.
   Lts expandChannels(const Lts &lts, const Alphabet &occurring) const;
 
   /// Returns the channel without data that is used when a message is renamed to a plain name, as in `/{yes/c[1]}`.

@@ -39,7 +39,7 @@ struct ControlEdge {
     Entry,  ///< Precedes the body of a function. A step that has had an access ends here too.
     Exit,   ///< Returns from a function into an expression, which counts as an access.
     Round,  ///< Starts an iteration of a loop inside an expression. A step runs at most one without an access.
-    Repeat, ///< Ends the iteration that the previous kind starts.
+    Repeat, ///< Ends the iteration that a Round edge starts.
     Finish, ///< Ends the action of an automaton, and so ends the step, even an empty one.
     Work,   ///< An action, or one outcome of a test.
   };
