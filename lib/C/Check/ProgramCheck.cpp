@@ -10,10 +10,10 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// Without a time limit, a search of a program without threads gets so much work. Nobody has asked for one without end.
+/// The work limits for searching a program without threads, which apply if the user set no time limit.
 static constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond, WorkOfShortSearch = WorkOfSearch / 4;
 
-/// Only the search has no name as a method.
+/// Returns true if the explicit-state search gave this answer. It is the only method without a name.
 static bool isBySearch(const Answer &answer) {
   return answer.method.empty();
 }
@@ -22,13 +22,14 @@ static bool holds(const Answer &answer) {
   return answer.verdict == Verdict::Holds;
 }
 
-/// Whether the proof of `safety` shows that no run hangs. One by invariants does so only if counters bound all loops
-/// that have an exit.
+/// Returns true if the proof of `safety` also shows that no run hangs. A proof by invariants does so only if counters
+/// bound all loops that have an exit.
 static bool excludesHangs(const Answer &safety, const Program &program, const ThreadOptions &options) {
   return holds(safety) && (safety.method == "bounded" || !findUnboundedLoop(program, options).isValid());
 }
 
-/// The search gets what no formula expresses. It also knows the coverage, and loops that are stuck.
+/// Checks a program without threads. The explicit-state search handles what no formula can express, and also computes
+/// coverage and stuck loops.
 static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMgr &sources,
                                           const ProgramOptions &options, ThreadOptions searching,
                                           const Budget &budget) {
@@ -41,7 +42,8 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     searching.isSafetyDecided = [] { return true; };
   ProgramAnswers result;
   if (needsSearch || searching.wantsCoverage || searching.wantsStuck) {
-    // The built-in reading has ways to decide a very long run in less time and memory.
+    // Keep the search short if the built-in reader's version is available, whose methods decide a long run more
+    // cheaply.
     bool hasFasterReading =
         program.translated && program.secondReading && program.trustsSecondReading(Program::Evidence::Proof);
     Budget share;
@@ -75,7 +77,7 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
       last.kind == CheckKind::Stuck && last.verdict == Verdict::Unknown && !needsSearch)
     if (SMRange loop = findUnboundedLoop(program, searching); loop.isValid())
       last.reason = "the loop at " + placeOf(sources, loop) + " is not known to end: " + last.reason;
-  // Without threads, this goal is listed only if it is all that is wrong or open.
+  // Without threads, list `stuck` only if it is violated, or is the only unknown goal.
   erase_if(result.answers, [&](const Answer &one) {
     return one.kind == CheckKind::Stuck && !searching.listsStuck &&
            (holds(one) || (one.verdict == Verdict::Unknown && !holds(safety)));
@@ -89,9 +91,10 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
   return result;
 }
 
-/// A failed `trylock` orders no accesses, so two of them can race although no run has them side by side. All races show
-/// side by side if such an attempt may fail at any time (Boehm and Adve, "Foundations of the C++ concurrency memory
-/// model", 2008). That adds runs, so what it finds is only a doubt.
+/// Searches for races again, with every `trylock` allowed to fail. A failed `trylock` orders no accesses, so two
+/// accesses can race although they are adjacent in no run. With arbitrary failures, every race is adjacent in some run
+/// (Boehm and Adve, "Foundations of the C++ concurrency memory model", 2008). This adds runs, so a race found here only
+/// makes the answer unknown.
 static void doubtOrderByFailedAttempts(Answer &race, const Program &program, const SourceMgr &sources,
                                        ThreadOptions searching, const Budget &budget) {
   searching.attemptsMayFail = true;
@@ -114,7 +117,7 @@ static ProgramAnswers checkWithThreads(const Program &program, const SourceMgr &
   if (result.hasFailedAttempt && program.startsThreads && all_of(result.answers, holds))
     doubtOrderByFailedAttempts(*std::ranges::find(result.answers, CheckKind::Race, &Answer::kind), program, sources,
                                searching, budget);
-  // A program that only includes a header of threads is as easy as it would be without.
+  // A program that includes a threads header but starts no thread can still use the sequential methods.
   if (Answer &safety = result.answers.front();
       safety.verdict == Verdict::Unknown && !program.startsThreads && !program.translated)
     if (Answer alone = checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
@@ -123,7 +126,7 @@ static ProgramAnswers checkWithThreads(const Program &program, const SourceMgr &
   return result;
 }
 
-/// Turns each goal that holds into an unknown one, unless the user allows what the doubt is about.
+/// Turns each goal that holds into an unknown one, unless an `allow` comment covers the doubt.
 static void weigh(const Doubt &doubt, const Program &program, const SourceMgr &sources, ProgramAnswers &result) {
   if (program.allows(doubt.kind, doubt.range) || none_of(result.answers, holds))
     return;
@@ -160,8 +163,8 @@ static ProgramAnswers checkReading(const Program &program, const SourceMgr &sour
   return result;
 }
 
-/// The two readings have the same schedules, and differ in the faults that a single run shows. So a short search of the
-/// one that has not given the verdict is enough.
+/// Briefly searches the other reader's version of the program for a fault. Both versions have the same schedules, and
+/// differ only in faults that a single run shows, so a short search suffices.
 static std::optional<Answer> findFaultOfOtherReading(const Program &program, const Program &other,
                                                      const SourceMgr &sources, ThreadOptions searching,
                                                      const Budget &budget) {
@@ -186,10 +189,10 @@ ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, cons
     Answer &safety = result.answers.front();
     const Program &byClang = program.translated ? program : *program.secondReading;
     const Program &other = isBySearch(safety) && program.readingToSearch().translated ? builtIn : byClang;
-    // Where undefined behavior is ignored, each reader goes on in its own way.
+    // Skip this if undefined behavior is ignored, since the two readers continue differently after it.
     if (options.threads.checkUndefined && safety.verdict != Verdict::Violated)
       safety = findFaultOfOtherReading(program, other, sources, options.threads, budget).value_or(safety);
-    // Only the built-in reader keeps all statements, and the functions that nothing calls.
+    // Take the coverage from the built-in reader, which alone keeps all statements and uncalled functions.
     if (options.threads.wantsCoverage && program.trustsSecondReading(Program::Evidence::Violation))
       result.coverage = searchThreads(builtIn, sources, options.threads, budget).coverage;
   }

@@ -10,10 +10,10 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// The direct search has so much work to itself before the provers get a turn.
+/// The work that the explicit-state search gets before the provers' first turn.
 static constexpr Work WorkOfOpening = 4000 * WorkPerMillisecond;
 
-/// Has the direct search find and report a violation of `safety` with the inputs that a prover has found.
+/// Runs the explicit-state search with the inputs that a prover found, to reproduce and report a violation of `safety`.
 static std::optional<Answer> searchWithSamples(const Program &program, const SourceMgr &sources,
                                                ThreadOptions searching, const InputValues &inputs,
                                                const Budget &budget) {
@@ -46,7 +46,7 @@ ProgramAnswers searchAndProve(const Program &program, const SourceMgr &sources, 
       decided = provers->runRoundsUpTo(round);
   };
 
-  // The work of a round doubles, and that between two rounds grows twice as fast.
+  // The provers' work doubles in each round, and the search's work between rounds quadruples.
   Work spent = 0;
   unsigned rounds = 0;
   Budget taking;

@@ -33,7 +33,7 @@ FunctionTranslator::Target FunctionTranslator::targetOf(llvm::Value *pointer) {
   auto *path = dyn_cast<GEPOperator>(pointer);
   if (!path)
     return {DebugTypes::pointeeOf(declaredTypeOf(pointer))};
-  // All elements of a row have one type, so an index that varies counts as 0.
+  // All elements of an array have the same type, so treat a variable index as 0.
   Target target = targetOf(path->getPointerOperand());
   SmallMapVector<llvm::Value *, APInt, 4> varying;
   APInt constant(64, 0);
@@ -41,21 +41,20 @@ FunctionTranslator::Target FunctionTranslator::targetOf(llvm::Value *pointer) {
   return {target.type, target.byte + constant.getSExtValue()};
 }
 
-/// The scalar type that the source declares where a pointer leads, if it has the size of the access. It is null
-/// otherwise, and if the type is not known.
+/// Returns the declared scalar type at a pointer, or null if it is unknown or differs in size from the access.
 const DIType *FunctionTranslator::declaredTypeAt(llvm::Value *pointer, Type *accessed) {
   Target target = targetOf(pointer);
   const DIType *type = DebugTypes::scalarAt(target.type, target.byte);
   return type && type->getSizeInBits() == whole.layout.getTypeAllocSizeInBits(accessed) ? type : nullptr;
 }
 
-/// The type that the source gives to what has been loaded, or null.
+/// Returns the declared type of a loaded value, or null.
 const DIType *FunctionTranslator::declaredTypeOf(llvm::Value *value) {
   auto *load = dyn_cast<LoadInst>(value);
   return load ? declaredTypeAt(load->getPointerOperand(), load->getType()) : nullptr;
 }
 
-/// Whether this is an exchange or a compare-exchange that may be of a struct, which Clang takes as a number.
+/// Returns true for an exchange or compare-exchange that may operate on a struct, which Clang treats as an integer.
 bool FunctionTranslator::mayExchangePadding(User *user) {
   auto *update = dyn_cast<AtomicRMWInst>(user);
   if (update ? update->getOperation() != AtomicRMWInst::Xchg : !isa<AtomicCmpXchgInst>(user))
@@ -65,8 +64,9 @@ bool FunctionTranslator::mayExchangePadding(User *user) {
   return type->isIntegerTy() && !declaredTypeAt(user->getOperand(0), type);
 }
 
-/// Whether what is loaded need not have a value. Clang passes a small struct as a number, with its padding and with the
-/// members that nobody has set. It does not say `noundef` of such an argument. A program may also copy bytes.
+/// Returns true if the loaded value is only copied, and so may be uninitialized. For example, Clang passes a small
+/// struct as an integer without `noundef`, including its padding and unset members. A program may also copy single
+/// bytes.
 bool FunctionTranslator::isOnlyCopied(LoadInst &load) {
   bool isVariable = isOwn && !source.getSubprogram()->isArtificial() && declaredTypeOf(&load);
   return all_of(load.uses(), [&](const llvm::Use &use) {
@@ -79,7 +79,7 @@ bool FunctionTranslator::isOnlyCopied(LoadInst &load) {
   });
 }
 
-/// Cuts the run off if the pointer leads into a variable that nothing defines.
+/// Cuts the run off and returns true if the pointer refers to a variable that no file defines.
 bool FunctionTranslator::isMissing(llvm::Value *pointer) {
   auto *global = dyn_cast<GlobalVariable>(pointer->stripInBoundsOffsets());
   if (!global || whole.valueOf(global).kind != bytecode::Value::Kind::Open)
@@ -90,7 +90,7 @@ bool FunctionTranslator::isMissing(llvm::Value *pointer) {
 
 //===-- Accesses ----------------------------------------------------------===//
 
-/// Whether a pointer has been computed from an array of bytes, and through no packed struct.
+/// Returns true if a pointer is derived from a byte array, and not through a packed struct.
 static bool leadsIntoBytes(const llvm::Value *pointer) {
   const auto *path = dyn_cast<GEPOperator>(pointer);
   const auto *global = dyn_cast<GlobalVariable>(pointer);
@@ -101,7 +101,8 @@ static bool leadsIntoBytes(const llvm::Value *pointer) {
          leadsIntoBytes(path->getPointerOperand());
 }
 
-/// Newer versions of Clang know how an array of bytes is aligned, and do not check a number that is accessed within it.
+/// Emits an alignment check for an access into a byte array. Newer versions of Clang omit theirs, since they know the
+/// array's alignment.
 void FunctionTranslator::expectAlignment(llvm::Instruction &access, Register pointer) {
   Type *type = getLoadStoreType(&access);
   Align natural = whole.layout.getABITypeAlign(type);
@@ -118,7 +119,8 @@ void FunctionTranslator::beginAtomic(AtomicOrdering order) {
                                                                                            : MemoryOrder::Relaxed);
 }
 
-/// libatomic gets the order as a number. An empty section tells the search of a weak one.
+/// Handles a memory order that is passed to libatomic at run time. An empty atomic section notifies the search if it is
+/// weak.
 void FunctionTranslator::noteOrder(Operand order) {
   Label end = writer.newLabel();
   Register sequential = writer.constant(static_cast<int64_t>(AtomicOrderingCABI::seq_cst));
@@ -144,7 +146,7 @@ void FunctionTranslator::load(LoadInst &load) {
                                          .type = parts.front().type}));
   Register pointer = registerOf(load.getPointerOperand());
   expectAlignment(load, pointer);
-  // The compiler answers for the order with which it tests the guard of a static variable.
+  // Treat the guard of a static variable as sequentially consistent, since the compiler chose its order.
   bool isGuard = load.getPointerOperand()->stripPointerCasts()->getName().starts_with("_ZGV");
   if (load.isAtomic())
     beginAtomic(isGuard ? AtomicOrdering::SequentiallyConsistent : load.getOrdering());
@@ -159,7 +161,8 @@ void FunctionTranslator::load(LoadInst &load) {
   define(&load, loaded);
 }
 
-/// A block of the heap is named after the first type that a declared pointer to it has.
+/// Emits a cast that tells the machine the pointee type of a stored pointer. A heap block is named after the first such
+/// type.
 Register FunctionTranslator::noteType(StoreInst &store, Register pointer) {
   Target target = targetOf(store.getPointerOperand());
   const DIType *pointee = DebugTypes::pointeeOf(DebugTypes::scalarAt(target.type, target.byte));
@@ -178,7 +181,7 @@ static bool isOnlyWritten(const llvm::Value *pointer) {
 void FunctionTranslator::store(StoreInst &store) {
   if (isMissing(store.getPointerOperand()))
     return;
-  // Clang leaves out an atomic store with an invalid order, which GCC performs. Only its operand is left.
+  // Clang drops an atomic store with an invalid order, leaving only its operand, whereas GCC performs it.
   if (llvm::Value *to = store.getPointerOperand(); to->getName().starts_with(".atomictmp") && isOnlyWritten(to))
     return writer.cutOff("an atomic store with an invalid memory order");
   Parts parts = partsOf(store.getValueOperand()->getType());
@@ -203,7 +206,8 @@ void FunctionTranslator::store(StoreInst &store) {
     writer.primitive(ThreadPrimitive::End);
 }
 
-/// A compare-exchange compares as `memcmp` does (C11 7.17.7.4), so bytes without a value may be equal or not.
+/// Emits the comparison of a compare-exchange. It works like `memcmp` (C11 7.17.7.4), so uninitialized bytes may
+/// compare either way.
 void FunctionTranslator::compareBytes(Part part, Register a, Register b, Label ifDifferent) {
   Label plain = writer.newLabel(), end = writer.newLabel();
   Register padding = writer.produce(
@@ -278,7 +282,8 @@ std::optional<Register> FunctionTranslator::updated(AtomicRMWInst &update, Regis
   }
 }
 
-/// Libraries from before C11 store in this way, also to memory that has no value yet.
+/// Returns true for an exchange or an `and` with 0 whose result is unused. Libraries older than C11 store this way,
+/// even to uninitialized memory.
 static bool onlyStores(const AtomicRMWInst &update) {
   const auto *mask = dyn_cast<ConstantInt>(update.getValOperand());
   bool isUnused = all_of(update.users(), [](const User *user) { return isa<IntToPtrInst>(user) && user->use_empty(); });
@@ -309,8 +314,8 @@ void FunctionTranslator::update(AtomicRMWInst &update) {
 
 //===-- Addresses ---------------------------------------------------------===//
 
-/// The bytes of the array that the path goes into, if that is a member of a struct. It is 0 for the last member, which
-/// programs allocate longer than they declare it.
+/// Returns the size of the member array that a GEP indexes, or else 0. The last member also gives 0, since programs
+/// allocate it longer than declared.
 static int64_t boundOfMember(GetElementPtrInst &path, const DataLayout &layout) {
   auto *array = dyn_cast<ArrayType>(path.getSourceElementType());
   auto *member = dyn_cast<GetElementPtrInst>(path.getPointerOperand());
@@ -322,7 +327,7 @@ static int64_t boundOfMember(GetElementPtrInst &path, const DataLayout &layout) 
   return isLast ? 0 : static_cast<int64_t>(layout.getTypeAllocSize(array));
 }
 
-/// Whether the program keeps a pointer, passes it on or computes with it.
+/// Returns true if the program stores a pointer, passes it on or computes with it.
 static bool escapes(const llvm::Value *pointer) {
   return any_of(pointer->uses(), [](const llvm::Use &use) {
     const User *user = use.getUser();
@@ -334,13 +339,13 @@ static bool escapes(const llvm::Value *pointer) {
   });
 }
 
-/// The bytes of a row of an array of arrays that becomes a pointer to its first element, or else 0. Programs write
-/// `&rows[0][0]` to go through all rows, so that is not limited.
+/// Returns the size of a row of a multidimensional array that decays to a pointer, or else 0. `&rows[0][0]` gets no
+/// bound, since programs use it to traverse all rows.
 static int64_t boundOfRow(GetElementPtrInst &path, const DataLayout &layout) {
   auto *row = dyn_cast<ArrayType>(path.getSourceElementType());
   auto *outer = dyn_cast<GEPOperator>(path.getPointerOperand());
   bool isRow = row && outer && outer->getSourceElementType()->isArrayTy() && outer->getResultElementType() == row;
-  // `memset(rows[0], 0, sizeof rows)` goes through all rows too.
+  // `memset(rows[0], 0, sizeof rows)` also traverses all rows, so it gets no bound.
   auto isCopiedOrFilled = [](const User *user) {
     const auto *call = dyn_cast<CallBase>(user);
     return call && (isa<MemIntrinsic>(call) || call->getCalledOperand()->getName().starts_with("mem"));
@@ -349,8 +354,8 @@ static int64_t boundOfRow(GetElementPtrInst &path, const DataLayout &layout) {
   return isRow && path.getName().starts_with("arraydecay") ? static_cast<int64_t>(layout.getTypeAllocSize(row)) : 0;
 }
 
-/// Clang folds the way to a row of a global array into a constant, which no longer tells `rows[0]` from `&rows[0][0]`.
-/// But a string has to stay within its row in either case.
+/// Limits a string pointer to its row of a global array. Clang folds such an address into a constant, which loses the
+/// difference between `rows[0]` and `&rows[0][0]`, but a string must stay within its row in either case.
 Register FunctionTranslator::limitToRow(llvm::Value *text) {
   APInt offset(64, 0);
   auto *global = dyn_cast<GlobalVariable>(text->stripAndAccumulateConstantOffsets(whole.layout, offset, true));
@@ -364,18 +369,19 @@ Register FunctionTranslator::limitToRow(llvm::Value *text) {
   return writer.produce({.code = Code::Member, .from = {registerOf(text)}, .size = static_cast<int64_t>(rest)});
 }
 
-/// Whether a declared pointer leads to `void` or to characters.
+/// Returns true if a declared pointer type points to `void` or to characters.
 static bool pointsToBytes(const DIType *pointer) {
   const DIType *pointee = DebugTypes::scalarAt(DebugTypes::pointeeOf(pointer), 0);
   return pointee ? pointee->getSizeInBits() == 8 : pointer && !DebugTypes::pointeeOf(pointer);
 }
 
-/// Whether a function takes this argument as the address of a row of bytes.
+/// Returns true if a function treats this argument as a pointer to raw bytes.
 static bool takesBytes(const llvm::Function &callee, unsigned position) {
   if (callee.isDeclaration())
     return callee.isIntrinsic() || callee.getName().starts_with("mem") ||
            is_contained({"bzero", "bcmp", "read", "write", "fwrite", "_ZNSo5writeEPKcl"}, callee.getName());
-  // Only the variable into which a parameter is copied has its type. Positions in the source may be others.
+  // Take the type from the variable that the parameter is copied to, since positions may differ from those in the
+  // source.
   auto isCopiedToBytes = [](User *user) {
     auto *copy = dyn_cast<StoreInst>(user);
     return copy && any_of(findDVRDeclares(copy->getPointerOperand()),
@@ -384,7 +390,7 @@ static bool takesBytes(const llvm::Function &callee, unsigned position) {
   return position < callee.arg_size() && any_of(callee.getArg(position)->users(), isCopiedToBytes);
 }
 
-/// Whether the program turns a pointer into one to bytes, with which it may go through the whole object.
+/// Returns true if the program converts a pointer to a byte pointer, with which it may traverse the whole object.
 bool FunctionTranslator::isTakenAsBytes(llvm::Value *pointer) {
   return any_of(pointer->uses(), [&](llvm::Use &use) {
     User *user = use.getUser();
@@ -400,8 +406,8 @@ bool FunctionTranslator::isTakenAsBytes(llvm::Value *pointer) {
   });
 }
 
-/// A pointer to a number or to a pointer may be limited to one member. It loses that limit where a function takes it as
-/// the address of bytes.
+/// Returns the register for a pointer argument. A pointer that is bounded to one scalar member loses that bound if the
+/// callee treats it as a pointer to raw bytes.
 Register FunctionTranslator::passPointer(CallBase &call, unsigned position) {
   llvm::Value *pointer = call.getArgOperand(position);
   const DIType *declared = declaredTypeOf(pointer);
@@ -419,8 +425,8 @@ Register FunctionTranslator::passPointer(CallBase &call, unsigned position) {
                          .type = whole.types.pointer()});
 }
 
-/// The bytes of a member that is a number or a pointer, if its address escapes, or else 0. As with arrays, the last
-/// member may be longer than it is declared. A struct without a name stands for registers, and is none of the source.
+/// Returns the size of a scalar member whose address escapes, or else 0. The last member is exempt, since it may be
+/// allocated longer than declared. So is an unnamed struct, which only Clang's calling convention creates.
 static int64_t boundOfScalar(GetElementPtrInst &path, const DataLayout &layout) {
   auto *record = dyn_cast<StructType>(path.getSourceElementType());
   if (!record || record->isLiteral() || path.getNumIndices() != 2 || path.getResultElementType()->isAggregateType() ||
@@ -430,7 +436,7 @@ static int64_t boundOfScalar(GetElementPtrInst &path, const DataLayout &layout) 
   return isLast ? 0 : static_cast<int64_t>(layout.getTypeAllocSize(path.getResultElementType()));
 }
 
-/// Whether something needs an object where the pointer leads: an access, a member of it, a reference or a copy.
+/// Returns true if some use requires an object at the pointer: an access, a member selection, a reference or a copy.
 static bool isAccessed(const llvm::Value *pointer) {
   return any_of(pointer->uses(), [](const llvm::Use &use) {
     const User *user = use.getUser();
@@ -447,7 +453,8 @@ static bool isAccessed(const llvm::Value *pointer) {
   });
 }
 
-/// Clang's own test lets the index be the length where it only takes an address, as it does for `++`.
+/// Checks that an index is below the array's length. Clang's own check allows the length where it only takes an
+/// address, as for `a[i]++`.
 void FunctionTranslator::checkIndex(GetElementPtrInst &path) {
   auto *array = dyn_cast<ArrayType>(path.getSourceElementType());
   if (!isOwn || !array || array->getNumElements() <= 1 || path.getNumIndices() != 2 ||
@@ -460,7 +467,7 @@ void FunctionTranslator::checkIndex(GetElementPtrInst &path) {
   writer.place(fits);
 }
 
-/// Whether the program goes on from this member to the elements of an array in it.
+/// Returns true if the program goes on to index an array within this member.
 static bool leadsIntoArray(const GetElementPtrInst &member) {
   return any_of(member.users(), [](const User *user) {
     const auto *next = dyn_cast<GetElementPtrInst>(user);
@@ -469,8 +476,9 @@ static bool leadsIntoArray(const GetElementPtrInst &member) {
   });
 }
 
-/// Arithmetic has to stay within its object. But programs go back from a member to a struct that need not be there, as
-/// at the head of a list, so neither that nor the way to a member is tested. But NULL has no array.
+/// Translates a GEP. Pointer arithmetic must stay within its object. Selecting a member or going back from one is not
+/// checked, since the struct need not exist, as at the head of an intrusive list. But indexing an array member of NULL
+/// fails.
 void FunctionTranslator::follow(GetElementPtrInst &path) {
   Register pointer = registerOf(path.getPointerOperand());
   auto toMember = [&](int64_t bytes, int64_t bound) {
@@ -480,10 +488,10 @@ void FunctionTranslator::follow(GetElementPtrInst &path) {
   const DIType *element = DebugTypes::scalarAt(target.type, target.byte);
   bool isText =
       element && element->getSizeInBits() == 8 && isa<LoadInst>(path.getPointerOperand()) && target.type == element;
-  // With `-fwrapv` and for `void *`, Clang does not say that the result stays within its object.
+  // Recognize source-level arithmetic by name, since Clang omits `inbounds` with `-fwrapv` and for `void *`.
   bool isInSource = any_of(std::array{"add.ptr", "incdec.ptr", "arrayidx"},
                            [&](StringRef name) { return path.getName().starts_with(name); });
-  // A constructor that Clang writes copies several members at once.
+  // Compiler-generated constructors get no member bounds, since they copy several members at once.
   bool isWrittenByUser = isOwn && !source.getSubprogram()->isArtificial();
   checkIndex(path);
   if (int64_t bound = std::max(boundOfMember(path, whole.layout), isOwn ? boundOfRow(path, whole.layout) : 0))

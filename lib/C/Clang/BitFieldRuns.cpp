@@ -15,18 +15,18 @@ namespace tenon::seq::bitcode {
 
 namespace {
 
-/// What Clang prints of one struct.
+/// Clang's layout dump for one struct.
 struct RecordDump {
   StringRef declaration; ///< The syntax tree, with a line for each node.
-  StringRef layout;      ///< The type of LLVM, and a line for each bit field whose width is not 0.
+  StringRef layout; ///< The LLVM type, and a line for each bit field of nonzero width.
 };
 
-/// For a struct and the offset of a unit in it, the bytes that lie between the start of its run and that unit.
+/// Maps a struct and the offset of one of its units to that unit's distance in bytes from the start of its run.
 using DistancesInRuns = DenseMap<std::pair<StructType *, uint64_t>, int64_t>;
 
 } // namespace
 
-/// LLVM quotes a name that has unusual characters, and writes some of them as a backslash and two hexadecimal digits.
+/// Returns the name of a record's LLVM type, undoing LLVM's quoting and its hexadecimal escapes.
 static std::string typeNameOf(const RecordDump &record) {
   StringRef printed = record.layout.split("LLVMType:%").second.split(" = type ").first.trim('"');
   std::string name;
@@ -38,7 +38,7 @@ static std::string typeNameOf(const RecordDump &record) {
   return name;
 }
 
-/// The offset of the unit of each bit field, in the order of their declarations.
+/// Returns the offset of each bit field's unit, in declaration order.
 static std::vector<int64_t> unitsOf(const RecordDump &record) {
   std::vector<int64_t> units;
   for (StringRef rest : drop_begin(split(record.layout, " StorageOffset:")))
@@ -56,13 +56,13 @@ static std::vector<RecordDump> recordsWithSeveralUnits(StringRef layouts) {
   return records;
 }
 
-/// For each bit field whose width is not 0, whether it begins a run.
+/// Returns, for each bit field of nonzero width, whether it begins a run.
 static std::vector<bool> beginningsOfRuns(const RecordDump &record) {
   SmallVector<StringRef> lines(split(record.declaration, '\n'));
   std::vector<bool> beginnings;
   bool isInRun = false;
   for (auto [i, line] : enumerate(lines)) {
-    // The lines of the members have one character before their dash. A width is the first child of its member.
+    // Direct members have one character before the dash. A bit field's width is the first child of its node.
     if (!line.substr(1).starts_with("-FieldDecl "))
       continue;
     bool hasBits = i + 2 < lines.size() && lines[i + 1].substr(3).starts_with("-ConstantExpr ") &&
@@ -77,7 +77,8 @@ static std::vector<bool> beginningsOfRuns(const RecordDump &record) {
 static void addDistances(const RecordDump &record, LLVMContext &context, DistancesInRuns &distances) {
   std::vector<int64_t> units = unitsOf(record);
   std::vector<bool> beginnings = beginningsOfRuns(record);
-  // An initializer that calls a `consteval` function looks like a width. One run for the whole struct misses no race.
+  // A `consteval` initializer looks like a width. If the counts disagree, treat the whole struct as one run, which
+  // misses no race.
   if (beginnings.size() != units.size())
     beginnings.assign(units.size(), false);
   StructType *type = StructType::getTypeByName(context, typeNameOf(record));
@@ -90,7 +91,8 @@ static void addDistances(const RecordDump &record, LLVMContext &context, Distanc
   }
 }
 
-/// The bytes from the start of a run to the unit that `pointer` leads to. It is 0 if that is no later unit of a run.
+/// Returns the distance in bytes from the start of a run to the unit at `pointer`, or 0 if that is not a later unit of
+/// a run.
 static int64_t distanceInRun(llvm::Value *pointer, const DistancesInRuns &distances, const DataLayout &layout) {
   while (auto *conversion = dyn_cast<BitCastOperator>(pointer))
     pointer = conversion->getOperand(0);
@@ -105,7 +107,8 @@ static int64_t distanceInRun(llvm::Value *pointer, const DistancesInRuns &distan
   return distances.lookup({record, layout.getStructLayout(record)->getElementOffset(position)});
 }
 
-/// A store writes the byte back as it was, as it does with the neighbors of a bit field within its unit.
+/// Adds an access to the first byte of the run. A store writes that byte back unchanged, as it does for neighboring bit
+/// fields.
 static void touchStartOfRun(llvm::Instruction &access, int64_t distance) {
   IRBuilder<> builder(&access);
   llvm::Value *start = builder.Insert(GetElementPtrInst::Create(
@@ -122,7 +125,8 @@ Expected<std::unique_ptr<Module>> parseWithBitFieldRuns(MemoryBufferRef bitcode,
   if (!module || records.empty())
     return module;
 
-  // The reader renames a type whose name an earlier module has, so only a copy that stands alone has Clang's names.
+  // Parse a copy in a fresh context to get Clang's type names, since LLVM renames types that clash with an earlier
+  // module.
   LLVMContext alone;
   Expected<std::unique_ptr<Module>> copy = parseBitcodeFile(bitcode, alone);
   if (!copy)

@@ -29,7 +29,7 @@ SmallVector<Operand, 4> FunctionTranslator::argumentsOf(CallBase &call, size_t f
   return arguments;
 }
 
-/// Puts the arguments from a position on into a new object, as x86-64 puts them on the stack. The caller releases it.
+/// Stores the arguments from `first` on in a new object, laid out like the x86-64 stack. The caller releases it.
 Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
   SmallVector<int64_t> offsets, sizes;
   uint64_t end = 0;
@@ -53,7 +53,8 @@ Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
   return area;
 }
 
-/// Fetches a result that has several parts. Their places are cleared, so that they tell no states apart.
+/// Loads a result with several parts from the result slots, and clears them so that stale values do not distinguish
+/// states.
 void FunctionTranslator::takeResults(CallBase &call) {
   Registers results;
   for (auto [i, part] : enumerate(partsOf(call.getType()))) {
@@ -75,8 +76,8 @@ static std::string describeMismatch(StringRef symbol) {
   return "a call of `" + demangledName(symbol) + "` with the wrong types";
 }
 
-/// Whether a call and a definition differ at most in numbers and pointers, which the machine compares. It cannot tell
-/// how structs, vectors and variadic arguments would be mixed up.
+/// Returns true if a call and a definition differ at most in scalar types, which the machine can check. It cannot model
+/// mismatched structs, vectors or variadic arguments.
 static bool differsOnlyInScalars(const CallBase &call, const llvm::Function &callee) {
   auto areAlike = [](llvm::Type *one, llvm::Type *other) {
     auto isScalar = [](llvm::Type *type) { return type->isIntOrPtrTy() || type->isFloatingPointTy(); };
@@ -98,7 +99,7 @@ static bool differsOnlyInScalars(const CallBase &call, const llvm::Function &cal
   return call.use_empty() || areAlike(call.getType(), callee.getReturnType());
 }
 
-/// It is false if the callee takes memory orders, and this call gives `memory_order_seq_cst` for all of them.
+/// Returns true unless the callee takes memory orders and this call passes `memory_order_seq_cst` for all of them.
 static bool mayAskForWeakOrder(const CallBase &call, const llvm::Function &callee) {
   size_t orders = std::min<size_t>(countMemoryOrders(callee), call.arg_size());
   return orders == 0 || any_of(drop_begin(call.args(), call.arg_size() - orders), [](const llvm::Use &argument) {
@@ -107,7 +108,8 @@ static bool mayAskForWeakOrder(const CallBase &call, const llvm::Function &calle
          });
 }
 
-/// The callee is null for a call through a pointer. The machine judges a call whose type is not that of its callee.
+/// Emits a call of a defined function, or an indirect call if `callee` is null. The machine checks a call whose type
+/// differs from its callee's.
 void FunctionTranslator::callDefinition(CallBase &call, llvm::Function *callee) {
   if (callee && !differsOnlyInScalars(call, *callee))
     writer.cutOff(describeMismatch(callee->getName()));
@@ -147,13 +149,14 @@ static std::optional<StringRef> literalAt(llvm::Value *pointer) {
   return text && text->isCString() ? std::optional(text->getAsCString()) : std::nullopt;
 }
 
-/// Only a read whose result is unused may be taken to succeed, and only if the user says so.
+/// Returns true if a library call must compute its result. An input function always must, so that it can fail, unless
+/// its result is unused and the user allows unchecked input.
 bool FunctionTranslator::needsResult(CallBase &call, StringRef function) const {
   return !call.use_empty() || (readsStandardInput(function) && !program.allows(Warning::UncheckedInput, writer.range));
 }
 
-/// Calls `printf`, `scanf` or one of their kin, without the stream before the argument `first`. A format that is a
-/// literal becomes a function, so that a value which is only printed is not stored.
+/// Emits a call of the `printf` or `scanf` family, ignoring any stream before the argument `first`. A literal format
+/// becomes a specialized function, so that values which are only printed are not stored.
 void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t first,
                                        SmallVector<Operand, 4> arguments) {
   size_t position = first + positionOfFormat(name);
@@ -189,7 +192,7 @@ bool FunctionTranslator::callVerifier(CallBase &call, StringRef name) {
   }
   if (!named || !call.getType()->isIntegerTy() || partsOf(call.getType()).size() != 1)
     return false;
-  // Without a prototype the call gives an `int`, and only the name tells the values.
+  // Without a prototype, the call returns `int`, so take the range of values from the function's name.
   ScalarType type = typeOf(&call);
   if (call.getFunctionType()->isVarArg() && !named->isTruth() && named->width < type.width)
     type = *named;
@@ -199,8 +202,8 @@ bool FunctionTranslator::callVerifier(CallBase &call, StringRef name) {
   return true;
 }
 
-/// Whether the real library would call the program's own version of a function, or its manipulator, as the model
-/// does not.
+/// Returns true if the real library would call back into the program, such as its own `malloc` or a stream manipulator,
+/// which the model does not do.
 static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTranslator &whole) {
   auto definesOne = [&](ArrayRef<StringRef> names) {
     return any_of(names, [&](StringRef name) { return whole.linkage.definitionOf(name); });
@@ -215,7 +218,7 @@ static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTran
   if (symbol.starts_with("_Zdl") || symbol.starts_with("_Zda"))
     return definesOne({"_ZdlPv", "_ZdlPvSt11align_val_t"}) ||
            (symbol.starts_with("_Zda") && definesOne({"_ZdaPv", "_ZdaPvSt11align_val_t"}));
-  // What libstdc++ has compiled may call any function of the system.
+  // The compiled part of libstdc++ may call any system function that the program replaces.
   if ((symbol.starts_with("_Z") || symbol == "__cxa_allocate_exception") && whole.replacesSystem &&
       externalFor(symbol).function != "__nothing")
     return true;
@@ -223,7 +226,8 @@ static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTran
          !StringRef(demangledName(call.getArgOperand(1)->getName())).starts_with("std::");
 }
 
-/// Floating numbers travel in other registers than integers, so a wrong prototype loses them.
+/// Returns true if a call and its model agree on which values are floating-point. These use separate registers, so a
+/// wrong prototype loses them.
 static bool agreesOnFloats(const CallBase &call, ArrayRef<Operand> arguments, const LibraryLinker::Callee &model) {
   for (auto [argument, parameter] : zip(arguments, model.parameters))
     if (argument.type.isFloat != parameter.isFloat)
@@ -231,7 +235,8 @@ static bool agreesOnFloats(const CallBase &call, ArrayRef<Operand> arguments, co
   return call.use_empty() || !model.result || model.result->isFloat == call.getType()->isFloatingPointTy();
 }
 
-/// The library's sized `delete` only calls the plain one. The result is null unless the program has replaced that.
+/// Returns the program's own unsized `operator delete` if `symbol` is the sized one, which only forwards to it.
+/// Otherwise returns null.
 static llvm::Function *replacedPlainDelete(StringRef symbol, ProgramTranslator &whole) {
   if (symbol != "_ZdlPvm" && symbol != "_ZdaPvm")
     return nullptr;
@@ -253,7 +258,7 @@ bool FunctionTranslator::callExpectation(CallBase &call, StringRef symbol) {
     writer.emit({.code = Code::ExpectFunction, .from = {registerOf(call.getArgOperand(0))}, .constant = number(1)});
     return true;
   }
-  // An access finds a null pointer itself. The objects that a header of the system gets have been checked at its call.
+  // An access detects a null pointer by itself. Objects passed to a system header were already checked at the call.
   bool isAccess = number(3);
   if (isAccess ? number(1) > 1 : isOwn)
     writer.emit({.code = Code::ExpectObject,
@@ -269,14 +274,14 @@ void FunctionTranslator::checkStatus(llvm::Value *status) {
     writer.callLibrary(CheckStatusFunction, operandOf(status));
 }
 
-/// The form of a block that this `operator new` gives, or that this `operator delete` takes.
+/// Returns the allocation form of this `operator new` or `operator delete`.
 static int64_t formOf(StringRef symbol) {
   std::string name = demangledName(symbol, /*withParameters=*/true);
   return (name.contains("[]") ? bytecode::NewArray : bytecode::New) |
          (name.contains("align_val_t") ? bytecode::Aligned : 0);
 }
 
-/// Whether a function of the library writes a string where its first argument points.
+/// Returns true if a library function writes a string to its first argument.
 static bool writesString(StringRef function) {
   return is_contained(
       {"strcpy", "strncpy", "strcat", "strncat", "sprintf", "snprintf", "vsprintf", "vsnprintf", "strftime", "fgets"},
@@ -307,7 +312,7 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   External external = externalFor(symbol);
   if (std::string stricter = cxxLockFunctionFor(symbol, source.getName()); !stricter.empty())
     external.function = stricter;
-  // A pointer to a function with any number of arguments leads here with only the named ones.
+  // The thunk for a pointer to a variadic function forwards only the named arguments, so it is unsupported.
   bool isThroughPointer = !source.hasName() && source.isVarArg();
   if (external.function.empty() || isThroughPointer)
     return writer.cutOff(describeMissing(symbol));
@@ -332,7 +337,7 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   }
   if (isOwn && !arguments.empty() && writesString(external.function))
     arguments.front().in = limitToRow(call.getArgOperand(0));
-  // The competition lets an allocation fail where a sanitizer would report its arguments.
+  // Run the argument check, except in SV-COMP tasks, where an allocation that a sanitizer would report simply fails.
   if (std::string test = "__before_" + external.function;
       !program.isSvCompTask && LibraryLinker::hasFunction(test, libraryExtension()))
     writer.callLibrary(test, arguments);
@@ -350,7 +355,7 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
     throwFrom(call);
 }
 
-/// Assembler has no effect here if it only orders accesses, or tells the processor that a thread waits.
+/// Translates inline assembly. Only fences and spin-wait hints are supported, and they have no effect.
 void FunctionTranslator::callAssembler(CallBase &call) {
   StringRef text = cast<InlineAsm>(call.getCalledOperand())->getAsmString();
   SmallVector<StringRef> words;
@@ -369,7 +374,7 @@ void FunctionTranslator::call(CallBase &call) {
     return callAssembler(call);
   endLaterMembers(call);
   llvm::Function *callee = whole.linkage.calleeOf(call);
-  // A wait in a header has to run as it is if it could call the program's own version of a function of the system.
+  // Keep a header's own wait function if it could call a system function that the program replaces.
   bool isReplacedWait = callee && !whole.replacesSystem && !waitFunctionFor(callee->getName()).empty();
   if (StringRef model = callee ? debugModeFunctionFor(callee->getName(), source.getName()) : ""; !model.empty())
     takeResult(call, writer.callLibrary(model, argumentsOf(call, 0, call.arg_size()), !call.use_empty()));

@@ -28,7 +28,7 @@ void pthread_cleanup_pop(int);
 #define pthread_cleanup_pop(runs) do {} while (0); } while (0); (pthread_cleanup_pop)(runs); } while (0)
 )c";
 
-/// Assertions are checked even if the program itself turns them off.
+/// A wrapper for assert.h that keeps assertions enabled even if the program defines NDEBUG.
 static constexpr StringLiteral AssertHeader = R"c(
 #ifdef NDEBUG
 #pragma comment(lib, "tenon-ndebug")
@@ -41,18 +41,18 @@ static constexpr StringLiteral AssertHeader = R"c(
 
 static constexpr const char *BitcodeFlags[] = {
     "-c", "-emit-llvm", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes",
-    // BitFieldRuns.h says what only the layouts tell.
+    // The record layouts reveal the runs of bit fields (BitFieldRuns.h).
     "-Xclang", "-fdump-record-layouts-simple",
-    // The names of values tell bit fields and the two sides of a condition.
+    // Value names identify bit field accesses and the two branches of a condition.
     "-fno-discard-value-names",
-    // Without optimization, only this flag has Clang mark where the life of a local variable ends.
+    // Without optimization, Clang emits lifetime markers for locals only with this flag.
     "-Xclang", "-fsanitize-address-use-after-scope",
-    // SanitizerChecks.h says what becomes of these.
+    // These checks are rewritten for the machine (SanitizerChecks.h).
     "-fsanitize=alignment,array-bounds,bool,enum,nonnull-attribute,null,returns-nonnull-attribute,shift,vla-bound",
-    // Clang would replace the calls of these, although the program may define them, or they may read too far.
+    // Keep these calls, since the program may define the functions, or the calls may read out of bounds.
     "-fno-builtin-memset", "-fno-builtin-memcpy", "-fno-builtin-memmove", "-fno-builtin-memcmp", "-fno-builtin-memchr",
     "-fno-builtin-bcmp",
-    // Tenon prints the line below a message itself.
+    // Tenon prints the source line of a diagnostic itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 
 /// The descriptors to which Clang writes.
@@ -62,19 +62,20 @@ static std::string pathOfOutput(ClangOutput output) {
   return "/dev/fd/" + std::to_string(output);
 }
 
-/// Older versions of Clang know the standards of 2023 only by the names of their drafts, which all versions accept.
+/// Replaces a 2023 standard with the name of its draft, such as `c++2b`, which all versions of Clang accept.
 static std::string withDraftName(StringRef flag) {
   if (!standardNamedBy(flag).ends_with("23"))
     return flag.str();
   return flag.drop_back().str() + (flag.contains("++") ? "b" : "x");
 }
 
-/// From C++14 on, `delete` also passes the size of the object.
+/// Returns true if `delete` also passes the object's size, as it does from C++14 on.
 static bool hasSizedDelete(const TranslationUnit &unit) {
   return !is_contained({"98", "03", "0x", "11"}, unit.standard().take_back(2));
 }
 
-/// A few macros can make Clang take all memory, so it gets only what the budget has left.
+/// Returns Clang's memory limit, which is about what the budget has left. A few macros can otherwise make it use all
+/// memory.
 static size_t memoryOfClang(const Budget &budget) {
   constexpr size_t Least = size_t(512) << 20, Most = size_t(64) << 30;
   size_t bytes = Most;
@@ -95,15 +96,15 @@ Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::ve
   // After a crash, Clang would leave a copy of the program in TMPDIR.
   append_range(arguments, std::array{"-w", "-D__NO_CTYPE", "-fno-crash-diagnostics"});
   if (unit.isCxx()) {
-    // GCC only warns if braces narrow a variable.
+    // Allow narrowing a variable in braces, which GCC only warns about.
     append_range(arguments, std::array{"-xc++", "-std=gnu++17", "-Wno-c++11-narrowing"});
-    // GCC does this by default, but Clang only from version 19 on.
+    // GCC enables sized deallocation by default, but Clang only from version 19 on.
     if (hasSizedDelete(unit))
       arguments.emplace_back("-fsized-deallocation");
-    // The debug mode of libstdc++ tests iterators. The user's flags come later, and can turn it off.
+    // The debug mode of libstdc++ checks iterators. The user's flags come later, and can turn it off.
     arguments.emplace_back("-D_GLIBCXX_DEBUG");
   } else {
-    // GCC 12 and Clang 14 only warn of these.
+    // Keep these as warnings, as they are in GCC 12 and Clang 14.
     append_range(arguments,
                  std::array{"-xc", "-fcommon", "-Wno-error=implicit-function-declaration", "-Wno-error=implicit-int",
                             "-Wno-error=int-conversion", "-Wno-error=incompatible-pointer-types",
@@ -113,7 +114,7 @@ Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::ve
     if (isRelease && given == CancelsNdebug)
       continue;
     std::string flag = withDraftName(given);
-    // The driver would take a precompiled header that lies beside this one, which was built with other macros.
+    // Bypass the driver, which would use an adjacent precompiled header that was built with other macros.
     if (flag.starts_with("-include"))
       arguments.emplace_back("-Xclang");
     auto [kind, header] = StringRef(flag).split('"');
@@ -121,14 +122,16 @@ Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::ve
       arguments.push_back(flag);
       continue;
     }
-    // Clang would look for such a header in Tenon's working folder first, which the project's compiler never saw.
+    // Include the header through a stub, since Clang would search Tenon's working directory first, unlike the project's
+    // build.
     std::string name = ".forced" + std::to_string(arguments.size());
     arguments.push_back(kind.str() + folder.write(name, ("#include \"" + header + "\n").str()));
   }
-  // With its assertions, libstdc++ tests indices and has all of std::string in its headers. No flag may take them away.
+  // Assertions make libstdc++ check indices and keep all of std::string in its headers. This comes last so that no flag
+  // overrides it.
   if (unit.isCxx())
     arguments.emplace_back("-D_GLIBCXX_ASSERTIONS");
-  // Clang would take such a name for a flag, or for a file of flags.
+  // Prefix a path that Clang would mistake for a flag or a response file.
   arguments.push_back((is_contained({'-', '@'}, unit.path.front()) ? "./" : "") + unit.path);
   Expected<ProgramOutput> output =
       runProgram(arguments, {.outputs = RuleOutput, .maxDataBytes = memoryOfClang(budget)}, budget);
@@ -168,7 +171,7 @@ Expected<std::string> ClangProcess::listDefinitions(const TranslationUnit &unit,
   return std::move(output->texts[StandardOutput]);
 }
 
-/// Reads the rule that `-MMD` writes for `make`.
+/// Returns the prerequisites of the Makefile rule that `-MMD` writes.
 static std::vector<std::string> prerequisitesOf(StringRef rule) {
   std::vector<std::string> paths(1);
   for (StringRef rest = rule.split(':').second; !rest.empty(); rest = rest.drop_front()) {
@@ -185,7 +188,7 @@ static std::vector<std::string> prerequisitesOf(StringRef rule) {
   return paths;
 }
 
-/// Whether the flags define what a signed overflow gives.
+/// Returns true if the flags make signed overflow wrap around.
 static bool wrapsAround(const TranslationUnit &unit) {
   auto last = find_if(reverse(unit.flags), [](StringRef flag) {
     return is_contained({"-fwrapv", "-fno-wrapv", "-fno-strict-overflow", "-fstrict-overflow"}, flag);
@@ -197,7 +200,7 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
                                             const std::map<std::string, std::string> &texts) {
   std::vector<std::string> arguments(std::begin(BitcodeFlags), std::end(BitcodeFlags));
   append_range(arguments, std::array<std::string, 2>{"-o", pathOfOutput(BitcodeOutput)});
-  // Clang would know the results of these without their header.
+  // Disable these built-ins, whose result types Clang would know without their header, unlike GCC.
   for (const NeededHeader &needed : NeededHeaders)
     arguments.push_back(("-fno-builtin-" + needed.function).str());
   append_range(arguments, std::array<std::string, 4>{"-MMD", "-MTunit", "-MF" + pathOfOutput(RuleOutput),
@@ -205,7 +208,7 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
   addReplacements(texts, arguments);
   if (!wrapsAround(unit))
     arguments.emplace_back("-fsanitize=signed-integer-overflow");
-  // Clang gives a function the hash of its type from version 17 on.
+  // Clang attaches type hashes to functions only from version 17 on.
   if (clang.version >= 17)
     arguments.emplace_back("-fsanitize=function");
   if (unit.isCxx() && !is_contained(unit.flags, "-fno-rtti"))

@@ -38,21 +38,21 @@ public:
   bool loadAll();
 
 private:
-  LLVMContext context; ///< It has to outlive the modules.
+  LLVMContext context; ///< Declared first, since it must outlive the modules.
 
 public:
   SourceMap &sources;
   Linkage linkage;
-  bool hasNdebug = false; ///< The user's build defines it for a unit of the program.
+  bool hasNdebug = false; ///< True if the user's build defines NDEBUG for some unit of the program.
 
 private:
-  /// A module of the database that has been compiled, but need not be a part of the program.
+  /// A compiled unit from the database, which may or may not become part of the program.
   struct Candidate {
     std::unique_ptr<Module> module;
     std::vector<std::string> ownFiles = {};
     std::string messages = {};
     TranslationUnit unit = {};
-    std::string replaced = {}; ///< A function of the system that the program calls, and that this module defines.
+    std::string replaced = {}; ///< A system function that the program calls and this module defines, if any.
   };
 
   bool addSource(const std::string &path, std::map<std::string, std::string> &texts);
@@ -69,18 +69,19 @@ private:
   const Budget &budget;
   ClangProcess process;
   std::vector<std::string> linkedFiles;
-  std::map<std::string, Candidate> candidates; ///< By their real paths. Those that are linked have no module any more.
+  std::map<std::string, Candidate> candidates; ///< Keyed by real path. A linked candidate's module is null.
 };
 
 } // namespace
 
-/// The text that Clang gets for this file under any of its names, or null.
+/// Returns the replacement text that Clang gets for this file under any of its names, or null.
 static std::string *replacementOf(const std::string &path, std::map<std::string, std::string> &texts) {
   auto found = find_if(texts, [&](const auto &entry) { return realPathOf(entry.first) == realPathOf(path); });
   return found == texts.end() ? nullptr : &found->second;
 }
 
-/// Adds the text that Clang is to read instead of the file, if it is another, and returns whether that is new.
+/// Registers a source file. If Clang must read another text in its place, adds that to `texts`. Returns true if it
+/// added one.
 bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std::string> &texts) {
   std::optional<std::string> given = request.overlay ? request.overlay(path) : std::nullopt;
   ErrorOr<std::unique_ptr<MemoryBuffer>> saved = readInput(path);
@@ -88,7 +89,7 @@ bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std:
     return false;
   StringRef text = given ? *given : (*saved)->getBuffer();
   sources.add(path, text);
-  // Clang reads no UTF-16, and would count a byte order mark in its columns.
+  // Clang also needs a decoded copy, since it cannot read UTF-16 and counts a byte order mark in its columns.
   bool isOther = (given && (!saved || *given != (*saved)->getBuffer())) || savedEncodingOf(path) != FileEncoding::Bytes;
   return isOther && !replacementOf(path, texts) && texts.try_emplace(path, text).second;
 }
@@ -111,7 +112,8 @@ Error ModuleLoader::overrideDefinitions(const TranslationUnit &unit, std::map<st
   return Error::success();
 }
 
-/// The module is null if the text has errors, and there is no result if Clang has failed or has been stopped.
+/// Compiles a unit with its own flags. The module is null if the source has errors. Returns nothing if Clang failed or
+/// was stopped.
 std::optional<ModuleLoader::Candidate> ModuleLoader::compileExactly(const TranslationUnit &given) {
   TranslationUnit unit = given;
   for (const auto &[name, value] : request.macros)
@@ -121,7 +123,7 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compileExactly(const Transl
   for (const std::string &path : request.overlaidFiles)
     addSource(path, texts);
   Compilation compilation;
-  // Only Clang knows which headers there are, so it may have to read the unit again with other texts for them.
+  // Recompile until no new replacement text turns up, since only compiling reveals which headers the unit includes.
   for (bool hasNewTexts = true; std::exchange(hasNewTexts, false);) {
     Error error = overrideDefinitions(unit, texts);
     if (!error)
@@ -148,7 +150,8 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compileExactly(const Transl
   return result;
 }
 
-/// A unit that is not valid in the default standard must be built with an older one, such as that of Clang.
+/// Compiles a unit. If it is invalid in the default standard, retries with an older one, which its real build must then
+/// use.
 std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUnit &unit) {
   std::optional<Candidate> usual = compileExactly(unit);
   if (!usual || usual->module || unit.origin == TranslationUnit::Standard::Given)
@@ -163,7 +166,7 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUn
   return !other || errorsOf(*other) < errorsOf(*usual) ? std::move(other) : std::move(usual);
 }
 
-/// Whether the flags define NDEBUG, or the text does so before it includes assert.h.
+/// Returns true if the flags define NDEBUG, or the source does so before it includes assert.h.
 static bool definesNdebug(const TranslationUnit &unit, const Module &module) {
   auto last =
       find_if(reverse(unit.flags), [](StringRef flag) { return flag.split('=').first.drop_front(2) == "NDEBUG"; });
@@ -197,29 +200,29 @@ bool ModuleLoader::link(Candidate &compiled) {
   return !clash;
 }
 
-/// Whether a definition is weak or tentative. Clang 14 marks a weak constant as if all its copies were equal, but
-/// unlike those of templates it has no group. Neither have the types of the standard exceptions.
+/// Returns true if a definition is weak or tentative. Clang 14 gives a weak constant ODR linkage, but no comdat, unlike
+/// a template. The type information of the standard exceptions has no comdat either, and is excluded.
 static bool isReplaceable(const GlobalValue &value) {
-  // A body that is only for inlining does not serve a pointer.
+  // An inline-only body needs a real definition if its address is taken.
   if (const auto *function = dyn_cast<llvm::Function>(&value); function && function->hasAvailableExternallyLinkage())
     return function->hasAddressTaken();
   return value.hasWeakAnyLinkage() || value.hasCommonLinkage() ||
          (value.hasWeakODRLinkage() && !value.hasComdat() && !value.getName().starts_with("_ZT"));
 }
 
-/// Links the file of the project that defines a name, and returns whether there is one. There is no result after
-/// errors.
+/// Links the project file that defines a name, and returns whether there is one. Returns nothing after errors.
 std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   Candidate *definer = nullptr, *broken = nullptr;
-  // A definition that is overlooked leaves a name missing, which is reported. But a weak one would stay in silence.
+  // Search harder for a weak name. Overlooking another definition is reported as missing, but a weak one would silently
+  // stay.
   bool isWeak = isReplaceable(missing);
   std::vector<TranslationUnit> units = request.definersOf(identifierOf(missing.getName()), isWeak);
   size_t likely = isModelled(missing.getName()) && !isWeak ? 0 : units.size();
-  // A macro may have made the name, or the whole definition.
+  // Also try the companions of the linked files, since a macro may have generated the name or the definition.
   if (!isModelled(missing.getName()))
     append_range(units,
                  request.companionsOf(linkedFiles, likely == 0 || isWeak ? identifierOf(missing.getName()) : ""));
-  // A variable with the arguments of a constructor looks like a prototype.
+  // Also try all files that mention a variable, since a definition with constructor arguments looks like a prototype.
   if (!isModelled(missing.getName()) && likely == 0 && isa<GlobalVariable>(missing))
     append_range(units, request.definersOf(identifierOf(missing.getName()), /*allMentions=*/true));
   for (auto [position, unit] : enumerate(units)) {
@@ -244,7 +247,8 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
     // A file with a `main` of its own belongs to another program.
     if (!defines(missing.getName()) || defines("main") || &candidate == definer)
       continue;
-    // Such a file is as likely to be the mock of another test, and the user could not take it out again.
+    // Do not link a file that replaces a modeled function. It may be another test's mock, and the user could not remove
+    // it.
     if (isModelled(missing.getName()) && missing.isDeclaration()) {
       candidate.replaced = demangledName(missing.getName());
       continue;
@@ -261,7 +265,7 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
     }
     definer = definer ? definer : &candidate;
   }
-  // A file that Clang cannot compile may have the real definition, and the other one only a mock.
+  // Report a candidate that fails to compile, since it may hold the real definition and the other only a mock.
   if (broken) {
     link(*broken);
     if (definer)
@@ -278,8 +282,8 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   return link(*definer) ? std::optional(true) : std::nullopt;
 }
 
-/// A unit that stands for a named file may leave that file out, or have another `main`. A verdict would then be about
-/// another program.
+/// Checks that the program really contains each named file and its `main`. The unit chosen for a named file may omit
+/// that file or have another `main`, and a verdict would then be about another program.
 bool ModuleLoader::checkNamedFiles() {
   auto isAmong = [](StringRef path, ArrayRef<std::string> files) {
     return any_of(files, [real = realPathOf(path)](StringRef file) { return realPathOf(file) == real; });
@@ -304,7 +308,7 @@ bool ModuleLoader::checkNamedFiles() {
   return !diagnostics.hasErrors();
 }
 
-/// A function that has neither a prototype nor a body is likely a slip of the pen. C takes it to return an `int`.
+/// Reports functions with neither a prototype nor a body, which are probably typos. C assumes that they return `int`.
 bool ModuleLoader::checkDeclarations() {
   for (GlobalValue *used : linkage.reached()) {
     auto *function = dyn_cast<llvm::Function>(used);
@@ -320,7 +324,7 @@ bool ModuleLoader::checkDeclarations() {
 }
 
 bool ModuleLoader::loadAll() {
-  // Reports are about the file that is added first.
+  // Add the first named file first, since reports treat the first source as the main one.
   std::map<std::string, std::string> unused;
   addSource(request.namedFiles.front(), unused);
   bool isGood = true;
@@ -337,7 +341,7 @@ bool ModuleLoader::loadAll() {
   std::set<std::pair<StringRef, int>> asked;
   for (bool hasGrown = isGood && request.definersOf; std::exchange(hasGrown, false);)
     for (GlobalValue *used : linkage.reached()) {
-      // A weak or a tentative definition gives way to a proper one.
+      // Also look for a regular definition that overrides a weak or tentative one.
       if (!(used->isDeclaration() || isReplaceable(*used)) || used->getName().starts_with("llvm.") ||
           !asked.emplace(used->getName(), rankOf(*used)).second)
         continue;

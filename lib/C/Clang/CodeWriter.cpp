@@ -112,7 +112,7 @@ Register CodeWriter::primitive(ThreadPrimitive which, bytecode::MemoryOrder orde
 
 Operand CodeWriter::call(const LibraryLinker::Callee &callee, ArrayRef<Operand> arguments, bool isUsed) {
   bytecode::Instruction made{.code = Code::Call, .isDiscarded = !isUsed || !callee.result, .constant = callee.id};
-  // An argument that a variadic call leaves out is whatever its register holds.
+  // An omitted argument gets a platform-dependent value, like the stale contents of a register.
   for (auto [i, type] : enumerate(callee.parameters))
     made.from.push_back(i < arguments.size()
                             ? convert(arguments[i], type, bytecode::Narrowing::Exact)

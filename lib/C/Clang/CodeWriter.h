@@ -62,7 +62,7 @@ public:
   Register primitive(ThreadPrimitive which, bytecode::MemoryOrder order = bytecode::MemoryOrder::Sequential);
 
   /// Emits a call, converting the arguments to the parameter types. Extra arguments are dropped, and missing ones are
-  /// 0.
+  /// platform-dependent.
   Operand call(const LibraryLinker::Callee &callee, llvm::ArrayRef<Operand> arguments, bool isUsed);
   /// Emits a call of a library function, which must exist.
   Operand callLibrary(llvm::StringRef name, llvm::ArrayRef<Operand> arguments, bool isUsed = true);

@@ -9,7 +9,8 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// Follows the quotes and backslashes of POSIX, and expands nothing. LLVM's tokenizer drops backslashes within quotes.
+/// Splits a command line by POSIX quoting rules, without expansion. LLVM's tokenizer would drop backslashes within
+/// quotes.
 static std::vector<std::string> splitAsShell(StringRef line) {
   std::vector<std::string> words;
   bool isInWord = false;
@@ -41,7 +42,7 @@ static std::vector<std::string> splitAsShell(StringRef line) {
 Expected<std::vector<std::string>> splitCommand(const std::optional<std::vector<std::string>> &arguments,
                                                 StringRef line, StringRef folder) {
   BumpPtrAllocator memory;
-  // CMake doubles each escaped dollar sign, as its build tools need it.
+  // Undo CMake's doubling of escaped dollar signs, which is meant for its build tools.
   std::vector<std::string> given = arguments ? *arguments : splitAsShell(join(split(line, "\\$$"), "\\$"));
   auto words = to_vector(map_range(given, std::mem_fn(&std::string::c_str)));
   if (Error error =

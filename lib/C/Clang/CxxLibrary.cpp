@@ -28,7 +28,7 @@ _Thread_local void (*_ZSt11__once_call)(void);
 )c";
 
 const StringLiteral CxxFunctions =
-    // The language.
+    // Language support, such as `new` and `delete`.
     R"c(
 void __nothing(void) {}
 char *__granted(char *block) { if (!block) __unsupported(); return block; }
@@ -128,9 +128,9 @@ int __wait_for_word(void *base, int *word, int expected, int is_timed) {
 void __wake_all_at(int *word) { __futex_wake(word, 0, 2147483647); }
 long __nanoseconds(void) { return __clock(1800000000000000000, 100000000000000, 8589934591000000000); }
 )c"
-    // The header of a map or a set is the parent of the root, and leads to the root, to the first node and to the last
-    // one. The tree is not balanced here. Balancing may change any link, so each change writes the link to the root,
-    // and each step of an iterator reads it. They race then if they can in libstdc++.
+    // Maps and sets. The header node is the parent of the root, and links to the root and the first and last nodes. The
+    // model does not balance the tree. Real balancing may change any link, so each modification writes the root link
+    // and each iterator step reads it. They then race whenever they can in libstdc++.
     R"c(
 void **__outermost(void **node, int side) { while (node[side]) node = node[side]; return node; }
 void **__neighbor(void **node, int side) {
@@ -181,7 +181,7 @@ void **__tree_erase(void **node, void **header) {
   return node;
 }
 )c"
-    // A list is a ring with a header.
+    // Lists, which are circular and have a header node.
     R"c(
 void __link(void **first, void **second) { first[NEXT] = second; second[PREVIOUS] = first; }
 void __list_hook(void **node, void **next) { __link(next[PREVIOUS], node); __link(node, next); }
@@ -207,9 +207,9 @@ void __list_swap(void **a, void **b) {
   __list_adopt(b, a, first, last);
 }
 )c"
-    // The order of an unordered container depends on the hashes and on the number of buckets, so these are those of
-    // libstdc++: 64 bits of Austin Appleby's MurmurHash2, and its table of primes. A policy has its load factor and
-    // then the size at which it grows.
+    // Unordered containers. Their iteration order depends on the hashes and the bucket count, so both match libstdc++:
+    // Austin Appleby's 64-bit MurmurHash2, and its table of primes. A rehash policy stores its load factor, followed by
+    // the size at which it grows.
     R"c(
 size_t __hash_bytes(unsigned char *p, size_t n, size_t seed) {
   size_t factor = 0xc6a4a7935bd1e995, hash = seed ^ n * factor;
@@ -244,7 +244,7 @@ void __needs_buckets(float *policy, size_t buckets, size_t size, size_t added) {
   __results[2] = more;
 }
 )c"
-    // The only streams are the standard ones, since no run is followed through the constructor of another.
+    // Streams. Only the standard ones exist, since constructing any other cuts the run off.
     R"c(
 void *__print(char *stream) { char *within = stream + 1; /* NULL and a dead object have no bytes. */ return stream; }
 void *__print_text(void *stream, char *text) { return strlen(text), __print(stream); }

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// The test is in the section of the call that it precedes, so that it adds no step.
+/// Each model checks ownership in the same atomic section as the pthreads call, so that the check adds no step.
 const StringLiteral CxxLockFunctions = R"c(
 void __locked_again(void) { __misuse("this thread already owns the mutex, so C++ forbids it to lock or try it again"); }
 void __begin_locking(int *m) {

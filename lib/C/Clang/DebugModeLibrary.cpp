@@ -86,7 +86,8 @@ int __is_apart_or_below(void *less, char *a, char *b) {
   return __gap(a, b) < 0 || __gap(a, b) > __extent(a);
 }
 )c"
-    // The lists. A header asks for the mutexes of one or two containers, and then locks them. All have the same one.
+    // The iterator lists. A header requests the mutexes of one or two containers, and then locks them. All containers
+    // share one mutex.
     R"c(
 void *__mutex_of_iterator(void) { return __locked_containers; }
 void *__mutex_of_container(void **container) {
@@ -169,7 +170,8 @@ void __swap_iterators(void **a, void **b) {
   __unlock_containers();
 }
 )c"
-    // Reports. The headers fill one in, and its first `int` gets the position of its message in their enumeration.
+    // Error reports. The headers fill in a report, whose first `int` gets the index of its message in their
+    // enumeration.
     R"c(
 void *__begin_report(void) { return *(int *)__debug_report = -1, __debug_report; }
 void *__set_message(int *report, int message) { return *report = message, report; }
@@ -201,7 +203,7 @@ void __explain_report(int *report) {
 }
 )c";
 
-/// A row is for the members of classes in `__gnu_debug` whose mangled names go on like this.
+/// Maps the start of a mangled member name within `__gnu_debug` to its model.
 static constexpr std::pair<StringLiteral, StringLiteral> DebugModeNames[] = {
     {"19_Safe_iterator_base9_M_attachE", "__attach_iterator"},
     {"19_Safe_iterator_base16_M_attach_singleE", "__attach_iterator"},
@@ -226,7 +228,8 @@ static constexpr std::pair<StringLiteral, StringLiteral> DebugModeNames[] = {
     {"16_Error_formatter8_M_errorE", "__explain_report"},
 };
 
-/// What follows a namespace in the mangled name of one of its functions or their lambdas. It is empty for other names.
+/// Returns the rest of a mangled name after this namespace, also for lambdas in its functions, or an empty string if
+/// the name is not in it.
 static StringRef nameWithin(StringRef space, StringRef symbol) {
   symbol = symbol.starts_with("_Z") ? symbol.ltrim("_ZNK") : "";
   return symbol.consume_front(space) ? symbol : "";

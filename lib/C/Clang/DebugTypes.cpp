@@ -9,10 +9,10 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// An array without a length is taken to have this one, so that all bytes behind its start have names.
+/// The length assumed for an array of unknown length, so that all bytes after its start have names.
 static constexpr int64_t AnyLength = 1 << 24;
 
-/// The type behind a typedef or a qualifier, or null for any other type.
+/// Returns the type itself if it is a typedef or a qualified type, and otherwise null.
 static const DIDerivedType *asSynonym(const DIType *type) {
   using namespace dwarf;
   const auto *derived = dyn_cast_or_null<DIDerivedType>(type);
@@ -38,7 +38,7 @@ static bool isPointerType(const DIType *type) {
                       type->getTag());
 }
 
-/// The members and base classes that have a fixed place in a record.
+/// Returns the members and base classes that have a fixed offset in a record.
 static SmallVector<const DIDerivedType *> partsOf(const DICompositeType &record) {
   SmallVector<const DIDerivedType *> parts;
   for (const DINode *element : record.getElements())
@@ -68,7 +68,7 @@ std::optional<int64_t> DebugTypes::startOfLaterParts(const DICompositeType &reco
     if (part->isArtificial())
       continue;
     auto offset = static_cast<int64_t>(part->getOffsetInBits() / 8);
-    // An empty member that shares its place is addressed as a base is.
+    // An empty member that shares its offset is addressed like a base class.
     bool isDestroyed = offset == byte && (isMember || part->getTag() == dwarf::DW_TAG_inheritance || !takesRoom(part));
     if (isDestroyed || !isFound || offset <= lastInUse) {
       isFound |= isDestroyed;
@@ -144,7 +144,7 @@ TypeId DebugTypes::translateArray(const DICompositeType &array) {
   return type;
 }
 
-/// Of the members that begin at one byte, the largest stays.
+/// Builds a record type. If several members begin at the same byte, only the largest is kept.
 TypeId DebugTypes::recordOf(std::vector<ObjectType::Member> members, int64_t size) {
   members.push_back({"", scalar(ScalarType::truth(), 1)});
   std::ranges::stable_sort(members, {}, [&](const ObjectType::Member &member) {
@@ -184,7 +184,7 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
   for (const DIDerivedType *part : parts) {
     bool isShown = !part->isArtificial() && (sources.has(part->getFile()) || !part->getName().starts_with("_"));
     TypeId type = layoutOf(part->getBaseType());
-    // A truth value is never shown. Nobody has use for the inner pointers of a container, or for a reference.
+    // Hide references and the internal pointers of containers by giving them the truth type, which traces never show.
     const DIType *own = withoutSynonyms(part->getBaseType());
     bool isInner =
         !isShown && (parts.size() > 1 || isOfDebugMode) && program.types[type].kind == ObjectType::Kind::Scalar;
@@ -192,7 +192,7 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
       type = scalar(ScalarType::truth(), part->isBitField() ? 1 : program.types[type].bytes);
     bool sharesBytes = part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type ||
                        (mayFillPadding && program.types[type].kind == ObjectType::Kind::Struct);
-    // A member without a name has only the line of its first word, which may declare one of its own members.
+    // Give an unnamed member no location, since its first line may also declare one of its own members.
     SMRange name = part->getName().empty() ? SMRange() : sources.lineAt(part->getFile(), part->getLine());
     members.push_back({isShown ? part->getName().str() : "", type, 0, static_cast<int64_t>(part->getOffsetInBits() / 8),
                        name, sharesBytes});
@@ -200,7 +200,8 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
   return recordOf(std::move(members), bytesOf(&record));
 }
 
-/// libstdc++ keeps the object of a `make_shared` or of a node in raw bytes, whose template says what they are for.
+/// Returns the type stored in one of libstdc++'s aligned buffers, as used by `make_shared` and container nodes, or
+/// null.
 static const DIType *contentOfBuffer(const DIType &type) {
   const auto *record = dyn_cast<DICompositeType>(&type);
   bool isBuffer = type.getName().starts_with("__aligned_buffer<") || type.getName().starts_with("__aligned_membuf<");

@@ -111,8 +111,8 @@ void __throw_error(void **table, char *text) {
   __cxa_throw(error, table[1], table[2]);
 }
 )c"
-    // A `future_error` or a `system_error` also has a code, which is a number and a category. A standard category has
-    // its table of virtual functions, its name, and the category of its portable conditions.
+    // Error codes. A `future_error` or `system_error` has a code, which consists of a number and a category. A standard
+    // category stores its vtable, its name, and the category of its portable conditions.
     R"c(
 void *__category(void *category) { return category; }
 char *__name_of_category(char **category) { return category[1]; }
@@ -154,14 +154,14 @@ namespace {
 struct StandardException {
   StringLiteral name, base;
   bool hasText = false;
-  StringLiteral category = ""; ///< That of the codes which the library throws with this class, if it has any.
+  StringLiteral category = ""; ///< The category of the error codes that the library throws with this class, if any.
 
   std::string mangled() const { return "St" + std::to_string(name.size()) + name.str(); }
 };
 
 } // namespace
 
-/// A class stands behind its base.
+/// The standard exception classes. Each is listed after its base.
 static constexpr StandardException StandardExceptions[] = {
     {"exception", ""},
     {"bad_alloc", "exception"},
@@ -181,8 +181,8 @@ static constexpr StandardException StandardExceptions[] = {
     {"system_error", "runtime_error", true, "generic"},
 };
 
-/// libstdc++ does not have `name`, `message` and `portable_condition` in this class. They stand for the virtual
-/// functions of its standard categories.
+/// The models for `error_category`. libstdc++ does not define `name`, `message` and `portable_condition` in this class.
+/// Here they stand for the virtual functions of the standard categories.
 static constexpr NamePattern CategoryNames[] = {
     {"std::_V2::error_category::~error_category(", "__nothing"},
     {"std::_V2::error_category::name(", "__name_of_category"},
@@ -254,7 +254,7 @@ std::unique_ptr<Module> makeStandardTypes(LLVMContext &context) {
   auto defineRow = [&](const Twine &name, ArrayRef<Constant *> items) {
     return define(name, ConstantArray::get(ArrayType::get(pointer, items.size()), items));
   };
-  // An object points behind the first two entries of the table of its class.
+  // An object's vtable pointer points past the first two entries of the vtable.
   auto startOf = [&](Constant *table) {
     return ConstantExpr::getGetElementPtr(pointer, table, ConstantInt::get(Type::getInt64Ty(context), 2));
   };
@@ -268,7 +268,7 @@ std::unique_ptr<Module> makeStandardTypes(LLVMContext &context) {
     describe(letter, "23__fundamental", null);
   for (StringRef text : {"Pc", "PKc"})
     describe(text, "19__pointer", null);
-  // Nothing throws this here, but the handlers of libstdc++ ask for it.
+  // No model throws `__forced_unwind`, but libstdc++'s handlers refer to it.
   describe("N10__cxxabiv115__forced_unwindE", "17__class", null);
 
   auto method = [&](const Twine &symbol, Type *result, auto... others) {
@@ -276,7 +276,7 @@ std::unique_ptr<Module> makeStandardTypes(LLVMContext &context) {
   };
   Type *none = Type::getVoidTy(context), *number = Type::getInt32Ty(context), *truth = Type::getInt1Ty(context);
   std::string member = "_ZNKSt3_V214error_category";
-  // Nothing destroys a standard category, or asks it for a string of the old ABI.
+  // The null entries are never called: nothing destroys a standard category, or asks it for an old-ABI string.
   Constant *table =
       defineRow(symbolOfCategory("any"),
                 {null, describe("NSt3_V214error_categoryE", "17__class", null), null, null,

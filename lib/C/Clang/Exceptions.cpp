@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// This has to follow the instruction that makes the call. A landing pad has no `phi` in code that is not optimized.
+/// Emits the Catch instructions of an `invoke`, which must directly follow its call. In unoptimized code, a landing pad
+/// has no `phi`.
 void FunctionTranslator::addHandler(CallBase &call) {
   auto *invoke = dyn_cast<InvokeInst>(&call);
   if (!invoke)
@@ -26,7 +27,8 @@ void FunctionTranslator::addHandler(CallBase &call) {
         {.code = Code::Catch, .target = target, .constant = pad.isFilter(i) ? -1 : selectorOf(pad.getClause(i))});
 }
 
-/// The library has just put an exception in flight. It throws from a call of its own, so that a handler may follow.
+/// Emits the unwinding for an exception that the library has just raised. It uses a separate call, so that a Catch can
+/// follow.
 void FunctionTranslator::throwFrom(CallBase &call) {
   writer.callLibrary("__find_handler", {}, /*isUsed=*/false);
   addHandler(call);
@@ -34,7 +36,7 @@ void FunctionTranslator::throwFrom(CallBase &call) {
   addHandler(call);
 }
 
-/// A number for the description of a type, which is not 0. NULL stands for any type.
+/// Returns the nonzero selector for a `type_info` object, or -1 for NULL, which matches any type.
 int64_t FunctionTranslator::selectorOf(llvm::Value *type) {
   bytecode::Value description = whole.valueOf(cast<Constant>(type));
   return description.isAddress() ? int64_t{description.object()} : -1;

@@ -31,7 +31,7 @@ struct StreamFunction {
 
 } // namespace
 
-/// The library has only the standard streams, so its functions have no parameter for one.
+/// The functions that take a stream. Their models have no such parameter, since only the standard streams exist.
 static constexpr StreamFunction StreamFunctions[] = {
     {"fprintf", 0, "__use_output", "printf"},
     {"vfprintf", 0, "__use_output", "vprintf"},
@@ -48,7 +48,8 @@ static constexpr StreamFunction StreamFunctions[] = {
     {"setvbuf", 0, "__use_stream"},
 };
 
-/// The helpers of Tenon's library begin with two underscores, as only these functions of the system do.
+/// Returns true if a name may be an internal helper of Tenon's library: it begins with two underscores, and is not one
+/// of the listed system functions.
 static bool isPrivate(StringRef symbol) {
   return symbol.consume_front("__") &&
          none_of(std::array{"assert_", "atomic_", "sync_", "builtin_", "cxa_", "ubsan_", "VERIFIER_", "ESBMC_",
@@ -63,7 +64,7 @@ External externalFor(StringRef symbol) {
     return {wait.str()};
   if (symbol.starts_with("_Z"))
     return {cxxFunctionFor(symbol).str()};
-  // glibc has versions of some functions for each standard.
+  // Strip the prefix of glibc's standard-specific variants, such as `__isoc99_scanf`.
   (void)(symbol.consume_front("__isoc99_") || symbol.consume_front("__isoc23_"));
   External external;
   if (isPrivate(symbol))

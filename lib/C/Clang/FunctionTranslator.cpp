@@ -19,12 +19,12 @@ FunctionTranslator::FunctionTranslator(ProgramTranslator &whole, llvm::Function 
 
 //===-- Values ------------------------------------------------------------===//
 
-/// A value that the machine cannot hold has no parts. Each instruction with one cuts the run off.
+/// Returns no parts for a type that the machine cannot hold. Any instruction with such a value cuts the run off.
 Parts FunctionTranslator::partsOf(llvm::Type *type) const {
   return bitcode::partsOf(type, whole).value_or(Parts());
 }
 
-/// An instruction has no room for all bits of a `long double`, so such a constant is loaded from a variable.
+/// Emits a constant. A `long double` that does not fit into an instruction is loaded from a new variable.
 Register FunctionTranslator::emitConstant(Constant *scalar) {
   if (bytecode::Value value = whole.valueOf(scalar); !bytecode::exceedsDouble(value))
     return writer.emitValue(value);
@@ -47,7 +47,7 @@ FunctionTranslator::Registers FunctionTranslator::registersOf(llvm::Value *value
   return entry->second;
 }
 
-/// The value has to have one part. If that is a bit field, this is where it needs a value.
+/// Returns the register of a value with one part. For a bit field, this emits the check that it is initialized.
 Register FunctionTranslator::registerOf(llvm::Value *value) {
   Register in = registersOf(value).front();
   if (!partial.contains(value))
@@ -55,22 +55,22 @@ Register FunctionTranslator::registerOf(llvm::Value *value) {
   return writer.produce({.code = Code::Read, .from = {in}, .constant = addTemporary(1), .type = typeOf(value)});
 }
 
-/// A value shares the registers of what it is made of, unless an earlier block has already used it.
+/// Binds a value to these registers. If an earlier block already gave it registers, emits moves into those instead.
 void FunctionTranslator::define(llvm::Value *value, ArrayRef<Register> parts) {
   if (auto [entry, isNew] = values.try_emplace(value, parts); !isNew)
     for (auto [to, from] : zip(entry->second, parts))
       writer.move(to, from);
 }
 
-/// The result of a function has one register. If it needs more, each thread has a place for them.
+/// Returns a pointer to the thread-local slots for results that need more than one register.
 Register FunctionTranslator::resultSlots() {
   return writer.emitValue(bytecode::Value::pointer(whole.library.variable("__results") + 1));
 }
 
-/// Has the instructions that follow stand where this one does.
+/// Gives the instructions emitted next the source location of this one.
 void FunctionTranslator::locate(const llvm::Instruction &instruction) {
   SourceMap::SourceSpot spot = isOwn ? whole.sources.spotOf(instruction.getDebugLoc()) : SourceMap::SourceSpot();
-  // The place of a call in C++ is that of the name behind the dot.
+  // For a member call, use the whole phrase, since Clang's location is that of the name after the dot.
   bool isMemberCall = isa<CallBase>(instruction) && spot.rest.Start != spot.phrase.Start &&
                       StringRef(".>").contains(spot.rest.Start.getPointer()[-1]);
   writer.range = isMemberCall ? spot.phrase : spot.rest;
@@ -89,18 +89,21 @@ void FunctionTranslator::locate(const llvm::Instruction &instruction) {
 
 //===-- Control -----------------------------------------------------------===//
 
-/// Clang gives this value to a division of constants by 0 and the like. It also builds structs and vectors from it.
+/// Returns true for a scalar poison value, which Clang produces for a constant division by 0 and the like. Aggregates
+/// are excluded, since Clang also builds structs and vectors from poison.
 static bool isUndefinedConstant(const llvm::Value *value) {
   return isa<PoisonValue>(value) && value->getType()->isSingleValueType() && !value->getType()->isVectorTy();
 }
 
-/// A branch may have the scope around its statement, although it leads further into that.
+/// Returns an instruction's scope, or null. Branches are ignored, since they may have the enclosing scope while jumping
+/// into an inner one.
 static const DIScope *scopeOf(const llvm::Instruction &instruction) {
   const DebugLoc &place = instruction.getDebugLoc();
   return !isa<DbgInfoIntrinsic, BranchInst>(instruction) && place && place.getLine() ? place->getScope() : nullptr;
 }
 
-/// The scope of the next instruction that has one, unless a choice comes before it.
+/// Returns the scope of the first instruction that has one, from this block on. Returns null if a conditional branch
+/// comes first.
 static const DIScope *firstScopeFrom(const BasicBlock *block) {
   for (SmallPtrSet<const BasicBlock *, 4> seen; block && seen.insert(block).second; block = block->getSingleSuccessor())
     for (const llvm::Instruction &instruction : *block)
@@ -109,14 +112,14 @@ static const DIScope *firstScopeFrom(const BasicBlock *block) {
   return nullptr;
 }
 
-/// `isLast` says that no other jump of this block follows.
+/// Emits the jump between two blocks, with the moves for `phi` nodes. `isLast` is true for the last jump of `from`.
 void FunctionTranslator::goTo(BasicBlock *from, BasicBlock *to, bool isLast) {
   SmallVector<std::pair<Register, Register>> moves;
   for (PHINode &phi : to->phis())
     if (Registers targets = registersOf(&phi); !targets.empty())
       for (auto [target, given] : zip(targets, registersOf(phi.getIncomingValueForBlock(from))))
         moves.emplace_back(target, given);
-  // One of these may be the target of another.
+  // Copy through temporaries, since the source of one move may be the target of another.
   if (moves.size() > 1)
     for (Register &given : make_second_range(moves))
       given = writer.produce({.from = {given}});
@@ -134,7 +137,7 @@ void FunctionTranslator::goTo(BasicBlock *from, BasicBlock *to, bool isLast) {
       writer.emit({.code = Code::Jump, .target = label});
     return;
   }
-  // A report names a loop by its head.
+  // Give the back jump the location of the loop head, by which reports name the loop.
   SaveAndRestore range(writer.range);
   SaveAndRestore statement(writer.statement);
   auto head = find_if(*to, [](const llvm::Instruction &first) { return bool(first.getDebugLoc()); });
@@ -144,7 +147,7 @@ void FunctionTranslator::goTo(BasicBlock *from, BasicBlock *to, bool isLast) {
   writer.emit({.code = Code::Round, .target = label});
 }
 
-/// Whether Clang goes to this block if the condition of an `if` or of a loop holds, as far as its name tells.
+/// Guesses from a block's name whether it is the true or the false successor of an `if` or a loop condition.
 static std::optional<bool> sideOf(const BasicBlock *block) {
   StringRef name = block->getName().rtrim("0123456789");
   if (name.ends_with(".body") || name == "if.then")
@@ -160,7 +163,8 @@ void FunctionTranslator::branch(BranchInst &branch) {
     return goTo(branch.getParent(), first, /*isLast=*/true);
   BasicBlock *second = branch.getSuccessor(1);
   Register condition = registerOf(branch.getCondition());
-  // A trace shows the condition if this branch decides it, unless a macro has made the statement.
+  // Locate the branch at its condition, which a trace shows if this branch decides it and no macro generated the
+  // statement.
   if (auto *test = dyn_cast<llvm::Instruction>(branch.getCondition()); test && test->getDebugLoc())
     locate(*test);
   bool decides = writer.statement != None && sideOf(first) && sideOf(second) && sideOf(first) != sideOf(second) &&
@@ -213,7 +217,8 @@ void FunctionTranslator::select(SelectInst &choice) {
 
 void FunctionTranslator::leave(ReturnInst &exit) {
   Registers results = exit.getReturnValue() ? registersOf(exit.getReturnValue()) : Registers();
-  // If `main` has several `return` statements, each has checked what it stores.
+  // Check the exit status, unless `main` has several `return` statements, each of which checked the value that it
+  // stored.
   auto *stored = dyn_cast_or_null<LoadInst>(exit.getReturnValue());
   if (endsProgram && results.size() == 1 && !(stored && isSlotOfResult(stored->getPointerOperand())))
     checkStatus(exit.getReturnValue());
@@ -243,7 +248,7 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
   case llvm::Instruction::PHI:
     return;
   case llvm::Instruction::Fence:
-    // An empty section tells the search of a weak fence between threads.
+    // Emit an empty atomic section to notify the search of a weak fence between threads.
     if (auto &fence = cast<FenceInst>(instruction);
         fence.getOrdering() != AtomicOrdering::SequentiallyConsistent && fence.getSyncScopeID() == SyncScope::System) {
       beginAtomic(fence.getOrdering());
@@ -311,7 +316,8 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
 
 //===-- The whole ---------------------------------------------------------===//
 
-/// The parameters are in the first registers. A trace shows them when they are copied into their variables.
+/// Declares the parameters, which occupy the first registers. A trace shows them when they are copied into their
+/// variables.
 void FunctionTranslator::addParameters() {
   auto add = [&](ScalarType type) {
     VarId parameter = addTemporary(type.bytes());
@@ -331,7 +337,7 @@ void FunctionTranslator::addParameters() {
     program.functions[id].result = result.front().type;
 }
 
-/// In the tasks of SV-COMP, these functions stand for an assertion, whatever their bodies do.
+/// Emits the assertion that an SV-COMP function such as `reach_error` stands for, regardless of its body.
 void FunctionTranslator::addClaim() {
   bool isError = is_contained({"reach_error", "__VERIFIER_error", "__assert_fail"}, source.getName());
   if (isError || (source.getName() == "__VERIFIER_assert" && source.arg_size() == 1))
@@ -366,7 +372,7 @@ void FunctionTranslator::run() {
       StmtId statement = writer.statement;
       bytecode::Address first = writer.here();
       translate(instruction);
-      // Coverage asks whether the first instruction of a statement has run. A jump may belong to the next one.
+      // Record each statement's first instruction for coverage. Skip jumps, which may belong to the next statement.
       whole.code.statements.resize(program.stmts.size(), None);
       if (statement != None && writer.here() > first &&
           !isa<BranchInst, UnreachableInst, LandingPadInst>(instruction) &&

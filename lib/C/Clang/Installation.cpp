@@ -16,11 +16,11 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// LLVM reads the bitcode of all earlier versions, but Clang says only since 14 which arguments need a value.
+/// The supported versions. LLVM reads any older bitcode, but Clang marks arguments as `noundef` only since version 14.
 static constexpr unsigned OldestClang = 14, NewestClang = LLVM_VERSION_MAJOR;
 
-/// Runs the preprocessor of a compiler, and returns the number with which the value of a predefined macro begins. That
-/// is 0 if the compiler lacks the macro. The error says why the compiler does not run.
+/// Runs a compiler's preprocessor, and returns the leading number in the value of a predefined macro, or 0 if it is
+/// undefined. Returns an error if the compiler does not run.
 static Expected<unsigned> askForMacro(const std::string &compiler, StringRef macro, bool isCxx) {
   Expected<ProgramOutput> output =
       runProgram({compiler, "-E", "-dM", "-nostdinc", isCxx ? "-xc++" : "-xc", "-"}, {.outputs = 2}, Budget());
@@ -42,7 +42,7 @@ static bool isSupported(const ClangInstallation &clang) {
   return clang.version >= OldestClang && clang.version <= NewestClang;
 }
 
-/// The name of a program tells its version, which spares a start of it.
+/// Finds the newest `clang-N` on the PATH. Its name gives the version, so it need not be run.
 static ClangInstallation newestNumberedClang() {
   for (unsigned version = NewestClang; version >= OldestClang; --version)
     if (ErrorOr<std::string> path = sys::findProgramByName("clang-" + std::to_string(version)))
@@ -105,7 +105,7 @@ std::optional<std::string> defaultStandardOf(StringRef compiler, bool isCxx) {
       expectedToStdOptional(askForMacro(*path, isCxx ? "__cplusplus" : "__STDC_VERSION__", isCxx)).value_or(0);
   if (version == 0)
     return std::nullopt;
-  // A draft has a number below that of its standard.
+  // Round up, since a draft's version number is below that of its standard.
   for (auto [published, year] : isCxx ? ArrayRef(OfCxx) : ArrayRef(OfC))
     if (version <= published)
       return ((isCxx ? "gnu++" : "gnu") + year).str();

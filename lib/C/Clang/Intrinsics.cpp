@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// Clang assigns a struct by `memcpy`, so a copy to the very same place is always allowed.
+/// Emits a Fill or a Copy. A copy onto exactly the same bytes is always allowed, since Clang assigns structs with
+/// `memcpy`.
 void FunctionTranslator::fillOrCopy(Code code, ArrayRef<Register> operands, bool mayOverlap) {
   bytecode::Instruction made{.code = code, .from = SmallVector<Register, 2>(operands), .type = whole.types.pointer()};
   made.type.isStruct = !mayOverlap;
@@ -19,7 +20,8 @@ void FunctionTranslator::fillOrCopy(Code code, ArrayRef<Register> operands, bool
   writer.produce(std::move(made));
 }
 
-/// Clang writes `va_arg` out. The list says that no argument is left in a register, so all are taken from the stack.
+/// Translates `va_start`. It marks all argument registers as used up, so Clang's inline `va_arg` takes everything from
+/// the stack.
 void FunctionTranslator::beginArguments(Register list) {
   constexpr int64_t EndOfIntegers = 48, EndOfReals = 176;
   if (Triple(source.getParent()->getTargetTriple()).getArch() != Triple::x86_64)
@@ -30,14 +32,14 @@ void FunctionTranslator::beginArguments(Register list) {
   writer.store(list, {whole.types.pointer(), 16}, writer.constant(0));
 }
 
-/// Whether the processor has an instruction that multiplies and adds, and rounds only once.
+/// Returns true if the target may have a fused multiply-add instruction, which rounds only once.
 static bool mayFuse(const llvm::Function &function) {
   return Triple(function.getParent()->getTargetTriple()).getArch() != Triple::x86_64 ||
          function.getFnAttribute("target-features").getValueAsString().contains("+fma");
 }
 
-/// Whether all that is computed from `result` is thrown away if `number` is 0. Clang counts the bits for
-/// `__builtin_ffs` and `__builtin_ctzg` in any case, and then selects another value.
+/// Returns true if everything computed from `result` is discarded when `number` is 0. For `__builtin_ffs` and
+/// `__builtin_ctzg`, Clang always counts the bits, and then selects another value.
 static bool isUnusedForZero(const llvm::Value *result, const llvm::Value *number) {
   return !result->use_empty() && all_of(result->users(), [&](const User *user) {
     const auto *choice = dyn_cast<SelectInst>(user);
@@ -53,7 +55,8 @@ static bool isUnusedForZero(const llvm::Value *result, const llvm::Value *number
   });
 }
 
-/// What is no function of math.h may be in the library, where it gets the width of its numbers before them.
+/// Translates a numeric intrinsic as a math.h function, or else as a library function that takes the bit width as its
+/// first argument.
 void FunctionTranslator::callNumeric(IntrinsicInst &call) {
   StringRef name = Intrinsic::getBaseName(call.getIntrinsicID());
   std::string function = "__" + name.str();
@@ -75,7 +78,7 @@ void FunctionTranslator::callNumeric(IntrinsicInst &call) {
   if (!LibraryLinker::hasFunction(function, libraryExtension()))
     return writer.cutOff("`" + name + "`");
 
-  // The second operand of these says that 0 is a mistake.
+  // Clear the flag that makes an operand of 0 undefined, if the result is unused in that case.
   if (is_contained({Intrinsic::cttz, Intrinsic::ctlz}, call.getIntrinsicID()) &&
       isUnusedForZero(&call, call.getArgOperand(0)))
     arguments[1].in = writer.constant(0);

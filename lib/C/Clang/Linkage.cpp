@@ -20,7 +20,7 @@ int rankOf(const GlobalValue &value) {
   return value.hasCommonLinkage() ? 2 : value.isWeakForLinker() ? 1 : 3;
 }
 
-/// Of several tentative definitions, the largest counts.
+/// Returns the size of a tentative definition, or 0 for any other. The largest tentative definition wins.
 static uint64_t sharedBytesOf(const GlobalValue &value) {
   return value.hasCommonLinkage() ? value.getDataLayout().getTypeAllocSize(value.getValueType()).getFixedValue() : 0;
 }
@@ -28,7 +28,7 @@ static uint64_t sharedBytesOf(const GlobalValue &value) {
 std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
   std::optional<Clash> clash;
   for (GlobalValue &value : all.emplace_back(std::move(module))->global_values()) {
-    // A body that is only for inlining serves no other module.
+    // Skip what other modules cannot link to, including inline-only bodies.
     if (value.isDeclarationForLinker() || value.hasLocalLinkage() || value.hasAppendingLinkage())
       continue;
     GlobalValue *&known = definitions[value.getName()];
@@ -48,7 +48,7 @@ GlobalValue *Linkage::resolve(GlobalValue *named) const {
 
 llvm::Function *Linkage::calleeOf(const CallBase &call) const {
   auto *named = dyn_cast<GlobalValue>(call.getCalledOperand());
-  // A compiler has to inline this body, whatever another file defines.
+  // An `always_inline` body is used regardless of what other files define.
   if (auto *function = dyn_cast_or_null<llvm::Function>(named);
       function && function->hasAvailableExternallyLinkage() && function->hasFnAttribute(Attribute::AlwaysInline))
     return function;
@@ -76,7 +76,7 @@ SetVector<GlobalValue *> Linkage::reached() const {
       auto *constant = dyn_cast<Constant>(open.pop_back_val());
       if (auto *global = dyn_cast_or_null<GlobalValue>(constant)) {
         found.insert(resolve(global));
-        // Another file may still replace a weak alias.
+        // Record the alias itself too, since another file may still override a weak one.
         if (GlobalValue *named = global->hasLocalLinkage() ? nullptr : definitionOf(global->getName());
             isa_and_nonnull<GlobalAlias>(named))
           found.insert(named);
@@ -104,7 +104,7 @@ SetVector<GlobalValue *> Linkage::reached() const {
   return found;
 }
 
-/// The demangler allocates its texts with `malloc`.
+/// Copies and frees a string that the demangler allocated with `malloc`.
 static std::string takeText(char *text) {
   std::unique_ptr<char, decltype(&std::free)> owner(text, std::free);
   return text ? text : "";
@@ -134,7 +134,8 @@ std::string identifierOf(StringRef symbol) {
       plain += letter;
     depth -= letter == '>' || letter == ']';
   }
-  // The spelling of an operator may have blanks, and a vtable is named by the last word of its class.
+  // Reduce any operator to `operator`, since its spelling may have blanks. For a vtable, use the last word of its
+  // class.
   StringRef last = StringRef(plain).substr(StringRef(plain).find_last_of(":~") + 1);
   StringRef word = last.take_while([](char letter) { return isAlnum(letter) || letter == '_'; });
   return (word == "operator" ? word : last.substr(last.rfind(' ') + 1)).str();

@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// The variable of the source that `storage` holds as a whole, if any.
+/// Returns the source variable that `storage` holds as a whole, or null.
 static const DILocalVariable *declarationOf(llvm::Value *storage) {
   for (const DbgVariableRecord *record : findDVRDeclares(storage))
     if (record->getExpression()->getNumElements() == 0)
@@ -17,7 +17,7 @@ static const DILocalVariable *declarationOf(llvm::Value *storage) {
   return nullptr;
 }
 
-/// The inner block of the source in which a variable or a compound literal stands, if any.
+/// Returns the nested source block that contains a variable or a compound literal, or null.
 static const DIScope *blockOf(AllocaInst &slot) {
   const DILocalScope *scope = nullptr;
   if (const DILocalVariable *declared = declarationOf(&slot))
@@ -31,7 +31,7 @@ static const DIScope *blockOf(AllocaInst &slot) {
 
 namespace {
 
-/// What a function does with the address of a variable. The casts of older versions of Clang change nothing.
+/// How a function uses the address of a variable, looking through the casts that older versions of Clang emit.
 struct AddressUses {
   AddressUses(llvm::Value *address, llvm::Type *type) {
     auto isWord = [](llvm::Type *one) { return one->isPointerTy() || one->isIntegerTy(64); };
@@ -103,8 +103,8 @@ void FunctionTranslator::beginLifetime(const Local &local, AllocaInst &slot) {
   writer.emit(std::move(made));
 }
 
-/// Clang makes the first variable of a function for its result. It keeps that for a number that several statements
-/// return, and for a struct. A struct of the source that each `return` names lives there too.
+/// Returns true if a pointer is the function's return slot. Clang allocates that first, and keeps it for a struct, or
+/// for a scalar with several `return` statements. A struct variable that every `return` names also lives there.
 bool FunctionTranslator::isSlotOfResult(llvm::Value *pointer) {
   if (pointer != &source.front().front() || source.getReturnType()->isVoidTy() || !source.getSubprogram())
     return false;
@@ -116,7 +116,7 @@ bool FunctionTranslator::isSlotOfResult(llvm::Value *pointer) {
 }
 
 void FunctionTranslator::addLocals() {
-  // The callee makes the copy of a struct that is passed in memory.
+  // Copy each `byval` argument, since the callee is responsible for that copy.
   for (Argument &argument : source.args()) {
     if (!argument.hasByValAttr())
       continue;
@@ -137,7 +137,7 @@ void FunctionTranslator::addLocals() {
       values[slot] = {local.in};
       if (slot->isStaticAlloca() && !local.hasLifetimeMarkers && !isSlotOfResult(slot))
         local.block = blockOf(*slot);
-      // The call for the attribute `cleanup` stands outside of the block.
+      // Do not tie a variable to its block if it is used outside, as by the call for the `cleanup` attribute.
       if (any_of(slot->users(), [&](const User *user) {
             const DebugLoc &place = cast<llvm::Instruction>(user)->getDebugLoc();
             return place && !isNestedIn(place->getScope(), local.block);
@@ -150,7 +150,8 @@ void FunctionTranslator::addLocals() {
     }
 }
 
-/// An object is named by its variable and its call, so a call cannot have two blocks from one use of `alloca`.
+/// Translates a dynamic `alloca`. An object is identified by its variable and call depth, so each `alloca` can have
+/// only one live block per call.
 void FunctionTranslator::allocate(AllocaInst &slot) {
   const Local &local = *localAt(&slot);
   if (slot.isStaticAlloca() || local.isInRegister)
@@ -173,7 +174,7 @@ void FunctionTranslator::translateLifetimeMarker(IntrinsicInst &mark) {
     writer.emit({.code = Code::Release, .from = {registerOf(pointer)}});
 }
 
-/// The arrays of variable length die that stand in the same block of the source as the place where the stack was saved.
+/// Releases the variable-length arrays of the source block in which the stack was saved.
 void FunctionTranslator::restoreStack(IntrinsicInst &restore) {
   const DIScope *block = nullptr;
   if (auto *saved = dyn_cast<LoadInst>(restore.getArgOperand(0)))
@@ -194,7 +195,8 @@ bool FunctionTranslator::isNestedIn(const DIScope *inner, const DIScope *block) 
   return block && inner;
 }
 
-/// No instruction says where such a variable begins its life, so it gets its next one as soon as it dies.
+/// Ends the lifetimes of the unmarked locals whose blocks are left. No instruction marks their start, so each is
+/// recreated at once.
 void FunctionTranslator::leaveScopes(const DIScope *from, const DIScope *to) {
   if (from == to)
     return;
@@ -207,8 +209,8 @@ void FunctionTranslator::leaveScopes(const DIScope *from, const DIScope *to) {
   }
 }
 
-/// Clang does not mark the life of an object that is passed by value, or of a result that is not used. Its memory goes
-/// with its destructor.
+/// Ends the lifetime of a temporary at its destructor call. Clang emits no lifetime markers for by-value arguments or
+/// unused results.
 void FunctionTranslator::endArgument(CallBase &call) {
   StringRef callee = call.getCalledOperand()->getName();
   auto *slot = call.arg_size() == 1 && (callee.ends_with("D1Ev") || callee.ends_with("D2Ev"))
@@ -221,8 +223,8 @@ void FunctionTranslator::endArgument(CallBase &call) {
   beginLifetime(*local, *slot);
 }
 
-/// After its body, a destructor destroys the members and then the bases, from the last to the first. Those without a
-/// destructor of their own lose their values in that order too.
+/// When a destructor destroys a member or base, makes those declared after it uninitialized. Destruction runs in
+/// reverse order, and also covers members without a destructor.
 void FunctionTranslator::endLaterMembers(CallBase &call) {
   StringRef callee = call.getCalledOperand()->getName();
   const DISubprogram *debug = source.getSubprogram();
@@ -231,7 +233,7 @@ void FunctionTranslator::endLaterMembers(CallBase &call) {
       !source.getName().ends_with("D2Ev") || call.arg_empty() ||
       !(callee.ends_with("D1Ev") || callee.ends_with("D2Ev")))
     return;
-  // The calls that Clang adds stand at the closing brace, as the return does.
+  // Recognize Clang's implicit destructor calls by their location: the closing brace, like the return.
   if (none_of(source, [&](const BasicBlock &block) {
         const DebugLoc &end = block.getTerminator()->getDebugLoc(), &place = call.getDebugLoc();
         return isa<ReturnInst>(block.getTerminator()) && end && place && end.getLine() == place.getLine() &&
@@ -253,7 +255,8 @@ void FunctionTranslator::endLaterMembers(CallBase &call) {
                             writer.constant(end - *first)});
 }
 
-/// The bytes of an object have no values after its destructor. Those of an empty class may belong to another object.
+/// Makes an object uninitialized at the end of its destructor. An empty class is skipped, since its byte may belong to
+/// another object.
 void FunctionTranslator::endDestroyedObject() {
   const DISubprogram *debug = source.getSubprogram();
   const auto *owner = debug ? dyn_cast_or_null<DICompositeType>(debug->getScope()) : nullptr;

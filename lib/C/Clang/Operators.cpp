@@ -14,7 +14,7 @@ static ScalarType withoutSign(ScalarType type) {
   return {type.width, false};
 }
 
-/// A mask or a shift that Clang applies to the bytes around a bit field keeps track of the bits that have no value.
+/// Emits a bitwise operator or a shift. On the bytes around a bit field, it tracks which bits are uninitialized.
 Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool isUnsigned) {
   llvm::Value *left = operation.getOperand(0);
   bool isPartial = partial.contains(left) && operation.getName().starts_with("bf.");
@@ -30,7 +30,7 @@ Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool 
                            .operandType = from});
   };
   Register a = apply(Op::Convert, isPartial ? registersOf(left).front() : registerOf(left), own, type);
-  // Clang cuts a count down to the width of what is shifted, and only then tests it.
+  // Use the original shift count, since Clang truncates it to the operand's width before checking it.
   auto *cut = operation.isShift() ? dyn_cast<TruncInst>(operation.getOperand(1)) : nullptr;
   bool hasWideCount = cut && cut->getName().starts_with("sh_prom") && cut->getSrcTy()->isIntegerTy(64);
   Register b = hasWideCount ? registerOf(cut->getOperand(0)) : writer.convert(operandOf(operation.getOperand(1)), type);
@@ -39,7 +39,7 @@ Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool 
   return apply(Op::Convert, apply(op, {a, b}, type, type), type, own);
 }
 
-/// The name is that of the function of math.h for `double`.
+/// Emits a math.h function, given the name of its `double` version. Returns nothing if there is none.
 std::optional<Register> FunctionTranslator::computeMath(StringRef name, ScalarType type, ArrayRef<Register> operands) {
   for (auto [i, known] : enumerate(mathFunctions()))
     if (known.name == name && known.arity == operands.size() && type.isFloat)
@@ -65,7 +65,7 @@ void FunctionTranslator::compute(BinaryOperator &operation) {
                                        .type = type,
                                        .operandType = type}));
   };
-  // Clang subtracts pointers as numbers.
+  // Recognize a pointer difference, which Clang computes on integers.
   auto *left = dyn_cast<PtrToIntOperator>(operation.getOperand(0)),
        *right = dyn_cast<PtrToIntOperator>(operation.getOperand(1));
   if (isOwn && left && right && operation.getName().starts_with("sub.ptr.sub"))
@@ -107,7 +107,8 @@ void FunctionTranslator::compute(BinaryOperator &operation) {
   }
 }
 
-/// Programs use 128 bits mostly to swap a pointer together with a count, so only what packs and compares is known.
+/// Translates a 128-bit operation. Only packing and comparing are supported, since programs mostly use 128 bits to swap
+/// a pointer with a counter.
 void FunctionTranslator::computeWide(llvm::Instruction &operation) {
   constexpr ScalarType Half = ScalarType::wide();
   Registers a = registersOf(operation.getOperand(0)),
@@ -140,7 +141,7 @@ void FunctionTranslator::computeWide(llvm::Instruction &operation) {
   }
 }
 
-/// The operator of a predicate, whatever that says of signs and of NaNs.
+/// Returns the comparison operator of a predicate, ignoring its signedness and its treatment of NaN.
 static Op operatorOf(CmpInst::Predicate predicate) {
   StringRef name = CmpInst::getPredicateName(predicate).take_back(2);
   return name == "lt"   ? Op::Less
@@ -151,7 +152,7 @@ static Op operatorOf(CmpInst::Predicate predicate) {
                         : Op::NotEqual;
 }
 
-/// The operators of C are false for a NaN, except `!=`.
+/// Emits a floating-point predicate with C's operators, which are all false for NaN except `!=`.
 Register FunctionTranslator::compareReals(CmpInst::Predicate predicate, ScalarType type, Register a, Register b) {
   constexpr ScalarType Truth = ScalarType::boolean();
   if (predicate == CmpInst::FCMP_FALSE || predicate == CmpInst::FCMP_TRUE)
@@ -167,7 +168,7 @@ Register FunctionTranslator::compareReals(CmpInst::Predicate predicate, ScalarTy
   return writer.compute(operatorOf(predicate), type, {a, b});
 }
 
-/// Numbers without a sign keep their order when they are extended with one, so they need no conversion.
+/// Translates a comparison. Unsigned operands need no conversion, since sign extension preserves their order.
 void FunctionTranslator::compare(CmpInst &comparison) {
   Operand a = operandOf(comparison.getOperand(0)), b = operandOf(comparison.getOperand(1));
   if (comparison.isFPPredicate())
@@ -176,7 +177,7 @@ void FunctionTranslator::compare(CmpInst &comparison) {
   define(&comparison, writer.compute(operatorOf(comparison.getPredicate()), type, {a.in, b.in}));
 }
 
-/// The bits of a number of another type go through memory.
+/// Translates a bitcast. A non-pointer value is stored and then loaded as the other type.
 void FunctionTranslator::reinterpret(CastInst &cast) {
   Registers given = registersOf(cast.getOperand(0)), results;
   if (cast.getType()->isPointerTy())
@@ -206,13 +207,13 @@ void FunctionTranslator::convert(CastInst &cast) {
   case CastInst::FPToUI:
     return define(&cast, writer.convert({writer.convert(given, withoutSign(to)), withoutSign(to)}, to));
   case CastInst::PtrToInt:
-    // As a number, a pointer to a member can reach its whole object.
+    // The conversion drops a pointer's member bounds, since the integer may reach the whole object.
     return define(
         &cast,
         writer.produce(
             {.code = Code::Compute, .op = Op::Convert, .from = {given.in}, .type = to, .operandType = given.type}));
   case CastInst::Trunc:
-    // The byte of a truth value is 0 or 1, and a test for 0 leaves an input open.
+    // Do not mask a `bool` byte. It is already 0 or 1, and a plain test for 0 avoids making an input concrete.
     if (to.width == 1 && given.type.width != 8)
       given.in = writer.compute(Op::BitAnd, given.type, {given.in, writer.constant(1)});
     [[fallthrough]];

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// It is 0 for a scalar.
+/// Returns the number of elements of a vector, struct or array, or 0 for a scalar.
 static uint64_t countElements(llvm::Type *type) {
   if (auto *vector = dyn_cast<FixedVectorType>(type))
     return vector->getNumElements();

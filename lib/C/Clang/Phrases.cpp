@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// The number of tokens of the initializer with which these begin, or 0 if the brace begins a block.
+/// Returns the number of tokens in the braced initializer that starts `tokens`, or 0 if the brace opens a block.
 static size_t lengthOfInitializer(ArrayRef<StringRef> tokens, StringRef before) {
   if (is_contained({")", "else", "do", ";", "{", "}"}, before))
     return 0;

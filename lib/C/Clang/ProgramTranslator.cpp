@@ -25,10 +25,10 @@ static bytecode::Value openValue(Gap::Kind why) {
 }
 
 static bool definesModelled(const Linkage &linkage) {
-  // No part of libstdc++ that is modelled calls one of these.
+  // Ignore the functions of SurroundingsLibrary.cpp, which no modeled part of libstdc++ calls.
   static const LibraryExtension Surroundings(SurroundingsFunctions, "");
   return any_of(linkage.modules(), [](const std::unique_ptr<Module> &module) {
-    // An inline function is only a copy of the library's.
+    // Ignore inline functions, which are only copies of the library's.
     return any_of(module->global_values(), [](const GlobalValue &value) {
       return !value.isDeclarationForLinker() && (value.hasExternalLinkage() || value.hasWeakAnyLinkage()) &&
              value.getValueType()->isFunctionTy() && !externalFor(value.getName()).function.empty() &&
@@ -62,7 +62,7 @@ int64_t ProgramTranslator::addUnsupported(const Twine &description) {
 
 //===-- Functions ---------------------------------------------------------===//
 
-/// The name with its class, but without namespaces and the arguments of templates.
+/// Returns a function's name with its class, but without namespaces and template arguments.
 static std::string shownName(const DISubprogram &function) {
   auto plain = [](StringRef name) { return name.starts_with("operator") ? name : name.split('<').first; };
   const auto *owner = dyn_cast_or_null<DICompositeType>(function.getScope());
@@ -85,7 +85,7 @@ size_t countMemoryOrders(const llvm::Function &function) {
   return count;
 }
 
-/// These functions of libstdc++ tell their caller of a count of references, and promise no synchronization.
+/// Returns true for the libstdc++ functions that reveal a reference count without guaranteeing synchronization.
 static bool revealsUseCount(const DISubprogram &function) {
   return is_contained({"use_count", "unique", "expired", "lock", "__exchange_and_add", "__exchange_and_add_dispatch"},
                       function.getName());
@@ -100,7 +100,7 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   Function &made = program.functions.emplace_back();
   const DISubprogram *debug = function->getSubprogram();
   made.name = debug ? shownName(*debug) : demangledName(function->getName());
-  // What the compiler has written, such as a constructor that copies, has no statements to show.
+  // Treat compiler-generated functions, such as implicit copy constructors, as system code with no statements to show.
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
   made.isSynchronized = made.isSystem && isInStandardLibrary(debug);
@@ -112,7 +112,8 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   return entry->second;
 }
 
-/// A pointer to a function without a body leads to one that only calls it, so that there is one way to make such calls.
+/// Returns the ID for a function whose address is taken. An external function gets a thunk, so that it is always called
+/// directly.
 FunctionId ProgramTranslator::addressedFunction(llvm::Function *function) {
   if (function->isDeclaration()) {
     auto isSame = [&](GlobalValue *other) { return other->isDeclaration() && other->getName() == function->getName(); };
@@ -134,7 +135,8 @@ FunctionId ProgramTranslator::addressedFunction(llvm::Function *function) {
   return functionFor(function);
 }
 
-/// The `pthread_exit` of the library does not unwind the stack. A call has a cleanup if it is an `invoke`.
+/// The model of `pthread_exit` does not unwind the stack, so look for an `invoke` among the direct and indirect
+/// callers.
 bool ProgramTranslator::mayHaveCleanups(llvm::Function *function) const {
   SetVector<llvm::Function *> callers;
   callers.insert(function);
@@ -193,7 +195,8 @@ bytecode::Value ProgramTranslator::addressOf(GlobalValue *named) {
   if (auto *function = dyn_cast<llvm::Function>(global)) {
     if (!function->hasExternalWeakLinkage() || isModelled(function->getName()))
       return {addressedFunction(function), ValueKind::Function};
-    // Only a variable of another file could have an initializer for each thread. Other weak names may be in a library.
+    // A missing thread-local initializer (`_ZTH`) is null, since only another file could define it. Other weak names
+    // may come from a library.
     return function->getName().starts_with("_ZTH") ? bytecode::Value() : openValue(Gap::Kind::Foreign);
   }
   auto *variable = dyn_cast<GlobalVariable>(global);
@@ -229,7 +232,7 @@ bytecode::Value ProgramTranslator::valueOf(Constant *constant) {
   return openValue(Gap::Kind::Address);
 }
 
-/// The bytes that an initializer leaves undefined are 0, as all padding of a global variable is.
+/// Appends the nonzero parts of an initializer. Undefined bytes stay 0, like all padding of a global variable.
 void ProgramTranslator::addInitialValues(Constant *constant, int64_t offset,
                                          std::vector<bytecode::Bytecode::InitialValue> &values) {
   if (constant->isNullValue() || isa<UndefValue>(constant))
@@ -249,7 +252,7 @@ void ProgramTranslator::addInitialValues(Constant *constant, int64_t offset,
 
 //===-- The whole ---------------------------------------------------------===//
 
-/// Returns `argv`.
+/// Adds the variables for the program's arguments, and returns `argv`.
 VarId ProgramTranslator::addArguments(ArrayRef<std::string> arguments) {
   std::vector<std::string> words{"a.out"};
   append_range(words, arguments);
@@ -271,7 +274,7 @@ void ProgramTranslator::addUnwinder() {
   writer.finish();
 }
 
-/// A program begins in a function that runs the constructors, `main` and `exit`.
+/// Adds the entry function, which runs the constructors, `main` and `exit`.
 void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
   auto *main = cast<llvm::Function>(linkage.resolve(linkage.definitionOf("main")));
   FunctionId own = functionFor(main);
@@ -287,7 +290,7 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
   for (const std::unique_ptr<Module> &module : linkage.modules()) {
     if (!module->ifunc_empty())
       writer.cutOff("the attribute `ifunc`");
-    // libstdc++ only asks for its own initialization in this way.
+    // Reject top-level assembly, except the line with which libstdc++ requests its own initialization.
     if (StringRef text = StringRef(module->getModuleInlineAsm()).trim();
         !text.empty() && text != ".globl _ZSt21ios_base_library_initv")
       writer.cutOff("the assembler outside of functions");
@@ -312,7 +315,7 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
   };
   for_each(linkage.constructors(), call);
   Register status = call(main);
-  // A `main` that the program does not call itself has checked its status at the `return`.
+  // Check the exit status here if the program calls `main` itself. Otherwise each `return` has checked it.
   writer.range = program.functions[own].range;
   if (checksStatus && !main->use_empty() && main->getReturnType()->isIntegerTy(32) &&
       !program.allows(Warning::ExitStatus, writer.range))
@@ -347,8 +350,8 @@ std::unique_ptr<Program> ProgramTranslator::run(ArrayRef<std::string> arguments)
   code = compile(program, bytecode::Purpose::Search, std::move(code));
   for (auto &[variable, own] : storage)
     code.storage[variable] = std::move(own);
-  // A search computes exactly what the library tests, but first lets other tests go both ways. The library calls this
-  // function where the exact value would cost too much.
+  // Treat `__guessed_truth` as non-library code. The search keeps numbers concrete for the library's tests, but first
+  // lets other tests take both branches. The library calls this function where an exact value would cost too much.
   for (Function &function : program.functions)
     if (function.isLibrary && function.name == "__guessed_truth") {
       function.isLibrary = false;

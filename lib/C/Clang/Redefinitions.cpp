@@ -14,7 +14,7 @@ namespace tenon::seq::bitcode {
 
 static constexpr StringLiteral OverriddenPrefix = "__overridden_";
 
-/// The path of a line marker, which follows its opening quote. Bytes outside of ASCII are written in octal.
+/// Decodes the path of a line marker, given the text after its opening quote. Non-ASCII bytes are escaped in octal.
 static std::string pathOfMarker(StringRef rest) {
   std::string path;
   while (!rest.empty() && rest.front() != '"') {
@@ -26,7 +26,7 @@ static std::string pathOfMarker(StringRef rest) {
   return sys::path::remove_leading_dotslash(path).str();
 }
 
-/// Takes a name, or a number with the apostrophes between its digits, from the front.
+/// Consumes an identifier, or a number with its digit separators, from the front of `rest`.
 static StringRef takeWord(StringRef &rest) {
   bool isNumber = isDigit(rest.front());
   StringRef word = rest.take_while([&](char letter) {
@@ -36,7 +36,7 @@ static StringRef takeWord(StringRef &rest) {
   return word;
 }
 
-/// Takes a string or a character with its quotes from the front.
+/// Consumes a string or character literal from the front of `rest`.
 static void skipLiteral(StringRef &rest) {
   size_t place = 1;
   while (place < rest.size() && rest[place] != rest.front())
@@ -44,8 +44,8 @@ static void skipLiteral(StringRef &rest) {
   rest = rest.substr(place + 1);
 }
 
-/// The text that ends the raw string which is open behind this line, given that for the one that was open before it.
-/// The preprocessor has removed the comments.
+/// Returns the terminator of the raw string that is still open after this line, or an empty string. `end` is that
+/// terminator before the line. The line has no comments.
 static std::string endOfRawString(StringRef line, std::string end) {
   while (line.contains(end)) {
     line = line.substr(line.find(end) + end.size());
@@ -73,7 +73,7 @@ std::optional<Redefinition> firstRedefinition(StringRef preprocessed,
   std::string path, rawEnd;
   unsigned number = 0;
   for (StringRef line : split(preprocessed, '\n')) {
-    // Clang does not count the lines within a raw string, and adds as many empty ones behind it.
+    // Do not count lines within a raw string, since Clang adds as many empty lines after it.
     number += rawEnd.empty();
     if (!rawEnd.empty() || !line.starts_with("#")) {
       rawEnd = endOfRawString(line, rawEnd);
@@ -101,7 +101,7 @@ bool renameDefinition(const Redefinition &definition, std::string &text) {
     rest = rest.drop_front(previous.size());
     rest = rest.substr(rest.starts_with("\r\n") ? 2 : 1);
   }
-  // The name may stand on a line of its own, which continues that of the `define`.
+  // The name may be on a continuation line of the `#define`.
   std::string start = previous.rtrim().ends_with("\\") ? "(^|define)" : "(define)";
   Regex pattern(start + R"(([[:space:]\]|/\*[^*]*\*/)*()" + Regex::escape(definition.name) + ")([^A-Za-z0-9_]|$)");
   SmallVector<StringRef, 5> parts;

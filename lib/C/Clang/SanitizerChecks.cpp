@@ -11,10 +11,10 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// These are the numbers by which the sanitizer's runtime knows why a pointer is checked.
+/// The sanitizer runtime's codes for why a pointer is checked.
 enum class PointerUse : uint8_t { Load = 0, Store = 1, DowncastOfPointer = 6, DowncastOfReference = 7 };
 
-/// Only the result of the operation is still used.
+/// Replaces an overflow intrinsic, whose overflow flag is no longer used, with the plain signed operation.
 static void makePlain(WithOverflowInst &checked) {
   auto *plain =
       BinaryOperator::CreateNSW(checked.getBinaryOp(), checked.getLHS(), checked.getRHS(), "", checked.getIterator());
@@ -26,7 +26,7 @@ static void makePlain(WithOverflowInst &checked) {
   checked.eraseFromParent();
 }
 
-/// Removes what only a check has needed.
+/// Removes an instruction that only a removed check used.
 static void removeIfUnused(Value *value) {
   auto *instruction = dyn_cast_or_null<Instruction>(value);
   if (!instruction || !instruction->use_empty() ||
@@ -56,13 +56,13 @@ static void callBefore(Instruction &next, const Twine &name, ArrayRef<Value *> a
       ->setDebugLoc(std::move(place));
 }
 
-/// A member of the constant in which Clang describes a check to its handler.
+/// Returns a field of the constant that describes a check to its handler.
 static Constant *dataOf(CallBase &report, unsigned position) {
   auto *data = cast<GlobalVariable>(report.getArgOperand(0)->stripPointerCasts());
   return data->getInitializer()->getAggregateElement(position);
 }
 
-/// A handler gets the pointer as a number.
+/// Returns the checked pointer, which the handler receives as an integer.
 static Value *pointerOf(CallBase &report) {
   if (auto *conversion = dyn_cast<PtrToIntOperator>(report.getArgOperand(1)))
     return conversion->getPointerOperand();
@@ -70,13 +70,13 @@ static Value *pointerOf(CallBase &report) {
                                    PointerType::getUnqual(report.getContext()));
 }
 
-/// Whether this is the symbol of the `type_info` of a class of libstdc++. Tenon's models of these may have no table.
+/// Returns true if this is the `type_info` symbol of a libstdc++ class, whose model may have no vtable.
 static bool isClassOfLibrary(StringRef symbol) {
   return any_of(std::array{"_ZTIS", "_ZTINS", "_ZTIN9__gnu_cxx", "_ZTIN11__gnu_debug"},
                 [&](StringRef start) { return symbol.starts_with(start); });
 }
 
-/// Adds the call that stands for a check of a pointer, if it needs one.
+/// Adds the `__ubsan_expect_…` call that replaces a pointer check, if one is needed.
 static void addExpectation(StringRef kind, CallBase &report, BranchInst &branch) {
   auto expect = [&](StringRef name, ArrayRef<Value *> arguments) {
     callBefore(branch, name, arguments, report.getDebugLoc());
@@ -99,13 +99,13 @@ static void addExpectation(StringRef kind, CallBase &report, BranchInst &branch)
   }
   bool isAccess = use == PointerUse::Load || use == PointerUse::Store;
   bool testsOnlyAlignment = comparison && !comparison->getOperand(0)->getType()->isPointerTy();
-  // A member is aligned if its struct is, which has been checked.
+  // Skip a member access, since the member is aligned if its struct is, which was already checked.
   auto *member = dyn_cast<GEPOperator>(pointer);
   if (!isAccess || !member || !member->getSourceElementType()->isStructTy() || member->getNumIndices() < 2)
     expect(ExpectObject, {pointer, number(uint64_t(1) << fieldOf(2)), number(!testsOnlyAlignment), number(isAccess)});
 }
 
-/// The block of the report has a single predecessor, whose branch leads there unless its test holds.
+/// Rewrites one check. The block of its report has a single predecessor, which branches there if the check fails.
 static void simplify(StringRef kind, CallBase &report) {
   BasicBlock &block = *report.getParent();
   auto &branch = *cast<BranchInst>(block.getSinglePredecessor()->getTerminator());
@@ -122,7 +122,7 @@ static void simplify(StringRef kind, CallBase &report) {
   block.eraseFromParent();
 }
 
-/// Whether a branch only skips the check of a null pointer, or of a function that has no hash.
+/// Returns true if a branch only skips a check, for a null pointer or a function without a type hash.
 static bool skipsCheck(const BranchInst &branch) {
   if (!branch.isConditional() || !branch.hasMetadata(LLVMContext::MD_nosanitize))
     return false;

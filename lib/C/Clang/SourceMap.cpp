@@ -21,7 +21,7 @@ std::string pathOf(const DIFile &file) {
 std::string SourceMap::keyOf(StringRef path) {
   if (std::string real = realPathOf(path); !real.empty())
     return real;
-  // An editor may have a text that is not saved yet.
+  // The file may not exist yet, as with an unsaved text in an editor.
   SmallString<128> absolute(path);
   (void)sys::fs::make_absolute(absolute);
   sys::path::remove_dots(absolute, /*remove_dot_dot=*/true);
@@ -32,7 +32,7 @@ void SourceMap::add(StringRef path, StringRef text) {
   auto [entry, isNew] = files.try_emplace(keyOf(path));
   if (!isNew)
     return;
-  // The built-in reader may have read the file, and its messages then share the places.
+  // Reuse the built-in reader's buffer if it has one, so that the locations of both readers agree.
   for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
     if (const MemoryBuffer &read = *sources.getMemoryBuffer(id);
         read.getBuffer() == text && keyOf(read.getBufferIdentifier()) == entry->getKey()) {

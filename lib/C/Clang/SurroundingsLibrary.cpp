@@ -25,8 +25,7 @@ _Thread_local size_t __affinity[WORDS_OF_CPUS];
 )c";
 
 const llvm::StringLiteral SurroundingsFunctions =
-    // The environment begins with the variables that each login has, and is also `envp`. Nothing protects it from
-    // races.
+    // The environment, which is also `envp`. It starts with the variables of any login, and accesses to it can race.
     R"c(
 char **__setting(char *name, size_t length) {
   if (environ != __settings) __unsupported();
@@ -53,8 +52,9 @@ int setenv(char *name, char *value, int replaces) {
   return putenv(strcat(strcat(strcpy(malloc(strlen(name) + strlen(value) + 2), name), "="), value));
 }
 )c"
-    // The calendar follows Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms". Its years begin in March, and
-    // an era has 400 of them. The local zone is any whole quarter of an hour from -12 to +14, without summer time.
+    // The calendar, after Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms". Years begin in March, and an
+    // era has 400 years. The local time zone is any multiple of 15 minutes from -12 to +14 hours, without daylight
+    // saving.
     R"c(
 int __zone_offset(void) {
   char *named = getenv("TZ");
@@ -204,8 +204,8 @@ char *asctime(int *t) { return asctime_r(t, __date); }
 char *ctime_r(long *time, char *to) { long fields[7]; return asctime_r(localtime_r(time, (int *)fields), to); }
 char *ctime(long *time) { return asctime(localtime(time)); }
 )c"
-    // A wish to the scheduler changes no run. A thread can read back what it has set for itself. Any other question has
-    // an answer only while nobody has made such a wish, since new threads inherit them.
+    // Scheduling requests, which do not affect the runs. A thread can read back its own settings. Any other query is
+    // supported only until some thread makes a request, since new threads inherit the settings.
     R"c(
 int __is_caller(unsigned long thread) {
   __begin(); int id = __find(thread, 0), exists = __exists[id], is_caller = id == __number_of(__self()); __end();

@@ -27,7 +27,7 @@ _Thread_local long __results[16];
 )c";
 
 const llvm::StringLiteral SystemFunctions =
-    // The ends of threads and of the program.
+    // Thread and program termination.
     R"c(
 int __cxa_atexit(void (*handler)(void *), void *argument) {
   __begin();
@@ -101,7 +101,7 @@ int _setjmp(char *buffer) {
 }
 int __sigsetjmp(char *buffer) { return _setjmp(buffer); }
 )c"
-    // Locks. The clock of a deadline makes no difference.
+    // Locks. The models ignore which clock a deadline refers to.
     R"c(
 int __read_lock(int *l, int busy) {
   /* glibc's initializer for a lock that prefers writers sets this flag, where the first readers are never listed. */
@@ -138,8 +138,8 @@ int clock_nanosleep(int clock, int flags, long *time) {
   return *time < 0 || !__thread_is_time(time) ? EINVAL : __pause(1);
 }
 )c"
-    // The word of a futex is the program's, so its sleepers are counted in a table. A place there is free without any.
-    // Private calls do not meet shared ones, so they stand under the next byte.
+    // Futexes. The futex word belongs to the program, so its sleepers are counted in a table, whose entries are free
+    // when they have none. Private and shared calls do not interact, so private ones are keyed by the next byte.
     R"c(
 int __futex_place(char *word) {
   int free_place = FUTEXES;
@@ -204,7 +204,7 @@ long syscall(long number, int *word, long operation, long value, long *time, voi
 }
 int gettid(void) { return __self(1); }
 )c"
-    // libatomic has the operations on objects that are too large for the processor.
+    // The libatomic operations, for objects too large for the processor's atomic instructions.
     R"c(
 void __system___atomic_load(size_t size, char *p, char *to) {
   char held[size];
@@ -249,7 +249,8 @@ int __atomic_is_lock_free(size_t size, char *p) {
   return size <= 8 && __is_alignment(size) && !((long)p & (size - 1)) ? 1 : size <= 16 && __upto(1);
 }
 )c"
-    // The arguments that AddressSanitizer or `_FORTIFY_SOURCE` refuse, although the call itself could cope with them.
+    // Checks for arguments that AddressSanitizer or `_FORTIFY_SOURCE` reject, although the call itself could handle
+    // them.
     R"c(
 void __before_calloc(size_t n, size_t size) {
   if (size && n > (1UL << 40) / size) __misuse("the size of the block is negative, overflows, or is above 2^40 bytes");
@@ -340,7 +341,7 @@ unsigned ntohl(unsigned x) { return htonl(x); }
 unsigned short htons(unsigned short x) { return __llvm_bswap(16, x); }
 unsigned short ntohs(unsigned short x) { return htons(x); }
 )c"
-    // The surroundings. No signal arrives, since no run is followed through a call that sends one.
+    // Processors and signals. No signal ever arrives, since a call that sends one cuts the run off.
     R"c(
 int __count_processors(int are_configured) {
   __begin();
@@ -388,7 +389,7 @@ int sigaction(int number, void **action, void *old) {
 }
 void *signal(int number, void *handler) { if (__is_used()) __unsupported(); char action[ACTION]; return sigaction(number, (void *)action, 0), (void *)0; }
 )c"
-    // Output. Formats that are no literals take their arguments from the object that a variadic call has made.
+    // Output. A format that is not a literal takes its arguments from the object that the variadic call created.
     R"c(
 void __use_stream(char *stream) { if (stream != stdin && stream != stdout && stream != stderr) __fail("this is no stream"); }
 void __use_any_streams(char *stream) { if (stream) __use_stream(stream); }
@@ -451,7 +452,7 @@ int vprintf(char *format, long **list) { return __format(format, __use_up(list),
 int vsprintf(char *to, char *format, long **list) { return __any_sprintf(to, format, __use_up(list)); }
 int vsnprintf(char *to, long room, char *format, long **list) { return __any_snprintf(to, room, format, __use_up(list)); }
 )c"
-    // What Clang makes of operators and built-in functions.
+    // The functions that Clang's sanitizer checks and intrinsics are translated to.
     R"c(
 void __ubsan_report_out_of_bounds(void) { __bad_index(); }
 void __ubsan_report_shift_out_of_bounds(void) { __bad_shift(); }

@@ -55,7 +55,7 @@ void *__put_time(void *stream, int *fields, char *format) {
   return __print(stream);
 }
 )c"
-    // A semaphore and a latch begin with their count.
+    // Semaphores and latches, whose first member is their count.
     R"c(
 int __take_unit(unsigned *count, int waits) {
   __begin();
@@ -87,8 +87,8 @@ void __count_down(int *count, long units) {
 void __await_latch(int *count) { __pause(0); __begin(); __await(!*count, BARRIER, count, 0); __end(); }
 void __arrive_at_latch(int *count, long units) { __count_down(count, units); __await_latch(count); }
 )c"
-    // A barrier has the number of its threads, and then a pointer to zeros. In libstdc++ they are a tree, in which the
-    // hash of a thread picks a leaf. Here they count the arrivals and the phases, whose numbers go up by 2.
+    // Barriers. A barrier stores its thread count, followed by a pointer to zeroed memory. libstdc++ uses that memory
+    // as a tree indexed by thread hash. The model stores the arrivals and the phase there, which increases by 2.
     R"c(
 int __arrive_at_barrier(long *barrier, unsigned char phase) {
   enum { ARRIVALS, OPEN_PHASE };
@@ -101,8 +101,8 @@ int __arrive_at_barrier(long *barrier, unsigned char phase) {
   return is_last;
 }
 )c"
-    // A thread in `atomic::wait` sleeps at the address of the atomic, so that no notification of another one wakes it.
-    // From GCC 16 on, a call has a record with the old value and its size. The size is 0 for a struct.
+    // Atomic waits. A thread in `atomic::wait` sleeps at the atomic's address, so that notifying another atomic does
+    // not wake it. From GCC 16 on, the call passes a record with the old value and its size, which is 0 for a struct.
     R"c(
 int __needs_proxy(char *record) { enum { SIZE_OF_VALUE = 32 }; if (!record[SIZE_OF_VALUE]) __unsupported(); return 0; }
 void __await_change(char *atomic, char *record) {
@@ -118,8 +118,8 @@ void __await_change(char *atomic, char *record) {
 int __are_same_pointers(void **a, void **b) { return *a == *b; /* The headers would compare their bytes. */ }
 void __notify(int *atomic, int wakes_all) { __futex_wake(atomic, 0, wakes_all ? 2147483647 : 1); }
 )c"
-    // Older headers first ask for the pool that belongs to the address. Unless the atomic is an `int`, they then watch
-    // a count of notifications in that pool. One pool serves all here, and the thread remembers the address.
+    // Older headers first request the waiter pool for the address, and then watch its notification count unless the
+    // atomic is an `int`. The model has a single pool, and each thread remembers its address.
     R"c(
 char *__pool_for(char *atomic) {
   enum { CACHE_LINE = 64 };
@@ -182,12 +182,13 @@ static constexpr NamePattern WaitNames[] = {
 
 StringRef waitFunctionFor(StringRef symbol) {
   StringRef function = symbol.starts_with("_Z") ? functionByPattern(symbol, WaitNames) : "";
-  // Only the mangled name has the type of the result, which tells `wait_until` from its overload with a predicate.
+  // Exclude the overload of `wait_until` with a predicate. It differs in its result type, which only the mangled name
+  // shows.
   return function.starts_with("__wait_until") && !symbol.contains("St9cv_statusRSt11unique_lock") ? "" : function;
 }
 
 void shortenSpinning(llvm::Function &function) {
-  // The first comparison with a number in this function is that of the count of its tries with their limit.
+  // The function's first comparison with a constant is the limit on its spin count, so set that to 1.
   if (!function.getName().starts_with("_ZNSt8__detail13__atomic_spinI"))
     return;
   for (llvm::Instruction &instruction : instructions(function))

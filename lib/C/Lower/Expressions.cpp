@@ -28,7 +28,8 @@ std::vector<Value> Translator::values(llvm::ArrayRef<ExprId> ids) {
   return all;
 }
 
-/// An operand without effects needs no branch. Only its checks depend on whether it is evaluated.
+/// Translates a conditionally evaluated operand without side effects. It needs no branch, since only its checks depend
+/// on `isEvaluated`.
 Value Translator::valueIf(const ExprRef &isEvaluated, ExprId id) {
   llvm::SaveAndRestore within(writer.guard, andOf(writer.guard, isEvaluated));
   return isEvaluated->isConstantBool(false) ? Value() : value(id);
@@ -93,7 +94,7 @@ Value Translator::checked(const CellContent &held) {
   return lastRead = held.value;
 }
 
-/// A variable that is named is alive.
+/// Reads a variable. No lifetime check is needed, since a variable that is in scope is live.
 Value Translator::readVariable(const Expr &node) {
   if (auto argument = frame->arguments.find(node.variable); argument != frame->arguments.end())
     return argument->second;
@@ -101,12 +102,12 @@ Value Translator::readVariable(const Expr &node) {
   return checked(objects.get(objectFor(node.variable), number(0)));
 }
 
-/// The index or the pointer comes before the value.
+/// Translates an assignment. The target's index or pointer is evaluated before the value.
 Value Translator::assign(const Expr &node, bool isUsed) {
   std::vector<Value> operands = values(llvm::to_vector(llvm::reverse(node.operands)));
   Value now = isUsed ? writer.keep(operands.back()) : operands.back(), before;
   bool givesOld = isUsed && node.isPostfix;
-  // The new value of `x++` has just been computed from the old one. Another read could see another thread's store.
+  // The result of `x++` is the value that was just read. Reading `x` again could see another thread's store.
   if (givesOld)
     before = writer.keep(lastRead);
   if (operands.size() == 1) {
@@ -119,7 +120,8 @@ Value Translator::assign(const Expr &node, bool isUsed) {
   return givesOld ? before : now;
 }
 
-/// A compound assignment evaluates its way and its right side first. Only its read and its write are atomic.
+/// Translates an atomic compound assignment. The target's address and the right side are evaluated first, and only the
+/// read and the write are atomic.
 Value Translator::update(const Expr &node, bool isUsed) {
   auto withoutConversions = [&](ExprId id) -> const Expr & {
     while (program.expr(id).op == Op::Convert || (program.expr(id).op == Op::NotEqual && program.expr(id).isImplicit))
@@ -156,7 +158,7 @@ Value Translator::compare(const Expr &node, const Value &a, const Value &b) {
   return {asNumber(compute(op, a.expr, b.expr))};
 }
 
-/// An operator that evaluates all its operands first.
+/// Translates an operator whose operands have all been evaluated.
 Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
   const Expr &node = program.expr(id);
   if (node.op == Op::Call || node.op == Op::CallThrough || node.op == Op::Primitive) {
@@ -199,7 +201,8 @@ Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
   }
 }
 
-/// The numbers that objects have here are not their addresses.
+/// Converts a value. Encoded pointers are not real addresses, so only small values, which point to no object, may be
+/// converted to or from integers.
 Value Translator::convert(const Value &given, ScalarType from, ScalarType to) {
   if ((from.isPointer() && to.isPointer()) || (isIdentity(given) && to.width == 64))
     return given;

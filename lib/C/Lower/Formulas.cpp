@@ -14,7 +14,7 @@ ExprRef compute(ir::Op op, const ExprRef &a, const ExprRef &b) {
   return withoutFailure(ir::binary(op, a, b));
 }
 
-/// Constants move to the right and are added up there, so the address of an object drops out of an index.
+/// Moves constants to the right and folds them, so that an object's base address cancels out of an index.
 ExprRef sumOf(const ExprRef &a, const ExprRef &b) {
   if (a->constant && !b->constant)
     return sumOf(b, a);

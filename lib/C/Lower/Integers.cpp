@@ -62,7 +62,7 @@ ExprRef Integers::fits(const Bounded &value, ScalarType type) {
                value.high > high ? isAtMost(value.expr, number(high)) : ir::truth(true));
 }
 
-/// The lowest bits, as a number without a sign.
+/// Returns the lowest `width` bits of a value, as an unsigned number.
 ExprRef Integers::modulo(const Bounded &value, unsigned width) {
   if (width == 0)
     return number(0);
@@ -73,7 +73,7 @@ ExprRef Integers::modulo(const Bounded &value, unsigned width) {
   return choiceOf(isLess(rest, number(0)), sumOf(rest, size), rest);
 }
 
-/// It rounds down, whereas a division truncates.
+/// Shifts a value right by `times` bits. This rounds down, whereas a division truncates toward zero.
 ExprRef Integers::halve(const Bounded &value, unsigned times) {
   ExprRef even = value.low >= 0 ? value.expr : differenceOf(value.expr, modulo(value, times));
   return compute(ir::Op::Divide, even, number(powerOfTwo(times)));
@@ -81,7 +81,7 @@ ExprRef Integers::halve(const Bounded &value, unsigned times) {
 
 ExprRef Integers::wrap(Bounded value, ScalarType type) {
   ExprRef isInside = fits(value, type);
-  // Before a loop, arbitrary numbers often wrap around. Sizes seldom do.
+  // Outside loops, arbitrary numbers often wrap around, so model that even when optimistic. 64-bit sizes seldom do.
   bool isLikely = slots.loops.empty() && type.width < ScalarType::wide().width;
   if ((isLikely ? isInside : writer.expect(isInside))->isConstantBool(true))
     return value.expr;
@@ -117,7 +117,7 @@ ExprRef Integers::complement(const ExprRef &value, ScalarType type) const {
 }
 
 ExprRef Integers::addOrMultiply(Op op, ScalarType type, Bounded a, Bounded b) {
-  // To add a huge constant without a sign is to subtract a small one, which seldom wraps around.
+  // Treat adding a huge unsigned constant as subtracting a small one, which seldom wraps around.
   for (Bounded *operand : {&a, &b})
     if (!program.isMath && !type.isSigned && operand->expr->constant && operand->low > powerOfTwo(type.width - 1U)) {
       Integer negative = operand->low - powerOfTwo(type.width);
@@ -144,7 +144,7 @@ ExprRef Integers::divide(const Expr &node, const Bounded &a, const Bounded &b) {
   return choiceOf(hasDivisor, isQuotient ? choiceOf(isInside, exact, a.expr) : exact, byZero);
 }
 
-/// `value & bits`. Each run of ones is the difference of two remainders.
+/// Returns `value & bits`. Each run of ones in the mask becomes the difference of two remainders.
 ExprRef Integers::mask(const Bounded &value, const Integer &bits) {
   if (bits < 0)
     return differenceOf(value.expr, mask(value, -bits - 1));
@@ -166,7 +166,7 @@ ExprRef Integers::combineBits(const Expr &node, const Bounded &a, const Bounded 
   } else if (a.low >= 0 && a.high <= 1 && b.low >= 0 && b.high <= 1) {
     common = asNumber(andOf(asCondition(a.expr), asCondition(b.expr)));
   } else {
-    // The remainder changes nothing, but tells the solver how many digits there are.
+    // The remainder does not change the value, but tells the solver the number of bits.
     ExprRef size = number(powerOfTwo(node.type.width));
     common = compute(ir::Op::BitAnd, a.expr, compute(ir::Op::Remainder, b.expr, size));
   }

@@ -64,7 +64,7 @@ const ObjectType *Objects::structOf(const Object &object) const {
   return inner && inner->kind == ObjectType::Kind::Struct ? inner : nullptr;
 }
 
-/// The slots of one cell, or else of the row.
+/// Creates the slots for one cell of an object, or for the array of all its cells if `cell` is empty.
 Object::Contents Objects::contentsFor(const Object &object, std::optional<int64_t> cell) const {
   const Variable *variable = object.variable;
   Slot value{nameOf(object)};
@@ -155,7 +155,8 @@ void Objects::markSet(Object &object, const ExprRef &index, const ExprRef &isSet
   writer.flow.join(std::move(others));
 }
 
-/// All rounds of a loop use the same slots for an object. That is right only if no pointer to it outlasts its round.
+/// Adds targets to a slot's points-to set. All iterations of a loop share the slots of an object created in it, so the
+/// loop must be unrolled if a pointer to that object outlives its iteration.
 void Objects::noteTargets(const Object &holder, Slot &slot, const Targets &targets) {
   for (int64_t target : targets) {
     findings.note(slot.targets, target);

@@ -13,12 +13,12 @@ static ExprRef cellIn(int64_t object, const Value &pointer) {
   return differenceOf(pointer.expr, number(pointerTo(object)));
 }
 
-/// No pointer is followed further away from its object than this allows.
+/// Returns the condition that a pointer lies in the address range of an object. Pointers further away are not tracked.
 static ExprRef belongsTo(int64_t object, const Value &pointer) {
   return isBetween(cellIn(object, pointer), -2 * MostCells, 2 * MostCells);
 }
 
-/// Whether some cells in a row of objects have exactly this type, and lie in one member.
+/// Returns the condition that `count` cells from `cell` have exactly this type and lie within one member.
 ExprRef Pointers::isInMember(TypeId layout, const ExprRef &cell, ScalarType type, const ExprRef &count) const {
   const ObjectType &inner = program.types[program.innermost(layout)];
   if (inner.kind != ObjectType::Kind::Struct)
@@ -110,7 +110,7 @@ ExprRef Pointers::isRowOf(TypeId layout, const ExprRef &cell, TypeId element, co
   ExprRef isInAny = ir::truth(false);
   for (const ObjectType::Member &member : inner.members) {
     ExprRef own = differenceOf(position, number(member.cell));
-    // Only an array has a cell for its end.
+    // Only an array member has an extra cell for its one-past-the-end address.
     const ObjectType &type = program.types[member.type];
     int64_t room = type.cells - (isStep && type.kind != ObjectType::Kind::Array);
     ExprRef isInside = andOf(isAtMost(number(0), own), isAtMost(sumOf(own, count), number(room)));
@@ -120,8 +120,8 @@ ExprRef Pointers::isRowOf(TypeId layout, const ExprRef &cell, TypeId element, co
   return isInAny;
 }
 
-/// A pointer that has been cast to a type which its object does not have, or that steps out of a member, moves by
-/// bytes. Cells cannot express that.
+/// The check fails for a pointer that was cast to a type which its object lacks, or that steps out of a member. Such a
+/// pointer moves by bytes, which cells cannot express.
 void Pointers::checkRow(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep) {
   if (!program.mayHaveInvalidStructs() && !isStep)
     return;
@@ -152,7 +152,8 @@ ExprRef Pointers::isPastArrayEnd(TypeId layout, const ExprRef &cell) const {
   return isAny;
 }
 
-/// The cell for the end of an array in a struct may have the address of the next one.
+/// Checks that the order of two pointers is exact. The end cell of an array in a struct may have the same real address
+/// as the next cell.
 void Pointers::checkOrdered(const Value &low, const Value &high) {
   for (int64_t target : low.targets)
     if (const Object &object = objects.numbered(target); objects.structOf(object) && high.targets.contains(target))
@@ -185,7 +186,7 @@ void Pointers::checkComparable(const Value &a, const Value &b) {
 
 Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &node) {
   if (knownValueOf(index) == 0) {
-    // NULL has no members, not even a first one.
+    // Selecting a member of a null pointer is an error, even at offset 0.
     if (ExprRef isNull = belongsTo(0, pointer); node.isMember && checksBounds() && !isNull->isConstantBool(false)) {
       writer.beginAccess();
       writer.check(notOf(isNull));
@@ -257,7 +258,7 @@ Flow Pointers::fillWhole(const Value &pointer, int64_t byte, const ExprRef &coun
   Flow done;
   for (const Place &place : placesOf(pointer, std::nullopt, count, /*isWrite=*/true)) {
     Object &object = *place.object;
-    // Other threads may see some cells filled before the others.
+    // Do not fill a contested object in one step, since other threads may see it partly filled.
     bool isWatched = object.row
                          ? object.row->value.isContested
                          : llvm::any_of(object.cells, [](const auto &cell) { return cell.second.value.isContested; });

@@ -7,10 +7,10 @@
 
 namespace tenon::seq::lowering {
 
-/// An operation on more cells than this is not written out for each.
+/// The maximum number of cells for which a Fill or a Copy is unrolled.
 static constexpr int64_t MostCopiedCells = 128;
 
-/// Goes through the cells of a Fill or a Copy, upwards or downwards.
+/// Visits the cells of a Fill or a Copy, in ascending order if `goesUp` holds and otherwise in descending order.
 void Translator::forEachCell(const Expr &node, const ExprRef &count, const ExprRef &goesUp,
                              llvm::function_ref<void(const ExprRef &, ScalarType)> visitCell) {
   if (!writer.isReached())
@@ -44,7 +44,7 @@ void Translator::forEachCell(const Expr &node, const ExprRef &count, const ExprR
   writer.flow = std::move(finished);
 }
 
-/// The cells of the whole elements that fit into so many bytes.
+/// Returns the number of cells in the whole elements that fit into `bytes`.
 ExprRef Translator::cellsIn(const ExprRef &bytes, TypeId element) {
   const ObjectType &type = program.types[program.innermost(element)];
   return writer.abbreviate(
@@ -56,7 +56,7 @@ ExprRef Translator::bytesIn(const ExprRef &cells, TypeId element) const {
   return productOf(type.cells == 1 ? cells : compute(ir::Op::Divide, cells, number(type.cells)), number(type.bytes));
 }
 
-/// The cells of a Fill or a Copy, which has to be one of whole elements.
+/// Returns the number of cells of a Fill or a Copy, and checks that it covers whole elements.
 ExprRef Translator::countOf(const Expr &node, const ExprRef &bytes) {
   if (int64_t size = program.types[program.innermost(node.type.pointee)].bytes; size != 1)
     writer.check(isEqual(compute(ir::Op::Remainder, bytes, number(size)), number(0)));
@@ -64,7 +64,8 @@ ExprRef Translator::countOf(const Expr &node, const ExprRef &bytes) {
 }
 
 Value Translator::allocate(const Expr &node, const ExprRef &bytes, bool hasZeros) {
-  // Only a size that depends on an input may be taken to fail, since that input also has smaller values.
+  // Check for a block too large to model. Only an input-dependent size may simply fail, since that input also has
+  // smaller values.
   if (knownValueOf(bytes) || !program.takesInput())
     writer.check(notOf(isBetween(bytes, program.largestBlock(node.type.pointee) + 1, ImpossibleBlockSize - 1)));
   Object &object = objects.allocation(context, node.type.pointee);

@@ -29,8 +29,8 @@ ir::VariableRef Slots::variableOf(const Slot &slot) {
   return known = variable;
 }
 
-/// A thread is translated where it is started, which is in no loop. So what its ancestors have done so far is over when
-/// it begins.
+/// Records an access, and marks the slot as shared or contested. A thread is translated at its start, which is in no
+/// loop, so the accesses that its ancestors have made so far cannot be concurrent with it.
 void Slots::noteUse(Slot &slot, bool isWrite) {
   std::map<uint32_t, bool> &units = uses[&slot].units;
   for (auto [unit, hasWritten] : units) {
@@ -73,7 +73,7 @@ void Slots::write(Slot &slot, const ExprRef &value, const ExprRef &index) {
   ExprRef whole = ir::use(variableOf(slot));
   if (index || !slot.type.isArray())
     return writer.store(index ? ir::elementOf(whole, index) : whole, value);
-  // A constant array would take room for each of its elements.
+  // Fill from a temporary, since a constant array would store each of its elements.
   ExprRef element = writer.newTemporary(value->type);
   writer.store(element, value);
   writer.store(whole, ir::make(ir::Expr{ir::Op::Fill, slot.type, {element}}));

@@ -50,7 +50,7 @@ void Translator::executeBlock(StmtId id) {
     }
     execute(item);
   }
-  // Nothing happens after the end of the entry function.
+  // Skip releasing the entry function's locals, since nothing runs afterward.
   if (frame->caller || id != program.functions[program.entry].body)
     release(outer);
   living.resize(outer);
@@ -99,7 +99,7 @@ void Translator::executeLoop(StmtId id) {
   Exit broken{living.size()};
   bool isAtomic = writer.flow.atomicDepth != 0;
   if (isAtomic || findings.unrolled.contains(id)) {
-    // The last copy only finds the condition false.
+    // One extra copy is needed to evaluate the condition that ends the loop.
     for (uint32_t round = 1; round <= MostCopies + 1 && writer.isReached(); ++round) {
       llvm::SaveAndRestore within(context, findings.within(context, id, round));
       executeIteration(program.stmt(id), broken);

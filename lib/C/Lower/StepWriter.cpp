@@ -8,7 +8,7 @@
 
 namespace tenon::seq::lowering {
 
-/// Each unit has this state, without any step, behind its first one.
+/// The second state of each unit, which has no steps.
 static constexpr uint32_t HaltedState = 1;
 
 ExprRef Flow::constantIn(const Slot &slot) const {
@@ -145,7 +145,7 @@ Flow StepWriter::branch(const ExprRef &condition) {
   return other;
 }
 
-/// Within an atomic section, this lets other threads in. That only adds runs.
+/// A cut within an atomic section lets other threads interleave. That is sound, since it only adds runs.
 uint32_t StepWriter::cut(llvm::SMRange loop) {
   if (!isReached())
     return HaltedState;
@@ -164,7 +164,8 @@ void StepWriter::jumpTo(uint32_t state) {
     states()[way.from].transitions.push_back({ir::atomic({}, std::move(way.statements)), state});
 }
 
-/// The steps are kept, because they may fail, or write what others read. Nobody sees half of an atomic section.
+/// The unfinished steps are kept, because they may fail or write what other threads read. A step inside an atomic
+/// section is disabled, so that no thread sees half of the section.
 void StepWriter::halt(Flow ended) {
   std::swap(flow, ended);
   if (flow.atomicDepth != 0)

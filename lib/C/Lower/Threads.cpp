@@ -33,8 +33,8 @@ Slot &Translator::sleepSlot() {
   return entry->second;
 }
 
-/// Any wait may end without a signal, so a thread allows the same runs whether or not it sleeps. It only notes where it
-/// is, for those that ask.
+/// Translates a wait on a condition variable. Any wait may wake spuriously, so the thread need not block. It only
+/// records where it waits, for hasSleepers().
 void Translator::sleep(const Value &object, const Value &mutex) {
   std::optional<int64_t> place = knownValueOf(object.expr), lock = knownValueOf(mutex.expr);
   if (lock == 0)
@@ -42,7 +42,7 @@ void Translator::sleep(const Value &object, const Value &mutex) {
   findings.hasGrown |= place && lock && !findings.mutexes.contains(*place);
   if (!place || !lock || findings.mutexes.try_emplace(*place, *lock).first->second != *lock)
     return writer.decline("the wait with a varying condition variable or mutex");
-  // Only the search sees whether one ends its life before a thread that is woken has left it.
+  // Decline a non-global condition variable. Only the search can check that it outlives the waits of woken threads.
   if (int64_t id = objectOf(*place); id < 1 || id > std::ssize(program.variables))
     return writer.decline("the wait for a condition variable that is not global");
   writer.beginAccess();
@@ -57,7 +57,7 @@ ExprRef Translator::hasSleepers(const Value &object) {
   return any;
 }
 
-/// No condition variable may be overwritten while a thread is within a wait for it.
+/// Checks that a write does not overwrite a condition variable that a thread is waiting on.
 void Translator::checkNoWaiters(const Value &to, const ExprRef &count) {
   for (int64_t place : llvm::make_first_range(findings.mutexes))
     if (options.checkUndefined && to.targets.contains(objectOf(place))) {
@@ -75,7 +75,7 @@ Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) 
   }
   FunctionId function = program.pointedFunctions[static_cast<size_t>(position)];
   const Function &callee = program.functions[function];
-  // The machine judges the calls that do not fit exactly. Only start routines and `f()` may leave out their parameters.
+  // Leave calls with a mismatched signature to the machine. Only a callee without parameters may ignore its arguments.
   bool hasOtherParameters = !callee.parameters.empty() && callee.parameters.size() != operands.size() - 1;
   if (hasOtherParameters ||
       ((!node.isDiscarded || callee.result.value_or(node.type).isStruct) && callee.result != node.type))
@@ -141,7 +141,7 @@ static bool holdsLock(const Program &program, TypeId type) {
   return llvm::any_of(inner.members, [&](const ObjectType::Member &member) { return holdsLock(program, member.type); });
 }
 
-/// Whether a lock or the like may be copied or overwritten, or may die.
+/// Returns true if a lock or similar object may be copied, overwritten or destroyed.
 static bool mayLoseLock(const Program &program) {
   auto handlesLock = [&](const Expr &node) {
     return node.op == Op::Primitive && holdsLock(program, node.type.pointee);
@@ -152,7 +152,7 @@ static bool mayLoseLock(const Program &program) {
   return llvm::any_of(program.exprs, handlesLock) || llvm::any_of(program.variables, isLocalLock);
 }
 
-/// Only a second initialization is checked here, so the other faults of a lock's life must be impossible.
+/// Checks that a lock is not initialized twice. Declines the program if any other lifetime error of a lock is possible.
 void Translator::checkLockLifetime(const Expr &node) {
   if (mayLoseLock(program))
     return writer.decline("a lock that is copied or overwritten, or that is not global,");
@@ -179,14 +179,14 @@ Value Translator::threadPrimitive(const Expr &node) {
     writer.halt(test(node.operands[0]));
     break;
   case ThreadPrimitive::Self:
-    // The locks of the library keep an identity as an `int`, and a program gets it as a `pthread_t`.
+    // The library's locks store a thread ID as an `int`, whereas the program gets a 64-bit `pthread_t`.
     return program.functions[frame->function].result.value_or(node.type).width == 64 ? identityOf(thread.number)
                                                                                      : Value{number(thread.number)};
   case ThreadPrimitive::Number:
     return {value(node.operands[0]).expr};
   case ThreadPrimitive::Find: {
     Value identity = value(node.operands[0]);
-    // A plain number is the identity of no thread.
+    // A plain number is not a valid thread ID.
     return {isIdentity(identity) ? identity.expr : number(0)};
   }
   case ThreadPrimitive::NewNumber:

@@ -21,7 +21,7 @@ Translation translate(const Program &program, const TranslationOptions &options,
     nodes += translator.size();
     if (!std::exchange(findings.hasGrown, false))
       return result.obstacle ? declined(*result.obstacle) : result;
-    // The objects of such a loop are others from now on.
+    // Unrolling a loop changes the contexts of its objects, so discard all other facts.
     if (findings.unrolled.size() != unrolled)
       findings.unrolled = std::exchange(findings, {}).unrolled;
   }
@@ -57,7 +57,7 @@ bool Translator::visit() {
   return writer.isReached();
 }
 
-/// The parameters of the entry function count as global.
+/// Returns the object of a variable. The entry function's parameters count as globals.
 Object &Translator::objectFor(VarId variable) {
   if (program.variables[variable].isThreadLocal)
     return *(thread.locals[variable] = &objects.local(thread.context, variable));
@@ -77,7 +77,8 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, R
   own.returned.living = living.size();
   llvm::SaveAndRestore within(frame, &own);
   for (auto [parameter, argument] : llvm::zip(callee.parameters, arguments)) {
-    // A variable has a name that an invariant can show, but it would hide that a number is a truth value.
+    // Other parameters become variables, which an invariant can name. A variable would hide that a value is constant or
+    // Boolean.
     if (!isAssigned[parameter] && (argument.expr->constant || argument.expr->op == ir::Op::ToInt)) {
       own.arguments[parameter] = writer.keep(argument);
       continue;
@@ -97,7 +98,7 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, R
   return own.result != Result::Dropped ? objects.get(objectFor(callee.resultVariable), number(0)).value : Value();
 }
 
-/// A caller that takes a result which the function has not given may get any number.
+/// Returns an arbitrary value, for a caller that uses a result which the function did not return.
 Value Translator::openResult(ScalarType type) {
   ExprRef any = writer.receive({None, type});
   integers.assumeWithin(any, type);
@@ -107,7 +108,7 @@ Value Translator::openResult(ScalarType type) {
 void Translator::executeReturn(ExprId returned) {
   Value given = returned == None ? Value() : value(returned, frame->result != Result::Dropped);
   if (!frame->caller) {
-    // Other threads may still use the variables of `main`.
+    // Release the locals of `main`, to detect other threads that still use them.
     if (program.startsThreads)
       release(0);
     return writer.halt(writer.takeFlow());

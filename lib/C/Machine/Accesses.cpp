@@ -22,7 +22,7 @@ std::string Machine::nameOf(ObjectFacts facts, std::optional<int64_t> offset) co
   return "`" + program.cellName(variable, program.cellAtByte(facts.layout, *offset)) + "`";
 }
 
-/// Reports that `size` bytes at a pointer are not within a living object, or not within their member.
+/// Reports that `size` bytes at a pointer lie outside a live object, or outside the pointer's member.
 void Machine::miss(Value pointer, int64_t size, const char *what) {
   constexpr int64_t NullPage = 4096;
   if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
@@ -69,7 +69,7 @@ bool Machine::reach(Value pointer, int64_t size, bool isWrite) {
 
 Value Machine::move(const Instruction &now, int64_t bytes) {
   Value pointer = pointerAt(0);
-  // NULL has no members, not even a first one.
+  // An offset of 0 is harmless, except that selecting a member of NULL is an error.
   if ((bytes == 0 && (now.code != Code::Member || pointer != Value())) || pointer.kind == Kind::Open)
     return pointer;
   if (!pointer.isAddress()) {
@@ -97,7 +97,7 @@ Value Machine::offset(const Instruction &now) {
 
 Value Machine::member(const Instruction &now) {
   Value pointer = move(now, now.constant);
-  // An element that lies outside of its member array has no members either.
+  // If the element lies outside its member array, keep the old bounds so that accessing its members fails too.
   bool isOutside =
       now.isChecked && pointer.end && (pointer.offset() < pointer.begin || pointer.offset() >= pointer.end);
   if (!pointer.isAddress() || isOutside)
@@ -112,8 +112,8 @@ Value Machine::member(const Instruction &now) {
   return pointer;
 }
 
-/// Whether a member array of such elements can have given a pointer its bounds. The type of a block cannot tell, since
-/// it is only that of the first pointer to it.
+/// Returns true if the pointer's bounds may come from a member array of this element type. The heap block's type cannot
+/// decide that, since it is only that of the first pointer to the block.
 static bool mayBeInArrayOf(const Program &program, TypeId element, Value pointer, ObjectFacts facts) {
   int64_t bytes = pointer.end - pointer.begin;
   bool mayBeOpen = facts.variable == None && pointer.end == facts.bytes;
@@ -126,8 +126,8 @@ static bool mayBeInArrayOf(const Program &program, TypeId element, Value pointer
   return any_of(program.types, [&](const ObjectType &type) { return any_of(type.members, isSuchArray); });
 }
 
-/// A pointer into a member array can be turned into one to a struct around or beside it, and then loses its bounds.
-/// A cast with a size only frees a pointer that is limited to a single number of that size.
+/// Executes a Cast. A pointer into a member array loses its bounds when it is cast to an enclosing or neighboring
+/// struct. A Cast with a `size` removes only bounds that cover a single scalar of that size.
 Value Machine::cast(const Instruction &now) {
   Value pointer = operand(0);
   if (pointer.kind != Kind::Pointer)
@@ -188,7 +188,7 @@ bool Machine::lacksValue(Value value) const {
   return value.kind == Kind::Unset || value.kind == Kind::Partial;
 }
 
-/// What a register holds for bytes that all have values.
+/// Converts fully initialized bytes from memory to a register value of the instruction's type.
 Value Machine::typed(Value value, const Instruction &as) {
   ScalarType type = as.type;
   if (value.kind != Kind::Number && !as.isOutputOnly && !as.isCopied)
@@ -239,7 +239,7 @@ bool Machine::fillOrCopy(const Instruction &now) {
   Value to = pointerAt(0), from = now.code == Code::Copy ? pointerAt(1) : Value{number(1)};
   if (!reach(to, count, /*isWrite=*/true))
     return true;
-  // A mathematical integer is read whole, so its bytes would always have a sign.
+  // Cut off a fill of unsigned cells with a byte above 127, since a mathematical integer would read it as negative.
   if (now.code == Code::Fill && program.isMath && from.bits > INT8_MAX)
     if (ObjectFacts facts = factsOf(to, /*isAccess=*/false);
         facts.layout != None ? hasUnsigned(program, facts.layout)
@@ -247,7 +247,7 @@ bool Machine::fillOrCopy(const Instruction &now) {
       cut(Gap::Kind::Bytes);
   if (now.code == Code::Fill)
     return fill(to, from.bits, count);
-  // A struct may be assigned to itself, but not to a place that has only some of its bytes (C11 6.5.16.1).
+  // A struct may be assigned to itself, but not to a partly overlapping object (C11 6.5.16.1).
   if (int64_t gap = std::abs(to.offset() - from.offset());
       now.type.isStruct && from.kind == Kind::Pointer && to.object() == from.object() && gap > 0 && gap < count)
     undefined("overlapping copy", "the two sides of an assignment overlap in part");

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::seq::bytecode {
 
-/// Whether the same characters follow, so that a compiler may keep two literals in one place.
+/// Returns true if two pointers into literals are followed by the same characters, so that a compiler may merge them.
 bool Machine::areSameLiteral(Value a, Value b) {
   int64_t length = factsOf(a, /*isAccess=*/false).bytes - a.offset();
   if (a.offset() < 0 || b.offset() < 0 || length != factsOf(b, /*isAccess=*/false).bytes - b.offset())
@@ -19,7 +19,7 @@ bool Machine::areSameLiteral(Value a, Value b) {
   return true;
 }
 
-/// Another object may lie there.
+/// Returns true if an address is outside the bounds of its live object, where it may equal another object's address.
 static bool isAstray(Value address, ObjectFacts facts) {
   return facts.lives() && (address.offset() < 0 || address.offset() > facts.bytes);
 }
@@ -52,7 +52,7 @@ bool Machine::areSameAddress(Value a, Value b) {
   return a.bits == b.bits;
 }
 
-/// Compares two values of which one is no number, unless the platform decides that.
+/// Compares two values, of which at least one is not a number. Returns nothing if the result is platform-dependent.
 std::optional<bool> Machine::areEqual(Value a, Value b) {
   constexpr int64_t LeastAddress = 4096;
   if (a.isAddress() && b.isAddress())
@@ -63,20 +63,21 @@ std::optional<bool> Machine::areEqual(Value a, Value b) {
     return value.isAddress() || is_contained({Kind::Function, Kind::Thread, Kind::Handle}, value.kind);
   };
   auto isThread = [](Value value) { return value.kind == Kind::Thread || value.kind == Kind::Handle; };
-  // On Linux, the identity of a thread is an address too.
-  // One in the kernel may be small, and one that is gone may have been either.
+  // Addresses and, on Linux, pthread IDs differ from all small numbers. A kernel thread ID is only known to be
+  // positive, and the ID of a thread that is gone may have been of either kind.
   if (isKnown(a) && b.kind == Kind::Number &&
       b.bits < (a.isKernelThreadId() || a == Value{0, Kind::Thread} ? 1 : LeastAddress))
     return false;
   if (!isKnown(a) || !isKnown(b))
     return std::nullopt;
-  // A new thread may have got the identity of one that is gone.
+  // A new thread may have reused the ID of one that is gone.
   if (isThread(a) && isThread(b) && (a.kind != b.kind || a == Value{0, Kind::Thread} || b == Value{0, Kind::Thread}))
     return std::nullopt;
   return a == b;
 }
 
-/// The bits below the alignment of an object are those of the offset, and programs keep marks in them.
+/// Applies a bitwise operator to the address bits below the object's alignment, which equal those of the offset.
+/// Programs use them for pointer tagging.
 std::optional<Value> Machine::computeOnLowBits(Op op, Value address, int64_t bits) {
   ObjectFacts facts = factsOf(address, /*isAccess=*/false);
   int64_t alignment = facts.variable == None ? facts.alignment : code.storage[facts.variable].alignment,
@@ -93,7 +94,8 @@ std::optional<Value> Machine::computeOnLowBits(Op op, Value address, int64_t bit
   return std::nullopt;
 }
 
-/// Gives the results that are the same wherever objects lie, and those for which all ways are tried.
+/// Applies an operator to an address. Returns nothing unless the result is independent of the memory layout, or all
+/// possible results are explored.
 std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, Value b) {
   if (now.op == Op::Equal || now.op == Op::NotEqual) {
     std::optional<bool> isEqual = areEqual(a, b);
@@ -109,7 +111,7 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
     bool isKept = now.type.width == now.operandType.width || (now.type.width == 64 && a.kind == Kind::Thread);
     return isKept ? std::optional(a) : std::nullopt;
   }
-  // No object lies in the first page, but one may lie right behind it. So an address further below may wrap around.
+  // An object may start just after the first page, so an offset of -Page or less may wrap around.
   constexpr int64_t Page = 4096;
   bool isOrder = now.op >= Op::Less && now.op <= Op::GreaterEqual;
   if (a.isAddress() && b.isAddress() && (isOrder || now.op == Op::Subtract)) {
@@ -133,7 +135,7 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
   }
   if (b.isAddress() && is_contained({Op::Add, Op::BitAnd, Op::BitOr, Op::BitXor}, now.op))
     std::swap(a, b);
-  // C++ tells a pointer to a virtual member by its lowest bit, which the address of a function does not have.
+  // C++ marks a pointer to a virtual member function with its lowest bit, which is 0 in a function's address.
   if (a.kind == Kind::Function && now.op == Op::BitAnd && b == Value{1} && program.translated)
     return Value();
   if (!a.isAddress() || b.kind != Kind::Number)

@@ -36,7 +36,7 @@ Padding Machine::comparePadded(unsigned size) {
   return (a.known ^ b.known) & ~(a.unset | b.unset) ? Padding::DoesNotMatter : Padding::Decides;
 }
 
-/// The first operand lacks a value in some of its bits. The operator is a conversion, or a mask or a shift by a number.
+/// Applies a conversion, or a mask or shift by a number, to a first operand that is partly uninitialized.
 Value Machine::computeOnBits(const Instruction &now) {
   int64_t other = now.op == Op::Convert ? 0 : number(1);
   Bits given = bitsAt(0, now.operandType.bytes());

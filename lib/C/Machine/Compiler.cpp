@@ -60,7 +60,7 @@ public:
 private:
   using LabelId = uint32_t;
   struct Label {
-    size_t objects; ///< So many local objects live there.
+    size_t objects; ///< The number of local objects that are live at the label.
     Address address = None;
   };
 
@@ -96,12 +96,13 @@ private:
 
   bool isLocal(VarId id) const { return id != None && program.variables[id].function != None; }
   bool isInRegister(VarId id) const { return isLocal(id) && !program.variables[id].isObject(); }
-  /// The node that stands at a site.
+  /// Returns the node at a site, or the mutant that replaces it.
   const Expr &nodeAt(ExprId site) const {
     auto mutant = mutants.find(site);
     return program.expr(mutant == mutants.end() ? site : mutant->second);
   }
-  /// The type in which the machine computes. It knows mathematical integers only as wide ones that never overflow.
+  /// Returns the type in which the machine computes. Mathematical integers are represented as wide ones that never
+  /// overflow.
   ScalarType computed(ScalarType type) const {
     return program.isMath && type.width > 1 && !type.isPointer() ? ScalarType::wide() : type;
   }
@@ -120,7 +121,7 @@ private:
       emit({.code = Code::ExpectObject, .from = {pointer}, .size = alignment});
   }
 
-  /// The pointer to what a node reads or writes. `way` is its index or its pointer, if it has one.
+  /// Emits the address that a node reads or writes. `way` holds its index or pointer operand, if it has one.
   Register pointerOf(const Expr &node, ArrayRef<ExprId> way) {
     if (node.op == Op::Load || node.op == Op::Store) {
       Register pointer = value(way.front());
@@ -136,7 +137,7 @@ private:
                     .operandType = computed(nodeAt(way.front()).type)});
   }
 
-  /// How many elements without dimensions have so many cells.
+  /// Converts a count of cells to a count of elements of a non-array type.
   Register elementsOf(Register cells, const ObjectType &element) {
     if (element.cells == 1)
       return cells;
@@ -161,7 +162,7 @@ private:
                       .constant = byte,
                       .size = pointee.kind == ObjectType::Kind::Array ? pointee.bytes : 0});
     }
-    // The index of a row whose length is not constant has been multiplied by the cells of that row.
+    // For a variable-length row, the index has already been multiplied by the row's number of cells.
     const ObjectType &step = pointee.cells ? pointee : program.types[program.innermost(node.type.pointee)];
     Register index = value(node.operands[1]);
     return produce({.code = Code::Offset,
@@ -201,7 +202,8 @@ private:
     return converts ? withoutConversions(node.operands[0]) : id;
   }
 
-  /// C lets a program copy any object by its bytes, among which is the padding.
+  /// Returns the source of an assignment that only copies one byte, or null. That byte may be uninitialized, since C
+  /// allows copying any object bytewise, including its padding.
   const Expr *copiedByte(const Expr &assignment) const {
     const Expr &source = program.expr(withoutConversions(assignment.operands[0]));
     bool isCopy = program.hasPointerCasts && assignment.type.width == 8 && source.type.width == 8 &&
@@ -212,7 +214,8 @@ private:
     return isCopy ? &source : nullptr;
   }
 
-  /// The read and the write of a compound assignment share their way, and its right side comes between these.
+  /// Compiles an assignment. A compound one evaluates the target's address once, and the right side between that and
+  /// the read.
   Register assign(const Expr &node) {
     SaveAndRestore outer(evaluated);
     SaveAndRestore copying(copied, copiedByte(node));
@@ -279,7 +282,8 @@ private:
                      .constant = node.constant,
                      .type = computed(node.type),
                      .operandType = computed(from)};
-    // Threads sort their locks by address, although C orders only the pointers into one object.
+    // Check that ordered pointers share an object, as C requires. Programs with threads are exempt, since they sort
+    // locks by address.
     if (!from.isPointer() || node.op < Op::Less || node.op > Op::GreaterEqual || program.startsThreads)
       return apply(std::move(made), node.operands);
     made.from = {apply({.code = Code::Distance, .constant = 1}, node.operands), constant(0)};
@@ -396,7 +400,8 @@ private:
     return translate(nodeAt(site));
   }
 
-  /// This folds the tests by which the library leaves out what no search looks at, such as the digits of `printf`.
+  /// Returns an expression's value if it is constant in a search. This folds the tests by which the library skips
+  /// unobserved work, such as formatting the digits of `printf`.
   std::optional<int64_t> knownValue(ExprId id) const {
     const Expr &node = program.expr(id);
     if (purpose != Purpose::Search)
@@ -435,7 +440,8 @@ private:
     emit({.code = Code::Return, .from = {given}, .statement = id});
   }
 
-  /// The declarations of a block stand before all its labels and its jumps to these, or behind all its labels.
+  /// Compiles a block. Each of its declarations must come either before all its labels and the jumps to them, or after
+  /// all its labels.
   void block(const Stmt &source, bool returns = false) {
     size_t outer = living.size();
     SmallVector<LabelId> ahead;
@@ -480,7 +486,7 @@ private:
     bool isTested = source.expr != None && knownValue(source.expr).value_or(0) == 0;
     LabelId head = newLabel();
     SaveAndRestore outerEnd(loopEnd, newLabel()), outerNext(loopNext, newLabel());
-    // A loop is known by its head, which it must not share with a loop around it.
+    // Emit a jump so that this loop's head, which identifies it, differs from that of an enclosing loop.
     jump(head);
     place(head);
     if (isTested && !source.isDoWhile)
@@ -569,7 +575,7 @@ private:
     }
   }
 
-  /// The registers of a statement's expressions are free again behind it.
+  /// Compiles a statement. The registers of its expressions are reused afterward.
   void statement(StmtId id) {
     if (id == None)
       return;
@@ -587,9 +593,10 @@ private:
   Bytecode &out;
   Register registers = 0, nextRegister = 0;
   DenseMap<VarId, Register> variables;
-  SmallVector<std::pair<ExprId, Register>, 4> evaluated; ///< Parts of the assignments at work.
+  /// The operands that the enclosing assignments have already evaluated.
+  SmallVector<std::pair<ExprId, Register>, 4> evaluated;
   const Expr *copied = nullptr;
-  DenseSet<VarId> byteCopies; ///< A byte has been copied to these, which may pass it on.
+  DenseSet<VarId> byteCopies; ///< The variables that received a copied byte, which may be uninitialized.
   std::vector<Label> labels;
   DenseMap<StmtId, LabelId> named;
   std::vector<VarId> living; ///< The local objects that have been declared in the open blocks.
@@ -615,7 +622,7 @@ static Value initialValueOf(const Program &program, ScalarType type, int64_t bit
 static Bytecode::Storage storageOf(const Program &program, const Variable &variable) {
   Bytecode::Storage storage{byteOfCell(program, variable, variable.cells()),
                             variable.isAggregate ? program.types[variable.layout].alignment : variable.type.bytes()};
-  // The ABI of x86-64 aligns each array of at least 16 bytes to that.
+  // The x86-64 ABI aligns every array of at least 16 bytes to 16.
   if (variable.layout != None && program.types[variable.layout].kind == ObjectType::Kind::Array &&
       (storage.bytes >= 16 || variable.length == 0))
     storage.alignment = 16;

@@ -35,7 +35,8 @@ void FlatMemory::reset() {
   isOverBudget = false;
 }
 
-/// Counts memory that is about to be allocated. Asking the budget costs a system call, so that is done for portions.
+/// Accounts for memory that is about to be allocated. The budget is checked only once per megabyte, since that costs a
+/// system call.
 void FlatMemory::grow(size_t bytes) {
   constexpr size_t Portion = size_t(1) << 20;
   bytesSinceCheck += bytes;
@@ -62,7 +63,7 @@ void FlatMemory::destroy(ObjectId id) {
   objects[id].facts.bytes = -1;
 }
 
-/// A page has room to spare, so that eight bytes or tags can be read and written back at once.
+/// Allocates a page, with slack at its end so that eight bytes or tags can always be accessed at once.
 void FlatMemory::addPage(ObjectId id, size_t number) {
   Object &object = objects[id];
   if (id < globals && object.pages.empty())
@@ -95,7 +96,7 @@ FlatMemory::Span FlatMemory::spanAt(Value pointer) {
   return {bytes, bytes + object.pageSize(), object.pageSize() - static_cast<int64_t>(within)};
 }
 
-/// The value that begins at a byte. A number counts as one of a single byte.
+/// Returns the value that begins at a byte, with its size. Numbers are returned one byte at a time.
 FlatMemory::Stored FlatMemory::storedAt(Value start) {
   Span span = spanAt(start);
   if (*span.tags == OtherTag)
@@ -133,7 +134,7 @@ Value FlatMemory::read(Value pointer, unsigned size) {
   return readPieces(pointer, size);
 }
 
-/// No value may lie partly within the bytes.
+/// Stores a value. No existing value may straddle either end of these bytes.
 void FlatMemory::put(Value pointer, unsigned size, Value value) {
   uint64_t tags = PointerTags + PointerTag * NumberTags;
   if (value.kind == Value::Kind::Number && value.bits == lowBytes(value.bits, size))
@@ -158,7 +159,7 @@ void FlatMemory::put(Value pointer, unsigned size, Value value) {
   }
 }
 
-/// Takes the values apart that lie partly within so many bytes.
+/// Splits into single bytes any value that straddles either end of the `count` bytes at `pointer`.
 void FlatMemory::separate(Value pointer, int64_t count) {
   for (Value edge : {pointer, pointer.movedBy(count)}) {
     uint8_t tag = edge.offset() < objects[edge.object()].facts.bytes ? *spanAt(edge).tags : uint8_t(UnsetTag);

@@ -49,7 +49,7 @@ private:
     ObjectFacts facts;
     int byte = NoByte;
     bool hasInitialValues = false;
-    /// A page has its bytes, and then a tag for each.
+    /// Each page stores its bytes, followed by one Tag for each byte.
     llvm::SmallVector<std::unique_ptr<uint8_t[]>, 1> pages = {};
     int64_t pageSize() const { return std::min(facts.bytes, PageSize); }
   };

@@ -75,7 +75,8 @@ Machine::Frame Machine::newFrame(FunctionId function) {
   return {code.routines[function].entry, first};
 }
 
-/// The type of a pointer to a function says nothing of its parameters, so arguments are converted when it is called.
+/// Converts an argument of an indirect call. This happens at run time, since a function pointer's type omits its
+/// parameters.
 Value Machine::passThrough(size_t position, ScalarType from, ScalarType to) {
   if (program.isMath && to.width > 1)
     return operand(position);
@@ -91,7 +92,7 @@ Value Machine::passThrough(size_t position, ScalarType from, ScalarType to) {
   return {Program::normalize(to, number(position))};
 }
 
-/// Whether the result of a function can be taken for one of the type that a call through a pointer expects.
+/// Returns true if a function's result type is compatible with the one that an indirect call expects.
 static bool fitsCall(ScalarType result, ScalarType expected) {
   if (result.isStruct || expected.isStruct)
     return result == expected;
@@ -114,17 +115,18 @@ void Machine::call(const Instruction &now) {
     for (size_t i = 0; i < now.from.size(); ++i)
       registers[frame.base + i] = operand(i);
   } else {
-    // Converting one argument may narrow an input of which another is a copy, so all are converted before any is
-    // passed.
+    // Convert all arguments before passing any, since converting one may narrow an input that another is a copy of.
     ArrayRef<ScalarType> given = code.signatures[now.constant];
     ArrayRef<VarId> parameters = program.functions[callee].parameters;
     std::optional<ScalarType> result = program.functions[callee].result;
-    // The room for a struct is passed as an argument, so it matters even if nobody looks at the result.
+    // A struct result is passed as a hidden argument, so its type matters even if the result is unused.
     bool hasOtherResult = result && (!now.isDiscarded || result->isStruct) && !fitsCall(*result, now.type);
-    // The library calls start routines and handlers as loosely as programs declare them, and so does `f()`.
+    // Extra arguments are allowed for a callee without parameters, and when the library calls a start routine or
+    // handler.
     bool hasFewerParameters =
         !program.functions[now.function].isLibrary && !parameters.empty() && parameters.size() < given.size();
-    // Only Clang has converted the arguments as the caller's declaration says.
+    // Check the parameter types only for code from Clang, which converts arguments according to the caller's
+    // declaration.
     bool hasOtherParameters = program.translated && !program.functions[now.function].isLibrary &&
                               any_of(zip(given, parameters), [&](auto pair) {
                                 return !std::get<0>(pair).passesUnchangedAs(program.variables[std::get<1>(pair)].type);
@@ -171,7 +173,8 @@ Value Machine::handledType(int64_t position) {
   return {};
 }
 
-/// The library has made sure that there is a handler. It cannot clean up after a callback that throws.
+/// Unwinds the stack to the next handler, which the library has ensured exists. Unwinding through a library function is
+/// unsupported, since it cannot clean up after a callback that throws.
 void Machine::unwind() {
   auto handlerOf = [&](Frame frame) {
     const Instruction &next = code.instructions[frame.at + 1];
@@ -205,7 +208,7 @@ Value Machine::readVariable(const Instruction &now) {
     Value given = readUninitialized({}, now.type, variable.name.empty() ? "what is read" : "`" + variable.name + "`");
     own[now.from[0]] = given;
   }
-  // The variable may hold a byte that has been copied as it was.
+  // A one-byte variable may hold an unconverted byte of another value.
   return now.type.width == 8 ? typed(operand(0), now) : operand(0);
 }
 
@@ -222,7 +225,7 @@ uint64_t Machine::run(uint64_t most) {
   return count;
 }
 
-/// Runs at least one instruction, and goes on for as long as the last frame stays the same.
+/// Runs at least one instruction, and continues until the innermost frame changes.
 inline uint64_t Machine::runWithinCall(uint64_t most) {
   Frame &frame = frames.back();
   own = &registers[frame.base];

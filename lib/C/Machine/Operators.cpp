@@ -98,7 +98,8 @@ Value Machine::computeNumbers(const Instruction &now, int64_t a, int64_t b) {
   return {WordArithmetic::binary(now.op == Op::Negate ? Op::Subtract : now.op, now.type, a, b)};
 }
 
-/// Gives the result of an operator on a number that the platform decides. That will do unless the operator can fail.
+/// Applies an operator to a platform-dependent number. The result is platform-dependent too, and the run is cut off if
+/// the operator could fail.
 Value Machine::open(const Instruction &now, Gap::Kind why) {
   Value last = operand(now.from.size() - 1);
   bool isPlain = last.kind == Kind::Number, isTotal = true;
@@ -125,14 +126,14 @@ Value Machine::computeOnOthers(const Instruction &now) {
   bool mayBeLazy = isLazy || operand(0).kind != Kind::Number || operand(last).kind != Kind::Number;
   if (std::optional<Value> result = mayBeLazy ? computeLazily(now) : std::nullopt)
     return *result;
-  // A Handle is left to areEqual().
+  // Keep a Handle abstract, since areEqual() can compare it.
   auto plain = [&](size_t position) {
     return operand(position).kind == Kind::Handle ? operand(position) : decide(operand(position));
   };
   Value a = plain(0), b = plain(last);
   auto isReal = [](Value value) { return value.kind == Kind::Number || exceedsDouble(value); };
   if (hasLongDouble(now) && program.translated && isReal(a) && isReal(b)) {
-    // The library widens only what it has read from a text, and it has done that with the precision of `double`.
+    // The library widens only numbers that it parsed with `double` precision, so the exact `long double` is unknown.
     if (now.operandType.width <= 64 && program.functions[now.function].isLibrary)
       return {static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open};
     errno = 0;

@@ -79,7 +79,7 @@ void Machine::printReal(Value to) {
       write(to.movedBy(static_cast<int64_t>(i)), 1, {c});
 }
 
-/// The length and the value of the number with which a string begins.
+/// Parses the floating-point number at the start of a string, and returns its length and value.
 std::pair<int64_t, double> Machine::readReal(Value from, int64_t most, bool isFloat) {
   const Instruction character{.code = Code::Load, .size = 1, .type = ScalarType::character()};
   std::string word;

@@ -29,7 +29,7 @@ private:
   void endByBudget();
   void spend(int64_t bytes);
   Value create(ObjectFacts facts, int byte);
-  /// What new memory holds that takes no arbitrary values.
+  /// Returns the fill byte for new memory that is not given arbitrary values.
   int blank() const { return options.checkUnset || !options.input ? FlatMemory::NoByte : 0; }
   InputId inputOfDeclaration(const Instruction &now) const;
   Value fromNumber(const Number &given, ScalarType type);
@@ -63,7 +63,7 @@ private:
     noteGap(Gap::Kind::Address);
     return a < b;
   }
-  /// A test cannot pass by what the platform leaves open.
+  /// Records a Gap, and stops a test run, since a test must not pass because of platform-dependent behavior.
   void noteGap(Gap::Kind kind) override {
     lastGap = {kind, where()};
     if (options.input)
@@ -83,7 +83,7 @@ private:
   const Address originalStart;
   Substitution compiledMutants;
   const InputValues *inputs = nullptr;
-  std::vector<size_t> taken; ///< Of each input.
+  std::vector<size_t> taken; ///< The number of values read so far from each input.
   RunOptions options;
   ArrayRef<Number> unknowns;
   RunObserver *observer = nullptr;
@@ -134,7 +134,7 @@ Outcome Runner::SingleRun::runAll(const InputValues &values, const RunOptions &r
   outcome = {};
   frames.clear();
   frames.push_back({code.start, newFrame(program.entry).base});
-  // The entry function may have parameters that nothing gives a value.
+  // Zero the entry function's registers, since nothing may initialize its parameters.
   std::fill_n(registers.begin(), code.routines[program.entry].registers, Value());
   if (observer)
     observer->entered(None, program.entry);
@@ -143,12 +143,12 @@ Outcome Runner::SingleRun::runAll(const InputValues &values, const RunOptions &r
     uint64_t count = run(std::min(StepsBetweenLooks, options.maxSteps + 1 - steps));
     steps += count;
     spend(0);
-    // Registers, large numbers and observers take memory too.
+    // Check the memory budget here too, since registers, big numbers and observers also use memory.
     if (!isOver && !budget.allows(0))
       endByBudget();
   }
   if (outcome.lacksMemory)
-    memory.reset(); // The caller goes on within the same budget.
+    memory.reset(); // Free the memory, since the caller continues within the same budget.
   outcome.steps = steps;
   outcome.gap = lastGap;
   return outcome;
@@ -170,7 +170,7 @@ Number Runner::SingleRun::valueOfCell(VarId id, int64_t cell) {
 
 //===-- Ends ---------------------------------------------------------------===//
 
-/// The library has no text to show, so what happens in it is blamed on its call.
+/// Ends the run. A fault inside the library is attributed to the user's call, since the library has no source to show.
 void Runner::SingleRun::end(Outcome::Kind kind, const char *what, const Twine &detail) {
   if (std::exchange(isOver, true))
     return;
@@ -227,7 +227,7 @@ bool Runner::SingleRun::fill(Value to, int64_t byte, int64_t count) {
   spend(count == factsOf(to, false).bytes ? 0 : count);
   if (!isOver && count)
     memory.fill(to, static_cast<int>(byte), count);
-  spend(0); // The room for objects may have ended in the middle.
+  spend(0); // The fill may have hit the memory limit partway.
   return true;
 }
 
@@ -238,7 +238,7 @@ bool Runner::SingleRun::copy(Value to, Value from, int64_t count) {
   return true;
 }
 
-/// Where undefined behavior is ignored, a variable without an initializer takes the values of an input.
+/// Returns the input that initializes a variable without an initializer if undefined behavior is ignored, or else None.
 InputId Runner::SingleRun::inputOfDeclaration(const Instruction &now) const {
   return options.checkUnset || now.statement == None ? None : program.stmt(now.statement).input;
 }
@@ -292,7 +292,7 @@ Value Runner::SingleRun::input(InputId id, ScalarType type, uint64_t element) {
   return value;
 }
 
-/// A single thread can use locks, atomics and clocks.
+/// Executes a thread primitive in a single-threaded run, which can still use locks, atomics and clocks.
 Value Runner::SingleRun::performThread(const Instruction &now) {
   switch (static_cast<ThreadPrimitive>(now.constant)) {
   case ThreadPrimitive::Begin:
@@ -366,8 +366,9 @@ Value Runner::SingleRun::perform(const Instruction &now) {
   }
 }
 
-/// The limit on the stack tells a runaway recursion from a deep one. Without optimization, a call with an argument
-/// takes at least 32 bytes. Large arrays in a few calls are not held against a program.
+/// Checks the call against the bound and the stack limit, which distinguishes runaway recursion from deep recursion. An
+/// unoptimized call with an argument takes at least 32 bytes. Large arrays in only a few calls never count as an
+/// overflow.
 bool Runner::SingleRun::enter(FunctionId callee, const Frame &frame) {
   constexpr size_t FewCalls = 10'000, LeastFrame = 32;
   auto isOfCallee = [&](const Frame &open) { return code.instructions[open.at].function == callee; };
@@ -386,7 +387,7 @@ bool Runner::SingleRun::enter(FunctionId callee, const Frame &frame) {
 
 //===-- Observers ----------------------------------------------------------===//
 
-/// A store has the name of a cell only if it has that cell's place and type.
+/// Reports a store to the observer. It is named after a cell only if it has that cell's offset and type.
 void Runner::SingleRun::tellStore(Value pointer) {
   ObjectFacts facts = memory.factsOf(pointer.object());
   int64_t cell = facts.layout == None ? 0 : program.cellAtByte(facts.layout, pointer.offset());

@@ -28,26 +28,27 @@ static std::string joinedPath(StringRef folder, StringRef path) {
   return std::string(whole);
 }
 
-/// The compiler is the last of these, behind any launcher.
+/// Returns the leading words of a command: any launchers, followed by the compiler.
 static ArrayRef<std::string> programsOf(ArrayRef<std::string> words) {
   return words.take_until([](StringRef word) { return word.find_first_of("-@$`") == 0 || isCFile(word); });
 }
 
-/// Whether the compiler takes a file of C for C++ too.
+/// Returns true if the compiler treats even C files as C++, as `g++` does.
 static bool compilesCxx(ArrayRef<std::string> words) {
   ArrayRef<std::string> programs = programsOf(words);
   return (!programs.empty() && sys::path::filename(programs.back()).contains("++")) ||
          is_contained(words, "--driver-mode=g++");
 }
 
-/// Whether only a shell or a file that is not read could tell what flags a word stands for, or where the command ends.
+/// Returns true if a word hides flags or the end of the command, so that it would take a shell or an unread file to
+/// interpret.
 static bool hidesFlags(StringRef word) {
   bool setsEnvironment = !word.starts_with("-") && word.contains("PATH=");
   return isResponseFile(word) || word.starts_with("#") || is_contained({"&&", "||", ";"}, word) || setsEnvironment ||
          (word.find_first_of("$`") != StringRef::npos && !word.starts_with("-Wl,"));
 }
 
-/// Whether a program is GCC or Clang for this machine, as `x86_64-linux-gnu-g++-12` may be.
+/// Returns true if a program is GCC or Clang for the host, such as `x86_64-linux-gnu-g++-12`.
 static bool isUsualCompiler(StringRef path) {
   StringRef name = sys::path::filename(path).rtrim("0123456789.-");
   auto [target, driver] = name.contains('-') ? name.rsplit('-') : std::pair(StringRef(), name);
@@ -55,7 +56,7 @@ static bool isUsualCompiler(StringRef path) {
          (target.empty() || matchesHost(target));
 }
 
-/// The compiler or target of a command, unless it is known to have the types and macros of this machine.
+/// Returns the compiler or target of a command, unless it is known to have the host's types and macros.
 static std::optional<std::string> foreignToolOf(ArrayRef<std::string> words) {
   if (ArrayRef<std::string> programs = programsOf(words); !programs.empty() && !isUsualCompiler(programs.back()))
     return sys::path::filename(programs.back()).str();
@@ -68,7 +69,7 @@ static std::optional<std::string> foreignToolOf(ArrayRef<std::string> words) {
   return std::nullopt;
 }
 
-/// `home` is the folder of the database.
+/// Parses one entry of the database. `home` is the database's folder.
 static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home) {
   std::string folder, file;
   std::optional<std::string> command;
@@ -99,14 +100,15 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   return unit;
 }
 
-/// Unlike readInput(), this does not count the file among those that the result depends on. It is empty on an error.
+/// Returns a file's text, or an empty string on an error. Unlike readInput(), this does not record the file as a
+/// dependency of the result.
 static std::string skimmedText(StringRef path) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> saved = MemoryBuffer::getFile(path);
   ErrorOr<DecodedText> decoded = saved ? decodedText((*saved)->getBuffer()) : saved.getError();
   return decoded ? std::move(decoded->text) : "";
 }
 
-/// The paths of the files of C or C++ that a file includes, as a unity build does. Conditions are not evaluated.
+/// Returns the C or C++ sources that a file includes, as in a unity build. Conditional directives are not evaluated.
 static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::string> flags) {
   SmallVector<StringRef> folders{sys::path::parent_path(path)};
   for (StringRef flag : flags)
@@ -142,7 +144,8 @@ void CompilationDatabase::findParts() {
         const TranslationUnit &owner = *owners.try_emplace(real, &unit).first->second;
         if (owner.flags != unit.flags)
           doubts[real].emplace_back(SeveralCommands);
-        // A test may include a source that has its own command. Others get that source from there.
+        // Skip an included source that has its own command, as when a test includes it. Other programs use that
+        // command.
         if (realPathOf(owner.path) != real && !is_contained(own, real))
           own.push_back(real);
       }
@@ -279,7 +282,7 @@ std::vector<TranslationUnit> CompilationDatabase::companionsOf(ArrayRef<std::str
     stems.insert(sys::path::stem(header));
   std::vector<TranslationUnit> found =
       unitsWithSource([&](StringRef source) { return stems.contains(sys::path::stem(source)); });
-  // A library of one header has its definitions there, and some source turns them on.
+  // A single-header library keeps its definitions in the header, so add the sources that may enable them.
   if (!name.empty())
     for (StringRef header : headers)
       if (known.insert(header).second && seemsToDefine(header, name))

@@ -24,7 +24,7 @@ struct FlagWithValue {
 
 } // namespace
 
-/// The value follows the name at once, or is the next word. A name stands before those with which it begins.
+/// The flags that take a value, either attached or as the next word. A name must precede any of its prefixes.
 static constexpr FlagWithValue FlagsWithValues[] = {
     {"-D", FlagWithValue::Use::Text},
     {"-U", FlagWithValue::Use::Text},
@@ -53,7 +53,7 @@ static constexpr FlagWithValue FlagsWithValues[] = {
     {"-aux-info"},
 };
 
-/// Each of these may also be turned off by `-fno-`.
+/// The `-f` features that change the meaning of a source. Each also has a `-fno-` form.
 static constexpr StringLiteral MeaningfulFeatures =
     "PIC PIE aligned-new builtin char8_t common elide-constructors exceptions exec-charset freestanding gnu89-inline "
     "hosted macro-prefix-map ms-extensions openmp pack-struct pic pie rtti short-enums short-wchar signed-char "
@@ -61,8 +61,8 @@ static constexpr StringLiteral MeaningfulFeatures =
     "strict-flex-arrays strict-overflow threadsafe-statics trivial-auto-var-init "
     "unsigned-char wrapv";
 
-/// The flags of `-f` and `-m` whose names begin so only concern messages, optimization, hardening, instrumentation or
-/// the layout of code. A run without undefined behavior is the same with and without them.
+/// Prefixes of the `-f` and `-m` flags that affect only diagnostics, optimization, hardening, instrumentation or code
+/// layout. They do not change a run without undefined behavior.
 static constexpr StringLiteral HarmlessFeatures =
     "64 accumulate addrsig align- ansi-escape asm asynchronous-unwind bracket-depth branch- caret cmodel color "
     "compare-debug concepts constexpr- coroutines coverage data-sections debug- delete-null-pointer deps- devirtualize "
@@ -74,7 +74,7 @@ static constexpr StringLiteral HarmlessFeatures =
     "trapping-math tree- tune= unit-at-a-time unroll- unwind-tables use-ld use-linker var-tracking vectorize verbose "
     "visibility zero-call-used";
 
-/// The rule of Tenon's verdicts covers these sanitizers.
+/// The sanitizers whose findings Tenon's own checks already cover.
 static constexpr StringLiteral CoveredSanitizers =
     "address alignment bool bounds enum float-cast-overflow fuzzer fuzzer-no-link integer-divide-by-zero leak memory "
     "null shift signed-integer-overflow thread undefined vla-bound vptr";
@@ -91,7 +91,7 @@ static bool isMeaningful(StringRef word) {
                    word) ||
       word.starts_with("-std=") || word.starts_with("-stdlib="))
     return true;
-  // These decide which macros say what instructions there are.
+  // These `-m` flags control the predefined macros for instruction sets.
   return (word.consume_front("-mno-") || word.consume_front("-m")) &&
          any_of(std::array{"arch=", "cx16", "sse", "ssse", "avx", "bmi", "fma", "f16c", "aes", "pclmul", "popcnt",
                            "lzcnt"},
@@ -118,12 +118,12 @@ SmallVector<StringRef> macrosOfFlag(StringRef flag) {
   return {};
 }
 
-/// Whether some words for the linker make a name stand for another function.
+/// Returns true if these linker arguments redirect a symbol to another function.
 static bool redirectsSymbol(StringRef words) {
   return words.contains("-wrap") || words.contains("-defsym");
 }
 
-/// Whether a word that is not passed on is a flag that may change the program.
+/// Returns true if a word that Clang does not get is a flag that may change the program.
 static bool mayMatter(StringRef word) {
   if (word.starts_with("-O"))
     return word != "-O0";
@@ -135,7 +135,7 @@ static bool mayMatter(StringRef word) {
     word.consume_front("no-");
     return none_of(split(HarmlessFeatures, ' '), [&](StringRef start) { return word.starts_with(start); });
   }
-  // GCC takes a long name that it does not know for a flag of `-f`.
+  // GCC treats an unknown `--name` as `-fname`, so assume that any unlisted long flag matters.
   if (word.consume_front("--"))
     return none_of(std::array{"coverage", "debug", "driver-mode", "gcc-", "no-warnings", "output", "param", "pedantic",
                               "pipe", "save-temps", "serialize-diagnostics", "target", "verbose"},
@@ -153,9 +153,9 @@ size_t lengthOfCompilerFlag(ArrayRef<StringRef> words) {
          is_contained({"-c", "-w", "-pipe", "-pedantic", "-pedantic-errors", "-static", "-rdynamic", "-no-pie"}, word);
 }
 
-/// Replaces the long names of flags, and takes those apart that are only passed on to a part of the compiler.
+/// Normalizes flags: replaces long names with short ones, and unwraps flags that are forwarded, as with `-Wp,`.
 static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
-  // GCC also takes the beginning of such a name, so a name stands before those that begin with it.
+  // GCC also accepts prefixes of these names, so each must precede any longer name that starts with it.
   constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {
       {"--define-macro", "-D"},      {"--undefine-macro", "-U"},  {"--include", "-include"},
       {"--include-directory", "-I"}, {"--imacros", "-imacros"},   {"--language", "-x"},
@@ -170,14 +170,14 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
       passedOn.push_back(word);
     else if (word.consume_front("-Wp,"))
       word.split(passedOn, ',');
-    else if (word == "-ftrapv") // Tenon reports an overflow anyway, unless an earlier flag has defined it.
+    else if (word == "-ftrapv") // Tenon reports overflow anyway, so only cancel an earlier `-fwrapv`.
       usual.push_back("-fno-wrapv");
     else if (known != std::end(LongNames) && !value.empty())
       usual.append({known->second, value});
     else if (word != "-Xpreprocessor" && word != "-Xclang")
       usual.push_back(known == std::end(LongNames) ? word : StringRef(known->second));
   }
-  // Compilers give these to the preprocessor behind their own `-D` and `-U`.
+  // Forwarded flags go last, since compilers apply them after their own `-D` and `-U`.
   if (!passedOn.empty())
     usual.append(inUsualSpelling(passedOn));
   return usual;
@@ -192,7 +192,7 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
     length =
         words.front() == "-o" ? std::min<size_t>(words.size(), 2) : std::max<size_t>(lengthOfCompilerFlag(words), 1);
     const FlagWithValue *flag = flagWithValue(words.front());
-    // Reports need the true paths in the debug information, so only the names in `__FILE__` are mapped.
+    // Map only `__FILE__`, since reports need the real paths in the debug information.
     if (StringRef mapping = words.front(); mapping.consume_front("-ffile-prefix-map="))
       kept.push_back("-fmacro-prefix-map=" + mapping.str());
     else if (!flag && (isMeaningful(words.front()) || mayMatter(words.front())))
@@ -203,10 +203,10 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
     if (value.empty() || flag->use == Use::Dropped ||
         (flag->name == "-x" && !is_contained({"c", "c++", "none"}, value)))
       continue;
-    // With a dot in front, no path makes another flag of this one.
+    // Prefix a relative path with a folder or a dot, so that it cannot combine with the flag's name into another flag.
     SmallString<128> path(sys::path::is_absolute(value) ? "" : folder.empty() ? "." : folder);
     sys::path::append(path, value);
-    // A header that is not there is looked for in the folders of headers.
+    // If a forced header does not exist at that path, quote it so that it is looked up on the include path.
     bool isPath = flag->use == Use::Path || (flag->use == Use::Header && sys::fs::exists(path));
     StringRef quote = flag->use == Use::Header && !isPath ? "\"" : "";
     kept.push_back((flag->name + quote + (isPath ? path.str() : value) + quote).str());
@@ -220,7 +220,7 @@ bool isResponseFile(StringRef word) {
 }
 
 bool needsClang(StringRef flag) {
-  // The first standard has other scopes, and no comments that begin with two slashes.
+  // C89 has different scope rules, and no line comments.
   if (StringRef standard = standardNamedBy(flag); !standard.empty())
     return is_contained({"c89", "c90", "gnu89", "gnu90", "iso9899:1990", "iso9899:199409"}, standard);
   return isPassedOn(flag) && flag != "-pthread" && flag != "-fno-wrapv" && flag.lower() != "-fpic" &&

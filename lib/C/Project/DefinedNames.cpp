@@ -11,8 +11,8 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// Adds the names of a declaration outside of functions that stand before its parameters, its length or its value. The
-/// name of a class before `::` counts too, for its table of virtual functions.
+/// Adds the names that a file-scope declaration defines: those before a parameter list, an array length or an
+/// initializer. A class name before `::` counts too, since the file may hold the class's vtable.
 static void addDeclarators(ArrayRef<StringRef> declaration, SetVector<StringRef> &names) {
   bool hasBody = declaration.back() == "{", isDefaulted = is_contained(declaration, "default");
   if (declaration.front() == "typedef" ||
@@ -22,7 +22,7 @@ static void addDeclarators(ArrayRef<StringRef> declaration, SetVector<StringRef>
   for (auto [i, token] : enumerate(declaration.drop_back())) {
     StringRef next = declaration[i + 1];
     depth += (token == "(") - (token == ")");
-    // A pointer to a function has its name in parentheses. A prototype has no `::`, but a static member has.
+    // A function pointer's name is in parentheses. A name before `(` needs a body, or a `::` as for a static member.
     bool isDeclarator = depth == 0 ? is_contained({"=", ";", ",", "[", "{", ":", "<"}, next) ||
                                          (next == "(" && (hasBody || isDefaulted || (i && declaration[i - 1] == ":")))
                                    : next == ")" && i > 1 && declaration[i - 1] == "*" && declaration[i - 2] == "(";
@@ -37,7 +37,7 @@ std::vector<StringRef> namesDefinedIn(StringRef text) {
   size_t depth = 0;
   StringRef before;
   for (StringRef token : roughTokensOf(text)) {
-    // The branches of an `#if` can leave braces unbalanced, but a function ends at the start of a line.
+    // Treat a `}` in the first column as the end of a function, since `#if` branches can leave braces unbalanced.
     if (token == "}" && token.data() != text.data() && token.data()[-1] == '\n')
       depth = 0;
     else if (depth > 0)

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// The path is relative to the working folder if it lies below that.
+/// Returns a path in quotes, relative to the working directory if it lies below that.
 static std::string quotedPath(StringRef path) {
   path.consume_front(realPathOf(".") + "/");
   return ("'" + path + "'").str();
@@ -29,8 +29,8 @@ std::vector<TranslationUnit> FileChoice::completed(std::vector<TranslationUnit> 
   return units;
 }
 
-/// A library finds the headers beside its sources without a flag, but its test does not. These private headers come
-/// behind those of `-I`, and only for names in quotes.
+/// Adds the project's source folders to a unit's include path. A library finds the headers beside its sources without a
+/// flag, but its test does not. They are searched after the `-I` folders, and only for quoted names.
 static void addSourceFolders(TranslationUnit &unit, const CompilationDatabase &database) {
   std::vector<std::string> folders;
   for (StringRef flag : unit.flags)

@@ -15,12 +15,13 @@ namespace tenon::seq {
 
 using Origin = MacroName::Origin;
 
-/// C leaves these names to the compiler and its headers.
+/// Returns true if C reserves the name for the compiler and its headers.
 static bool isReserved(StringRef name) {
   return name.size() > 1 && name[0] == '_' && (name[1] == '_' || isUpper(name[1]));
 }
 
-/// A reserved name that the program defines, such as `_GNU_SOURCE`, is a message to the headers, which they may change.
+/// Returns the macro that a `#define` defines, or null if it is reserved. A reserved one such as `_GNU_SOURCE`
+/// configures the system headers, which may redefine it.
 static const MacroName *ownMacroOf(const FollowedDirective &directive) {
   bool isOwn = !directive.outcome && !directive.names.empty() && !isReserved(directive.names.front().name);
   return isOwn ? &directive.names.front() : nullptr;
@@ -34,7 +35,8 @@ bool dependsOnCompiler(const FollowedDirectives &directives) {
 
 namespace {
 
-/// A text of directives, of which the preprocessor leaves a numbered mark for each name that is to blame.
+/// A text of directives for Clang's preprocessor, whose output has a numbered marker for each name that Clang defines
+/// differently.
 class BranchProbe {
 public:
   explicit BranchProbe(const FollowedDirectives &directives);
@@ -77,18 +79,19 @@ std::string BranchProbe::markOf(const MacroName &tested) {
   return (Mark + Twine(marked.size() - 1) + "\"\n").str();
 }
 
-/// The program's own definitions are put aside meanwhile, so that it shows whether the header has one too.
+/// Adds the inclusion of a standard header. The program's own macros are undefined around it, to detect whether the
+/// header defines them too.
 void BranchProbe::addInclusion(const FollowedDirective &inclusion) {
   for (StringRef name : make_first_range(own))
     text += formatv("#pragma push_macro(\"{0}\")\n#undef {0}\n", name);
-  // The built-in reader also knows headers of other systems.
+  // Guard the inclusion, since the built-in reader also knows headers that this system lacks.
   text += formatv("#if __has_include({0})\n#include {0}\n#endif\n", StringRef(inclusion.text).split(' ').second);
   for (auto [name, macro] : own)
     text += formatv("#ifdef {0}\n{1}#endif\n#pragma pop_macro(\"{0}\")\n", name, markOf(*macro));
 }
 
-/// The first mark counts, so the names come in the order in which they are likely to be the cause. A missing name that
-/// the compiler has counts whatever the outcome, since its value may differ from one compiler to the next.
+/// Adds a condition. Only the first marker is reported, so the likeliest causes come first. A name that only the
+/// compiler defines is marked whatever the outcome, since its value may vary between compilers.
 void BranchProbe::addCondition(const FollowedDirective &condition) {
   for (const MacroName &tested : condition.names)
     text +=
@@ -113,7 +116,7 @@ Expected<const MacroName *> findOtherBranch(const TranslationUnit &unit, const F
   Expected<PreprocessedText> result = preprocessWithClang(unit, probe.text, budget);
   if (!result)
     return result.takeError();
-  // Behind the first mark, Clang follows directives that it would never reach, so errors mean nothing there.
+  // Ignore errors if there is a marker, since after it Clang processes directives that it would never really reach.
   const MacroName *blamed = probe.firstBlamedIn(result->text);
   if (!blamed && !result->errors.empty())
     return problem(result->errors);

@@ -25,7 +25,7 @@ ProgramReader::ProgramReader(ReaderOptions given)
   frontend.homeFolder = options.homeFolder;
 }
 
-/// What rules the built-in reader out before it has tried, if anything does.
+/// Returns what rules out the built-in reader from the start, such as C++, if anything does.
 std::optional<std::string> ProgramReader::reasonForClang(ArrayRef<std::string> files) const {
   if (any_of(files, isCxxFile))
     return "C++";
@@ -36,7 +36,8 @@ std::optional<std::string> ProgramReader::reasonForClang(ArrayRef<std::string> f
   return options.reader == Reader::Clang ? std::optional("--reader=clang") : std::nullopt;
 }
 
-/// The standard is that of the unit's compiler. If that cannot be asked, the compiler of the system is a guess.
+/// Adds the default language standard of the unit's compiler. If that cannot be queried, guesses it from the system's
+/// compiler.
 void ProgramReader::addDefaultStandard(TranslationUnit &unit) {
   auto ask = [&](const std::string &compiler) {
     auto [entry, isNew] = defaultStandards.try_emplace({compiler, unit.isCxx()});
@@ -50,8 +51,8 @@ void ProgramReader::addDefaultStandard(TranslationUnit &unit) {
   unit.origin = isKnown ? TranslationUnit::Standard::Default : TranslationUnit::Standard::Guessed;
 }
 
-/// The user's folders come first and the other flags last, so that they win. Those of one language are left out for the
-/// other.
+/// Adds the user's flags to a unit. Include folders go first and other flags last, so that they take precedence. A
+/// standard for the other language (C or C++) is dropped.
 TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) {
   std::vector<std::string> folders;
   for (const std::string &folder : options.folders)
@@ -63,7 +64,8 @@ TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) {
   if (options.homeFolder)
     append_range(folders, meaningfulFlags({"-iquote", *options.homeFolder}, ""));
   unit.flags.insert(unit.flags.begin(), folders.begin(), folders.end());
-  // A database says so if files share tentative definitions. Otherwise all of them would be searched for each global.
+  // Assume `-fno-common` unless the database overrides it. Otherwise every file would be searched for each tentative
+  // definition.
   if (!options.database.empty())
     unit.flags.insert(unit.flags.begin(), "-fno-common");
   // The project's own assertions are checked too, even if its database is that of a release build.
@@ -125,12 +127,12 @@ Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std
     for (const std::string &doubt : project->doubts)
       byClang->diagnostics.remark(Warning::UncertainFile, program->functions[program->entry].range, doubt);
   }
-  // A program has the same goals with either reader.
+  // Keep the goals the same with either reader.
   program->hasThreads |= any_of(frontend.files(), std::mem_fn(&ast::CFile::hasThreads));
   return program;
 }
 
-/// Clang can be given other texts for files, but only for those that exist.
+/// Returns the Clang that can read these files. Clang can substitute a file's text only if the file exists on disk.
 static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
   for (const std::string &file : files)
     if (!sys::fs::exists(file))
@@ -138,7 +140,8 @@ static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
   return findClang();
 }
 
-/// The first macro that Clang defines in another way than the built-in reader where that can change the code, or null.
+/// Returns the first macro that Clang defines differently from the built-in reader where that can change the code, or
+/// null.
 Expected<const MacroName *> ProgramReader::findDecisiveMacro(ArrayRef<std::string> files, const Budget &budget) {
   for (auto [file, directives] : zip(files, frontend.followedDirectives())) {
     if (!dependsOnCompiler(directives))
@@ -149,8 +152,8 @@ Expected<const MacroName *> ProgramReader::findDecisiveMacro(ArrayRef<std::strin
   return nullptr;
 }
 
-/// Under a strict standard the headers do not declare `strdup`, so that a compiler cuts its result to an `int`. The
-/// built-in library has no other function that C lacks and that returns a pointer.
+/// Finds a call of `strdup` under a strict standard. The headers then do not declare it, so a compiler truncates its
+/// result to `int`. It is the only nonstandard function of the built-in library that returns a pointer.
 static std::optional<MacroName> findHiddenDeclaration(const Program &program, const TranslationUnit &unit) {
   if (unit.standard().empty() || unit.standard().starts_with("gnu"))
     return std::nullopt;
@@ -161,18 +164,18 @@ static std::optional<MacroName> findHiddenDeclaration(const Program &program, co
   return std::nullopt;
 }
 
-/// Says where a compiler would read other branches of the program than the built-in reader has.
+/// Returns a doubt if a compiler would take other `#if` branches than the built-in reader did.
 std::optional<Doubt> ProgramReader::findReaderMismatch(ArrayRef<std::string> files, const Budget &budget) {
   const MacroName *macro = nullptr;
   bool hasFailed = errorToBool(findDecisiveMacro(files, budget).moveInto(macro));
   bool hasClang = hasFailed && !errorToBool(clangFor(files).takeError());
-  // Who has no Clang is not to get a doubt for each `#ifdef DEBUG`.
+  // Without Clang, suspect only reserved names, so that not every `#ifdef DEBUG` causes a doubt.
   if (hasFailed)
     macro = guessOtherBranch(frontend.followedDirectives(), /*onlyReserved=*/!hasClang);
   std::optional<MacroName> strictness = findHiddenDeclaration(frontend.program(), {files.front(), options.flags});
   if (!macro && strictness)
     macro = &*strictness;
-  // Clang's objection may be to a flag that changes the macros of the standard.
+  // Clang may have failed on a flag that changes the standard macros, so suspect those too.
   if (!macro && hasClang)
     macro = firstStandardMacro(frontend.followedDirectives());
   if (!macro || frontend.program().allows(Warning::CompilerMacro, macro->place))
@@ -183,8 +186,8 @@ std::optional<Doubt> ProgramReader::findReaderMismatch(ArrayRef<std::string> fil
                    (macro->origin == MacroName::Origin::Missing ? "" : " in another way or not at all")};
 }
 
-/// Has Clang read what the built-in reader has accepted, whose warnings about the text stay. The result is null if
-/// Clang is missing or objects.
+/// Has Clang read a program that the built-in reader accepted, and keeps that reader's warnings. Returns null if Clang
+/// is missing or rejects the program.
 Program *ProgramReader::handOver(ArrayRef<std::string> files, const Budget &budget) {
   std::optional<ClangInstallation> clang = expectedToStdOptional(clangFor(files));
   Program *program = clang ? readByClang(*clang, files, "", budget) : nullptr;
@@ -202,8 +205,8 @@ static bool needsProofs(const Program &program) {
   return program.hasInput() || any_of(program.inputs, [](const Input &one) { return one.most.has_value(); });
 }
 
-/// The built-in reader has accepted the program. Its reading stays the first if it is needed, or if Clang does not
-/// accept a text that lacks its headers or `main`.
+/// Chooses the primary reading of a program that the built-in reader accepted. That reader's version stays primary if
+/// it is needed, or if Clang rejects the text, as when headers or `main` are missing.
 const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const Budget &budget) {
   Program &own = frontend.program();
   bool mayHandOver = options.reader == Reader::Auto && !options.needsTrees && !options.isMath &&
@@ -225,14 +228,14 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
     choice += ", since " + doubt->reason;
     return other;
   }
-  // The built-in reader's verdict would be about a branch that no compiler takes.
+  // Fail with Clang's errors, since the built-in reader's verdict would be about a branch that no compiler takes.
   if (byClang && doubt && doubt->kind == Warning::CompilerMacro) {
     diagnostics().remark(Warning::CompilerMacro, SMRange(), "Clang reads this program, since " + doubt->reason);
     return nullptr;
   }
   secondaryClang = std::move(byClang);
   choice.clear();
-  // Clang takes the value that stands for an arbitrary string as a pointer.
+  // Do not use Clang's version if the program has an arbitrary string, whose placeholder Clang treats as a pointer.
   if (!is_contained(map_range(own.stmts, std::mem_fn(&Stmt::kind)), StmtKind::ArbitraryString))
     own.secondReading = other;
   if (doubt)
@@ -251,14 +254,15 @@ static std::optional<std::pair<std::string, unsigned>> lineOf(const Diagnostic &
                    sources.FindLineNumber(diagnostic.range.Start, buffer));
 }
 
-/// The built-in reader has errors, which may be mistakes of the program or limits of that reader. Its messages stay if
-/// Clang objects to the same line or to no line in particular, or if only Clang needs a `main`.
+/// Tries Clang after the built-in reader reported errors, which may be real or only limits of that reader. The original
+/// errors are kept if Clang rejects the same line or names no line, or if only Clang requires a `main`.
 const Program *ProgramReader::retry(ArrayRef<std::string> files, const Budget &budget) {
   DiagnosticEngine &own = frontend.diagnosticEngine();
   std::vector<Diagnostic> errors = own.reported();
   erase_if(errors, [](const Diagnostic &one) { return one.severity != Severity::Error; });
   const Diagnostic &first = errors.front();
-  // Clang mends some of the calls that GCC gets wrong, and would hide the fault.
+  // Do not retry for mismatched calls: Clang compiles some of them as intended where GCC does not, which would hide the
+  // fault.
   bool hasOnlyWrongCalls = all_of(errors, [](const Diagnostic &one) { return one.cause == ErrorCause::WrongCall; });
   if (options.reader == Reader::BuiltIn || options.isMath || first.cause == ErrorCause::NoEntry || hasOnlyWrongCalls ||
       !first.range.isValid())
@@ -266,7 +270,7 @@ const Program *ProgramReader::retry(ArrayRef<std::string> files, const Budget &b
   Expected<ClangInstallation> clang = clangFor(files);
   if (!clang) {
     if (options.overlay) {
-      // An editor would show the remark at each slip of the pen.
+      // Omit the remark in an editor, where every typo would trigger it.
       consumeError(clang.takeError());
       return nullptr;
     }

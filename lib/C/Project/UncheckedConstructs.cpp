@@ -8,14 +8,14 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// There is no doubt about the library, or about a place that the user has marked.
+/// Returns a doubt at this location, unless it is in the library or an `allow` comment covers it.
 static std::optional<Doubt> doubtAt(const Program &program, SMRange place, StringRef reason) {
   if (!place.isValid() || program.allows(Warning::IgnoredConstruct, place))
     return std::nullopt;
   return Doubt{Warning::IgnoredConstruct, place, reason.str()};
 }
 
-/// The first node of the user's text that passes a test.
+/// Returns a doubt for the first node in the user's code that satisfies `test`.
 static std::optional<Doubt> findNode(const Program &program, function_ref<bool(const Expr &)> test, StringRef reason) {
   for (const Expr &node : program.exprs)
     if (node.source.range.isValid() && test(node))
@@ -48,7 +48,7 @@ static std::optional<Doubt> findEffectUnderNdebug(const CFrontend &frontend) {
   return std::nullopt;
 }
 
-/// A recursive function is assumed to have up to so many calls on the stack.
+/// The recursion depth to assume when estimating the stack usage of a recursive function.
 static constexpr int64_t DeepRecursion = 1024;
 
 static std::optional<Doubt> findLargeFrame(const Program &program) {
@@ -66,7 +66,7 @@ static std::optional<Doubt> findLargeFrame(const Program &program) {
   return std::nullopt;
 }
 
-/// Whether a pointer is the address of a member that is no array, or a row that has decayed.
+/// Returns true if a pointer is the address of a scalar member, or a decayed row of a multidimensional array.
 static bool leadsIntoPart(const Program &program, const Expr &pointer) {
   if (pointer.op == Op::Offset)
     return pointer.isMember && program.types[pointer.type.pointee].kind == ObjectType::Kind::Scalar;
@@ -76,7 +76,8 @@ static bool leadsIntoPart(const Program &program, const Expr &pointer) {
   return row.op == Op::Offset && !row.isMember && program.types[row.type.pointee].kind == ObjectType::Kind::Array;
 }
 
-/// Such a pointer can only leave its part if some pointer in a variable, to the same type, is moved.
+/// Finds a pointer into a member or row that may leave it unnoticed. That requires arithmetic on some stored pointer of
+/// the same type.
 static std::optional<Doubt> findUnboundedPointer(const Program &program) {
   std::set<TypeId> moved;
   for (const Expr &node : program.exprs)
@@ -95,14 +96,14 @@ static std::optional<Doubt> findUnboundedPointer(const Program &program) {
   return findNode(program, passesOneOn, "the built-in reader would not keep a pointer within its row or member");
 }
 
-/// Whether a node reads or writes something that another function can reach.
+/// Returns true if a node accesses memory that another function can reach.
 static bool usesMemory(const Program &program, const Expr &node) {
   if (node.op != Op::Variable && node.op != Op::Assign && node.op != Op::Element)
     return node.op == Op::Load || node.op == Op::Store || node.op == Op::Primitive;
   return program.variables[node.variable].function == None || program.variables[node.variable].isAddressed;
 }
 
-/// By function: whether a call of it may use such memory.
+/// Returns, for each function, whether a call may access memory that other functions can reach.
 static std::vector<bool> findImpureFunctions(const Program &program) {
   std::vector<bool> isImpure(program.functions.size());
   for (bool hasGrown = true; std::exchange(hasGrown, false);)
@@ -115,7 +116,8 @@ static std::vector<bool> findImpureFunctions(const Program &program) {
   return isImpure;
 }
 
-/// The built-in reader finds the target of an assignment before it evaluates the right side, and Clang afterwards.
+/// Finds an assignment whose evaluation order matters. The built-in reader evaluates the target's address before the
+/// right side, and Clang after it.
 static std::optional<Doubt> findOrderOfAssignment(const Program &program) {
   std::vector<bool> isImpure = findImpureFunctions(program);
   auto callsProgram = [&](const Expr &node) {
@@ -131,7 +133,8 @@ static std::optional<Doubt> findOrderOfAssignment(const Program &program) {
   return findNode(program, hasOpenOrder, "a call may change the target of an assignment, which Clang evaluates later");
 }
 
-/// The result of a call lives only as long as its expression, and the built-in reader keeps it for the whole block.
+/// Finds a use of an array in a returned struct. That struct dies at the end of its expression, but the built-in reader
+/// keeps it for the whole block.
 static std::optional<Doubt> findArrayInResult(const Program &program) {
   auto isArrayInResult = [&](const Expr &node) {
     if (node.op != Op::Offset || !node.isMember || program.types[node.type.pointee].kind != ObjectType::Kind::Array)
@@ -151,7 +154,8 @@ static bool hasBool(const Program &program, TypeId layout) {
   return any_of(inner.members, [&](const ObjectType::Member &member) { return hasBool(program, member.type); });
 }
 
-/// Only bytes that are written as another type can give a `_Bool` an invalid value.
+/// Finds a cast or a `memset`-like call that may write a `_Bool` as another type, the only way to give it an invalid
+/// value.
 static std::optional<Doubt> findBytesOfBool(const Program &program) {
   auto targetOf = [&](const Expr &node) {
     const Expr &pointer = withoutConversions(program, node);

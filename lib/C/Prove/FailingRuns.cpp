@@ -12,7 +12,7 @@ namespace tenon::seq {
 
 namespace {
 
-/// Lists the inputs that a run takes. A long run takes zeros once the given values are used up, and those are only
+/// Lists the inputs that a run reads. Once the given values are used up, a long run reads zeros, which are only
 /// counted.
 struct TakenInputs final : RunObserver {
   explicit TakenInputs(const Program &program) : program(program) {}
@@ -40,7 +40,8 @@ public:
         constants.push_back(node.constant);
   }
 
-  /// An input either repeats one value, as the condition of a long loop has to, or has a new one each time.
+  /// Draws the values of an input: either one repeated value, which a long loop's condition needs, or a new value for
+  /// each read.
   std::vector<Number> valuesFor(const Input &input, uint32_t size) {
     constexpr uint32_t LongestRow = 4096;
     bool repeats = random() % 2 == 0;

@@ -18,7 +18,8 @@ std::optional<Answer> decideByLongRun(const Program &program, const SourceMgr &s
     return std::nullopt;
   RunOptions running = unboundedRun(options);
   running.maxSteps = MostSteps;
-  // Where undefined behavior is ignored, a variable that is read without a value is an input.
+  // Always detect uninitialized reads. If undefined behavior is ignored, they act as inputs, so one run decides
+  // nothing.
   running.checkUnset = true;
   Outcome outcome = Runner(program, budget).run({}, running);
   bool hasEnded =

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// Leaves out the lemmas that follow from the others. Equations and short conditions are the last to go.
+/// Removes the lemmas that follow from the others, preferring to keep equations and short conditions.
 static void tidy(std::vector<Lemma> &lemmas, SmtSolver &solver, const Budget &budget) {
   TermContext &terms = solver.terms();
   for (Lemma &lemma : lemmas)

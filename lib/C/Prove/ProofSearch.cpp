@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// The provers need an invariant for each combination of the places of the threads.
+/// Returns true if the threads have too many combinations of locations. The provers need an invariant for each.
 static bool hasTooManyPlaces(const Translation &translation) {
   constexpr double MostPlaces = 50'000;
   double places = 1;
@@ -43,13 +43,13 @@ Answer ProofSearch::proofBy(const ProgramSystem &system, const ProgramAnswer &fo
     answer.reason = "proved without a bound";
   if (found.invariant)
     answer.evidence = InvariantReport{describeLoopInvariants(system, *found.invariant, sources)};
-  // With ProgramCheckOptions::wantInvariant, no engine answers before certifyInvariant() has agreed.
+  // With ProgramCheckOptions::wantInvariant, the invariant has already passed certifyInvariant().
   if (options.certify)
     answer.certified = answer.isAfterTranslation = true;
   return answer;
 }
 
-/// A run has all elements of all arrays in each of its states.
+/// Returns true if the arrays are small enough for concrete runs, which store every element in every state.
 static bool hasRoomForRuns(const ProgramSystem &system) {
   constexpr uint64_t LongestArray = 4096;
   return all_of(system.variables, [](const ProgramVariable &v) { return v.sort.length <= LongestArray; });
@@ -60,7 +60,7 @@ std::optional<Answer> ProofSearch::attempt(Version &version, Work work) {
     return std::nullopt;
   const ProgramSystem &system = version.translated.system;
   ProgramCheckOptions how{.wantInvariant = options.certify};
-  // Running the program has done what a search of single states could do.
+  // Skip the explicit-state engine, since running the program has already covered what it could find.
   how.engines[static_cast<size_t>(ProgramEngine::States)] = false;
   how.engines[static_cast<size_t>(ProgramEngine::Search)] = hasRoomForRuns(system);
   Budget share;
@@ -91,7 +91,7 @@ std::optional<Answer> ProofSearch::runRoundsUpTo(unsigned last) {
   constexpr Work FirstWork = 600 * WorkPerMillisecond;
   constexpr unsigned MostDoublings = 30;
   for (; round < std::min(last, MostDoublings); ++round) {
-    // Guessing comes first, because it mostly ends at once, with a proof or without.
+    // Try guessing an invariant first, because that usually succeeds or fails at once.
     for (Version &version : versions)
       if (std::optional<Answer> answer = guess(version, 2 * FirstWork << round))
         return answer;

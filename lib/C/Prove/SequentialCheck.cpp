@@ -18,7 +18,7 @@ static bool hasOwnLoops(const Program &program) {
 
 static Answer checkInTurns(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
                            bool hasTimeLimit, const Budget &budget) {
-  // The bounded check cannot be paused, so it begins again if its first turn was too short.
+  // The bounded check cannot be paused, so it restarts later if this first turn is too short.
   constexpr double SecondsOfFirstTurn = 1.5;
   Budget firstTurn;
   firstTurn.inherit(budget);

@@ -31,7 +31,7 @@ static std::optional<tenon::Program> lowerUnit(ir::Unit unit, const Model &model
   return problem ? std::nullopt : std::optional(std::move(lowered));
 }
 
-/// The component that owns the shared variables.
+/// Returns a component that owns the shared variables of these threads.
 static tenon::Program memoryFor(ArrayRef<tenon::Program> threads) {
   tenon::Program memory;
   memory.name = "shared memory";
@@ -62,7 +62,7 @@ std::optional<TranslatedSystem> TranslatedSystem::of(const Translation &translat
     std::optional<tenon::Program> thread = lowerUnit(unit, model, *system.terms);
     if (!thread)
       return std::nullopt;
-    // The only partner of a step is the environment, which uses no variables.
+    // A step synchronizes only with the environment, which uses no variables, so it need not be split into halves.
     for (ProgramTransition &transition : thread->transitions)
       transition.action.halves.clear();
     system.components.push_back(std::move(*thread));

@@ -33,7 +33,8 @@ Node *CAstBuilder::lookup(llvm::StringMap<Node *> TypeScope::*table, llvm::Strin
   return nullptr;
 }
 
-/// A definition, and `struct tag;` alone, never mean the type of an outer scope (C11 6.7.2.3).
+/// Looks up or creates the type with this tag. A definition, or `struct tag;` alone, never refers to an outer scope
+/// (C11 6.7.2.3).
 template <typename Node>
 Node *CAstBuilder::tagged(llvm::StringMap<Node *> TypeScope::*table, P::SpecifierContext *rule, bool isAlone) {
   if (!rule->tag)
@@ -122,7 +123,7 @@ void CAstBuilder::addWord(const CToken &word, Specifiers &result, unsigned (&cou
   case CTokenType::TypeName:
     return namedType(word, result);
   default:
-    return; // Storage and qualifiers that change nothing here.
+    return; // The other storage classes and qualifiers have no effect here.
   }
 }
 
@@ -158,7 +159,7 @@ void CAstBuilder::enumeration(P::SpecifierContext *rule, Specifiers &result) {
   node->constants = context.copy(constants);
 }
 
-/// Nothing at all is `int`, as before C99.
+/// Reads declaration specifiers. Without any, the type is `int`, as before C99.
 CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule, bool isAlone) {
   Specifiers result;
   if (!rule)
@@ -204,7 +205,7 @@ void CAstBuilder::typeInParentheses(P::SpecifierContext *rule, Specifiers &resul
   result.type.size = expression(rule->value);
 }
 
-/// The parameters are no part of the type, since a call converts its arguments for the function that it gets to.
+/// Builds a function type. It omits the parameters, since a call converts its arguments for the actual callee.
 CType CAstBuilder::functionType(const CType &result, llvm::SMRange where) {
   CType type;
   type.kind = CType::Kind::Function;
@@ -384,7 +385,7 @@ std::vector<CDeclarator> CAstBuilder::parameters(P::DeclaratorSuffixContext *rul
   return result;
 }
 
-/// `f(a, b) int a; char b[]; { … }`; what is not declared is an int.
+/// Reads K&R parameters, as in `f(a, b) int a; char b[]; { … }`. An undeclared parameter is an `int`.
 std::vector<CDeclarator> CAstBuilder::oldStyleParameters(P::ExternalContext *rule, P::DeclaratorSuffixContext *suffix) {
   std::vector<CDeclarator> declarators;
   for (P::DeclarationContext *item : rule->oldStyle) {
@@ -481,13 +482,13 @@ const CStmt *CAstBuilder::block(P::BlockContext *rule) {
   return node;
 }
 
-/// A statement within another one is a scope, even without braces.
+/// Builds a substatement, which has its own scope even without braces.
 const CStmt *CAstBuilder::innerStatement(P::StatementContext *rule) {
   auto scope = openScope();
   return statement(rule);
 }
 
-/// A statement with labels becomes a block.
+/// Builds a substatement that may have labels, and wraps it in a block if it does.
 const CStmt *CAstBuilder::branchStatement(P::BranchContext *rule) {
   if (rule->labels.empty())
     return innerStatement(rule->content);
@@ -841,14 +842,14 @@ const CExpr *CAstBuilder::primary(P::PrimaryContext *rule) {
     node->body = block(rule->compound);
     return node;
   }
-  // Parentheses belong to what is in them.
+  // Parentheses get no node, but extend the source range of their content.
   const CExpr *inner = expression(rule->inner);
   auto *node = context.create<CExpr>(*inner);
   node->source = span(rule);
   return node;
 }
 
-/// The first type of those that C tries which has the value.
+/// Builds an integer literal, with the first type in C's list that can represent its value.
 const CExpr *CAstBuilder::integer(const CToken &number) {
   CExpr *node = make(Kind::Integer, number.source, number.source);
   llvm::StringRef digits = number.text.rtrim("uUlL");

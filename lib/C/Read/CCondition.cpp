@@ -13,7 +13,8 @@ namespace tenon {
 
 namespace {
 
-/// All numbers have 64 bits, with or without a sign. `isUsed` is false in an operand that C does not evaluate.
+/// Evaluates the condition of an `#if` with signed or unsigned 64-bit numbers. `isUsed` is false in an unevaluated
+/// operand.
 class CConditionReader {
 public:
   CConditionReader(llvm::ArrayRef<CToken> tokens, llvm::SMRange directive, DiagnosticEngine &engine)
@@ -65,7 +66,7 @@ private:
         .Default(0);
   }
 
-  /// Reads the operators that bind more tightly than `outer`.
+  /// Reads an expression whose operators have a higher precedence than `outer`.
   Value expression(unsigned outer, bool isUsed) {
     llvm::SaveAndRestore nested(depth, depth + 1);
     if (depth > MaxNesting)

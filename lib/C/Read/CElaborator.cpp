@@ -25,7 +25,7 @@ CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
   if (isLibrary)
     return declared;
   program.readsErrno |= name == "__errno_location";
-  // With its header `errno` is a macro, so that no declaration makes it another variable.
+  // With errno.h, `errno` is a macro, so it always means the library's variable, whatever the program declares.
   if (name == "errno" && (!declared || (file < standardHeaders.size() && standardHeaders[file].contains("errno.h")))) {
     program.readsErrno = true;
     return findInLibrary(name);
@@ -65,7 +65,8 @@ CElaborator::Symbol *CElaborator::findInLibrary(llvm::StringRef name) {
   return &libraryGlobals[name];
 }
 
-/// An `extern` declaration or a prototype means what the file has declared `static`, if there is such a thing.
+/// Returns the scope that an `extern` declaration or prototype refers to: the file's own if it declared the name
+/// `static`.
 CElaborator::Scope &CElaborator::linkedScope(llvm::StringRef name) {
   auto own = statics[file].find(name);
   return own != statics[file].end() && own->second.kind != Symbol::Kind::Constant ? statics[file] : globals;
@@ -157,7 +158,7 @@ StmtId CElaborator::arbitrary(VarId id, StmtKind kind) {
   return made;
 }
 
-/// Whether two arrays differ in a length that both know, be it that of their rows.
+/// Returns true if two array types have different known lengths in some dimension.
 static bool hasOtherLength(const Program &program, TypeId a, TypeId b) {
   const ObjectType &x = program.types[a], &y = program.types[b];
   return x.kind == TypeKind::Array && y.kind == TypeKind::Array &&
@@ -220,7 +221,7 @@ void CElaborator::checkGlobalSizes() {
       diagnostics.error(variable.range, "the size of the array `" + variable.name + "` is not declared");
     else if (isDefined || variable.isAddressed)
       hasSize(variable.layout, variable.range);
-    else // Nothing uses it, but every object needs a cell.
+    else // The variable is unused, but every object needs at least one cell.
       setType(id, arrayOf(typeFor(ScalarType::character()), 1));
   }
 }
@@ -287,7 +288,7 @@ void CElaborator::resolveSignature(Callable &callable) {
     callable.parameters.push_back(parameterType(formal.type, nullptr));
 }
 
-/// Gives the statements that compute the lengths in their types.
+/// Declares the parameters, and returns the statements that compute the variable lengths in their types.
 std::vector<StmtId> CElaborator::defineParameters(const ast::CFunction &declared) {
   std::vector<StmtId> items;
   for (const ast::CDeclarator &formal : declared.parameters) {
@@ -304,7 +305,7 @@ std::vector<StmtId> CElaborator::defineParameters(const ast::CFunction &declared
   return items;
 }
 
-/// A parameter that is an object becomes a local variable, so that calls pass nothing but scalars.
+/// Copies each parameter that needs an object into a local variable, so that calls pass only scalars.
 void CElaborator::copyParameters(std::vector<StmtId> &items) {
   UnitScope scope(*this, None);
   for (VarId &parameter : program.functions[function].parameters) {
@@ -323,7 +324,7 @@ void CElaborator::copyParameters(std::vector<StmtId> &items) {
   }
 }
 
-/// In the tasks of SV-COMP, to call one of these is the error. Their bodies only say what a compiled task does then.
+/// The SV-COMP functions whose call is itself the error. Their bodies matter only when the task is compiled.
 static constexpr llvm::StringLiteral ErrorFunctions[] = {"reach_error", "__VERIFIER_error", "__assert_fail"};
 
 static bool mentions(const ast::CExpr *expr, llvm::StringRef name) {
@@ -337,8 +338,8 @@ static bool namesFailure(const ast::CStmt *stmt) {
                   namesFailure(stmt->second) || llvm::any_of(stmt->items, namesFailure));
 }
 
-/// The assertion that a call of the function stands for, whatever its body does, or None. A `__VERIFIER_assert` that
-/// reports its failure needs none.
+/// Returns the assertion that calling this function stands for regardless of its body, or None. A `__VERIFIER_assert`
+/// whose body already reports the failure needs none.
 StmtId CElaborator::claimOfCall(const ast::CFunction &declared) {
   bool isError = llvm::is_contained(ErrorFunctions, declared.name.name);
   if (!isError && (declared.name.name != "__VERIFIER_assert" || declared.parameters.size() != 1 ||
@@ -358,7 +359,7 @@ StmtId CElaborator::claimOfCall(const ast::CFunction &declared) {
   }
   if (test == None)
     return None;
-  // It stands where the body begins, which is where most bodies fail by themselves.
+  // Locate the assertion at the body's first statement, where most such bodies fail anyway.
   llvm::ArrayRef<const ast::CStmt *> items = declared.body->items;
   StmtId id = add(StmtKind::Assert, items.empty() ? claimed.source.range : items.front()->range);
   program.stmts[id].expr = test;
@@ -385,7 +386,7 @@ void CElaborator::defineFunction(uint32_t number) {
   result.declared = callable.declared;
   if (callable.result != None && !is(callable.result, TypeKind::Void)) {
     result.result = valueType(callable.result);
-    // The caller has the room for a struct, and passes its address last.
+    // The caller allocates a struct result, and passes its address as the last argument.
     TypeId type = result.result->isStruct ? typeFor(ScalarType::pointer(callable.result)) : callable.result;
     if (result.result->isStruct)
       result.parameters.push_back(addVariable(type, {}));
@@ -423,7 +424,7 @@ void CElaborator::declareAll(const ast::CFile &source) {
   }
 }
 
-/// Its parameters have arbitrary values, and so have the variables that no file defines.
+/// Makes this the entry function. Its parameters, and the variables that no file defines, get arbitrary values.
 void CElaborator::makeEntry(Callable &callable) {
   program.entry = callable.id;
   file = callable.file;
@@ -444,7 +445,7 @@ void CElaborator::makeEntry(Callable &callable) {
     return object;
   };
   const std::vector<VarId> parameters = program.functions[program.entry].parameters;
-  // The count is arbitrary in a program without threads that does not look at the words.
+  // Pass the real arguments, unless the program has no threads and ignores `argv`. Then `argc` is arbitrary.
   bool readsWords = readsStrings.isValid() && llvm::any_of(llvm::drop_begin(parameters, !parameters.empty()), isUsed);
   program.takesArguments = (program.hasThreads || readsWords) && callable.declaration.name.name == "main";
   if (program.takesArguments) {
@@ -511,7 +512,7 @@ void CElaborator::run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::s
     file = statics.size();
     declareAll(source);
   }
-  // The functions of the library join the list when they are first called.
+  // Loop by index, since library functions are appended when they are first called.
   for (uint32_t i = 0; i < callables.size(); ++i) // NOLINT(modernize-loop-convert)
     if (callables[i].isDefined && !callables[i].isLibrary) {
       file = callables[i].file;
@@ -562,7 +563,7 @@ StmtId CElaborator::sequence(std::vector<StmtId> items, llvm::SMRange range) {
   return id;
 }
 
-/// `items` come first.
+/// Elaborates a block, with `items` before its own statements.
 StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
   scopes.emplace_back();
   llvm::SaveAndRestore outerLiterals(literals, {});
@@ -580,7 +581,7 @@ StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
     if (item->kind == ast::CStmt::Kind::Label)
       labelsAhead.erase(item->label);
   items.insert(items.begin(), literals.begin(), literals.end());
-  // A variable exists even if a jump passes its declaration.
+  // Hoist the declarations above the labels, since a variable exists even if a jump skips its declaration.
   auto isLabel = [&](StmtId id) { return program.stmts[id].kind == StmtKind::Label; };
   auto end = std::find_if(items.rbegin(), items.rend(), isLabel).base();
   std::stable_partition(items.begin(), end, [&](StmtId id) {
@@ -600,7 +601,7 @@ StmtId CElaborator::goTo(StmtId label, llvm::SMRange range) {
   return id;
 }
 
-/// The value is compared with one case after the other.
+/// Lowers a `switch` to a chain of comparisons, one for each case.
 StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
   UnitScope scope(*this, newUnit(UnitKind::Assignment, stmt->expr->source.range));
   ExprId given = integral(numeric(stmt->expr), stmt->expr);
@@ -635,7 +636,8 @@ StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
   return sequence({block(stmt->first, std::move(items)), switchEnd}, stmt->range);
 }
 
-/// The value of a case can depend on declarations before it within the `switch`.
+/// Evaluates a case label. This happens in source order, since it can depend on earlier declarations within the
+/// `switch`.
 void CElaborator::evaluateCase(const ast::CStmt *stmt) {
   ExprId id = cases.nodes.lookup(stmt);
   std::optional<int64_t> wanted = constantValue(stmt->expr, "a case", typeFor(node(id).type));
@@ -644,7 +646,8 @@ void CElaborator::evaluateCase(const ast::CStmt *stmt) {
   program.exprs[id].constant = wanted.value_or(0);
 }
 
-/// An `if`, a `switch`, a loop and the statements within them are scopes, even without braces.
+/// Elaborates a statement in a new scope. An `if`, a `switch`, a loop and their substatements are scopes even without
+/// braces.
 StmtId CElaborator::innerStatement(const ast::CStmt *stmt) {
   scopes.emplace_back();
   llvm::SaveAndRestore outerLiterals(literals, {});
@@ -661,7 +664,7 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
   case ast::CStmt::Kind::Block:
     return block(stmt);
   case ast::CStmt::Kind::Declare: {
-    // As the body of an `if`: in no block.
+    // This declaration is not a block item, as when it is the body of an `if`, so wrap it in a block.
     std::vector<StmtId> items;
     StmtId id = add(StmtKind::Block, stmt->range);
     declare(stmt->declaration, items);
@@ -787,7 +790,7 @@ StmtId CElaborator::claim(const ast::CExpr *call, bool isAssert, llvm::SMRange r
   return id;
 }
 
-/// `strcpy(array, nondet())`
+/// Elaborates `strcpy(array, nondet())`, which fills the array with an arbitrary string.
 StmtId CElaborator::arbitraryString(const ast::CExpr *call, llvm::SMRange range) {
   const ast::CExpr *array = call->operands[0];
   UnitScope scope(*this, newUnit(UnitKind::Argument, array->source.range, true));
@@ -825,13 +828,12 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
   }
   if (expr->kind == E::Cast && expr->type.kind == ast::CType::Kind::Void)
     return expressionStatement(expr->operands[0], range);
-  // The preprocessor of GCC makes such a block of `assert`.
+  // GCC's headers expand `assert` to a statement expression, so protect it from mutation.
   if (expr->kind == E::Block) {
     llvm::SaveAndRestore isFixed(inClaim, true);
     return block(expr->body);
   }
-  // `(void)x;` only keeps the compiler quiet.
-  // With threads, the read of a global can still race.
+  // Drop `(void)x;`, which only silences a warning. With threads, keep the read of a global, since it can race.
   if (Symbol *named = expr->kind == E::Name ? find(expr->name) : nullptr;
       named &&
       !(program.hasThreads && named->kind == Symbol::Kind::Variable && program.variables[named->id].function == None))
@@ -884,7 +886,7 @@ void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::
   symbol.range = item.name.source.range;
   symbol.isConst = item.type.isConst;
   if (declaration.isExtern) {
-    // Another name for what is outside.
+    // A local `extern` declaration binds the name to the file-scope variable.
     Scope &outside = linkedScope(item.name.name);
     if (!isLibrary || !outside.contains(item.name.name))
       declareGlobal(declaration, item);
@@ -898,7 +900,7 @@ void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::
   VarId id = addVariable(type, item.name);
   symbol.kind = Symbol::Kind::Variable;
   symbol.id = id;
-  // The name is known in its own initial value, as in C.
+  // Bind the name first, since in C it is in scope within its own initializer.
   bind(scopes.back(), item.name, symbol);
   if (declaration.isStatic) {
     program.variables[id].isThreadLocal = declaration.isThreadLocal;
@@ -983,7 +985,7 @@ ExprId CElaborator::integer(ExprId id) {
   return node(id).type.isTruth() ? convert(id, ScalarType::integer()) : id;
 }
 
-/// `e != 0`, where the text has `e`.
+/// Converts a value `e` to a truth value, with an implicit `e != 0`.
 ExprId CElaborator::truth(ExprId id) {
   if (node(id).type.isTruth())
     return id;
@@ -1004,7 +1006,7 @@ ExprId CElaborator::promoted(ExprId id) {
   return node(id).type.width < 32 ? convert(id, ScalarType::integer()) : id;
 }
 
-/// The usual arithmetic conversions.
+/// Returns the common type under the usual arithmetic conversions.
 ScalarType CElaborator::common(ExprId left, ExprId right) const {
   ScalarType a = node(left).type, b = node(right).type;
   if (a.isFloat || b.isFloat)
@@ -1096,7 +1098,8 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
   return None;
 }
 
-/// A node holds a mathematical integer only below 2^63, so a larger one is computed from its half.
+/// Elaborates an integer literal. A node holds mathematical integers only below 2^63, so a larger one is computed from
+/// its half.
 ExprId CElaborator::integerLiteral(const ast::CExpr *expr) {
   ScalarType type = scalar(expr->type);
   if (!program.isMath || type.isSigned || expr->value <= INT64_MAX)
@@ -1162,7 +1165,7 @@ ExprId CElaborator::cast(const ast::CExpr *expr) {
   if (wanted.isPointer())
     return valueAs(expr->operands[0], wanted, /*isCast=*/true);
   ExprId inner = value(expr->operands[0]);
-  // `offsetof` is the address of a member of what NULL points to.
+  // Fold the `offsetof` idiom, which casts the address of a member of NULL to an integer.
   if (inner != None && node(inner).type.isPointer() && !node(inner).type.isStruct && !wanted.isFloat)
     if (std::optional<int64_t> byte = fold(inner); byte && objectOf(*byte) == 0)
       return number(*byte, wanted, expr, true);
@@ -1264,7 +1267,7 @@ ExprId CElaborator::arithmetic(Op op, ExprId left, ExprId right, const ast::CExp
   bool isShift = op == Op::ShiftLeft || op == Op::ShiftRight;
   ScalarType type = isShift ? node(left).type : common(left, right);
   bool isComparison = op >= Op::Less && op <= Op::NotEqual;
-  // A count of more bits must not lose them: then all are shifted in its width.
+  // Shift in the count's width if that is greater, so that the count is not truncated.
   ScalarType wide = type;
   if (isShift)
     wide.width = std::max(wide.width, node(right).type.width);
@@ -1284,10 +1287,10 @@ ExprId CElaborator::binary(const ast::CExpr *expr) {
   return arithmetic(op, left, value(expr->operands[1]), expr);
 }
 
-/// An operand of a logical operator; perhaps as a unit of its own.
+/// Elaborates an operand of a logical operator, as a separate repair unit if `isUnit`.
 ExprId CElaborator::operand(const ast::CExpr *expr, bool isUnit) {
   UnitScope scope(*this, isUnit ? newUnit(UnitKind::Operand, expr->source.range) : unit);
-  // `assert(c && "why")`
+  // A string literal is true, as in `assert(c && "why")`.
   if (expr->kind == Kind::String)
     return truth(number(1, ScalarType::integer(), expr, true));
   ExprId result = value(expr);
@@ -1302,7 +1305,8 @@ ExprId CElaborator::logical(const ast::CExpr *expr) {
   return make(operatorOf(expr->binaryOp), ScalarType::truth(), expr->source, expr->mark, {left, right});
 }
 
-/// The type of a conditional with a pointer (C11 6.5.15). Compilers take `void *` for pointers that do not fit.
+/// Returns the type of a conditional with a pointer operand (C11 6.5.15). Like compilers, uses `void *` for
+/// incompatible pointers.
 ScalarType CElaborator::commonPointer(ExprId first, const ast::CExpr *firstText, ExprId second,
                                       const ast::CExpr *secondText) {
   auto yields = [&](ExprId id, const ast::CExpr *text) {
@@ -1375,7 +1379,7 @@ ExprId CElaborator::assignment(const ast::CExpr *expr) {
   }
   if (!isStep && !expr->isCompound)
     return assign(*where, valueAs(expr->operands[1], valueType(where->type)), expr);
-  // An index or an address that does something is evaluated once, into a variable of its own.
+  // If the target's index or address has side effects, evaluate it once into a temporary.
   ExprId before = None;
   if (hasEffect(left)) {
     ExprId &way = where->index != None ? where->index : where->address;
@@ -1400,7 +1404,7 @@ ExprId CElaborator::assignment(const ast::CExpr *expr) {
 // Calls of C
 //===----------------------------------------------------------------------===//
 
-/// `nondet_int`, `__VERIFIER_nondet_uint`; a truth value if the name tells no type.
+/// Recognizes names such as `nondet_int` and `__VERIFIER_nondet_uint`.
 std::optional<ScalarType> typeOfInputFunction(llvm::StringRef name) {
   name.consume_front("__VERIFIER_");
   if (!name.consume_front("nondet"))
@@ -1422,7 +1426,7 @@ std::optional<ScalarType> typeOfInputFunction(llvm::StringRef name) {
   return ScalarType{static_cast<uint8_t>(width), width > 1 && !isUnsigned};
 }
 
-/// Whether the program leaves the meaning of a name to Tenon.
+/// Returns true if the program does not define this name, so that Tenon may provide it.
 bool CElaborator::isProvided(llvm::StringRef name) {
   Symbol *symbol = find(name);
   return !symbol || (symbol->kind == Symbol::Kind::Function && !callables[symbol->id].isDefined);
@@ -1505,7 +1509,7 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   return None;
 }
 
-/// A value from outside, whatever the arguments are.
+/// Elaborates a call that returns an arbitrary input. Its arguments are ignored.
 ExprId CElaborator::inputCall(const ast::CExpr *expr, ScalarType type) {
   ExprId id = make(Op::Input, type, expr->source, expr->mark);
   Input input;
@@ -1629,7 +1633,8 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
   return WordArithmetic::binary(expr.op, expr.type, operands[0], operands[1]);
 }
 
-/// A pointer to no object is a number of bytes. Any other counts cells, which is right only for the type of its object.
+/// Folds a constant pointer offset. A pointer to no object counts bytes. Any other counts cells, which is valid only
+/// for its object's type.
 std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t pointer, int64_t index) const {
   if (index < 0 || index > MostCells / std::abs(offset.constant))
     return std::nullopt;
@@ -1641,7 +1646,7 @@ std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t point
     if (TypeId from = node(cast->operands[0]).type.pointee;
         from == None || !program.hasCompatibleLayout(from, base.type.pointee))
       return std::nullopt;
-  // Cells count neither the padding behind a member nor the bytes of the next one.
+  // Give up if the cells and the bytes disagree, as when the offset crosses padding or enters the next member.
   TypeId layout = program.variables[objectOf(pointer) - 1].layout;
   int64_t from = cellOf(pointer), to = from + cells;
   if (layout != None && std::min(from, to) >= 0 &&
@@ -1651,7 +1656,7 @@ std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t point
   return pointer + cells;
 }
 
-/// As `fold`, but mathematical integers do not wrap around.
+/// Like fold(), but mathematical integers do not wrap around.
 std::optional<llvm::DynamicAPInt> CElaborator::foldExactly(ExprId id) const {
   using Exact = llvm::DynamicAPInt;
   const Expr &expr = node(id);

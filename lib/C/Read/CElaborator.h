@@ -210,7 +210,7 @@ private:
   ExprId name(const ast::CExpr *expr);
   ExprId cast(const ast::CExpr *expr);
   ExprId numeric(const ast::CExpr *expr);
-  /// Refuses a floating point number.
+  /// Returns the node, or reports an error if it has a floating-point type.
   ExprId integral(ExprId id, const ast::CExpr *expr);
   void noteFloating(ScalarType type, llvm::SMRange where);
   ExprId unary(const ast::CExpr *expr);

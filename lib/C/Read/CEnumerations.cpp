@@ -9,12 +9,12 @@
 
 namespace tenon::seq {
 
-/// Whether a value of one type is the same number in another.
+/// Returns true if converting the value between these types preserves it.
 static bool keepsValue(int64_t value, ScalarType from, ScalarType to) {
   return Program::normalize(to, value) == value && (value >= 0 || from.isSigned == to.isSigned);
 }
 
-/// Until its enumeration is complete, a constant beyond `int` has the type of its expression.
+/// Evaluates an enumerator. Until its enumeration is complete, one that exceeds `int` has the type of its expression.
 CElaborator::Symbol CElaborator::enumerator(const ast::CConstant &constant, const Symbol *previous) {
   Symbol symbol;
   symbol.kind = Symbol::Kind::Constant;
@@ -38,7 +38,8 @@ CElaborator::Symbol CElaborator::enumerator(const ast::CConstant &constant, cons
   return symbol;
 }
 
-/// A definition is met again for each declarator and each reading of an expression, but is evaluated only once.
+/// Defines an enumeration. It is evaluated only once, although it is visited for each declarator and each elaboration
+/// of an expression.
 void CElaborator::defineEnum(const ast::CEnum *definition) {
   auto [entry, isNew] = enumerations.try_emplace(definition);
   auto &[type, constants] = entry->second;

@@ -17,14 +17,14 @@ namespace {
 /// A declaration or definition outside of functions.
 struct TopLevelItem {
   ArrayRef<CToken *> tokens;
-  SmallVector<StringRef, 2> names = {}; ///< What it declares, and perhaps more.
-  bool isFunction = false;              ///< It has a body.
+  SmallVector<StringRef, 2> names = {}; ///< A superset of the names that it declares.
+  bool isFunction = false; ///< True for a function definition.
   bool isKept = false;
 
   bool has(size_t type) const {
     return any_of(tokens.take_front(3), [&](const CToken *token) { return token->type == type; });
   }
-  /// Whether it matters only if something uses one of its names.
+  /// Returns true if the item is needed only when one of its names is used.
   bool isOptional() const {
     if (isFunction)
       return any_of(tokens.take_front(3), [](const CToken *token) { return token->text.trim('_') == "inline"; });
@@ -60,7 +60,7 @@ static TopLevelItem takeItem(ArrayRef<CToken *> &rest) {
   return item;
 }
 
-/// Whether Tenon has its own meaning for a name of the system.
+/// Returns true if Tenon provides its own definition of this system name.
 static bool isBuiltInName(StringRef name) {
   return name.starts_with("pthread_") || name.ends_with("printf") || name.ends_with("scanf") ||
          is_contained({"sem_t", "stdin", "stdout", "stderr", "int8_t", "int16_t", "int32_t", "int64_t"}, name) ||

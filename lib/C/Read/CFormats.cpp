@@ -18,7 +18,7 @@ static llvm::StringRef typeWord(FormatArgument number) {
 
 namespace {
 
-/// What stands behind a `%`.
+/// A conversion specification: the text after a `%`.
 struct FormatConversion {
   llvm::StringRef text, flags, width, precision = "-1";
   unsigned bits = 32;
@@ -73,15 +73,16 @@ static std::string addParameter(FormatFunction &function, const std::string &typ
   return name;
 }
 
-/// The statement that reports an argument, counted from 1, whose number is not of the kind or width of its conversion.
+/// Returns the library statement that reports an argument of the wrong kind or width. `position` counts from 1.
 static std::string wrongArgument(size_t position, FormatArgument given, FormatArgument wanted) {
   if (given.isFloat != wanted.isFloat)
     return llvm::formatv("__no_{0}({1});", wanted.isFloat ? "real" : "integer", position);
   return llvm::formatv("__wrong_width({0}, {1}, {2});", position, given.bits, wanted.bits);
 }
 
-/// The expression for the power of ten of the first of at least so many digits. Each conversion has these tests for
-/// itself, so that a search can decide them by the interval of its number, and need not try the values.
+/// Returns a C expression for the power of ten of a number's leading digit, given a minimum number of digits. Each
+/// conversion gets its own copy, so that a search can decide its tests by the number's interval instead of enumerating
+/// values.
 static std::string firstUnitOf(llvm::StringRef number, unsigned leastDigits) {
   constexpr unsigned MostDigits = 20;
   std::string text, zeros(std::max(leastDigits, 1U) - 1, '0');
@@ -121,7 +122,7 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
       std::string number = addParameter(result, c.type(), c.bits);
       std::string style = llvm::formatv("{0} < 0 ? '-' : {1}, {2}, '{3}', {4}, {5}, {6}", number, plus, c.base(),
                                         c.letter == 'X' ? 'A' : 'a', width, precision, c.has('0'));
-      // The digits of 32 bits are much cheaper for the solver.
+      // Use a 32-bit variable where possible, since its digits are much cheaper for the solver.
       body += llvm::formatv("unsigned {1} size{0} = {0}; if ({0} < 0) size{0} = -size{0};", number,
                             c.bits == 64 ? "long" : "int");
       if (isMath)
@@ -134,7 +135,7 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
       body += llvm::formatv("__put_number(&size{0}, {1});", number, style);
     } else if (c.is('p')) {
       addParameter(result, "void *", 0);
-      body += "__unsupported();"; // An address has no digits, which matters only if the program looks at the text.
+      body += "__unsupported();"; // An address has no digits. This matters only if the program uses the text.
     } else if (c.is('c')) {
       body += llvm::formatv("__pad({0}, 1, ' '); __put({1}); __pad(-({0}), 1, ' ');", width,
                             addParameter(result, "int", 32));
@@ -147,8 +148,8 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
     }
   }
   result.text += ") { __count = 0;";
-  // An argument that is too wide only loses its upper half, which the tests of a repair accept. That of a narrow one is
-  // whatever the register held.
+  // Check the argument types. An argument that is too wide only loses its upper half, which a repair's tests tolerate.
+  // One that is too narrow has an undefined upper half.
   for (auto [i, pair] : llvm::enumerate(llvm::zip(given, result.wanted)))
     if (auto [has, wanted] = pair; has.isFloat != wanted.isFloat || (has.bits == 128) != (wanted.bits == 128) ||
                                    (!has.isFloat && wanted.bits == 64 && has.bits < 64 && !has.isPointer))
@@ -161,7 +162,7 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
     else if (!hasRoom)
       result.text += "int room = 2147483647;";
     else
-      result.text += "if (room < 0) room = 2147483647;"; // The parameter of C has no sign.
+      result.text += "if (room < 0) room = 2147483647;"; // C's size parameter is unsigned, so negative means huge.
     result.text +=
         "__to = to; __room = room;" + body + "__room = -1; if (room) to[__count < room ? __count : room - 1] = 0;";
   } else {
@@ -173,12 +174,12 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
 
 namespace {
 
-/// What stands between `%[` and `]`.
+/// The scan set between `%[` and `]`.
 struct ScanSet {
   llvm::StringRef members;
   bool isInverse = false, hasEnd = true;
 
-  /// As in glibc, a `-` between ascending characters makes a range.
+  /// Returns the set as ranges of characters. As in glibc, a `-` between ascending characters forms a range.
   std::vector<std::pair<uint8_t, uint8_t>> ranges() const {
     std::vector<std::pair<uint8_t, uint8_t>> all;
     llvm::ArrayRef<uint8_t> bytes = llvm::arrayRefFromStringRef(members);
@@ -189,7 +190,7 @@ struct ScanSet {
     return all;
   }
 
-  /// The arguments that `__is_among` needs.
+  /// Returns the set as the arguments of `__is_among`.
   std::string arguments() const {
     std::string text;
     for (auto [low, high] : ranges())
@@ -197,7 +198,8 @@ struct ScanSet {
     return "\"" + text + (isInverse ? "\", 0" : "\", 1");
   }
 
-  /// Whether the set has, or else lacks, some character that is neither 0 nor white space.
+  /// Returns true if some character other than NUL and white space is in the set (`isMember`) or outside it
+  /// (otherwise).
   bool isSomeNonBlank(bool isMember) const {
     std::vector<std::pair<uint8_t, uint8_t>> all = ranges();
     return llvm::any_of(llvm::seq(1, 256), [&](int byte) {
@@ -221,7 +223,7 @@ static std::string assumeNoBlank(const std::string &pointer) {
   return llvm::formatv("assume(*{0} != ' ' && (*{0} < 9 || *{0} > 13));", pointer);
 }
 
-/// The largest number that a conversion can read from so many characters, or else the largest of 64 bits.
+/// Returns the largest number that a conversion can read from this many characters, saturating at 64 bits.
 static uint64_t largestNumber(const FormatConversion &c, unsigned characters) {
   auto largest = [](uint64_t base, unsigned digits) {
     uint64_t number = 0;
@@ -229,15 +231,16 @@ static uint64_t largestNumber(const FormatConversion &c, unsigned characters) {
       number = llvm::SaturatingMultiplyAdd(number, base, base - 1);
     return number;
   };
-  // `%i` also reads a hexadecimal number behind `0x`.
+  // `%i` also reads a hexadecimal number after `0x`.
   return std::max(largest(c.base(), characters), c.letter == 'i' && characters > 2 ? largest(16, characters - 2) : 0);
 }
 
-/// A minus takes one of the characters. An unsigned conversion accepts it too, and then the number wraps around.
+/// Returns assumptions that limit an arbitrary number to what fits the field width. A minus sign takes one character,
+/// and makes an unsigned number wrap around.
 static std::string assumeWithinWidth(const std::string &pointer, const FormatConversion &c, unsigned width) {
   uint64_t above = largestNumber(c, width), below = largestNumber(c, width - 1);
   uint64_t largest = llvm::maxUIntN(c.bits - c.isSigned());
-  // A number that does not fit into the type can become any other.
+  // Assume nothing if the field can overflow the type, since the result can then be any value.
   if (above > largest)
     return "";
   if (!c.isSigned())
@@ -253,7 +256,8 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
   const std::string mayEnd = "if (__is_used() && __ends()) return n ? n : -1;",
                     mayDiffer = "if (__is_used() && nondet_bool()) return n;";
   bool followsBlank = false;
-  // Compilers accept an argument of the wrong type, so the parameter takes that type and the call is undefined.
+  // Add a target parameter. Compilers accept an argument of the wrong type, so accept it too and report undefined
+  // behavior.
   auto addTarget = [&](const std::string &type, unsigned bits, bool isFloat = false) {
     size_t position = result.wanted.size() + 1;
     FormatArgument argument = position <= given.size() ? given[position - 1] : FormatArgument();
@@ -281,7 +285,7 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
     }
     FormatConversion c(rest, "*");
     llvm::StringRef most = c.width == "0" || c.width == "*" ? "2147483647" : c.width;
-    // Only printf has a precision. The library of GNU stops reading at one.
+    // A precision is invalid in `scanf`, and glibc stops reading there.
     if (c.text.contains('.')) {
       fromText += "__skip(); goto done;";
       arbitrary += "return n;";

@@ -32,7 +32,8 @@ ExprId CElaborator::functionPointer(const ast::CExpr *expr) {
   return pointerToCallable(callable, expr);
 }
 
-/// The table has the numbers of callables until all are defined, because a global may point to a later one.
+/// Returns a pointer to a function. Until all functions are defined, `pointedFunctions` holds callable indices, since a
+/// global may point to a later function.
 ExprId CElaborator::pointerToCallable(uint32_t callable, const ast::CExpr *expr) {
   Callable &callee = callables[callable];
   if (!callee.isDefined && function != None) {

@@ -26,7 +26,7 @@
 
 namespace tenon {
 
-/// A function begins at the start of a line.
+/// The source of the C library. Each function must begin at the start of a line.
 static constexpr llvm::StringLiteral CLibrarySource = R"c(
 int __same_letter(int c) {
   if (c < -128 || c > 255) return __no_character(c), c;
@@ -395,8 +395,8 @@ char *fgets(char *to, int n) {
 }
 )c";
 
-/// Each thread has its own copy of the variables with which the library formats and reads. `strtok` has only one,
-/// and the input ends for all.
+/// The library's variables. Those for formatting and scanning are thread-local. The state of `strtok` and the
+/// end-of-input flag are shared.
 static constexpr llvm::StringLiteral CLibraryVariables = R"c(
 char *__token;
 _Thread_local char *__in, *__to;
@@ -430,7 +430,7 @@ llvm::StringMap<const ast::CDeclaration *> declarationsIn(llvm::StringRef text) 
 
 const ast::CDeclaration *libraryDeclaration(llvm::StringRef name) {
   using Declarations = llvm::StringMap<const ast::CDeclaration *>;
-  // Parsing takes time, so a text is left alone until one of its words is asked for.
+  // Parse each text lazily, when one of its words is first requested.
   static const llvm::StringSet<> plainWords = wordsOf(CLibraryVariables),
                                  threadWords = wordsOf(threadLibraryVariables());
   if (plainWords.contains(name)) {
@@ -476,8 +476,8 @@ llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text) {
   return entry->second.items;
 }
 
-/// These are the functions of C11 that have no text above, and some of POSIX whose results follow from their arguments.
-/// A prototype must not turn one of them into an arbitrary input. A star stands for any ending.
+/// The unsupported functions: those of C11 without a model, and some deterministic ones of POSIX. A prototype must not
+/// turn them into arbitrary inputs. A `*` matches any suffix.
 static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
     {"files are", "clearerr fclose feof ferror fgetpos fopen fread freopen fseek fsetpos ftell fwrite remove rename "
                   "rewind tmpfile tmpnam"},
@@ -503,14 +503,14 @@ static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
      " strtoumax strxfrm ungetc"},
 };
 
-/// Each of these also has versions that end in `f` and `l`.
+/// The unsupported math functions. Each also has variants with the suffixes `f` and `l`.
 static constexpr llvm::StringLiteral MathFunctions =
     "cabs cacos cacosh carg casin casinh catan catanh ccos ccosh cexp cimag clog conj cpow cproj creal csin csinh "
     "csqrt ctan ctanh fma frexp ilogb ldexp llrint llround lrint lround modf nan nexttoward remquo scalbln scalbn";
 
 namespace {
 
-/// The reasons by name, since each call of each candidate of a repair is looked up.
+/// An index of the unsupported functions by name, since a repair looks up every call of every candidate.
 struct RefusedNames {
   RefusedNames() {
     for (auto [reason, names] : RefusedFunctions)

@@ -27,7 +27,7 @@ uint32_t CElaborator::callableOfLibrary(llvm::StringRef text, const Instance &wa
   return entry->second;
 }
 
-/// What only the library can call; CLibrary.cpp describes it.
+/// Elaborates a call of an intrinsic that only the library can use (see CLibrary.cpp), or returns nothing.
 std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
   if (!expr->name.starts_with("__"))
     return std::nullopt;
@@ -83,7 +83,7 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
   return primitive(meaning->first, meaning->second, operands, expr);
 }
 
-/// These functions are nodes, so that they can stand in constant expressions, as they can with GCC.
+/// Elaborates a math.h call as an operator node, so that it can appear in constant expressions, as with GCC.
 std::optional<ExprId> CElaborator::mathCall(const ast::CExpr *expr) {
   for (auto [i, known] : llvm::enumerate(mathFunctions())) {
     llvm::StringRef ending = expr->name;
@@ -104,10 +104,11 @@ std::optional<ExprId> CElaborator::mathCall(const ast::CExpr *expr) {
   return std::nullopt;
 }
 
-/// The library has the standard streams only, so its functions have no parameter for one.
+/// Removes a call's stream argument. The library has only the standard streams, so its functions have no such
+/// parameter.
 bool CElaborator::dropStream(ast::CExpr &call) {
   bool isIdle = call.name == "fflush" || call.name == "setbuf" ||
-                call.name == "setvbuf"; // Buffers change nothing in what is written.
+                call.name == "setvbuf"; // Buffering does not change the output.
   bool isRead = llvm::is_contained({"fscanf", "fgets", "fgetc", "getc"}, call.name);
   if ((!isRead && !isIdle && !llvm::is_contained({"fprintf", "fputs", "fputc", "putc"}, call.name)) ||
       call.operands.empty())
@@ -129,7 +130,7 @@ bool CElaborator::dropStream(ast::CExpr &call) {
   return false;
 }
 
-/// The function that does what the format of a call says; empty if an error was reported.
+/// Returns the source of a function specialized for the call's format, or an empty string after reporting an error.
 std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   size_t position = call->name == "snprintf" ? 2 : call->name == "sprintf" || call->name == "sscanf" ? 1 : 0;
   if (call->operands.size() <= position || call->operands[position]->kind != Kind::String) {
@@ -195,7 +196,7 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   return made.text;
 }
 
-/// `printf(c ? "a" : "b", x)` becomes `c ? printf("a", x) : printf("b", x)`.
+/// Rewrites `printf(c ? "a" : "b", x)` as `c ? printf("a", x) : printf("b", x)`.
 ExprId CElaborator::printEither(const ast::CExpr *call) {
   ast::CExpr choice = *call->operands[0], calls[2] = {*call, *call};
   std::vector<const ast::CExpr *> arguments[2], parts{choice.operands[0]};
@@ -209,12 +210,12 @@ ExprId CElaborator::printEither(const ast::CExpr *call) {
   llvm::SaveAndRestore outer(discarded);
   if (discarded.contains(call))
     discard(&choice);
-  // The arguments are there twice, and a mutation would change only one copy.
+  // Protect the duplicated arguments from mutation, which would change only one copy.
   llvm::SaveAndRestore fixed(inClaim, true);
   return conditional(&choice);
 }
 
-/// Finds the type that a function for any type works on. Returns false if an error was reported.
+/// Determines the element type for a generic library function. Returns false after reporting an error.
 bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
   if (call->name != "malloc" && call->name != "calloc" && !call->operands.empty()) {
     TypeId first = typeOf(call->operands[0]);
@@ -234,7 +235,8 @@ bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
   return true;
 }
 
-/// The function that a call of `qsort` compares with, if the call names one of the program. A formula can follow that.
+/// Returns the comparison function of a `qsort` call, if it names one of the program's. A direct call can be expressed
+/// in a formula.
 uint32_t CElaborator::comparisonOf(const ast::CExpr *call) {
   const ast::CExpr *order = call->operands.size() == 4 ? call->operands[3] : &nowhere;
   while (order->kind == Kind::Address || order->kind == Kind::Dereference)
@@ -260,10 +262,10 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
     return made;
   llvm::ArrayRef<const ast::CExpr *> given = expr->operands;
   auto isLiteral = [&](size_t i) { return i < given.size() && given[i]->kind == Kind::String; };
-  // Programs for Windows end with this, and Linux has no such command.
+  // Windows programs often end with `system("pause")`, which on Linux is an unknown command.
   if (expr->name == "system" && isLiteral(0) && given[0]->text.equals_insensitive("pause"))
     return functionCall(expr, callableOfLibrary(libraryText("__unknown_command"), {}));
-  // Compilers compare two literals by themselves, with other results than the library.
+  // Compilers fold the comparison of two literals, with other result values than the library's.
   if (isLiteral(0) && isLiteral(1))
     if (std::string text = libraryText("__literal_" + expr->name.str()); !text.empty())
       return functionCall(expr, callableOfLibrary(text, {}));
@@ -287,7 +289,7 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
   std::string text = hasFormat ? formatText(&call, made) : libraryText(sortsBytes ? "__any_qsort" : call.name);
   if (text.empty())
     return None;
-  // Only a read whose result is unused may be taken to succeed, and only if the user says so.
+  // An input function may be assumed to succeed only if its result is unused and the user allows unchecked input.
   bool mayFail = readsStandardInput(call.name) && !isAllowed(Warning::UncheckedInput);
   made.isUsed = (!discarded.contains(expr) || mayFail) && llvm::StringRef(text).contains("__is_used");
   if (llvm::StringRef(text).contains("struct T")) {
@@ -302,7 +304,7 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
     discard(&call);
   ExprId result = functionCall(&call, callableOfLibrary(text, made));
   discarded.erase(&call);
-  // Only the library knows the type of the elements. The program gets a `void *`, unless it converts that at once.
+  // Convert a generic result to `void *`, as the program expects, unless the program converts it immediately.
   if (result != None && wanted == None && !isLibrary && !discarded.contains(expr) &&
       llvm::StringRef(text).ltrim().starts_with("struct T *"))
     return convert(result, ScalarType::pointer(intern({})));

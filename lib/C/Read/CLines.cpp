@@ -16,7 +16,7 @@ std::string withLinesJoined(llvm::StringRef text) {
   return joined;
 }
 
-/// The place of the next byte that is not hidden, or the size of the text.
+/// Returns the offset of the next byte that is not hidden, or the size of the text.
 static size_t placeAfter(const std::string &text, size_t place) {
   return std::min(text.find_first_not_of(ByteStream::Hidden, place + 1), text.size());
 }
@@ -29,7 +29,7 @@ static bool endsLine(char letter) {
   return letter == '\n' || letter == '\r';
 }
 
-/// Returns the place behind a comment that begins with `/*`.
+/// Returns the offset just after the block comment that begins at `place`.
 static size_t skipBlockComment(const std::string &text, size_t place) {
   place = placeAfter(text, placeAfter(text, place));
   while (place < text.size() && !hasPairAt(text, place, "*/"))
@@ -37,7 +37,8 @@ static size_t skipBlockComment(const std::string &text, size_t place) {
   return placeAfter(text, placeAfter(text, place));
 }
 
-/// Blanks the openers within a literal, or else within the rest of the line, and returns the place behind that.
+/// Blanks each `#` and comment opener within a literal, or in the rest of the line if there is no `quote`. Returns the
+/// offset after that.
 static size_t blankOpeners(std::string &text, size_t place, std::optional<char> quote) {
   bool isEscaped = false;
   for (place = placeAfter(text, place); place < text.size() && !endsLine(text[place]);
@@ -61,14 +62,14 @@ std::string maskFalseOpeners(std::string text, bool isInDirective) {
     } else if (hasPairAt(text, place, "//")) {
       place = blankOpeners(text, place, std::nullopt);
     } else if (hasPairAt(text, place, "''")) {
-      letter = text[placeAfter(text, place)] = '@'; // The lexer would begin a character at the second one.
+      letter = text[placeAfter(text, place)] = '@'; // Else the lexer would start a literal at the second quote.
       ++place;
       beginsLine = false;
     } else if (letter == '"' || letter == '\'') {
       place = blankOpeners(text, place, letter);
       beginsLine = false;
     } else {
-      if (beginsLine && hasPairAt(text, place, "%:")) // This is another spelling of `#`.
+      if (beginsLine && hasPairAt(text, place, "%:")) // `%:` is the digraph for `#`.
         letter = '#';
       else if (!beginsLine && letter == '#')
         letter = '@';

@@ -92,14 +92,14 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
       return;
     }
   }
-  // The locks of Linux hold pointers, although the library sees only numbers.
+  // Align locks like pointers, which the real ones contain, although the library sees only integers.
   if (type.isOpaque && type.bytes > type.alignment)
     type.alignment = 8;
   align(type.alignment);
   program.types[id] = type;
   for (const ast::CAssertion &assertion : record->assertions)
     checkAssertion(assertion);
-  // A global variable can be declared before its struct is complete.
+  // Update the globals that were declared before this struct was complete.
   for (VarId global : llvm::make_first_range(isDefinedGlobal))
     if (program.variables[global].layout == id)
       setType(global, id);
@@ -111,10 +111,11 @@ void CElaborator::checkAssertion(const ast::CAssertion &assertion) {
           "the static assertion fails" + llvm::Twine(assertion.reason.empty() ? "" : ": ") + assertion.reason);
 }
 
-/// Types are defined where they stand, because their lengths and constants depend on the names in scope there.
+/// Defines the types of a declaration at its position, since their lengths and constants depend on the names in scope
+/// there.
 void CElaborator::defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items) {
   checkAssertion(declaration.assertion);
-  // A base such as `typeof(int[n])` has to be constant if several declarators would evaluate it.
+  // A base type such as `typeof(int[n])` must be constant if several declarators share it.
   bool isShared = declaration.items.size() + declaration.typedefs.size() > 1;
   if (declaration.base.isDefinition || (isShared && declaration.base.inner && !declaration.base.alias))
     resolve(declaration.base);
@@ -142,7 +143,7 @@ static bool mayHaveEffect(const ast::CExpr *expr) {
          llvm::any_of(expr->operands, mayHaveEffect);
 }
 
-/// Whether a type is or leads to an array whose length is not constant.
+/// Returns true if a type is, contains or points to a variable-length array.
 static bool hasVariableLength(const Program &program, TypeId id) {
   if (id == None)
     return false;
@@ -151,7 +152,8 @@ static bool hasVariableLength(const Program &program, TypeId id) {
          hasVariableLength(program, type.scalar.isPointer() ? type.scalar.pointee : type.element);
 }
 
-/// C evaluates the operand of `sizeof` and `typeof` if its type has a variable length.
+/// Returns the type of a `sizeof` or `typeof` operand. C evaluates one of variable length, so it must have no side
+/// effects.
 TypeId CElaborator::typeOfOperand(const ast::CExpr *expr) {
   TypeId type = typeOf(expr);
   if (hasVariableLength(program, type) && mayHaveEffect(expr))
@@ -213,7 +215,7 @@ TypeId CElaborator::resolveArray(const ast::CType &type, std::vector<StmtId> *it
   return arrayOf(element, 0, length);
 }
 
-/// The initial value tells the length that `[]` leaves open.
+/// Returns the type of a declarator. The length of a `[]` array comes from its initializer.
 TypeId CElaborator::declaredType(const ast::CDeclarator &item, std::vector<StmtId> *items) {
   TypeId type = resolve(item.type, items);
   if (!is(type, TypeKind::Array))
@@ -231,13 +233,14 @@ TypeId CElaborator::declaredType(const ast::CDeclarator &item, std::vector<StmtI
   return diagnostics.errorCount() == errors ? arrayOf(program.types[type].element, length) : None;
 }
 
-/// Without `items` it is the type for callers, who need not know the lengths of rows.
+/// Returns the adjusted type of a parameter. Without `items`, this is the type for callers, which need no row lengths.
 TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *items) {
   if (type.alias || type.kind == ast::CType::Kind::Function) {
     TypeId named = resolve(type);
     return is(named, TypeKind::Array) || is(named, TypeKind::Function) ? typeFor(valueType(named)) : named;
   }
-  // The parameter is a pointer, but compilers still evaluate its length. That of another parameter is only a number.
+  // Compilers evaluate an array parameter's length although it decays to a pointer. A constant or another parameter
+  // needs no evaluation.
   auto isNumber = [&](const ast::CExpr *size) {
     Symbol *symbol = size->kind == Kind::Name ? find(size->name) : nullptr;
     bool isGlobal = symbol && symbol->kind == Symbol::Kind::Variable && program.variables[symbol->id].function == None;
@@ -256,7 +259,7 @@ TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *i
   return resolve(pointer, items);
 }
 
-/// The expression is not evaluated, and an array does not become a pointer.
+/// Returns an expression's type, without evaluating it and without array decay.
 TypeId CElaborator::typeOf(const ast::CExpr *expr) {
   ScratchScope trial(program);
   Symbol *symbol = expr->kind == Kind::Name ? find(expr->name) : nullptr;
@@ -274,7 +277,8 @@ ScalarType CElaborator::valueType(TypeId type) const {
   return is(type, TypeKind::Array) ? ScalarType::pointer(program.types[type].element) : program.types[type].scalar;
 }
 
-/// Signs and lengths do not count. Each file has structs of its own, which are compared by their members.
+/// Compares two types, ignoring signedness and array lengths. Structs are compared by their members, since each file
+/// has its own.
 bool CElaborator::isCompatible(TypeId a, TypeId b) const {
   const ObjectType &x = program.types[a], &y = program.types[b];
   if (a == b || x.kind != y.kind)
@@ -338,7 +342,7 @@ std::string CElaborator::spell(TypeId type) const {
 }
 
 //===----------------------------------------------------------------------===//
-// Places
+// Lvalues
 //===----------------------------------------------------------------------===//
 
 bool CElaborator::isPlace(const ast::CExpr *expr) {
@@ -430,7 +434,7 @@ std::optional<CElaborator::Place> CElaborator::element(const ast::CExpr *expr, b
     result->index = index;
     return result;
   }
-  // Only a run can tell how long an open end is.
+  // Add a bounds check, except for a flexible array member, whose length is known only at run time.
   if (isArray && (array.address == None || !program.isFlexibleArray(node(array.address)))) {
     VarId length = program.types[array.type].lengthVariable;
     ExprId limit = length != None ? implicit(read(whole(length), &nowhere))
@@ -583,7 +587,7 @@ ExprId CElaborator::pointerArithmetic(Op op, ExprId left, ExprId right, const as
   if (isMove) {
     if (!a.isPointer())
       std::swap(left, right);
-    // GCC moves a `void *` by bytes.
+    // Arithmetic on `void *` counts bytes, as in GCC.
     if (is(type.pointee, TypeKind::Void))
       return convert(pointerArithmetic(op, coerce(left, bytes, expr), right, expr), type);
     return hasSize(type.pointee, expr->source.range) ? offset(left, promoted(right), op == Op::Add ? 1 : -1, expr)
@@ -600,7 +604,7 @@ ExprId CElaborator::pointerArithmetic(Op op, ExprId left, ExprId right, const as
   return id;
 }
 
-/// Converts as an assignment or a cast does.
+/// Converts a value as an assignment does, or as a cast if `isCast`.
 ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr, bool isCast) {
   if (id == None)
     return None;
@@ -624,7 +628,7 @@ ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr, b
   return convert(integer(id), type);
 }
 
-/// The type also tells `malloc` what it makes.
+/// Elaborates an expression and converts it to `type`, which also gives `malloc` its element type.
 ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type, bool isCast) {
   if (expr->kind == Kind::Call && type.isPointer() && isProvided(expr->name))
     if (std::optional<ExprId> made = libraryCall(expr, type.pointee))
@@ -636,8 +640,8 @@ ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type, bool isCast
 // Initial values
 //===----------------------------------------------------------------------===//
 
-/// An initial value replaces all that its object has got before, which is then not evaluated. The result says whether
-/// an earlier value for a struct around the object stays.
+/// Discards the earlier initializers within an object, which a new one overrides without evaluating them. Returns true
+/// if an earlier initializer of an enclosing struct remains.
 bool CElaborator::forgetParts(TypeId type, int64_t cell, std::vector<InitialPart> &parts) const {
   if (parts.empty() || parts.back().end <= cell)
     return false;
@@ -653,7 +657,7 @@ void CElaborator::addPart(InitialPart part, std::vector<InitialPart> &parts) con
   parts.push_back(std::move(part));
 }
 
-/// Takes what belongs to one object from `rest`, and gives the number of its elements.
+/// Consumes the initializers of one object from `rest`, and returns its number of elements.
 int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std::vector<InitialPart> &parts) {
   const ObjectType info = program.types[type];
   const ast::CInitializer *first = rest.front();
@@ -677,7 +681,7 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   if (!first->value) {
     rest = rest.drop_front();
     beginAnew();
-    // A preprocessed file has the initializer for the members of its own system.
+    // Accept any all-zero initializer of a lock, since a preprocessed file has that of its own system's layout.
     if (info.isOpaque && isAllZero(first))
       return 1;
     Initializers items = first->items;
@@ -698,7 +702,8 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   return 1;
 }
 
-/// `path` is what remains of the designators of the first item, where that has led here without braces.
+/// Flattens the initializers of an aggregate. `path` has the first item's remaining designators, if these led here
+/// without braces.
 int64_t CElaborator::flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced,
                                   std::vector<InitialPart> &parts, llvm::ArrayRef<ast::CDesignator> path) {
   const ObjectType info = program.types[type];
@@ -709,7 +714,7 @@ int64_t CElaborator::flattenItems(TypeId type, int64_t cell, Initializers &rest,
   int64_t most = !isArray ? std::ssize(info.members) : info.length ? info.length : MostCells / step, count = 0;
   for (int64_t i = 0; !rest.empty(); count = std::max(count, ++i), path = {}) {
     const ast::CInitializer *item = rest.front();
-    // A designator belongs to the nearest braces.
+    // A designator refers to the innermost braces, so it ends a list without braces.
     if (isBraced)
       path = item->designators;
     else if (count > 0 && !item->designators.empty())
@@ -772,7 +777,8 @@ std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarat
   std::vector<InitialPart> parts = initialParts(variable, item.initial);
   std::vector<ExprId> steps;
   bool isWhole = parts.size() == 1 && parts[0].type == all.type;
-  // If the list names all members, each has no value before its turn, and the padding stays without one.
+  // If the list covers all members, the object is not zeroed first. Its padding, and each member before its turn, stay
+  // uninitialized.
   int64_t data = bytesWithoutPadding(program, all.type), named = 0, next = 0;
   for (const InitialPart &one : parts)
     if (one.cell >= next) {
@@ -790,7 +796,7 @@ std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarat
     ExprId given = valueAs(&one.value, valueType(one.type));
     if (given == None)
       continue;
-    // The letters of a string are no constants in the text.
+    // Mark a string's characters as implicit, since they are not constants in the source.
     if (one.value.kind == Kind::Integer && !one.value.text.empty())
       implicit(node(given).op == Op::Convert ? node(given).operands[0] : given);
     ast::CExpr text = one.value;

@@ -30,25 +30,26 @@ private:
     size_t type = 0;
     llvm::StringRef text;
     SourceSpan source;
-    bool isSpaced = false; ///< There is a blank in front of it.
-    bool isFinal = false;  ///< It names a macro within that macro, and so it is never replaced.
+    bool isSpaced = false; ///< True if white space precedes it.
+    bool isFinal = false; ///< True if it names a macro within that macro's expansion, and so is never expanded.
 
     bool isName() const { return llvm::isAlpha(text.front()) || text.front() == '_'; }
   };
   using Words = std::vector<Word>;
   struct Macro {
-    llvm::StringRef unread; ///< Standard macros are many, so their definitions are read when they are used.
+    llvm::StringRef unread; ///< The unparsed definition of a standard macro, which is parsed on first use.
     Words body;
     std::vector<llvm::StringRef> parameters;
     bool hasParameters = false, isVariadic = false;
-    bool isOpen = false;  ///< It is being put in place.
-    bool isGiven = false; ///< It comes from outside.
+    bool isOpen = false; ///< True while the macro is being expanded.
+    bool isGiven = false; ///< True if it was defined outside the files, as with `-D`.
     bool isStandard = false;
   };
-  /// What is still to be read, the next word last.
+  /// The words that remain to be read, in reverse order.
   struct Pending {
     Words words;
-    std::vector<std::pair<Macro *, size_t>> open; ///< Each macro ends where so many words are left.
+    /// The macros being expanded, each with the size of `words` at which it ends.
+    std::vector<std::pair<Macro *, size_t>> open;
 
     void closeMacros() {
       for (; !open.empty() && open.back().second >= words.size(); open.pop_back())
@@ -95,17 +96,18 @@ private:
   std::deque<CToken> &output;
   llvm::StringSet<> &headers;
   llvm::StringMap<Macro> macros;
-  std::vector<Conditional> conditionals; ///< Those of the file that is being read.
+  std::vector<Conditional> conditionals; ///< The open conditionals of the current file.
   llvm::DenseSet<const char *> readOnce;
-  llvm::StringSet<> standardOnce; ///< Standard headers have guards, so they do not bring back what an `#undef` took.
+  /// The standard headers included so far. Including one again does not undo an `#undef`.
+  llvm::StringSet<> standardOnce;
   FollowedDirectives followed;
   size_t work = 0;
   unsigned depth = 0, pieces = 0, failures = 0;
   int brackets = 0;
-  bool isComposed = false; ///< The current use of a macro stands for a text that is written nowhere.
+  bool isComposed = false; ///< True if the current macro use expands to text that appears nowhere in the source.
   bool isInCondition = false;
 
-  /// Macros and headers can double a text with each line.
+  /// The limit on the total expansion, since macros and headers can double the text with each line.
   static constexpr size_t MostWork = 1'000'000;
   bool mayGrow(size_t words, llvm::SMRange where) {
     if (work > MostWork)
@@ -181,7 +183,7 @@ void CPreprocessor::emit(const Word &word) {
   output.emplace_back(word.type, word.text, word.source);
 }
 
-/// Reads what stands between two directives.
+/// Expands the text between two directives.
 void CPreprocessor::readText(llvm::ArrayRef<Word> words) {
   Pending pending{{words.rbegin(), words.rend()}, {}};
   for (Words result; !pending.words.empty(); result.clear()) {
@@ -323,7 +325,7 @@ bool CPreprocessor::isTrue(llvm::StringRef name, llvm::ArrayRef<Word> rest, llvm
   return followed.back().outcome.emplace(isTrueCondition(tokens, where, diagnostics));
 }
 
-/// Takes `(a, b, ...)` from the front of the words.
+/// Consumes a macro's parameter list, such as `(a, b, ...)`, from the front of `words`.
 bool CPreprocessor::readParameters(llvm::ArrayRef<Word> &words, Macro &macro) {
   auto skip = [&](llvm::StringRef text) {
     bool isThere = !words.empty() && words.front().text == text;
@@ -404,7 +406,7 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
     diagnostics.error(where, "cannot read the header `" + name + "`")
         .note("it is none of the standard headers that are known; others are looked for beside this file and in the "
               "folders of -I");
-  // A header of the system is one thing that is outside the subset, however much of it the program uses.
+  // An unknown system header fails preprocessing, which gives one error instead of one for each use.
   failures += !isOwn && !text && !headers.contains(name);
   if (!text || readOnce.contains(text->data()) || !mayGrow(0, where))
     return;
@@ -412,7 +414,8 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
   size_t first = output.size();
   bool wasBetween = isBetweenDeclarations();
   readFile(*text);
-  // No range may begin in one file and end in another.
+  // If the header is included within a declaration, locate its tokens at the `#include`, since no range may span two
+  // files.
   if (!wasBetween || !isBetweenDeclarations())
     for (CToken &token : llvm::drop_begin(output, first))
       token.source = {where, {}, {}};
@@ -436,7 +439,7 @@ static std::string asStringLiteral(llvm::StringRef text) {
   return literal + '"';
 }
 
-/// A word that the use of a macro puts together.
+/// Creates a word that a macro expansion builds, as with `#` or `##`.
 CPreprocessor::Word CPreprocessor::made(const std::string &text, const Word &name) {
   isComposed = true;
   if (!mayGrow(text.size(), name.source.range))
@@ -448,7 +451,7 @@ CPreprocessor::Word CPreprocessor::made(const std::string &text, const Word &nam
   return name;
 }
 
-/// Writes down what a use stands for, so that a repair can replace the use by that text with a change.
+/// Records the expanded text of a macro use, so that a repair can replace the use with an edited copy of it.
 void CPreprocessor::respell(Words &words, llvm::SMRange use) {
   std::string text;
   std::vector<size_t> offsets;
@@ -484,7 +487,7 @@ CPreprocessor::Words CPreprocessor::expand(llvm::ArrayRef<Word> words) {
   return result;
 }
 
-/// Reads one word, or one use of a macro with all that comes out of it.
+/// Reads one word, or one macro use with its complete expansion.
 void CPreprocessor::expandNext(Pending &pending, Words &result) {
   auto isNext = [&](llvm::StringRef text) { return !pending.words.empty() && pending.words.back().text == text; };
   do {
@@ -559,7 +562,7 @@ CPreprocessor::Words CPreprocessor::substitute(const Macro &macro, llvm::ArrayRe
   auto isPaste = [&](size_t i) { return i < body.size() && body[i].text == "##"; };
   Words result;
   unsigned piece = ++pieces;
-  // What `##` appends to begins at `left`; it is nothing after an empty argument.
+  // `left` is where the left operand of `##` begins in the result. That operand is empty after an empty argument.
   for (size_t i = 0, left = 0; i < body.size(); ++i) {
     bool isPasted = isPaste(i) && i + 1 < body.size();
     i += isPasted;

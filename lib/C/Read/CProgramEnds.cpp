@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// Such a function may well be defined in a file that the user has not named, and do more than give a number.
+/// Reports reachable calls of functions without a body. Such a function may be defined in a file that the user did not
+/// name, and do more than return a number.
 void CElaborator::refuseMissingBodies() {
   if (callsWithoutBody.empty())
     return;
@@ -27,8 +28,8 @@ void CElaborator::refuseMissingBodies() {
           .cause = ErrorCause::OutsideSubset;
 }
 
-/// Returns the node that checks a status before it is passed on. The status is then a part of the specification. If
-/// `count` is a variable, it has an arbitrary `argc`, and only the run with the given arguments is checked.
+/// Wraps an exit status in a check, which makes it part of the specification. If `count` is a variable, it holds an
+/// arbitrary `argc`, and only the run with the given arguments is checked.
 ExprId CElaborator::checkedStatus(ExprId status, SMRange place, VarId count) {
   if (fold(status) == 0 || node(status).type != ScalarType::integer() || diagnostics.allows(Warning::ExitStatus, place))
     return status;
@@ -71,7 +72,8 @@ void CElaborator::checkExitStatus() {
       program.exprs[id].operands.front() = status;
     }
   }
-  // What a `main` gives back that the program calls itself need not be the status.
+  // Check the `return` statements of `main`, unless the program calls it too, since its result then need not be the
+  // exit status.
   auto isEntry = [&](const Callable &one) { return one.id == program.entry && !one.isCalled; };
   if (entry.name == "main" && entry.resultVariable != None && any_of(callables, isEntry))
     for (StmtId id = 0; id < program.stmts.size(); ++id)

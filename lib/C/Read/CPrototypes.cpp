@@ -18,14 +18,14 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// The type with which a value is passed if there is no prototype.
+/// Returns the type of an argument after the default promotions, which apply if there is no prototype.
 static ScalarType promotionOf(ScalarType type) {
   ScalarType least = type.isFloat ? ScalarType::floating() : ScalarType::integer();
   return type.width < least.width ? least : type;
 }
 
-/// A file without any standard header is written for Tenon, and has the whole library as it has `assert`. The empty
-/// name stands for the macros of the compiler.
+/// Returns true if a file sees a header's declarations. A file without any standard header is taken to be written for
+/// Tenon, and sees the whole library. The empty name stands for the predefined macros.
 static bool seesHeader(const StringSet<> &included, StringRef header) {
   return all_of(included.keys(), [](StringRef name) { return name.empty(); }) || included.contains(header) ||
          (header == "string.h" && included.contains("memory.h")) ||
@@ -33,7 +33,7 @@ static bool seesHeader(const StringSet<> &included, StringRef header) {
 }
 
 bool CElaborator::isSameInAllFiles(TypeId a, TypeId b) const {
-  // Structs may point to each other.
+  // Track the compared pairs, since structs may point to each other.
   std::set<std::pair<TypeId, TypeId>> compared;
   for (SmallVector<std::pair<TypeId, TypeId>> pairs{{a, b}}; !pairs.empty();) {
     auto [one, other] = pairs.pop_back_val();
@@ -52,7 +52,7 @@ bool CElaborator::isSameInAllFiles(TypeId a, TypeId b) const {
   return true;
 }
 
-/// The result has parameters if any visible declaration has. It is null if there is none.
+/// Returns a declaration of the callee that is visible at the call, preferring one with parameters, or null.
 const ast::CFunction *CElaborator::visiblePrototype(const Callable &callee, const ast::CExpr *call) const {
   const std::vector<Prototype> &own = callables[caller].prototypes;
   auto definition = find_if(own, [](const Prototype &one) { return one.declaration.body; });
@@ -81,13 +81,13 @@ bool CElaborator::passesArguments(const ast::CExpr *call, const Callable &callee
     }
     if (given == None)
       return false;
-    // GCC lets a prototype before a definition of the old style keep the narrow types.
+    // With GCC, a prototype before a K&R definition keeps narrow parameter types unpromoted.
     bool isPromoted = callee.declaration.isOldStyle && !(hasPrototype && callee.file == file && given == wanted);
     ScalarType taken = isPromoted ? promotionOf(valueType(wanted)) : valueType(wanted);
     bool agrees = valueType(given).isStruct || taken.isStruct ? isSameInAllFiles(given, wanted)
                   : hasPrototype                              ? valueType(given).isLike(taken)
                                                               : promotionOf(valueType(given)).passesUnchangedAs(taken);
-    // A compiler fills the whole register with a small constant, as with 0 for a pointer.
+    // A small constant is safe without a prototype, since compilers fill the whole register, as with 0 for a pointer.
     bool isSmall = !hasPrototype && call->operands[position]->kind == ast::CExpr::Kind::Integer && !taken.isFloat &&
                    !taken.isStruct && call->operands[position]->value <= (taken.width == 1 ? 1 : INT32_MAX);
     if (agrees || isSmall)
@@ -140,7 +140,8 @@ ExprId CElaborator::asDeclared(const ast::CExpr *call, ExprId made, uint32_t num
   return None;
 }
 
-/// The library's own text has simpler types than the headers, so only floating numbers and cut results are compared.
+/// The library's source has simpler types than the real headers, so this checks only floating-point types and truncated
+/// results.
 ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
   if (made == None || isLibrary || caller == None)
     return made;
@@ -150,13 +151,13 @@ ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
   bool lacksHeader = needed != std::end(NeededHeaders) && !seesHeader(standardHeaders[file], needed->header);
   if (visible ? visible->isBad : !lacksHeader)
     return made;
-  // The width of a floating number, or else 0.
+  // The width of each floating-point argument, and 0 for the others.
   SmallVector<unsigned> passed;
   auto floatWidthOf = [](ScalarType type) { return type.isFloat ? type.width : 0U; };
   if (visible && visible->hasParameters)
     for (const ast::CDeclarator &formal : visible->parameters)
       passed.push_back(formal.type.kind == ast::CType::Kind::Floating ? formal.type.width : 0);
-  else if (call->operands.size() == node(made).operands.size()) // A stream is dropped, and has no type here.
+  else if (call->operands.size() == node(made).operands.size()) // Skip calls whose stream was dropped.
     for (const ast::CExpr *argument : call->operands)
       if (TypeId type = typeOf(argument); type != None)
         passed.push_back(floatWidthOf(promotionOf(valueType(type))));

@@ -6,7 +6,7 @@
 
 namespace tenon {
 
-/// The limits of a signed type and of its unsigned twin, with the types that they are promoted to.
+/// Adds the limit macros of a signed type and its unsigned counterpart, with literals of the promoted types.
 static void addLimitMacros(std::vector<std::string> &macros, const std::string &name, unsigned width) {
   const char *suffix = width == 64 ? "L" : "";
   macros.push_back(llvm::formatv("{0}_MAX {1}{2}", name, llvm::maxIntN(width), suffix));
@@ -22,8 +22,8 @@ static void addTypeMacros(std::vector<std::string> &macros, const std::string &n
   macros.push_back(llvm::formatv("__{0}_TYPE__ {1} {2}", name, isSigned ? "signed" : "unsigned", type));
 }
 
-/// These describe x86-64 Linux. Macros that announce a compiler or its extensions are left out, so that a program takes
-/// its portable branch.
+/// Returns the predefined macros of x86-64 Linux. Those that identify a compiler or its extensions are omitted, so that
+/// a program takes its portable branch.
 static std::vector<std::string> targetMacros() {
   std::vector<std::string> macros = {"__ORDER_LITTLE_ENDIAN__ 1234",
                                      "__ORDER_BIG_ENDIAN__ 4321",
@@ -77,7 +77,7 @@ static std::vector<std::string> targetMacros() {
   return macros;
 }
 
-/// The values are those of Linux with 64 bits.
+/// Returns the macros of each standard header, with the values of 64-bit Linux.
 static llvm::StringMap<std::vector<std::string>> standardHeaders() {
   std::vector<std::string> limits = {"CHAR_BIT 8",           "SCHAR_MIN (-128)",    "SCHAR_MAX 127",
                                      "SIZE_MAX UINT64_MAX",  "SSIZE_MAX INT64_MAX", "PTRDIFF_MIN INT64_MIN",
@@ -158,7 +158,7 @@ static llvm::StringMap<std::vector<std::string>> standardHeaders() {
     for (const char *name : {"endian.h", "sys/types.h"})
       headers[name].push_back(order);
   }
-  // The headers that come with the compiler, and not with glibc, do not tell the size of a word.
+  // Only glibc's headers define `__WORDSIZE`, not those that come with the compiler.
   for (auto &header : headers)
     if (!llvm::is_contained({"", "stddef.h", "stdarg.h", "stdbool.h", "float.h", "iso646.h", "stdnoreturn.h"},
                             header.getKey()))

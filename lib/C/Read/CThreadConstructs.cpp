@@ -23,7 +23,7 @@ void CElaborator::noteWeakOrders(const ast::CExpr *expr, const ast::CFunction &d
     if (!program.weakOrder.isValid() && !diagnostics.allows(Warning::WeakMemoryOrder, order))
       program.weakOrder = order;
   };
-  // GCC defines this store as a release, although it takes no order.
+  // `__sync_lock_release` takes no memory order, but GCC defines it as a release store.
   if (declared.name.name == "__sync_lock_release")
     noteWeak(expr->source.range);
   for (auto [argument, formal] : zip(expr->operands, declared.parameters))
@@ -35,7 +35,7 @@ std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
   if (const auto *found = llvm::find(ThreadPrimitiveNames, expr->name);
       isLibrary && found != std::end(ThreadPrimitiveNames)) {
     auto which = static_cast<ThreadPrimitive>(found - ThreadPrimitiveNames);
-    // These two take a call, which is made later and has no result.
+    // The last operand of Start and Defer is a call that runs later, and whose result is unused.
     if (which == ThreadPrimitive::Start || which == ThreadPrimitive::Defer)
       discard(expr->operands.back());
     SmallVector<ExprId> operands;
@@ -72,7 +72,7 @@ std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
   uint32_t callable = callableOfLibrary(text, made);
   ast::CExpr withoutStream = *expr;
   dropStream(withoutStream);
-  // A prototype with other parameters is for a function of the program that happens to have this name.
+  // If the program's prototype has other parameters, it declares its own function that happens to have this name.
   if (Symbol *own = isLibrary ? nullptr : find(expr->name);
       own && withoutStream.operands.size() != callables[callable].parameters.size() &&
       callables[own->id].declaration.parameters.size() == expr->operands.size())

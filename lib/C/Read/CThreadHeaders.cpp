@@ -105,7 +105,7 @@ enum { thrd_success, thrd_busy, thrd_error, thrd_nomem, thrd_timedout };
 enum { mtx_plain, mtx_recursive, mtx_timed };
 )c";
 
-/// A header stands behind those whose types it uses.
+/// The known headers. Each is listed after those whose types it uses.
 static constexpr ThreadHeader ThreadHeaders[] = {
     {"", "", OrderMacros},
     {"stdint.h", "", "", IntegerTypes},

@@ -204,8 +204,8 @@ int pthread_setspecific(unsigned key, void *value) {
 }
 )c";
 
-/// A deadline matters only to a call that cannot go on at once. `busy` is what a call gives in that case, or 0 if it
-/// waits.
+/// The source of the lock functions. A deadline matters only if the call would block. `busy` is the error that the call
+/// returns in that case, or 0 if it waits.
 static constexpr StringLiteral LocksSource = R"c(
 int __thread_is_time(long *time) { return *time, time[1] >= 0 && time[1] <= 999999999; }
 int __thread_timed(int result, long *deadline) {
@@ -381,8 +381,8 @@ int pthread_rwlock_unlock(int *l) {
 }
 )c";
 
-/// The primitives for sleeping count the sleepers of an object in its first `int`. They know a destroyed one by a 0
-/// there, and DESTROYED in the second.
+/// The source of the functions that wait. The sleep primitives count an object's sleepers in its first `int`. A
+/// destroyed object has 0 there, and DESTROYED in its second `int`.
 static constexpr StringLiteral WaitingSource = R"c(
 int pthread_condattr_setclock(int *attributes, int clock) {
   return __thread_change(attributes), clock == 0 || clock == 1 ? 0 : EINVAL;
@@ -526,7 +526,7 @@ int sem_getvalue(int *s, int *value) {
 }
 )c";
 
-/// These are the functions of C11's threads.h.
+/// The source of the functions of C11's threads.h.
 static constexpr StringLiteral StandardThreadsSource = R"c(
 int __thread_status(int error) { return !error ? 0 : error == EBUSY ? 1 : error == ETIMEDOUT ? 4 : 2; }
 int thrd_create(unsigned long *thread, void *routine, void *argument) {
@@ -578,7 +578,8 @@ int cnd_signal(int *c) { return pthread_cond_signal(c); }
 int cnd_broadcast(int *c) { return pthread_cond_broadcast(c); }
 )c";
 
-/// Seconds are those before the year 2242, whose nanoseconds fit into a `long`.
+/// The source of the functions for time, random numbers and the process. Times lie before the year 2242, so that their
+/// nanoseconds fit into a `long`.
 static constexpr StringLiteral SurroundingsSource = R"c(
 int rand(void) { return __random(); }
 int rand_r(unsigned *seed) { unsigned old = *seed; *seed = nondet_uint(); return rand(); }
@@ -705,7 +706,8 @@ _Bool __atomic_compare_exchange(struct T *p, struct T *expected, struct T *value
 }
 )c";
 
-/// Most atomic operations have three names: that of C, the same with an order, and that of GCC.
+/// Generates the atomic operations. Most have three names: the C one, its variant with a memory order, and GCC's
+/// built-in.
 static std::string atomicOperations() {
   std::string text;
   auto define = [&](StringRef result, const Twine &name, const Twine &parameters, StringRef body) {
@@ -721,7 +723,7 @@ static std::string atomicOperations() {
   defineThrice("void", "store", "store_n", ", struct T v", "__begin(); *p = v; __end();");
   defineThrice("struct T", "exchange", "exchange_n", ", struct T v",
                "__begin(); struct T old = *p; *p = v; __end(); return old;");
-  // A flag is the first byte of its object.
+  // An atomic flag occupies only the first byte of its object.
   defineThrice("_Bool", "flag_test_and_set", "test_and_set", "",
                "return (sizeof *p == 1 ? atomic_exchange(p, 1) : atomic_exchange((char *)p, 1)) != 0;");
   defineThrice("void", "flag_clear", "clear", "",
@@ -746,7 +748,8 @@ static std::string atomicOperations() {
   return text;
 }
 
-/// These share their whole text with others. Most do nothing, as any thread may be delayed anywhere.
+/// Generates the groups of functions that share one body. Most do nothing, since any thread may be delayed anywhere
+/// anyway.
 static std::string uniformFunctions() {
   static constexpr std::pair<const char *, const char *> Groups[] = {
       {"(void) { return 0; }", "__sync_synchronize __builtin_ia32_pause"},

@@ -30,7 +30,7 @@ public:
 
 private:
   using C = CTokenType;
-  using Names = llvm::StringMap<bool>; ///< It is true for types, and false for what hides them.
+  using Names = llvm::StringMap<bool>; ///< Maps a name to true for a type, or to false if it shadows one.
   enum class Context { File, Block, Member, Parameter };
   struct Declarator {
     llvm::StringRef name;
@@ -59,7 +59,8 @@ private:
     scopes.push_back(std::move(names));
     return llvm::scope_exit([this] { scopes.pop_back(); });
   }
-  /// The pass gives up on nesting that the parser refuses anyway, so that the stack cannot overflow.
+  /// Enters a nesting level. Skips to the end at a depth that the parser rejects anyway, so that the stack cannot
+  /// overflow.
   llvm::SaveAndRestore<size_t> descend() {
     if (depth > size_t(10) * MaxNesting)
       rest = rest.take_back();
@@ -83,7 +84,8 @@ private:
                C::AtomicOf, C::Typeof, C::Struct, C::Union, C::Enum});
   }
 
-  /// Returns whether `typedef` is among them. A name that follows a type is being declared, whatever it meant before.
+  /// Skims declaration specifiers, and returns true if they include `typedef`. A name after a type is a declarator,
+  /// even if it is a type name.
   bool specifiers() {
     auto nested = descend();
     bool isTypedef = false;
@@ -203,7 +205,7 @@ private:
     }
   }
 
-  /// A statement within another one is a scope, even without braces.
+  /// Skims a substatement, which has its own scope even without braces.
   void innerStatement() {
     auto scope = openScope();
     while (at({C::Identifier}) && rest[1]->type == C::Colon)

@@ -27,7 +27,8 @@ llvm::ArrayRef<MathFunction> mathFunctions() {
   return Functions;
 }
 
-/// A `double` has more than twice the digits of a `float`, so rounding twice changes no result of + - * or /.
+/// Rounds a result to its type. A `double` has over twice the digits of a `float`, so double rounding is harmless for +
+/// - * and /.
 static int64_t roundedTo(ScalarType type, double real) {
   return bitsOf(type.width == 32 ? static_cast<float>(real) : real);
 }
@@ -42,7 +43,7 @@ static FloatingResult truncatedTo(ScalarType type, double real) {
   };
   if (fits(type.width, type.isSigned))
     return {real < 0 ? static_cast<int64_t>(real) : static_cast<int64_t>(static_cast<uint64_t>(real))};
-  // x86-64 converts to `int` or to `long`, and gives their least value for what does not fit.
+  // x86-64 converts to `int` or `long`, and yields that type's minimum if the value does not fit.
   int bits = type.width - type.isSigned < 32 ? 32 : 64;
   return {Program::normalize(type, fits(bits, true) ? static_cast<int64_t>(real) : INT64_MIN >> (64 - bits)), false};
 }
@@ -56,7 +57,7 @@ static FloatingResult convertedTo(ScalarType type, ScalarType from, int64_t valu
 
 FloatingResult computeFloating(const Operation &node, ScalarType from, int64_t a, int64_t b) {
   double x = realOf(a), y = realOf(b);
-  // Processors differ in the sign that they give to a NaN, and `printf` shows it.
+  // Give a NaN a fixed sign, since processors differ in that and `printf` shows it.
   auto result = [&](double real) -> FloatingResult {
     return {!std::isnan(real) ? roundedTo(node.type, real)
             : std::isnan(x)   ? a

@@ -22,7 +22,7 @@ LibraryLinker::~LibraryLinker() = default;
 static std::string linkedText(StringRef name, const LibraryExtension &extension) {
   if (auto found = extension.functions.find(name); found != extension.functions.end())
     return found->second;
-  // A generic atomic operation needs the type of its object, and a compiler makes instructions of those anyway.
+  // Omit generic atomic operations, which need their object's type. Clang turns them into instructions anyway.
   if (std::string text = threadLibraryText(name); !text.empty())
     return StringRef(text).contains("struct T") ? "" : text;
   return libraryText(name == "qsort" ? "__any_qsort" : name);

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// The length up to the end of the line or up to a closing quote, which a backslash hides.
+/// Returns the length of the text through the next unescaped `closing` character or line break.
 static size_t lengthUpTo(StringRef text, char closing) {
   size_t length = 1;
   while (length < text.size() && text[length] != closing && text[length] != '\n')

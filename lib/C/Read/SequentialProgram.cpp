@@ -26,7 +26,7 @@ bool Program::takesInput() const {
 }
 
 const Program &Program::readingToSearch() const {
-  // Clang's reading has one list of arguments, and no arbitrary variables or strings.
+  // Clang's version has fixed arguments, and cannot express arbitrary variables or strings.
   bool prefersSecond =
       secondReading && !translated && !hasArbitraryVariables() && secondReading->takesArguments == takesArguments;
   return prefersSecond ? *secondReading : *this;
@@ -164,7 +164,7 @@ std::string Program::cellName(const Variable &variable, int64_t cell) const {
       continue;
     }
     id = types[id].element;
-    // Where the length of a row is not constant, elements are counted from the first row.
+    // If a row has a variable length, use index 0 and count the elements from the first row.
     int64_t step = types[id].cells;
     name += "[" + std::to_string(step ? cell / step : 0) + "]";
     cell = step ? cell % step : cell;
@@ -178,7 +178,7 @@ bool Program::isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc
   auto isIn = [](llvm::SMRange file, llvm::SMLoc where) {
     return file.Start.getPointer() <= where.getPointer() && where.getPointer() <= file.End.getPointer();
   };
-  // What a header declares counts as known everywhere.
+  // A declaration outside the program's main files, as in a header, counts as visible everywhere.
   for (llvm::SMRange declared : declarations)
     if (llvm::none_of(files, [&](llvm::SMRange file) { return isIn(file, declared.Start); }))
       return true;

@@ -36,7 +36,8 @@ std::vector<StringRef> splitWords(StringRef text) {
   static const Regex Word(R"(-?[0-9]+(\.[0-9]+)?|[^[:space:][:punct:]]+|.)");
   std::vector<StringRef> words;
   for (SmallVector<StringRef, 2> found; Word.match(text, &found); text = text.drop_front(words.back().size())) {
-    bool isDash = text.front() == '-' && !words.empty() && isAlnum(words.back().back()); // As in `5-3`.
+    // The `-` in `5-3` is not a sign.
+    bool isDash = text.front() == '-' && !words.empty() && isAlnum(words.back().back());
     words.push_back(found.front().take_front(isDash ? 1 : StringRef::npos));
   }
   return words;
@@ -52,7 +53,7 @@ bool isEqualUpToRounding(StringRef got, StringRef wanted) {
   });
 }
 
-/// A part of a text in quotes, with dots where the text goes on.
+/// Returns a quoted excerpt of a text, with dots where it is cut.
 static std::string excerptOf(StringRef text, size_t begin, size_t width) {
   std::string shown = begin ? "...\"" : "\"";
   raw_string_ostream(shown).write_escaped(text.substr(begin, width)) << (text.size() > begin + width ? "\"..." : "\"");

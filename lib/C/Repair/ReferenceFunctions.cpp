@@ -12,7 +12,7 @@ namespace tenon::seq {
 
 namespace {
 
-/// What the program's own functions call and change.
+/// The call graph of the program's own functions, and what they modify.
 class FunctionUses {
 public:
   explicit FunctionUses(const Program &sequential) : program(sequential), calls(sequential.functions.size()) {
@@ -20,7 +20,7 @@ public:
       visit(program.functions[current].body);
   }
 
-  /// What the entry reaches, itself first, without entering these.
+  /// Returns the entry function, followed by all that it can call without entering the `avoided` ones.
   SetVector<FunctionId> reached(ArrayRef<FunctionId> avoided, bool throughClaims) const {
     SetVector<FunctionId> result;
     result.insert(program.entry);
@@ -67,7 +67,8 @@ private:
 
 } // namespace
 
-/// In `ref_count` or `get_expected` the word may mean something else, so there it takes a twin without the word.
+/// Returns true if a name marks a reference solution. In `ref_count` or `get_expected` the word may mean something
+/// else, so such a name counts only if a function without the word exists too.
 static bool isNamedAsReference(const Program &program, StringRef name) {
   std::string words = convertToSnakeFromCamelCase(name);
   auto [first, afterFirst] = StringRef(words).split('_');
@@ -97,7 +98,8 @@ ReferenceFunctions findReferences(const Program &program, const MutationOptions 
   }
   ReferenceFunctions result;
   result.isGuess = named.empty();
-  // Where assertions make all calls, they call what is tested, too. And who names a function knows the reference.
+  // Do not guess if all calls are in assertions, which then also call the tested code, or if the user has protected a
+  // function.
   if (result.isGuess && (working.size() == 1 || any_of(drop_begin(all), isFixed)))
     return result;
   SetVector<FunctionId> rest = uses.reached(result.isGuess ? claimed : named, true);

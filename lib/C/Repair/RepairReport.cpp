@@ -15,7 +15,7 @@ namespace tenon {
 using seq::MutationRepairResult;
 using RepairVerdict = MutationRepairResult::Verdict;
 
-/// What a refuted candidate changes, in a line.
+/// Describes the changes of a refuted candidate in one line.
 static std::string changesOf(const seq::Program &program, ArrayRef<seq::Mutation> mutations, const seq::Patch &patch,
                              ArrayRef<seq::SourceFile> files) {
   std::vector<std::string> changes;

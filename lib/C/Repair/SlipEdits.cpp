@@ -16,7 +16,7 @@ namespace tenon::seq {
 
 namespace {
 
-/// Places are StringRefs into the files. An edit at a place that is in none of them is dropped.
+/// Generates the edits. Locations are StringRefs into the files, and an edit outside all files is dropped.
 class SlipEditor {
 public:
   SlipEditor(const CFrontend &frontend, ArrayRef<const ProgramTest *> failing, const MutationOptions &options);
@@ -29,7 +29,7 @@ private:
   using Kind = Node::Kind;
   using Statement = ast::CStmt;
   using Changes = std::vector<std::pair<StringRef, std::string>>;
-  /// What an expression is to the text around it. Only an operand may need parentheses.
+  /// How an expression is used by its context. Only an Operand may need parentheses.
   enum class Role { Effect, Target, Condition, Value, Operand };
 
   static StringRef text(SMRange range) {
@@ -74,7 +74,7 @@ private:
                          hasClaim(statement->first) || hasClaim(statement->second) ||
                          any_of(statement->items, [](const Statement *item) { return hasClaim(item); }));
   }
-  /// Whether it needs parentheses as an operand.
+  /// Returns true if the expression needs parentheses when used as an operand.
   static bool isLoose(const Node *node) {
     return is_contained({Kind::Binary, Kind::Conditional, Kind::Assign, Kind::Comma}, node->kind) &&
            text(node).begin() == text(node->operands[0]).begin();
@@ -121,17 +121,17 @@ private:
   std::vector<SourceFile> files;
   Regex identifier{"[A-Za-z_0-9]+"};
   Regex conversion{R"(%[-+ 0-9.*]*(I64|l*|h*|L)[a-zA-Z])"}, phrase{R"(%[-+ 0-9.*]*(I64|l*|h*|L)[a-zA-Z]|\\.|[^%\]+)"};
-  bool hasReals; ///< The program or its expected output has floating point numbers.
-  bool hasMath;  ///< An edit may call the functions of math.h.
+  bool hasReals; ///< True if the program or its expected output has floating-point numbers.
+  bool hasMath; ///< True if an edit may call the functions of math.h.
 
-  // The first of two passes only collects what edits are made of.
+  // False during the first pass, which only collects the numbers, names and phrases that edits can use.
   bool isEditing = false;
   SetVector<StringRef> numbers, characters, phrases, answers, fractions, members, elements, conditions;
   SetVector<std::pair<StringRef, size_t>> functions;
   std::vector<const Node *> formatted;
 
   std::vector<const ast::CDeclarator *> scope;
-  std::vector<std::pair<StringRef, StringRef>> typed; ///< The type and the name of all that is declared.
+  std::vector<std::pair<StringRef, StringRef>> typed; ///< The type and name of each declaration.
   std::map<std::tuple<Rarity, StringRef, std::string>, Changes> repeated;
   Changes sizes, spellings;
   TakenBranch branch;
@@ -141,7 +141,7 @@ private:
 } // namespace
 
 //===----------------------------------------------------------------------===//
-// Places
+// Source locations
 //===----------------------------------------------------------------------===//
 
 SmallVector<StringRef> SlipEditor::matches(const Regex &pattern, StringRef text) {
@@ -163,19 +163,20 @@ const SourceFile *SlipEditor::fileOf(StringRef place) const {
   return found == files.end() ? nullptr : &*found;
 }
 
-/// From the end of the line before up to the place.
+/// Returns the text from the preceding line break up to `place`.
 StringRef SlipEditor::lineBefore(StringRef place) const {
   const SourceFile *file = fileOf(place);
   StringRef before = file ? file->text.take_front(static_cast<size_t>(place.begin() - file->text.begin())) : "";
   return before.substr(before.rfind(before.contains("\r\n") ? "\r\n" : "\n"));
 }
 
-/// What begins a line that is indented like that of the place.
+/// Returns a line break followed by the indentation of the line that contains `place`.
 std::string SlipEditor::lineBreak(StringRef place) const {
   return lineBefore(place).take_while(isSpace).str();
 }
 
-/// A statement with its line, if it has one of its own.
+/// Returns a statement with its preceding line break and indentation if it is alone on its line, and otherwise
+/// unchanged.
 StringRef SlipEditor::withBlanks(StringRef statement) const {
   StringRef before = lineBefore(statement);
   bool isAlone = !before.empty() && before.trim().empty() && StringRef("\r\n").contains(*statement.end());
@@ -202,7 +203,7 @@ void SlipEditor::add(Rarity rarity, Changes changes) {
     if (fileOf(place) != file)
       return;
     auto offset = static_cast<size_t>(place.begin() - file->text.begin());
-    // A place in a macro comes once for each use.
+    // Skip duplicates, since a location in a macro occurs once for each use.
     if (place != to && (edit.parts.empty() || offset >= edit.parts.back().offset + edit.parts.back().length))
       edit.parts.push_back({offset, place.size(), std::move(to)});
     if (!isWithin(place, branchText))
@@ -212,7 +213,7 @@ void SlipEditor::add(Rarity rarity, Changes changes) {
     edits.push_back(std::move(edit));
 }
 
-/// A misunderstanding is in all places with the same word, so these also change together.
+/// Proposes replacing one word. A misunderstanding affects all its occurrences, so they are also replaced together.
 void SlipEditor::replaceWord(Rarity rarity, StringRef place, const Twine &to) {
   add(rarity, place, to);
   if (isEditing && rarity <= Occasional)
@@ -245,7 +246,7 @@ SlipEditor::SlipEditor(const CFrontend &frontend, ArrayRef<const ProgramTest *> 
     add(static_cast<Rarity>(std::get<Rarity>(key) + 1), changes);
 }
 
-/// Takes the commonest numbers, characters and phrases of the tests.
+/// Collects the most frequent numbers, characters and phrases of the failing tests.
 void SlipEditor::learn(ArrayRef<const ProgramTest *> failing) {
   auto commonest = [&](std::string ProgramTest::*part, StringRef pattern, size_t most, SetVector<StringRef> &into) {
     constexpr size_t Beginning = 200;
@@ -317,7 +318,7 @@ void SlipEditor::visit(const ast::CDeclaration &declaration, bool isLocal) {
       for (const char *initial : {" = 1", " = -1"})
         add(Common, end, initial);
     }
-    // A variable that is declared again hides the one that was meant.
+    // A redeclaration may shadow the intended variable, so try removing its type.
     if (isLocal && names(false).contains(item.name.name))
       add(Common, text(SMRange(declaration.range.Start, item.name.source.range.Start)), "");
     scope.push_back(&item);
@@ -353,7 +354,7 @@ void SlipEditor::enlarge(const Node *size) {
     visit(size, Role::Value);
 }
 
-/// Whether one of the names has a say in the type of the expression.
+/// Returns true if one of the names affects the type of the expression.
 bool SlipEditor::mentions(const Node *node, ArrayRef<StringRef> names) {
   if (is_contained({Kind::Name, Kind::Call, Kind::Member}, node->kind))
     return is_contained(names, node->name);
@@ -363,8 +364,8 @@ bool SlipEditor::mentions(const Node *node, ArrayRef<StringRef> names) {
                 [&](const Node *operand) { return mentions(operand, names); });
 }
 
-/// Makes variables `long long`, or `double`. The formats that read and print them change with their type.
-/// A `char` becomes an `int`, and keeps its formats.
+/// Proposes widening variables to `long long` or `double`, and adapts the formats that read and print them. A `char`
+/// becomes an `int`, and keeps its formats.
 void SlipEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> declared, bool toReal) {
   Changes changes;
   std::vector<StringRef> widened;
@@ -385,7 +386,7 @@ void SlipEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> 
   add(rarity, changes);
   if (toReal)
     return;
-  // This is an edit of its own, because most characters are no numbers.
+  // Widen characters in a separate edit, because most of them are not used as numbers.
   Changes characters;
   for (StringRef type : make_first_range(declared))
     if (is_contained({"char", "signed char", "unsigned char"}, type))
@@ -494,7 +495,7 @@ void SlipEditor::change(const Statement *statement) {
   }
 }
 
-/// One of the two may be on the wrong side of the other, or of its brace.
+/// Proposes swapping two adjacent statements, or moving one across the other's brace.
 void SlipEditor::neighbors(const Statement *first, const Statement *second) {
   if (isClaim(first->expr) || isClaim(second->expr))
     return;
@@ -517,7 +518,7 @@ void SlipEditor::neighbors(const Statement *first, const Statement *second) {
   }
 }
 
-/// What may have been forgotten behind a statement.
+/// Proposes statements that may be missing after this one.
 void SlipEditor::insertions(const Statement *statement, function_ref<void(Rarity, const std::string &)> insert) {
   if (!isEditing)
     return;
@@ -640,7 +641,7 @@ void SlipEditor::operators(const Node *node, Role role) {
     add(Rare, text(node), target + " " + mark.take_front() + "= " + name);
 }
 
-/// Operands are dropped, exchanged and grouped in another way.
+/// Proposes dropping, swapping and regrouping operands.
 void SlipEditor::operands(const Node *node) {
   ArrayRef<const Node *> all = node->operands;
   if (is_contained({Kind::Binary, Kind::Unary, Kind::Cast, Kind::Step}, node->kind) && !isComparison(node))
@@ -678,7 +679,7 @@ void SlipEditor::operands(const Node *node) {
 
 void SlipEditor::number(const Node *node) {
   StringRef mark = text(node->mark.origin);
-  // Of a floating constant, the part before the point changes.
+  // For a floating-point constant, change only the integer part.
   bool isReal = node->kind == Kind::Floating;
   StringRef suffix = isReal ? mark.drop_while(isDigit) : mark.substr(mark.rtrim("uUlL").size());
   uint64_t old = isReal ? std::strtoull(mark.str().c_str(), nullptr, 10) : node->value;
@@ -709,7 +710,7 @@ void SlipEditor::number(const Node *node) {
     replaceWord(Occasional, mark, other);
 }
 
-/// Divisions that should not be of integers, casts and rounding.
+/// Proposes fixes for unintended integer division, casts and rounding.
 void SlipEditor::floating(const Node *node, Role role) {
   StringRef mark = text(node->mark.origin);
   if (mark == "/" || mark == "/=") {
@@ -773,7 +774,7 @@ void SlipEditor::literal(const Node *node) {
       add(Rare, back(inner), escaped(other));
 }
 
-/// The node is a call, or the use of a macro.
+/// Proposes edits for a function call or a macro use.
 void SlipEditor::call(const Node *node) {
   StringRef name = text(node).take_while([](char c) { return isAlnum(c) || c == '_'; });
   for (auto [a, b] : {std::pair<StringRef, StringRef>{"min", "max"}, {"MIN", "MAX"}, {"lower", "upper"}})
@@ -849,7 +850,8 @@ void SlipEditor::value(const Node *node, Role role) {
   }
 }
 
-/// What is forgotten most often is the smallest case, or a test that the program makes elsewhere.
+/// Returns conditions to add. Those most often forgotten are the smallest case, and tests that the program makes
+/// elsewhere.
 std::vector<std::string> SlipEditor::newConditions() const {
   std::vector<std::string> result(conditions.begin(), conditions.end());
   for (StringRef name : names(false))
@@ -867,7 +869,7 @@ void SlipEditor::condition(const Node *node) {
       add(Occasional, back(place), test);
   std::string factor = text(node->mark.origin) == "||" ? tight(node) : place.str();
   auto combine = [&](Rarity rarity, const Twine &other) {
-    // In front, it protects an index or a divisor.
+    // Put the new condition first if it may guard an index or a divisor.
     add(rarity, place,
         place.find_first_of("[/") == StringRef::npos ? factor + " && " + other : other + " && " + factor);
     add(rarity, place, place + " || " + other);

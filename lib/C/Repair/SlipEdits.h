@@ -11,9 +11,9 @@ namespace tenon::seq {
 /// The start of an `if` or a loop, and the value of its condition.
 using TakenBranch = std::pair<const char *, unsigned>;
 
-/// An edit that undoes a possible slip of the programmer. The result need not be a valid program.
+/// An edit that undoes a possible mistake of the programmer. The result need not be a valid program.
 struct SlipEdit {
-  /// How rare the slip is. Each mutation level enables two more of these.
+  /// How rare the mistake is. Each mutation level enables two more of these.
   enum Rarity : unsigned { Typical = 1, Common, Occasional, Rare, Invented, SpecialCase };
   Rarity rarity;
   size_t file;

@@ -14,7 +14,7 @@ using namespace llvm;
 namespace tenon::seq {
 
 static constexpr StringLiteral InputWords[] = {"in", "inp", "input", "inputs", "stdin"};
-/// An `x.out` beside an `x.ans` is what some run has printed, so the latter comes first.
+/// The words that mark an expected output, by priority. An `x.out` beside an `x.ans` is only the output of some run.
 static constexpr StringLiteral OutputWords[] = {"ans", "answer", "answers", "expected", "exp",   "ok",
                                                 "sol", "out",    "output",  "outputs",  "stdout"};
 
@@ -34,12 +34,12 @@ struct TestFile {
 
   std::string path, extension;
   std::string pattern;            ///< The path with `*` for each word that can stand for input or output.
-  std::vector<std::string> words; ///< Those words, in lower case.
+  std::vector<std::string> words; ///< The words that `*` replaces in `pattern`, in lower case.
 };
 
 /// Two files whose paths differ only in that one has words for output where the other has words for input.
 struct TestFilePair {
-  /// Such a word can also be a part of the name of a test, so the pairs that leave the least doubt come first.
+  /// How uncertain a pairing is, since such a word may also be part of a test's name. The least uncertain pair wins.
   struct Doubt {
     size_t inputWords = 0, keptWords = 0, firstChange = SIZE_MAX;
     auto operator<=>(const Doubt &) const = default;
@@ -72,7 +72,7 @@ static std::optional<TestFilePair> pairByWords(const TestFile &input, const Test
   return pair;
 }
 
-/// The best come first.
+/// Returns all plausible pairs of an input and an output file, best first.
 static std::vector<TestFilePair> possibleTestPairs(ArrayRef<std::string> names) {
   std::map<std::string, std::vector<TestFile>> byPattern;
   for (const std::string &name : names) {
@@ -91,7 +91,7 @@ static std::vector<TestFilePair> possibleTestPairs(ArrayRef<std::string> names) 
   return pairs;
 }
 
-/// For each input among the files, its output; an empty name if that is missing.
+/// Maps each input file to its output file, or to an empty name if that is missing.
 static std::map<std::string, std::string> pairTestFiles(ArrayRef<std::string> sorted) {
   std::map<std::string, std::string> pairs;
   std::map<std::string, TestFilePair::Doubt> taken;
@@ -117,7 +117,7 @@ static std::map<std::string, std::string> pairTestFiles(ArrayRef<std::string> so
   return pairs;
 }
 
-/// Editors on Windows add carriage returns, which are no part of a test.
+/// Converts Windows line endings, whose carriage returns are not part of a test.
 static std::string plainTestText(StringRef text) {
   SmallVector<StringRef> lines;
   text.split(lines, "\r\n");

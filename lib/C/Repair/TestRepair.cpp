@@ -34,7 +34,7 @@ public:
 
 class TestSearch {
 public:
-  /// The varied tests come last.
+  /// In `allTests`, the generated tests must follow the given ones.
   TestSearch(CFrontend &frontend, ArrayRef<ProgramTest> allTests, bool isExactOutput,
              const ReadingOptions &readingOptions, const MutationRepairOptions &repairOptions, const Budget &runBudget)
       : original(frontend), files(sourceFilesOf(frontend)), tests(allTests), given(tests.take_until(isVaried).size()),
@@ -47,39 +47,40 @@ private:
   struct Version : TestRepairResult::Repair {
     unsigned rarity = 0;
     size_t passed = 0;
-    double progress = 0; ///< Sums up the shares of the outputs that are right.
+    double progress = 0; ///< The sum over all tests of the fraction of the output that is correct.
   };
   struct Trial {
     Outcome outcome;
-    size_t missing = 0; ///< So much of the expected output was not written.
+    size_t missing = 0; ///< The number of expected characters that were not printed.
 
     bool passes() const { return outcome.kind == Outcome::Kind::Finished && missing == 0; }
     bool needsMoreSteps() const { return outcome.kind == Outcome::Kind::StepsExhausted && !outcome.lacksMemory; }
-    /// Tenon cannot follow the run, which is no fault of the program.
+    /// Returns true if Tenon cannot follow the run, through no fault of the program.
     bool isUndecided() const { return outcome.kind == Outcome::Kind::BoundReached || outcome.lacksMemory; }
     bool isUnfinished() const {
       return needsMoreSteps() || isUndecided() || outcome.kind == Outcome::Kind::StackOverflow;
     }
     bool fails() const { return !passes() && !isUndecided(); }
   };
-  /// What the version does that is being edited.
+  /// How the version that is being edited behaves on the tests.
   struct Baseline {
     std::vector<Trial> trials;
-    std::vector<uint64_t> steps; ///< What a candidate gets for each test at first.
-    std::vector<size_t> order;   ///< The given tests, then the varied ones. The last to refute leads its part.
+    std::vector<uint64_t> steps; ///< The initial step limit of a candidate for each test.
+    /// The given tests, then the generated ones. Each group starts with the last to refute a candidate.
+    std::vector<size_t> order;
     std::vector<const ProgramTest *> failing;
-    DenseSet<TakenBranch> missed; ///< Some failing test does not take them.
+    DenseSet<TakenBranch> missed; ///< The branches that some failing test does not take.
   };
   enum class Answer { Passes, Fails, Unfinished };
 
   static constexpr uint64_t FewSteps = 20'000, MostSteps = 200'000'000, Patience = 50;
-  /// So many versions get another edit, and so many repairs are shown unless a number is asked for.
+  /// The number of versions that get a further edit, and the default number of repairs to show.
   static constexpr size_t Promising = 6, Shown = 5;
-  static constexpr size_t Compared = 50; ///< Weak tests allow any number of repairs.
+  static constexpr size_t Compared = 50; ///< The most repairs to rank, since weak tests allow any number.
 
   static bool isVaried(const ProgramTest &test) { return test.name.empty(); }
   bool isLate() { return (result.limit = budget.exceeded()) != Budget::Limit::None; }
-  /// Gives null for a text that has an error, or a new conversion of a pointer that C allows only with a cast.
+  /// Parses a version. Returns null if it has an error, or a new pointer conversion that lacks a required cast.
   std::unique_ptr<CFrontend> read(const Version &version) const {
     std::unique_ptr<CFrontend> frontend = readProgram(files, version.texts, reading, original.program().isMath);
     return frontend && frontend->program().missingCasts <= original.program().missingCasts ? std::move(frontend)
@@ -104,7 +105,7 @@ private:
   CFrontend &original;
   std::vector<SourceFile> files;
   ArrayRef<ProgramTest> tests;
-  size_t given; ///< So many of the tests are not varied.
+  size_t given; ///< The number of tests that were given rather than generated.
   bool isExact;
   size_t oddities;
   const ReadingOptions &reading;
@@ -112,9 +113,9 @@ private:
   const Budget &budget;
   TestRepairResult result;
   std::vector<Version> repairs;
-  std::vector<Version> oddRepairs; ///< They have more oddities than the original, and count only if there is no other.
+  std::vector<Version> oddRepairs; ///< Repairs that add suspicious code, used only if there are no others.
   std::set<uint64_t> examined, measured;
-  bool hasLackedMemory = false; ///< A candidate may have been right, but its run did not fit into the budget.
+  bool hasLackedMemory = false; ///< True if a possibly correct candidate ran out of memory.
   Stopwatch watch;
 
   static bool isNew(const Version &version, std::set<uint64_t> &known) {
@@ -133,7 +134,7 @@ TestSearch::Trial TestSearch::attempt(Runner &runner, const ProgramTest &test, u
   OutputMatcher matcher{isExact ? test.exactOutput : test.output, isExact};
   Trial trial{runner.run({}, runOptions(test.input, steps, std::ref(matcher)), Substitution(), {}, observer)};
   trial.missing = matcher.rest.size();
-  // Two right formulas round differently now and then, and nobody has chosen the varied inputs so that they do not.
+  // Tolerate rounding differences on generated tests, whose inputs were not chosen to make correct formulas agree.
   if (trial.outcome.kind == Outcome::Kind::WrongOutput && isVaried(test) && !isExact &&
       StringRef(test.output).contains('.')) {
     uint64_t left = 2 * steps;
@@ -161,7 +162,7 @@ TestSearch::Baseline TestSearch::survey(const Program &program) {
       steps = std::min(Growth * steps, most);
       trial = attempt(runner, tests[test], steps, &recorder);
     }
-    // One long wait for a program that seems not to end is enough.
+    // After one run that seems not to terminate, lower the step limit for the remaining tests.
     if (trial.isUnfinished() && !trial.isUndecided())
       most = Patience * FewSteps;
     baseline.trials.push_back(trial);
@@ -170,7 +171,7 @@ TestSearch::Baseline TestSearch::survey(const Program &program) {
     if (trial.passes())
       continue;
     baseline.failing.push_back(&tests[test]);
-    // The statements of one macro begin at the same place.
+    // Combine the branches by location, since all statements from one macro use share theirs.
     DenseMap<TakenBranch, bool> isTaken;
     for (auto [id, statement] : enumerate(program.stmts))
       for (unsigned value : {0, 1})
@@ -187,7 +188,8 @@ TestSearch::Baseline TestSearch::survey(const Program &program) {
   return baseline;
 }
 
-/// Nothing if the run does not end well within half of the steps, from which it takes its own.
+/// Returns the output of a run, or nothing unless it finishes normally within half of `steps`. Subtracts the steps
+/// used.
 std::optional<std::string> TestSearch::outputOf(Runner &runner, StringRef input, uint64_t &steps) const {
   std::string output;
   Outcome outcome = runner.run({}, runOptions(input, steps / 2, appendingTo(output)));
@@ -231,7 +233,7 @@ void TestSearch::describe(const Baseline &baseline) {
   result.remarks.push_back("the program " + how + "; " + failureOf(tests[first], baseline.trials[first]));
 }
 
-/// Says so if a program passes the tests only because some white space does not count.
+/// Adds a remark if a program passes the tests only because trailing white space is ignored.
 void TestSearch::describeWhiteSpace(const Program &program, StringRef subject) {
   Runner runner(program, budget);
   for (const ProgramTest &test : tests.take_front(isExact ? 0 : given))
@@ -255,7 +257,8 @@ TestSearch::Version TestSearch::edited(Version version, const SlipEdit &edit) {
   return version;
 }
 
-/// Many candidates never end, so a long run is granted only to one that mends some test and is wrong in none.
+/// Runs a candidate on the tests. Many candidates never terminate, so only one that fixes some test and fails none gets
+/// a long run.
 TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baseline, uint64_t patience) {
   std::unique_ptr<CFrontend> frontend = read(version);
   if (!frontend)
@@ -292,7 +295,7 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
 
 void TestSearch::search(const Version &base, ArrayRef<SlipEdit> edits, Baseline &baseline) {
   result.statistics.mutations += edits.size();
-  // Edits that are much rarer than a known repair would not be among the first.
+  // Stop at edits that are much rarer than a known repair, since they would not rank among the best.
   auto isOver = [&](unsigned rarity) {
     return isLate() || repairs.size() >= std::max(Compared, options.maxRepairs) ||
            (!repairs.empty() &&
@@ -309,14 +312,14 @@ void TestSearch::search(const Version &base, ArrayRef<SlipEdit> edits, Baseline 
         version.rarity <= SlipEdit::Occasional)
       unfinished.push_back(std::move(version));
   }
-  // A program that fails early tells nothing of how long the right one takes.
+  // If the program passes no test, its step counts say nothing about how long a correct run takes.
   bool isUnmeasured = all_of(ArrayRef(baseline.trials).take_front(given), std::not_fn(&Trial::passes));
   for (const Version &version : unfinished)
     if (base.lines.empty() && repairs.empty() && !isLate())
       examine(version, baseline, isUnmeasured && version.rarity == SlipEdit::Typical ? Patience * Patience : Patience);
 }
 
-/// Adds the versions that get further than the base, one for each way to behave in the tests.
+/// Adds the versions that do better than the base, one for each distinct behavior on the tests.
 void TestSearch::keepPromising(const Version &base, ArrayRef<SlipEdit> edits, const Baseline &baseline,
                                std::vector<Version> &best) {
   constexpr size_t MostTests = 20;
@@ -359,7 +362,7 @@ void TestSearch::keepPromising(const Version &base, ArrayRef<SlipEdit> edits, co
 }
 
 //===----------------------------------------------------------------------===//
-// The order
+// Ranking
 //===----------------------------------------------------------------------===//
 
 void TestSearch::rank() {
@@ -367,7 +370,7 @@ void TestSearch::rank() {
   constexpr size_t Inputs = 100;
   if (repairs.empty())
     repairs = ArrayRef(oddRepairs).take_front(options.maxRepairs == 1 ? 1 : std::max(Compared, options.maxRepairs));
-  // Any repair shows how the inputs are read.
+  // Generate inputs to tell the repairs apart. Any one repair shows the input format.
   std::vector<ProgramTest> varied;
   if (repairs.size() > 1)
     varied =
@@ -462,8 +465,8 @@ Expected<TestRepairResult> repairByTests(CFrontend &frontend, ArrayRef<ProgramTe
   bool isRight = !result.failing && !result.differing;
   if (!isRight && (result.repairs.empty() || result.repairs.front().lines.size() > 1))
     return result;
-  // The task may rule out inputs beyond the range of the tests, so they count only if one edit meets them, too. A
-  // program that is right so far gets no edit that only adds a special case.
+  // The exercise may rule out inputs beyond the range of the tests, so they count only if a single edit handles them
+  // too. A program that is correct so far gets no edit that only adds a special case.
   require(Beyond, true);
   TestRepairResult wider = search(frontend, isRight ? CommonEdit : AnyEdit, 1);
   if (isRight && wider.differing)

@@ -1,8 +1,8 @@
 //===- VariedTests.cpp - Generating tests from a reference solution -------===//
 //
-// An exercise has no description of its inputs, but a correct program shows their format by how it reads them. Words
-// that the same statement reads are of one kind, and are varied alike. They are mutated blindly. An input is kept if
-// the program reads it like a test, and each word has only traits that its kind has in the tests.
+// An exercise does not describe its inputs, but the way a correct program reads them reveals their format. Words that
+// the same statement reads are of one *kind*, and are mutated randomly in the same way. A new input is kept if the
+// program reads it like a test, and each word has only properties that its kind has in the tests.
 //
 //===----------------------------------------------------------------------===//
 
@@ -36,13 +36,13 @@ struct InputWord {
   std::optional<double> number = {};
 };
 
-/// A run of the program.
+/// How the program reads one input, and the outcome of that run.
 struct InputReading {
   std::string input, output = {};
   Outcome outcome = {};
-  std::vector<InputWord> words = {}; ///< Those that were read.
-  size_t end = 0;                    ///< Of the last of them.
-  size_t endings = 0;                ///< So many calls have met the end of the input.
+  std::vector<InputWord> words = {}; ///< The words that the program read.
+  size_t end = 0; ///< The offset at which the last of these words ends.
+  size_t endings = 0; ///< The number of calls that hit the end of the input.
 };
 
 class InputWatcher final : public RunObserver {
@@ -74,7 +74,7 @@ public:
       if (offset >= position)
         break;
       reading.words.push_back({offset, word.str(), {call, place, isASCII(word) && !isAlnum(word.back())}});
-      // Longer numbers would lose digits in a `double`, so they are varied like words.
+      // Treat longer numbers as text, since a `double` would lose digits.
       if (double number = 0; word.size() <= 15 && word.ltrim("-.0123456789").empty() && to_float(word, number))
         reading.words.back().number = number;
       reading.end = offset + word.size();
@@ -89,10 +89,11 @@ private:
   SmallVector<ExprId> calls;
 };
 
-/// A number may say how long a list or a word is. Tasks also often promise an order, of two numbers or within a list.
+/// Properties of a word. A number may give the length of a list or a word, and exercises often promise an order between
+/// two numbers or within a list.
 enum WordTrait : unsigned { NoCount = 1, NoLength = 2, Above = 4, Below = 8, Rising = 16, Falling = 32 };
 
-/// What the tests have for one kind of word.
+/// The values and properties that one kind of word has in the tests.
 struct WordRange {
   std::vector<std::string> words;
   double least = HUGE_VAL, most = -HUGE_VAL;
@@ -100,7 +101,7 @@ struct WordRange {
   unsigned traits = 0;
   bool hasText = false, isKeyword = false, hasOnlyBits = true;
 
-  /// Rows of bits are no numbers to the task.
+  /// Returns true if the words are numbers. Strings of three or more binary digits count as text.
   bool isNumeric() const { return !hasText && (longest <= 2 || !hasOnlyBits); }
   bool has(const InputWord &word) const {
     return isNumeric() ? word.number >= least && word.number <= most
@@ -123,7 +124,7 @@ private:
 
   bool isWide;
   std::mt19937_64 random;
-  std::vector<double> constants{1}; ///< The program is likely to change its behavior at these.
+  std::vector<double> constants{1}; ///< The program's constants, near which its behavior is likely to change.
   std::set<std::string> literals;
   std::map<WordKind, WordRange> ranges;
 };
@@ -171,7 +172,7 @@ void TestVariation::learn(const InputReading &test) {
     range.longest = std::max(range.longest, word.text.size());
     range.hasText |= !word.number;
     range.hasOnlyBits &= word.text.find_first_not_of("01") == std::string::npos;
-    // Half of a character of UTF-8 is none, so such words are only exchanged, too.
+    // Treat non-ASCII words as keywords, which are only replaced whole, since an edit could split a UTF-8 character.
     range.isKeyword |= std::get<bool>(word.kind) || literals.contains(word.text) || !isASCII(word.text);
     range.least = std::min(range.least, word.number.value_or(HUGE_VAL));
     range.most = std::max(range.most, word.number.value_or(-HUGE_VAL));
@@ -196,17 +197,18 @@ bool TestVariation::fits(const InputReading &reading) const {
 
 std::string TestVariation::otherNumber(const InputReading &base, const InputWord &word, const WordRange &range) {
   constexpr double Small = 10;
-  // Even a wide range has negative numbers only if the tests have some, since most tasks rule them out.
+  // Even a wide range has negative numbers only if the tests have some, since most exercises rule them out.
   double least = isWide ? std::min(2 * range.least, 0.0) : range.least;
   double most = isWide ? std::max(2 * range.most, Small) : range.most;
   double unit = std::pow(10, -double(range.decimals)), step = unit * (double(below(3)) - 1);
   double any = least + (most - least) * std::ldexp(double(random() >> 11), -53), constant = anyOf(constants);
-  // Slips show at ties, at the ends of a range, and where the program compares or divides.
+  // Prefer values that expose mistakes: ties, the ends of the range, and the program's constants and their multiples.
   double edges[] = {anyOf(base.words).number.value_or(any), *word.number, below(2) ? least : most, constant,
                     std::round(any / constant) * constant};
   double number = below(3) ? anyOf(ArrayRef(edges)) : any;
   number += below(2) ? step : 0;
-  number = std::round((number >= least && number <= most ? number : any) / unit) * unit + 0.0; // There is no "-0".
+  // Adding 0.0 avoids "-0".
+  number = std::round((number >= least && number <= most ? number : any) / unit) * unit + 0.0;
   std::string text;
   raw_string_ostream(text) << format("%0*.*f", int(range.width), int(range.decimals), number);
   return text;
@@ -251,7 +253,7 @@ std::vector<ProgramTest> varyTests(const Program &program, ArrayRef<ProgramTest>
   std::set<std::string> known;
   for (const ProgramTest &test : tests.take_front(Shortest)) {
     known.insert(test.input);
-    // The tests may take half of the steps.
+    // Spend at most half of the steps on running the given tests.
     if (InputReading reading = read(test.input, (allSteps - std::min(2 * spent, allSteps)) / 2);
         reading.outcome.kind == Outcome::Kind::Finished) {
       steps = std::max(steps, Growth * reading.outcome.steps);
@@ -263,7 +265,7 @@ std::vector<ProgramTest> varyTests(const Program &program, ArrayRef<ProgramTest>
   for (size_t i = 0; given && i < AttemptsForTest * options.count && result.size() < options.count && goesOn(); ++i) {
     const InputReading &base = bases[variation.below(i % 2 ? bases.size() : given)];
     InputReading reading = read(variation.varied(base), steps);
-    // A smaller count leaves words unread. Without them, the list is a shorter one.
+    // Drop the words that a smaller count left unread, which yields a valid shorter list.
     if (std::string cut = reading.input.substr(0, reading.end) + base.input.substr(base.end); cut != reading.input)
       reading = read(cut, steps);
     if (reading.outcome.kind != Outcome::Kind::Finished || reading.endings != base.endings ||

@@ -18,7 +18,7 @@ static bool isEffect(const Expr &node) {
   return llvm::is_contained({Op::Call, Op::Assign, Op::Store, Op::Input, Op::Primitive}, node.op) || node.op > Op::Math;
 }
 
-/// Walks through the program once, along all paths at the same time.
+/// Executes the program symbolically in a single pass, merging paths where they meet.
 class UnwoundFormula::Builder {
 public:
   Builder(const Program &program, TermContext &terms, const UnwindOptions &options, const Budget &budget);
@@ -40,23 +40,24 @@ public:
 
 private:
   using Time = uint32_t;
-  /// What the variables are, and when the execution is here.
+  /// A symbolic state: the values of all slots, and the path condition.
   struct State {
     std::vector<Term> values;
     Term reached = nullptr;
   };
-  /// A part of an expression that is evaluated before the rest: its value, and when it was there.
+  /// The result of a subexpression with side effects, which is evaluated ahead of the rest, and the time at which it
+  /// finished.
   struct Effect {
     Term result;
     Time end;
-    Term survives = nullptr;  ///< Whether the execution gets behind it, if some end in it.
-    Term isMissing = nullptr; ///< Whether a call gives back no value.
+    Term survives = nullptr; ///< The condition that execution continues past it, if it may not.
+    Term isMissing = nullptr; ///< The condition that a call returns no value.
   };
   using Effects = llvm::DenseMap<ExprId, Effect>;
-  /// An expression that is evaluated at one place of the unwound program.
+  /// One evaluation of an expression in the unwound program.
   struct Occurrence {
-    Effects effects; ///< Calls, assignments, inputs.
-    Effects units;   ///< Units within the expression, by their roots.
+    Effects effects; ///< The results of its calls, assignments and inputs.
+    Effects units; ///< The results of the repair units within it, keyed by their roots.
   };
   struct LoopFrame {
     std::vector<State> breaks, continues;
@@ -84,7 +85,7 @@ private:
   }
   bool outOfBudget();
 
-  /// The value of a whole expression; what happens in it has happened.
+  /// Performs the side effects of a full expression, and returns its value.
   Term evaluate(ExprId root, bool isUsed = true);
   Term operandValue(ExprId root, Term guard, bool isUsed = true);
   bool hasEffects(ExprId id);
@@ -104,7 +105,7 @@ private:
   Term define(ExprId root, Definition::Form form, Term outer, Time start, Term value);
   void fail(ExprId id, llvm::ArrayRef<Term> conditions);
 
-  /// Translates expressions at a time, reading on as their parts happen.
+  /// Translates an expression as of a given time, which advances past each side effect in it.
   class Translator;
   friend class Translator;
 
@@ -112,24 +113,24 @@ private:
   const UnwindOptions &options;
   const Budget &budget;
   const bool checksBounds;
-  bool hasFaults; ///< Whether a mutant can fail from here on, although its expression cannot.
+  bool hasFaults; ///< True if a mutant can fail from here on, even where the original expression cannot.
   TimedSlots slots;
   UnwoundMemory memory;
-  /// Of each variable: its value, or the pointer to its object. The next slot says whether it has a value.
+  /// The slot of each variable's value, or of the pointer to its object. The next slot says whether it is initialized.
   std::vector<size_t> slotOf;
   Term reached = nullptr;
-  Term isUncut = terms.boolean(true);                  ///< No cutIf() has applied so far.
-  std::vector<unsigned> depths;                        ///< How many calls of each function have not returned.
-  llvm::SMRange lastCall;                              ///< The innermost that is not in the library.
-  llvm::DenseMap<StmtId, std::vector<State>> arrivals; ///< At the labels of the function at work.
+  Term isUncut = terms.boolean(true); ///< The condition that no cutIf() has applied so far.
+  std::vector<unsigned> depths; ///< The number of active calls of each function.
+  llvm::SMRange lastCall; ///< The innermost call outside the library.
+  llvm::DenseMap<StmtId, std::vector<State>> arrivals; ///< The states that jump to each label of the current function.
   std::vector<Occurrence> occurrences;
   uint32_t occurrence = 0;
-  std::vector<int8_t> effectsKnown; ///< 0: not yet known, 1: none, 2: some.
+  std::vector<int8_t> effectsKnown; ///< A cache for hasEffects(): 0 if unknown, 1 if false, 2 if true.
   std::vector<LoopFrame *> loops;
   std::vector<std::vector<State> *> returns;
-  uint64_t jumps = 0;  ///< Breaks and continues so far,
-  uint64_t leaves = 0; ///< returns and gotos,
-  uint64_t ends = 0;   ///< assumptions and cuts: after these less is reached than before.
+  uint64_t jumps = 0; ///< The number of `break` and `continue` statements so far.
+  uint64_t leaves = 0; ///< The number of `return` and `goto` statements so far.
+  uint64_t ends = 0; ///< The number of assumptions and cuts so far. Like jumps, they narrow the path condition.
   uint64_t steps = 0;
   uint64_t longestArray = 0, extraRounds = 0;
   VariableId nextVariable = 0;
@@ -155,7 +156,7 @@ UnwoundFormula::Builder::Builder(const Program &sequential, TermContext &context
                             : scalars.constant(variable.type, variable.initial.empty() ? 0 : variable.initial[0])));
     slots.add(terms.boolean(true));
   }
-  occurrences.emplace_back(); // Of all expressions without effects.
+  occurrences.emplace_back(); // Occurrence 0 is shared by all expressions without side effects.
 }
 
 void UnwoundFormula::Builder::run() {
@@ -201,12 +202,13 @@ void UnwoundFormula::Builder::setVariable(VarId variable, Term value, bool isSet
   slots.set(slotOf[variable] + 1, terms.boolean(isSet || !options.checkUndefined));
 }
 
-/// The state goes on elsewhere.
+/// Returns the current state for use at a jump's target, and makes this point unreachable.
 UnwoundFormula::Builder::State UnwoundFormula::Builder::leave() {
   return {slots.values, std::exchange(reached, terms.boolean(false))};
 }
 
-/// A state knows nothing of objects that are younger than it, and has no pointer to them.
+/// Merges `state` into the current one where `condition` holds. Newer slots stay unchanged, since `state` has no
+/// pointer to their objects.
 void UnwoundFormula::Builder::merge(Term condition, const State &state) {
   for (size_t slot = 0; slot < state.values.size(); ++slot)
     if (state.values[slot] != slots.values[slot])
@@ -223,12 +225,12 @@ void UnwoundFormula::Builder::cut(StmtId loop, llvm::SMRange range) {
   ++ends;
 }
 
-/// Unlike cut(), this leaves `reached` alone, so that paths join and loops are counted as they would be without it. The
-/// executions that it cuts off go on in the formula, but have no more violations.
+/// Cuts off the executions in which `condition` holds. Unlike cut(), this leaves `reached` unchanged, so it does not
+/// affect how paths merge and loops are counted. These executions continue in the formula, but can no longer fail.
 void UnwoundFormula::Builder::cutIf(StmtId id, Term condition) {
   Term isCut = terms.andOf({reached, condition});
   isUncut = terms.andOf({isUncut, terms.notOf(isCut)});
-  // Each cut costs a query, so the rounds of a loop share one.
+  // Each cut costs a solver query, so all iterations of a loop share one.
   auto same =
       llvm::find_if(cuts, [&](const Cut &other) { return other.loop == id && other.range.Start == lastCall.Start; });
   if (same == cuts.end())
@@ -242,8 +244,8 @@ void UnwoundFormula::Builder::fail(ExprId id, llvm::ArrayRef<Term> conditions) {
     violations.push_back({None, id, terms.andOf({terms.andOf(conditions), isUncut})});
 }
 
-/// Where paths meet. No two of the states are reached by one execution; if `isComplete`, one of them is whenever
-/// `reachedBefore` is true.
+/// Merges mutually exclusive states at a join point. With `isComplete`, one of them is reached whenever `reachedBefore`
+/// holds.
 void UnwoundFormula::Builder::join(std::vector<State> &states, Term reachedBefore, bool isComplete) {
   llvm::erase_if(states, [](const State &state) { return isConstant(state.reached, false); });
   if (states.empty()) {
@@ -364,12 +366,12 @@ static bool isLiteral(const Program &program, ExprId id) {
 }
 
 void UnwoundFormula::Builder::executeLoop(StmtId id, const Stmt &statement) {
-  // Each round that some executions leave makes the condition of the path longer, so there may be fewer of these.
+  // Iterations in which only some executions exit lengthen the path condition, so they have a lower limit.
   constexpr uint64_t MostPartings = 1024, MostExtraRounds = 1 << 16;
   Term reachedBefore = reached, reachedLast = reached;
   uint64_t losses = leaves + ends, partings = 0, inputsBefore = inputs.size();
   uint64_t bound = std::max(options.bound, options.rounds.lookup(id));
-  // The condition of `while (1)` says nothing about the number of rounds.
+  // A constant condition, as in `while (1)`, says nothing about the number of iterations.
   bool isForever = statement.expr == None || isLiteral(program, statement.expr);
   LoopFrame frame;
   std::vector<State> exits;
@@ -465,7 +467,7 @@ void UnwoundFormula::Builder::fillWithString(StmtId id, const Stmt &statement) {
   inputs.push_back(std::move(instance));
 }
 
-/// Of a function whose parameters are set.
+/// Executes the body of a function whose parameters are already set.
 void UnwoundFormula::Builder::executeBody(const Function &callee) {
   Term reachedBefore = reached;
   uint64_t endsBefore = ends;
@@ -485,7 +487,7 @@ void UnwoundFormula::Builder::executeBody(const Function &callee) {
 }
 
 //===----------------------------------------------------------------------===//
-// The door
+// Public interface
 //===----------------------------------------------------------------------===//
 
 UnwoundFormula::UnwoundFormula(const Program &program, TermContext &terms, const UnwindOptions &options,
@@ -535,9 +537,9 @@ Term UnwoundFormula::constant(ScalarType type, int64_t value) const {
 //===----------------------------------------------------------------------===//
 // Expressions of an unwound program
 //
-// An expression is evaluated in two steps: what happens in it (calls, assignments, inputs), from left to right, each
-// under the guard of the operators around it; then its value, over the results of these. The second step can be
-// repeated for a mutant.
+// An expression is evaluated in two phases. First, its side effects (calls, assignments, inputs) are performed from
+// left to right, each guarded by the enclosing operators. Then its value is built from their results. The second phase
+// can be repeated for a mutant.
 //===----------------------------------------------------------------------===//
 
 //===----------------------------------------------------------------------===//
@@ -551,7 +553,7 @@ public:
       : builder(owner), scalars(owner.scalars), mutants(substitution), happened(owner.occurrences[occurrence]),
         unit(own), cursor(start), terms(owner.terms), memory(owner.memory), wantsFaults(wantsFaults) {}
 
-  /// Whether what has been translated is undefined.
+  /// Returns the condition that the expressions translated so far have undefined behavior.
   Term fault() const { return terms.orOf(faults); }
 
   Term definition(ExprId site, Definition::Form form, Term outer) {
@@ -573,7 +575,7 @@ public:
   }
 
   Term value(ExprId site, bool isRoot) {
-    // What another unit says is not ours to change.
+    // Reuse the value of another repair unit, since this unit's mutants must not change it.
     if (!isRoot && builder.program.exprs[site].unit != unit)
       if (Term known = find(happened.units, site))
         return known;
@@ -590,7 +592,7 @@ private:
     auto found = mutants->find(site);
     return found == mutants->end() ? site : found->second;
   }
-  /// A mutant may have the original operator in it: `!e`, `e && p`.
+  /// Returns the node that applies the original operands, which a mutant such as `!e` or `e && p` may wrap.
   const Expr &operatorOf(ExprId site) const {
     const std::vector<Expr> &exprs = builder.program.exprs;
     const Expr &mutant = exprs[resolve(site)];
@@ -637,14 +639,15 @@ private:
     return cell.value;
   }
 
-  /// The way to what is read. That of the target of a compound assignment has been evaluated before the right side.
+  /// Returns the index or pointer through which a node reads. For the target of a compound assignment, it is evaluated
+  /// as of the time before the right side.
   Term way(const Expr &node) {
     llvm::SaveAndRestore earlier(cursor, timeOfWay.value_or(cursor));
     llvm::SaveAndRestore within(timeOfWay, std::optional<Time>());
     return operand(node, 0);
   }
 
-  /// Declines unless the cells between a pointer and that so many cells further on have the type that it claims.
+  /// Declines unless the cells from `pointer` to `pointer + cells` really have the pointer's element type.
   void expectRow(const Expr &node, UnwoundMemory::Pointer pointer, Term cells) {
     bool isChecked = builder.checksBounds && builder.program.exprs[resolve(node.operands[1])].op == Op::Index,
          mayLeave = !node.isMember && !isChecked,
@@ -741,7 +744,7 @@ private:
     case Op::CallThrough:
     case Op::Statements:
     case Op::Thread:
-      // A mutant with effects of its own needs a formula of its own.
+      // Return a dummy, since a mutant with new side effects needs its own formula.
       return scalars.constant(node.type, 0);
     default:
       return ofSeveral(node);
@@ -804,7 +807,7 @@ private:
   TermContext &terms;
   UnwoundMemory &memory;
   bool wantsFaults;
-  llvm::SmallVector<Term, 4> faults, guards; ///< The guards are those of the operators around the node at work.
+  llvm::SmallVector<Term, 4> faults, guards; ///< `guards` has the conditions of the operators around the current node.
   Term survives = nullptr;
 };
 
@@ -814,7 +817,8 @@ Term UnwoundFormula::Builder::valueOf(const Definition &definition, const Substi
   return translator.definition(definition.root, definition.form, definition.outer);
 }
 
-/// Assignments and inputs have their names from within. In the place of a call a mutant may have a variable.
+/// Returns true if an expression's value gets a Definition. Assignments and inputs are named through their operands,
+/// but a call is named itself, since a mutant may replace it with a variable.
 bool UnwoundFormula::Builder::isNamed(ExprId root) const {
   const Expr &node = program.exprs[root];
   return options.isNamed && node.unit != None && options.isNamed(node.unit) && (node.op == Op::Call || !isEffect(node));
@@ -828,7 +832,7 @@ Term UnwoundFormula::Builder::define(ExprId root, Definition::Form form, Term ou
   return name;
 }
 
-/// As in `i < 8 && !found`.
+/// Returns true if some conjunct of a condition is constantly true here, like `i < 8` in `i < 8 && !found`.
 bool UnwoundFormula::Builder::hasConstantConjunct(ExprId id) {
   const Expr &node = program.exprs[id];
   if (node.op == Op::And)
@@ -838,7 +842,7 @@ bool UnwoundFormula::Builder::hasConstantConjunct(ExprId id) {
 }
 
 //===----------------------------------------------------------------------===//
-// What happens in an expression
+// Side effects of expressions
 //===----------------------------------------------------------------------===//
 
 Term UnwoundFormula::Builder::evaluate(ExprId root, bool isUsed) {
@@ -848,7 +852,7 @@ Term UnwoundFormula::Builder::evaluate(ExprId root, bool isUsed) {
   return operandValue(root, terms.boolean(true), isUsed);
 }
 
-/// A part of the expression at work whose value is needed now.
+/// Evaluates a subexpression whose value is needed immediately.
 Term UnwoundFormula::Builder::operandValue(ExprId root, Term guard, bool isUsed) {
   Time start = slots.time;
   Term reachedBefore = reached;
@@ -944,7 +948,8 @@ UnwoundFormula::Builder::Effect UnwoundFormula::Builder::enter(const Expr &node,
   const Function &callee = program.functions[node.callee];
   llvm::SaveAndRestore outerCall(lastCall, node.source.range.isValid() ? node.source.range : lastCall);
   llvm::SaveAndRestore depth(depths[node.callee], depths[node.callee] + 1);
-  // Outside of a recursion the locals go back too, so that they cost nothing where paths meet.
+  // Save the callee's locals to restore them on return. Even without recursion, that spares merging them at later
+  // joins.
   std::vector<std::pair<size_t, Term>> aside;
   for (VarId id = 0; id < program.variables.size(); ++id)
     if (program.variables[id].function == node.callee)
@@ -966,7 +971,7 @@ UnwoundFormula::Builder::Effect UnwoundFormula::Builder::enter(const Expr &node,
 }
 
 UnwoundFormula::Builder::Effect UnwoundFormula::Builder::call(ExprId id, Term guard) {
-  // Calls are unwound on the stack of this process.
+  // Limit the depth, since calls are unwound recursively on Tenon's own stack.
   constexpr size_t MostDepth = 1000;
   const Expr &node = program.exprs[id];
   llvm::SmallVector<Term, 4> arguments;
@@ -1016,7 +1021,8 @@ Term UnwoundFormula::Builder::assign(ExprId id, Term guard) {
   return result;
 }
 
-/// Atomic sections and pauses mean nothing to a single thread.
+/// Declines a node that no formula can express. Atomic sections and pauses are ignored, since they do not affect a
+/// single thread.
 void UnwoundFormula::Builder::decline(ExprId id, Term guard) {
   const Expr &node = program.exprs[id];
   if (node.op != Op::Thread ||
@@ -1025,7 +1031,7 @@ void UnwoundFormula::Builder::decline(ExprId id, Term guard) {
     fail(id, {reached, guard});
 }
 
-/// The cells of the whole elements that fit into so many bytes, as an `int`.
+/// Returns the number of cells in the whole elements that fit into `bytes`, as an `int`.
 Term UnwoundFormula::Builder::cellsIn(Term bytes, TypeId element) const {
   constexpr ScalarType Size{64, false};
   const ObjectType &type = program.types[program.innermost(element)];
@@ -1094,7 +1100,7 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
     memory.expectResized();
     return nothing;
   case Primitive::Allocate:
-    // The machine says that the code behind a test of the pointer is not checked.
+    // Leave an oversized block to the machine, which reports that the code after a null test is not checked.
     if (tenon::isConstant(given[0]) && program.isOversized(node.type.pointee, ScalarTerms::numberOf(given[0])))
       fail(id, {reached, guard});
     return allocate(node, given[0], given[1], guard);

@@ -104,8 +104,8 @@ Term UnwoundMemory::joined(Pointer pointer) {
   return whole;
 }
 
-/// The living objects that a pointer may point into. One that a mutant may change can point into any.
-/// The objects that a pointer may mean, whether or not they live.
+/// Returns the objects that a pointer may refer to, whether or not they are live. A pointer that a mutant may change
+/// can refer to any.
 llvm::SmallVector<size_t, 4> UnwoundMemory::candidates(Pointer pointer) const {
   llvm::SmallSetVector<Term, 4> choices;
   llvm::SmallSetVector<size_t, 4> numbers;
@@ -247,7 +247,7 @@ Term UnwoundMemory::mayCoincide(Pointer a, Pointer b, Time when) {
   Term areApart = terms.andOf({hasObject(a), hasObject(b), terms.notEqual(a.object, b.object)});
   if (areApart == terms.boolean(false))
     return areApart;
-  // Objects that have lived at the same time have different addresses.
+  // Objects that were live at the same time have different addresses.
   llvm::SmallVector<size_t, 4> all = candidates(a);
   llvm::append_range(all, candidates(b));
   auto liveAt = [&](Time time) {
@@ -261,7 +261,7 @@ Term UnwoundMemory::mayCoincide(Pointer a, Pointer b, Time when) {
            (object.end <= when || (object.variable == None && slots.at(object.slot + 1, when) != terms.boolean(true)));
   };
   for (size_t id : llvm::any_of(all, mayBeDead) ? llvm::ArrayRef(all) : llvm::ArrayRef<size_t>())
-    // In a branch that the run has not taken, the memory is not that of the run.
+    // Require that the object's creation was reached, since the memory at that time is otherwise not this run's.
     if (const Object &object = objects[id]; !object.isResized && object.isReached && object.begin < when)
       together.push_back(terms.andOf({object.isReached, liveAt(object.begin)}));
   std::vector<Term> ways{terms.notOf(terms.orOf(together))};
@@ -300,7 +300,7 @@ void UnwoundMemory::apply(Pointer pointer, Write write, Term guard) {
   }
 }
 
-/// No read sees a store that is outside of its object or has the wrong type.
+/// A store outside its object, or of the wrong type, is invisible to all reads.
 void UnwoundMemory::store(Pointer pointer, ScalarType type, Term value, Term guard) {
   apply(pointer, {.kind = Write::Kind::Store, .value = value, .type = type}, guard);
 }
@@ -326,7 +326,7 @@ UnwoundMemory::Cell UnwoundMemory::choose(Term condition, Cell a, Cell b) const 
 }
 
 UnwoundMemory::Cell UnwoundMemory::read(Pointer pointer, ScalarType type, Time when) {
-  // The solver does better with a choice among a few cells than with comparisons of indices.
+  // For a small object, split on the cell index, which the solver handles better than index comparisons.
   constexpr int64_t FewCells = 64;
   Cell result{scalars.constant(type, 0), terms.boolean(true)};
   for (const Target &target : targets(pointer, when)) {
@@ -349,7 +349,7 @@ UnwoundMemory::Cell UnwoundMemory::read(Pointer pointer, ScalarType type, Time w
   return result;
 }
 
-/// Chains of versions are too long for recursion: a question waits until those that it depends on have answers.
+/// Returns a cell's content in a version. Uses a worklist, since chains of versions are too long for recursion.
 UnwoundMemory::Cell UnwoundMemory::lookUp(Term version, Term cell, ScalarType type) {
   unsigned kind = type.isPointer() ? 0 : type.width;
   Cell nothing{scalars.constant(type, 0), terms.boolean(true)};

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-/// Wrappers are followed through so many calls, which also ends a recursion.
+/// The maximum depth to which wrapper functions are followed. It also stops recursion.
 static constexpr unsigned MostWrappers = 4;
 
 static unsigned roleOf(const Function &function) {
@@ -42,7 +42,7 @@ static bool isSleep(const Function &function) {
                       function.name);
 }
 
-/// Whether the expression is a constant other than 0, or nothing if it is no constant.
+/// Returns the truth value of a constant expression, or nothing if it is not constant.
 static std::optional<bool> truthOf(const Program &program, ExprId id) {
   const Expr &expr = program.expr(id);
   if (expr.op == Op::Constant)
@@ -138,7 +138,8 @@ void CodeOutline::spreadEffects() {
     }
 }
 
-/// Variables count by their names, so that `&q->lock` is the same in each function that has a `q`.
+/// Returns a key for the object that an expression denotes. Variables are identified by name, so `&q->lock` has the
+/// same key in every function with a `q`.
 std::string CodeOutline::objectOf(ExprId id, const Bindings &bindings) const {
   const Expr &expr = program.expr(id);
   if (expr.op == Op::Convert)

@@ -58,7 +58,7 @@ StringRef Node::condition() const {
   return syntax->expr ? textAt(syntax->expr->source.range) : "";
 }
 
-/// Appends all expressions within, each before its operands. The first argument may be null.
+/// Appends an expression and all its subexpressions in preorder. `expr` may be null.
 static void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found) {
   if (!expr)
     return;
@@ -122,7 +122,7 @@ static void collectNames(Node &node) {
   }
 }
 
-/// Whether the statement begins with a token of its own, and not with a macro.
+/// Returns true if the statement's text begins with its own keyword or token, and not with a macro.
 static bool isWrittenOut(Form form, StringRef text) {
   static constexpr std::pair<Form, const char *> Keywords[] = {{Form::If, "if"},         {Form::While, "while"},
                                                                {Form::DoWhile, "do"},    {Form::For, "for"},
@@ -153,7 +153,7 @@ Node *CodeOutline::add(const ast::CStmt *syntax, const ast::CFunction &function,
     StringRef text = textAt(part->range);
     if (!encloses(node.text, text))
       continue;
-    // A macro may stand for several statements, or have a `;` of its own.
+    // Merge this statement into the previous node if both come from one macro use, or if it is the `;` after that use.
     if (last && text.begin() < last->text.end() + (part->kind == Form::Empty)) {
       for (Node *at = last; at; at = at->children.empty() || at->form == Form::Block ? nullptr : at->children.back())
         at->text = between(at->text.begin(), text.end());

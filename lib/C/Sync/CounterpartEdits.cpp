@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-/// Gives a lock back on each way out of its section that does not.
+/// Proposes releasing a lock on each exit from its critical section that does not release it.
 static void addUnlocks(Proposer &proposer, const Node &taker) {
   std::optional<Lock> lock = proposer.locks.lockOf(taker);
   if (!lock || taker.parent->form != Form::Block)
@@ -25,7 +25,7 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
   };
   if (const Node *giver = releaserOf(taker))
     return offer(*giver, price::Slip);
-  // Another function may be there to give it back.
+  // Propose nothing more if another function releases the lock without taking it, since that may be intended.
   if (any_of(proposer.nodes, [&](const Node *node) {
         return node->is(Gives, lock->object) && node->function != taker.function && !acquirerOf(*node, lock->object);
       }))
@@ -33,7 +33,8 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
   unsigned total = taker.is(Locks) ? price::Slip : price::ExistingPurpose;
   for (const Node *last = &taker; last; last = last->next) {
     bool isEnd = !last->next || last->isJump() || last->next->is(Takes, lock->object);
-    // A call that fails may be one that needs the lock to be free, such as that which destroys it.
+    // Also try to release before a blocking or failing statement, which may need the lock to be free, as destroying it
+    // does.
     if (isEnd || last->next->roles & (Takes | NeedsOthers) || proposer.has(proposer.faults, *last->next))
       offer(*last, total + !isEnd);
     if (isEnd && last->next && last->next->is(Locks)) {
@@ -46,7 +47,7 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
   }
 }
 
-/// A lock is released that nobody has taken, or a semaphore is counted up that nobody waits for.
+/// Proposes the missing acquisition for an unlock without a lock, or for a semaphore post that nobody waits for.
 static void addTakers(Proposer &proposer, const Node &giver) {
   const Operation &giving = giver.operation;
   auto known = std::ranges::find(proposer.locks.known, giving.object, &Lock::object);
@@ -62,7 +63,7 @@ static void addTakers(Proposer &proposer, const Node &giver) {
     isTakenHere |= node.is(Takes, giving.object) && node.function == giver.function;
     isGivenBack |= node.is(Takes, giving.object) && releaserOf(node);
   }
-  // Such a post is a message for another thread, which a new wait would swallow.
+  // This post signals another thread, and a new wait would consume that signal.
   if (giver.is(CountsUp) && isTaken && !isGivenBack)
     return;
   if (take.empty() || isTakenHere || (giver.is(Unlocks) && !proposer.has(proposer.faults, giver)))
@@ -82,7 +83,7 @@ static void addTakers(Proposer &proposer, const Node &giver) {
   }
 }
 
-/// A thread may wait for a lock that it holds, or release one that it does not.
+/// Proposes fixes for a thread that locks what it already holds, or unlocks what it does not hold.
 static void removeSurplus(Proposer &proposer, const Node &node) {
   if (!proposer.has(node.is(Locks) ? proposer.waits : proposer.faults, node))
     return;
@@ -105,15 +106,15 @@ static void removeSurplus(Proposer &proposer, const Node &node) {
   }
 }
 
-/// The variables that decide whether a thread goes on waiting, also within functions that the tests call. Those that
-/// only lead to the condition variable are left out.
+/// Returns the variables that a wait's condition depends on, including those in functions that the condition calls.
+/// Names that only lead to the condition variable are omitted.
 static Names awaitedBy(const Node &wait, const CodeOutline &outline) {
   const Node *test = wait.parent;
   while (test && test->form == Form::Block)
     test = test->parent;
   if (!test)
     return {};
-  // An endless loop has its tests within.
+  // If the condition names no variable, as in `while (1)`, use the tests inside the loop.
   Names names = namesIn(test->syntax->expr);
   for (const Node *part : names.empty() ? test->all() : std::vector{test}) {
     if (part->children.empty())
@@ -162,7 +163,7 @@ static void broadcast(Proposer &proposer, const Node &signal) {
   proposer.offer(all, price::ExistingPurpose, "always wake all threads with " + quote(call));
 }
 
-/// A semaphore is counted up where another function has finished a piece of its work.
+/// Proposes posting the awaited semaphore wherever another function finishes a unit of work.
 static void addPosts(Proposer &proposer, const Node &wait) {
   std::optional<Lock> semaphore = proposer.locks.lockOf(wait);
   if (!semaphore)
@@ -179,7 +180,8 @@ static void addPosts(Proposer &proposer, const Node &wait) {
   }
 }
 
-/// The code that joins what a statement or its loop starts. It is empty if the function does so already.
+/// Returns the code that joins the threads that a statement or its loop starts, or an empty string if the function
+/// already joins them.
 static std::string missingJoin(const Proposer &proposer, const Node &start, const Rewriter &rewriter) {
   StringRef pointer = start.operation.argument;
   const Node *loop = start.loop();
@@ -196,7 +198,8 @@ static std::string missingJoin(const Proposer &proposer, const Node &start, cons
   return head.rtrim().str() + "\n" + rewriter.indented(call, start);
 }
 
-/// What only reads before a statement, such as a line that prints the result, has to wait for the threads as well.
+/// Returns the earliest of the read-only statements just before `node` that must also follow the join, such as one that
+/// prints the result.
 static const Node *firstReader(const Node &node) {
   const Node *first = &node;
   for (const Node *at = node.previous; at && !(at->effects & WritesMemory) && !(at->roles & (Creates | NeedsOthers));

@@ -36,7 +36,7 @@ ReaderOptions withText(ReaderOptions options, const MutatedFile &file) {
 
 namespace sync {
 
-/// Each graph gets the first amount, and each check at a larger size the second.
+/// The work limits for each event graph, and for each check with an increased size constant.
 static constexpr Work WorkOfTriedGraph = 2000 * WorkPerMillisecond, WorkOfLargerSize = 500 * WorkPerMillisecond;
 static constexpr size_t MostLargerSizes = 16;
 
@@ -46,7 +46,7 @@ static const SourceMgr &sourcesOf(ProgramReader &reader) {
 
 namespace {
 
-/// The worst verdict of a check, and which goals have it.
+/// The worst verdict of a check, and a description of the goals that have it.
 struct CheckResult {
   Verdict verdict = Verdict::Holds;
   std::string sentence = {};
@@ -84,7 +84,7 @@ private:
 
 } // namespace
 
-/// The result is null if the program cannot be read in this way.
+/// Reads the program with these options. Returns null if that fails.
 std::unique_ptr<ProgramReader> FixTrial::read(ReaderOptions reading) const {
   auto reader = std::make_unique<ProgramReader>(std::move(reading));
   return reader->read(options.files, budget) ? std::move(reader) : nullptr;
@@ -119,7 +119,8 @@ CheckResult FixTrial::check(ProgramReader &version, const Budget &share) const {
   return unknown.empty() ? CheckResult() : CheckResult{Verdict::Unknown, unknown.front()};
 }
 
-/// Returns why the fix is rejected, if it is. Other changes of the question are added to the facts.
+/// Returns the reason to reject a fix that weakens the specification, if there is one. Other changes of the
+/// specification are added to `facts`.
 std::optional<std::string> FixTrial::findEasierQuestion(Comparison &facts) const {
   for (const SourceFile &file : report.files)
     if (file.name == options.changed.name && file.text != options.changed.text &&
@@ -128,7 +129,7 @@ std::optional<std::string> FixTrial::findEasierQuestion(Comparison &facts) const
   if (StringRef lost = findLostAssertion(sourceFilesIn(sourcesOf(faulty)), sourceFilesIn(sourcesOf(fixed)));
       !lost.empty())
     return "the new text changes or drops `" + textOf(SourceSpan::of(lost).range) + "`";
-  // Each of two changes may be enough by itself, so all are undone together.
+  // Undo all changes together, since each of them alone may be enough to make the goals hold.
   std::vector<Replacement> undoing;
   std::vector<std::string> sentences;
   bool changesOnlyAssertions = true;
@@ -141,14 +142,15 @@ std::optional<std::string> FixTrial::findEasierQuestion(Comparison &facts) const
     changesOnlyAssertions &= change.isOfAssertion;
   }
   std::unique_ptr<ProgramReader> undone = undoing.empty() ? nullptr : readEdited(fixed, undoing);
-  // The old assertion may itself be the access that races.
+  // A race after restoring only assertions does not count, since the old assertion may be the racing access.
   if (CheckResult result = undone ? check(*undone, budget) : CheckResult();
       result.verdict == Verdict::Violated && !(result.isOnlyRace && changesOnlyAssertions))
     return join(sentences, "; ") + ", and without that " + result.sentence;
   return std::nullopt;
 }
 
-/// The readers may see different code, so Clang reads both versions if it has read one.
+/// Compares the runs of both versions. The two readers may see different code, so if Clang read one version, it reads
+/// both.
 Comparison FixTrial::compareRuns() {
   ProgramReader *old = &faulty, *now = &fixed;
   std::unique_ptr<ProgramReader> again;
@@ -170,7 +172,8 @@ Comparison FixTrial::compareRuns() {
   return versions.compare({now->program(), sourcesOf(*now), after}, budget);
 }
 
-/// A constant is no size if the faulty program never passes with the next value, as is true of an expected result.
+/// Returns true if the faulty program has a passing run with this constant incremented. If not, the constant is
+/// probably an expected result and not a size.
 bool FixTrial::hasPassingRunsWith(const NamedConstant &raised) const {
   std::unique_ptr<ProgramReader> larger = readEdited(faulty, raised.raised());
   Budget share;
@@ -183,7 +186,8 @@ bool FixTrial::hasPassingRunsWith(const NamedConstant &raised) const {
   return !graph || passingStatesOf(graph->runs, EndOfPassingProgram)[0];
 }
 
-/// A text that no longer compiles, or a check that is undecided, says nothing against the fix.
+/// Checks the fix again with each size constant incremented. A compile error or an undecided check does not count
+/// against it.
 void FixTrial::checkLargerSizes(Comparison &facts) const {
   std::vector<NamedConstant> old = namedConstantsIn(sourceFilesIn(sourcesOf(faulty)));
   size_t tried = 0;
@@ -251,7 +255,7 @@ void FixTrial::judge() {
     facts.add(difference.kind, std::move(difference.sentence));
   if (facts.isVerified())
     checkLargerSizes(facts);
-  // A search that was cut short looks like one that has found nothing.
+  // Report an exhausted budget, since an interrupted comparison would otherwise look like one without differences.
   if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
     facts.add(Difference::Kind::Undecided, "the comparison is not complete: " + budget.describe(limit));
   MutationReport::Repair repair = describe(facts);
@@ -278,7 +282,7 @@ MutationReport FixTrial::run() {
   report.notes = describeSymptoms(before, sourcesOf(faulty));
   if (!faulty.builtIn())
     report.notes.insert(report.notes.begin(), faulty.note());
-  // A database may add other files for the new text.
+  // Note how the new text was read if that differs, since a compilation database may add other files for it.
   if (!fixed.builtIn() && !fixed.isClangByDefault() && fixed.note() != faulty.note())
     report.notes.push_back("the new text is " + fixed.note());
   judge();

@@ -16,7 +16,8 @@ LockStyles::LockStyles(const CodeOutline &outline, ArrayRef<std::string> testFil
     if (lock && none_of(known, isSame))
       known.push_back(std::move(*lock));
   };
-  // A wrapper does nothing else, and a semaphore is only a lock if who counts it down also counts it up.
+  // Skip wrappers, which do nothing but lock. A semaphore counts as a lock only if the same block waits for it and
+  // posts it.
   for (const Node &node : outline.nodes)
     if ((node.is(Locks) && node.parent && node.parent->roles != Locks) || (node.is(Takes) && releaserOf(node)))
       add(lockOf(node));
@@ -76,7 +77,7 @@ std::optional<Lock> LockStyles::declaredLock(TypeId type, const std::string &nam
   if (tag == "pthread_rwlock_t")
     return Lock{quote(name), callOf("pthread_rwlock_wrlock", address), callOf("pthread_rwlock_unlock", address), "",
                 callOf("pthread_rwlock_rdlock", address)};
-  // The front end has one type for these three, which a compiler tells apart.
+  // The front end has one type for these three kinds of lock, but a compiler does not. So see which the program uses.
   SmallVector<std::string> families;
   for (const char *family : {"pthread_mutex_", "pthread_spin_", "mtx_"})
     if (any_of(outline.nodes, [&](const Node &node) { return node.operation.primitive.starts_with(family); }))
@@ -116,7 +117,7 @@ Lock LockStyles::newLock(ArrayRef<Region> regions, ArrayRef<VarId> guarded, Rewr
   std::map<const SourceFile *, const ast::CFunction *> firstUsers;
   for (Region region : regions)
     firstUsers.emplace(outline.fileOf(region.text()), region.first->function);
-  // Each file that includes a header would get a mutex of its own from it.
+  // Define the mutex in a source file, since a definition in a header would give each includer its own.
   if (firstUsers.begin()->first->isHeader && outline.frontend.files().size() > 1 && home)
     firstUsers.emplace(outline.fileOf(home->text), home->function);
   for (auto [file, function] : firstUsers) {

@@ -6,12 +6,13 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-/// Whether a loop counts or assigns a variable that its condition tests, as in `i++`.
+/// Returns true if a loop assigns a variable that its condition tests, as with `i++`.
 static bool advancesItself(const Node &loop) {
   return haveCommonName(loop.assigned, namesIn(loop.syntax->expr));
 }
 
-/// A loop that only starts, joins or initializes moves as a whole. An atomic store may publish what is written near it.
+/// Returns true if a statement may be moved: a synchronization call, an atomic access, which may publish nearby writes,
+/// or a whole loop that only starts, joins or initializes.
 static bool isMovable(const Node &node) {
   if (node.isLoop())
     return node.roles == Joins || node.roles == Creates || node.roles == Initializes;
@@ -19,7 +20,8 @@ static bool isMovable(const Node &node) {
          (node.form == Form::Expression && node.roles == IsAtomic && !(node.effects & (CallsOwn | Asserts)));
 }
 
-/// Whether the thread computes the same in either order, and the other threads still run side by side.
+/// Returns true if `moved` can be swapped with `other` without changing what the thread computes or serializing other
+/// threads.
 static bool mayPass(const Node &moved, const Node &other) {
   if (other.isJump() || other.form == Form::Label || other.form == Form::Case)
     return false;
@@ -31,7 +33,7 @@ static bool mayPass(const Node &moved, const Node &other) {
     return !haveCommonName(moved.mentioned, other.mentioned) && !haveCommonName(moved.mentioned, other.assigned) &&
            !(other.effects & Asserts);
   Names used = moved.mentioned, set = moved.assigned;
-  // Two loops may count with the same variable, since each sets it first.
+  // Two `for` loops may share a counter, since each initializes it.
   if (moved.form == Form::For && other.form == Form::For)
     for (StringRef counter : namesIn(moved.syntax->step)) {
       used.erase(counter);
@@ -40,7 +42,8 @@ static bool mayPass(const Node &moved, const Node &other) {
   return !haveCommonName(used, other.assigned) && !haveCommonName(set, other.mentioned);
 }
 
-/// What it costs that a statement no longer runs beside a thread, or no longer under a lock.
+/// Returns the cost of moving a statement past `other`, which may then no longer run in parallel with a thread, or
+/// under a lock.
 static unsigned priceOfPassing(const Proposer &proposer, const Node &moved, const Node &other, bool isForward) {
   bool works = other.effects & WritesMemory || other.roles & ~(Joins | Initializes);
   // A thread that polls a variable is meant to run beside the one that sets it.
@@ -81,7 +84,7 @@ static void moveStatement(Proposer &proposer, const Node &first, const Node &las
   auto beyond = [&](const Node *node) { return isForward ? node->next : node->previous; };
   const Node *other = beyond(isForward ? &last : &first);
   for (; other && passed < MostPassed && mayPass(first, *other) && mayPass(last, *other); other = beyond(other)) {
-    // A section must not become empty.
+    // Stop before the move would leave a critical section empty.
     if (first.is(isForward ? Takes : Gives) && beyond(other) &&
         beyond(other)->is(Takes | Gives, first.operation.object))
       return;
@@ -93,7 +96,7 @@ static void moveStatement(Proposer &proposer, const Node &first, const Node &las
     }
   }
   const Node *outer = first.parent->parent;
-  // The loop of a server would spin without the wait for its next job.
+  // Keep a server's wait for its next job inside the loop, which would otherwise spin.
   bool pacesLoop = outer && outer->isLoop() && !advancesItself(*outer) && first.is(CountsDown) && !releaserOf(first);
   if (!other && outer && !pacesLoop && first.is(Takes | Gives | Wakes) && first.parent->children.size() > 1 &&
       first.parent->form == Form::Block)
@@ -126,7 +129,7 @@ static void orderLocks(Proposer &proposer, const Node &first) {
       exchange.replace(*second, exchange.codeOf(first));
       proposer.offer(exchange, price::Slip, "exchange " + both, first);
     }
-    // Two fixed locks only need sorting to agree with another place that sorts.
+    // Sorting two fixed locks by address costs more, since it is needed only to agree with other code that sorts.
     bool isComputed = any_of(proposer.outline.program.variables, [&](const Variable &variable) {
       return encloses(textAt(first.function->range), textAt(variable.range)) && first.mentioned.contains(variable.name);
     });
@@ -140,7 +143,7 @@ static void orderLocks(Proposer &proposer, const Node &first) {
   }
 }
 
-/// A thread may have to let go of its lock while it waits.
+/// Proposes releasing a held lock around a statement that waits.
 static void pauseSection(Proposer &proposer, const Node &waiting) {
   for (const Lock &lock : proposer.locks.known) {
     if (!acquirerOf(waiting, lock.object) || waiting.is(Takes, lock.object) || waiting.is(Waits) || waiting.isJump())
@@ -153,7 +156,7 @@ static void pauseSection(Proposer &proposer, const Node &waiting) {
 }
 
 void proposeOrders(Proposer &proposer) {
-  // The earlier text sets the order of locks, so the later one is changed first.
+  // Visit later statements first, since the earlier code is taken to define the lock order.
   for (const Node *node : reverse(proposer.nodes))
     if (node->is(Takes))
       orderLocks(proposer, *node);

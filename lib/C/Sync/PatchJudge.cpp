@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-/// Each version that the search compares gets so much work for its graph.
+/// The work limit for the event graph of each candidate.
 static constexpr Work WorkOfCandidateGraph = 300 * WorkPerMillisecond;
 
 SymptomKeys symptomKeysOf(const CodeOutline &outline, const ThreadSurvey &survey) {
@@ -40,7 +40,7 @@ std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const Sour
   return lines;
 }
 
-/// The sentence that names the goals which hold. There has to be one.
+/// Returns a sentence that names the proved goals. There must be at least one.
 static std::string describeProofs(const ThreadSurvey &survey) {
   SmallVector<StringRef> absent;
   for (auto [goal, words] : {std::pair(CheckKind::Safety, "no violation of safety"),
@@ -65,7 +65,7 @@ MutationReport::Repair describePatch(const Draft &draft, const Judgement &judgem
   return repair;
 }
 
-/// Counts the uses of functions and globals that have no declaration before them, which a compiler would refuse.
+/// Counts the uses of functions and globals before their declarations, which a compiler would reject.
 static size_t countEarlyUses(const CodeOutline &outline) {
   const Program &program = outline.program;
   return count_if(program.exprs, [&](const Expr &expr) {
@@ -89,7 +89,8 @@ PatchJudge::PatchJudge(const CodeOutline &original, const ThreadSurvey &before, 
       earlyUses(countEarlyUses(original)), versions({original.program, original.frontend.sourceManager(), before},
                                                     options.check, WorkOfCandidateGraph, budget) {}
 
-/// A survey finds the threads that get stuck only if it is complete. A check has further means.
+/// Looks for stuck threads with a full check. A survey finds them only if it is complete, but a check also has abstract
+/// searches.
 static void checkForStuckThreads(const SurveyedProgram &version, const ThreadOptions &options, const Budget &budget,
                                  Comparison &facts) {
   Answer stuck = searchThreads(version.program, version.sources, options, budget).answers.back();

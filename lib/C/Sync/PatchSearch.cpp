@@ -12,11 +12,11 @@ namespace tenon::seq::sync {
 using Standing = Judgement::Standing;
 
 static constexpr Work WorkOfReading = 10 * WorkPerMillisecond, WorkOfByte = 1000;
-/// A faulty draft is searched so much further for its other symptoms.
+/// The additional work to spend on a faulty draft to collect its other symptoms.
 static constexpr Work WorkForSymptoms = 30 * WorkPerMillisecond;
-/// Each draft gets the first amount. If that proves none, the best get the second.
+/// Each draft is checked with WorkOfTrial. If none is proved, the best ones are checked again with WorkOfProof.
 static constexpr Work WorkOfTrial = 1000 * WorkPerMillisecond, WorkOfProof = 5000 * WorkPerMillisecond;
-/// The search goes on for so long without a patch, and for each wanted one after the first has been found.
+/// The search spends WorkOfSearch to find a first patch, and then WorkForBetter for each requested alternative.
 static constexpr Work WorkOfSearch = 8000 * WorkPerMillisecond, WorkForBetter = 1000 * WorkPerMillisecond;
 static constexpr Work NoEnd = UINT64_MAX / 2;
 static constexpr unsigned MostDetours = 2, DelayOfDetour = 8;
@@ -69,7 +69,7 @@ bool PatchSearch::isWorthTrying(const Draft &draft) const {
 bool PatchSearch::admits(const Judgement &judgement) {
   if (judgement.standing >= Standing::Faulty)
     return false;
-  // A draft that is not proved yet may still be verified with more work.
+  // Do not reject an unproved draft as unverified, since more work may still verify it.
   bool isGuess = !options.allowsGuess && !judgement.isVerified && judgement.standing != Standing::Unproved;
   if ((!judgement.isTrivial && !isGuess) || options.allowsTrivial)
     return true;
@@ -78,7 +78,7 @@ bool PatchSearch::admits(const Judgement &judgement) {
   return false;
 }
 
-/// A patch is no alternative if it only adds to one that is as good.
+/// Adds a patch to the results, unless it contains all changes of another patch that ranks at least as well.
 void PatchSearch::keep(Draft draft, Judgement judgement) {
   Found fresh{std::move(draft), std::move(judgement)};
   auto outdoes = [](const Found &a, const Found &b) {
@@ -106,7 +106,7 @@ void PatchSearch::tryEdit(const Base &base, const Proposal &proposal) {
   ++statistics.candidates;
   Judgement judgement = judgeWithin(draft, WorkOfTrial, WorkForSymptoms);
   if (const SymptomKeys &now = judgement.complaints; !now.empty()) {
-    // To mend one fault may bring another to light, but an edit that only adds faults leads nowhere.
+    // Extend the draft unless it only added faults. One that trades a fault for another may have uncovered the next.
     bool hasNew = !std::ranges::includes(base.complaints, now), hasAll = std::ranges::includes(now, base.complaints);
     if (!hasNew || !hasAll)
       extend({draft, now, base.detours + (hasNew || hasAll)}, std::exchange(judgement.proposals, {}));

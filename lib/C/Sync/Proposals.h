@@ -46,7 +46,7 @@ public:
 
   /// Adds the edit as a proposal, unless it changes protected code.
   void offer(Rewriter &rewriter, unsigned price, const std::string &change);
-  /// Adds the edit likewise, and names the function of `where` in its description.
+  /// Like the other overload, but names the function of `where` in the description.
   void offer(Rewriter &rewriter, unsigned price, const std::string &change, const Node &where);
   bool mayEdit(const SourceFile &file) const;
   bool mayEdit(const Node &node) const;

@@ -68,7 +68,8 @@ std::vector<NamedConstant> namedConstantsIn(ArrayRef<SourceFile> files) {
   return constants;
 }
 
-/// A name may have several definitions, so only those count that the other version lacks.
+/// Adds the constants whose values changed. A name may have several definitions, so only those that the other version
+/// lacks count.
 static void addChangedConstants(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
                                 std::vector<QuestionChange> &changes) {
   std::vector<NamedConstant> before = namedConstantsIn(old), after = namedConstantsIn(now);
@@ -87,7 +88,7 @@ static void addChangedConstants(ArrayRef<SourceFile> old, ArrayRef<SourceFile> n
 
 //===-- Assertions and assumptions ----------------------------------------===//
 
-/// The calls of some functions, each from the name to its closing parenthesis.
+/// Returns the text of each call of these functions, from the name to the closing parenthesis.
 static std::vector<StringRef> callsOf(ArrayRef<StringRef> functions, ArrayRef<SourceFile> files) {
   std::vector<StringRef> calls;
   for (const SourceFile &file : files) {
@@ -104,7 +105,7 @@ static std::vector<StringRef> callsOf(ArrayRef<StringRef> functions, ArrayRef<So
   return calls;
 }
 
-/// The calls of some functions that only the first files have.
+/// Returns the calls of these functions that occur in `files` but not in `others`.
 static std::vector<StringRef> callsOnlyIn(ArrayRef<SourceFile> files, ArrayRef<SourceFile> others,
                                           ArrayRef<StringRef> functions) {
   std::set<std::string> known;
@@ -122,7 +123,7 @@ StringRef findLostAssertion(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now) 
   return lost.size() <= callsOnlyIn(now, old, Assertions).size() ? "" : lost.front();
 }
 
-/// A right fix may have to respell an assertion, as when its variable becomes atomic.
+/// Adds the rewritten assertions. A correct fix may have to rewrite one, for example when its variable becomes atomic.
 static void addChangedAssertions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
                                  std::vector<QuestionChange> &changes) {
   std::vector<StringRef> added = callsOnlyIn(now, old, Assertions);
@@ -150,8 +151,8 @@ static void addNewAssumptions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now
         {"it adds the assumption `" + textOf(rangeOfText(call)) + "`", {{call.split('(').first, "(void)"}}});
 }
 
-/// The lines that may mean something else to the user's compiler than to a check: those that choose what is compiled,
-/// and those that name a construct of verifiers, such as an atomic section.
+/// Returns the lines that the user's compiler may treat differently than the check: conditional directives, and uses of
+/// verifier constructs such as atomic sections.
 static std::multiset<StringRef> uncheckedLinesIn(ArrayRef<SourceFile> files) {
   std::multiset<StringRef> lines;
   for (const SourceFile &file : files)
@@ -176,13 +177,13 @@ static void addUncheckedLines(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now
 
 namespace {
 
-/// The comments of one version that allow one warning.
+/// The `tenon: allow` comments for one warning, in one version of the program.
 struct Marks {
   Marks(const SourceMgr &sources, const AllowComments &comments, StringRef name);
 
   bool isEverywhere = false;
   std::multiset<StringRef> coveredLines;
-  /// The word `tenon:` of each, by the text from its line to the end of the first line with code.
+  /// The `tenon:` token of each comment, keyed by the text from its line through the first line with code.
   std::multimap<StringRef, StringRef> words;
 };
 
@@ -206,7 +207,8 @@ Marks::Marks(const SourceMgr &sources, const AllowComments &comments, StringRef 
     }
 }
 
-/// A mark that has only moved, or whose line has been edited, cannot be undone.
+/// Adds the `allow` comments that cover new lines. No undo edit is recorded for a comment that only moved, or whose
+/// line was edited.
 static void addNewMarks(const SourceMgr &old, const SourceMgr &now, std::vector<QuestionChange> &changes) {
   AllowComments oldComments(old), newComments(now);
   for (StringRef name : WarningNames) {

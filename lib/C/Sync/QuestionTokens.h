@@ -1,7 +1,8 @@
 //===- QuestionTokens.h - Detecting fixes that change the specification ---===//
 //
-// A fix may change the program, but not the *question*: its assertions, constants, assumptions and `allow` comments.
-// These are found among the tokens, so any C or C++ is supported. The comparison of runs has to catch what this misses.
+// A fix may change the program, but not its *specification*: its assertions, constants, assumptions and `allow`
+// comments. These are found among the tokens, so any C or C++ is supported. The comparison of runs has to catch what
+// this misses.
 //
 //===----------------------------------------------------------------------===//
 

@@ -13,7 +13,7 @@ StringRef Rewriter::lineBefore(const char *place) const {
   return head.substr(head.rfind('\n') + 1);
 }
 
-/// The result has the line end.
+/// Returns the rest of the line from `place`, including the line terminator.
 StringRef Rewriter::lineAfter(const char *place) const {
   StringRef tail = between(place, outline.fileOf({place, 0})->text.end());
   return tail.take_front(tail.split('\n').first.size() + 1);
@@ -97,7 +97,7 @@ void Rewriter::declare(const ast::CFunction &function, ArrayRef<VarId> variables
     }
   if (!best.empty())
     return replaceText(lineAfter(best.end()).take_back(0), code + "\n");
-  // The comment above a function stays with it.
+  // Insert above any comment that precedes the function.
   while (start > head.begin() && start[-1] == '\n') {
     StringRef line = lineBefore(start - 1), above = between(head.begin(), start);
     if (line.rtrim().ends_with("*/") && above.contains("/*"))
@@ -117,7 +117,7 @@ void Rewriter::include(const ast::CFunction &function, StringRef header) {
   for (StringRef line : split(head, '\n')) {
     if (line.starts_with("#include") && line.contains(name))
       return;
-    // It goes behind the first run of such lines, since later ones may be conditional.
+    // Insert after the first group of `#include` lines, since later ones may be conditional.
     if (line.starts_with("#include") && (place == head.begin() || place == line.begin()))
       place = line.end() + 1;
   }
@@ -170,7 +170,7 @@ void Rewriter::layOut(const Node &node, const Plan &plan) {
 
 std::optional<FileEdits> Rewriter::finish() {
   for (const auto &[node, plan] : plans) {
-    // The braces of a function, a branch or a loop are no statement of their own.
+    // Reject an edit around the braces of a function, branch or loop, which are not a statement of their own.
     if (!node->parent || node->isElseIf || (node->form == Form::Block && node->parent->form != Form::Block))
       return std::nullopt;
     layOut(*node, plan);

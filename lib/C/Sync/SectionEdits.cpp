@@ -11,16 +11,16 @@ namespace tenon::seq::sync {
 
 namespace {
 
-/// Which accesses of a function come into one section.
+/// How the racing accesses of a function are grouped into critical sections.
 enum class Grain { Related, Function, Statement };
 
-/// The statements that are to hold a lock.
+/// A lock, and the statements that must run under it.
 struct Guarded {
   Lock lock;
   std::set<const Node *> nodes = {};
 };
 
-/// Guards the sites of some races, in the function that lies `level` calls outside of each.
+/// Proposes locks for the sites of some races, in the function that is `level` calls above each site.
 class RaceGuard {
 public:
   RaceGuard(Proposer &proposer, ArrayRef<Site> sites, size_t level, Grain grain);
@@ -69,7 +69,7 @@ bool RaceGuard::belongTogether(Region earlier, const Node &later, const Lock &lo
       return false;
   if (grain == Grain::Function || (earlier.first->loop() == both.first->loop() && later.loop() == both.first->loop()))
     return true;
-  // A loop is only taken in if a value flows from the one access to the other.
+  // Extend the section across a loop only if a value flows from the earlier access to the later one.
   return any_of(earlier.all(), [&](const Node *node) {
     return !(node->effects & WritesMemory) && haveCommonName(node->assigned, later.mentioned);
   });
@@ -86,7 +86,7 @@ std::vector<Region> RaceGuard::regionsOf(const Guarded &guarded) const {
       regions.pop_back();
     regions.push_back(region);
   }
-  // A region all of whose accesses hold the lock stays as it is.
+  // Drop the regions whose accesses all hold the lock already.
   erase_if(regions, [&](Region region) {
     return none_of(sites, [&](const Site &site) {
       return encloses(region.text(), nodeOf(site)->text) && !site.holds(guarded.lock);
@@ -101,13 +101,13 @@ static bool hasSeparateRounds(Region region) {
          loop.children[0]->form == Form::Block && !loop.children[0]->children.empty();
 }
 
-/// What the description of a section has to add.
+/// Returns the caveats to append to the description of a new critical section.
 static std::string exceptionsOf(SectionResult made) {
   return std::string(made.pausesLoop ? ", but not while a loop waits" : "") +
          (made.movesSleep ? ", and sleep before the section instead of within it" : "");
 }
 
-/// Either changes the timing of a thread, which a patch had better leave alone.
+/// Returns the extra cost of pausing a loop or moving a sleep, both of which change a thread's timing.
 static unsigned priceOf(SectionResult made) {
   return made.pausesLoop || made.movesSleep ? price::Wider : 0;
 }
@@ -193,7 +193,7 @@ static void guardRaces(Proposer &proposer, ArrayRef<Site> sites) {
     }
 }
 
-/// A section with a race may have the wrong lock.
+/// Proposes another lock for a critical section that contains a race.
 static void exchangeLock(Proposer &proposer, const Node &taker) {
   std::optional<Lock> wrong = proposer.locks.lockOf(taker);
   const Node *giver = releaserOf(taker);
@@ -214,7 +214,7 @@ static void exchangeLock(Proposer &proposer, const Node &taker) {
   }
 }
 
-/// Whether the region takes the lock once, at its start, and reaches no further than that section.
+/// Returns true if the region takes the lock once, at its start, and does not extend past that critical section.
 static bool isOneSection(Region region, const Lock &lock) {
   auto takes = [&](const Node *node) { return node->is(Takes, lock.object); };
   if (!takes(region.first) || count_if(region.all(), takes) > 1)
@@ -223,7 +223,7 @@ static bool isOneSection(Region region, const Lock &lock) {
   return !giver || giver == region.last;
 }
 
-/// Each step of the region is safe by itself, but another thread may come between them.
+/// Proposes one critical section for a region whose steps are each safe, but can be interleaved with another thread.
 static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
   if (region.roles() & (Creates | Joins | WaitsAtBarrier))
     return;
@@ -231,12 +231,12 @@ static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
   if (joinsRounds)
     extra += price::Wider;
   std::string ending = joinsRounds ? " on, so that others wait for all rounds of a loop" : " on";
-  // A lock around all that a thread does hides any fault.
+  // Penalize a lock around a thread's whole routine, since that hides any fault.
   if (any_of(proposer.outline.program.pointedFunctions,
              [&](FunctionId id) { return proposer.outline.bodyOf(id) == region.first->parent; }))
     extra += price::Wider;
   auto offer = [&](Region whole, const Lock &lock, Rewriter &rewriter, unsigned base) {
-    // Such a region has no break to close. All that it could get is a missing release, which is another edit.
+    // There are no sections to merge here. A missing release is proposed by addUnlocks().
     if (isOneSection(whole, lock))
       return;
     const Node *start = whole.first->is(Takes, lock.object) && whole.first->next ? whole.first->next : whole.first;
@@ -263,14 +263,15 @@ static void joinStepsFrom(Proposer &proposer, const Node &first) {
       continue;
     if (const Node *giver = last->is(Takes) ? releaserOf(*last) : nullptr)
       last = giver;
-    // Two steps are the usual case. A single statement has to have them within.
+    // Merging two steps is the usual fix, so it is cheapest. A single statement can only help if it contains both.
     ++steps;
     joinSteps(proposer, {&first, last}, steps == 1 ? 1 : steps - 2);
   }
 }
 
 void proposeSections(Proposer &proposer) {
-  // Who only reads what has been set up under a lock may need none.
+  // Collect the sites in functions with a racing write. Code that only reads data initialized under a lock may need no
+  // lock.
   std::vector<Site> ofWriters;
   for (const Site &site : proposer.races)
     if (any_of(proposer.races, [&](const Site &other) {

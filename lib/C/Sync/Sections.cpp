@@ -64,7 +64,7 @@ const Node *releaserOf(const Node &taker) {
   return nullptr;
 }
 
-/// The type of the result, ready for a name to follow.
+/// Returns a function's result type as text that a variable name can be appended to.
 static std::string resultTypeOf(const ast::CFunction &function) {
   SmallVector<StringRef> words;
   SplitString(textAt({function.range.Start, function.name.source.range.Start}), words);
@@ -73,7 +73,7 @@ static std::string resultTypeOf(const ast::CFunction &function) {
   return type.back() == '*' ? type : type + " ";
 }
 
-/// Whether a sleep is the last thing before a jump that needs no lock.
+/// Returns true if the node is a sleep that directly precedes a jump which accesses no memory.
 static bool isLastNap(const Node *node) {
   return node && node->onlySleeps() && node->next && node->next->isJump() && !(node->next->effects & UsesMemory);
 }
@@ -99,7 +99,8 @@ Region withWholeSections(Region region, const Lock &lock) {
   return region;
 }
 
-/// If the call only takes the lock and reads something, this is what it reads in the terms of the caller.
+/// If a call only reads something under the lock, returns that expression in terms of the caller's arguments. Otherwise
+/// returns an empty string.
 static std::string readingOf(const Expr &call, const Node &caller, const Lock &lock, const CodeOutline &outline) {
   const Node *body = outline.bodyOf(call.callee);
   if (!body || call.source.isInMacro() || body->effects & WritesMemory ||
@@ -131,20 +132,20 @@ static std::string readingOf(const Expr &call, const Node &caller, const Lock &l
   return isPlace && !isHidden ? textAt(value.source.range).str() : "";
 }
 
-/// Whether one can jump into the region, or a condition of the preprocessor has only one of its ends.
+/// Returns true if a jump can enter the region, or if it contains an unmatched `#if` or `#endif`.
 static bool hasSideEntrance(Region region) {
   return region.text().count("#if") != region.text().count("#endif") || any_of(region.all(), [&](const Node *node) {
            return node->form == Form::Label || (node->form == Form::Case && node->parent == region.first->parent);
          });
 }
 
-/// Whether only another thread can end the loop, since nothing in it changes what it tests.
+/// Returns true if only another thread can end the loop, since the loop does not change what it tests.
 static bool isPolling(const Node &loop) {
   return loop.isLoop() && !(loop.effects & WritesMemory) && !(loop.roles & ~IsAtomic) && loop.effects & UsesMemory &&
          !haveCommonName(loop.assigned, namesIn(loop.syntax->expr));
 }
 
-/// Lets other threads have the lock in each round of a loop that does not sleep.
+/// Releases and retakes the lock in each iteration of a loop that does not sleep, so that other threads can get it.
 static void pauseSpinning(const Node &loop, const Lock &lock, const std::string &take, Rewriter &rewriter) {
   const Node &body = *loop.children.back();
   if (body.form == Form::Block && body.children.empty())
@@ -155,7 +156,8 @@ static void pauseSpinning(const Node &loop, const Lock &lock, const std::string 
     rewriter.remove(first);
 }
 
-/// A loop lets go of the lock while it waits. Any other sleep moves before the region, since it orders nothing.
+/// Keeps waits out of the critical section. A loop releases the lock while it waits. Any other sleep moves before the
+/// region, since it orders nothing.
 static SectionResult keepWaitsOutside(Region region, const Lock &lock, const std::string &take, Rewriter &rewriter) {
   SectionResult made{.isWritten = true};
   std::vector<const Node *> all = region.all();
@@ -185,7 +187,7 @@ static SectionResult keepWaitsOutside(Region region, const Lock &lock, const std
   return made;
 }
 
-/// The neighbor, if it takes or gives the lock and can move without taking a declaration along.
+/// Returns the neighbor if it has this role for the lock and is not a declaration. Otherwise returns null.
 static const Node *ifMovable(const Node *neighbor, unsigned role, const Lock &lock) {
   return neighbor && neighbor->is(role, lock.object) && neighbor->form != Form::Declare ? neighbor : nullptr;
 }

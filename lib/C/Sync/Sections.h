@@ -15,7 +15,7 @@ namespace tenon::seq::sync {
 struct Lock {
   std::string name;        ///< The user-visible name, in backticks.
   std::string take, give;  ///< The statements that acquire and release the lock.
-  std::string object = {}; ///< As Operation::object, or empty if the program does not use the lock yet.
+  std::string object = {}; ///< The lock's key (Operation::object), or empty if the program does not use the lock yet.
   std::string takeForReading = {};
 };
 

@@ -14,7 +14,7 @@ static std::string quotedAt(SMRange range) {
   return "`" + StringRef(textOf(range)).rtrim(';').str() + "`";
 }
 
-/// The code of the innermost place among some calls.
+/// Returns the code at the innermost location of a call stack.
 static std::string innermostCodeOf(ArrayRef<SMRange> calls) {
   return calls.empty() ? "" : codeAt(calls.front());
 }
@@ -28,8 +28,7 @@ static void addOnce(Difference::Kind kind, const std::string &sentence, Comparis
     comparison.add(kind, sentence);
 }
 
-/// A hang that the fix has certainly caused counts as a thread that is lost. Any other only keeps it from being
-/// verified.
+/// Records a hang. One that the fix certainly caused counts as a lost thread. Any other only prevents verification.
 static void addHang(bool isCertain, const std::string &sentence, Comparison &comparison) {
   addOnce(isCertain ? Difference::Kind::LostThread : Difference::Kind::NewRun, sentence, comparison);
 }
@@ -55,8 +54,8 @@ static void addAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &
     auto isAlike = [&](const AbandonedThread &old) {
       return old.routine == left.routine && old.obstacle == left.obstacle;
     };
-    // An idle server waits at the end too. If no run has ended before, only a join shows that a thread was meant to
-    // end.
+    // Skip waits that may be harmless, like that of an idle server. If no run of the old version ended, only a join
+    // shows that the thread was meant to end.
     bool wasJoined = before.hungWhileJoined.contains(left.routine);
     if (any_of(before.abandoned, isAlike) || !(hadDeadlock || knowsEnds || wasJoined))
       continue;
@@ -69,8 +68,8 @@ static void addAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &
   }
 }
 
-/// The most locks that the old version held at the same place within the same calls, or else within any. A place that
-/// is new may stand for one that is gone. There is no result if the fault has kept all runs away.
+/// Returns the most locks that the old version held at the same location, preferably with the same call stack. A new
+/// location may be matched with a removed one. Returns nothing if the fault kept all old runs from reaching it.
 static std::optional<unsigned> locksBefore(const LockRisk &exposure, const ThreadSurvey &before,
                                            const ThreadSurvey &after) {
   std::string code = innermostCodeOf(exposure.calls);
@@ -114,8 +113,8 @@ void addRegressions(const ThreadSurvey &before, const ThreadSurvey &after, Compa
   addExposures(before, after, comparison);
 }
 
-/// A survey does not tell passing runs from others. So a statement that may only have reported a failure, since it
-/// neither stores nor asserts something about a value, counts for less.
+/// A survey does not distinguish passing runs from failing ones. So a lost statement that neither stores nor asserts on
+/// a value is a lesser difference, since it may only have reported a failure.
 void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &version, Comparison &comparison) {
   const ThreadSurvey &after = version.survey;
   if (!after.isComplete && !after.widest)
@@ -142,7 +141,7 @@ void addVaryingResults(const SurveyedProgram &faulty, const SurveyedProgram &ver
     auto isRaceForIt = [&](const Symptom &symptom) {
       return symptom.variable != None && faulty.program.variables[symptom.variable].name == variable.name;
     };
-    // The order within an array often depends on who comes first, and rightly so.
+    // A varying array is a lesser difference, since the order of its elements often rightly depends on the schedule.
     if (!variable.isHidden && any_of(faulty.survey.symptoms, isRaceForIt))
       comparison.add(variable.isArray ? Difference::Kind::LostOutcome : Difference::Kind::NewRun,
                      "`" + variable.name + "` can still end with different values");

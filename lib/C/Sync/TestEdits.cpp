@@ -10,7 +10,8 @@ static bool isPlainIf(const Node &node) {
   return node.form == Form::If && !node.isElseIf && node.children.size() == 1;
 }
 
-/// Within a loop, a `break` or `continue` would mean something else.
+/// Returns true if an `if` around a wait or exchange can become a `while`. It must have no `break` or `continue` that
+/// the new loop would capture.
 static bool canRepeat(const Node &node) {
   return isPlainIf(node) && node.roles & (Waits | Exchanges) && !node.is(Waits) &&
          none_of(node.all(), [&](const Node *part) {
@@ -33,7 +34,7 @@ static void repeatTests(Proposer &proposer) {
   proposer.offer(all, price::ExistingPurpose, "test again after each wait, with `while` for `if`");
 }
 
-/// A wait without any test misses a signal that comes first. For an event that happens once, a flag can remember it.
+/// Proposes a flag that records a one-time signal, since a wait without a condition misses a signal that comes first.
 static void rememberSignal(Proposer &proposer, const Node &wait) {
   if (wait.parent->parent || wait.parent->roles == Waits ||
       any_of(proposer.nodes, [&](const Node *node) { return node->loop() && node->roles & (Waits | Wakes); }))
@@ -55,7 +56,8 @@ static void rememberSignal(Proposer &proposer, const Node &wait) {
   proposer.offer(rewriter, price::Slip, "wait until a new flag " + quote(flag) + " is set with the signal", wait);
 }
 
-/// A failed exchange stores what it has found. If the new value is computed from that, the same call can try again.
+/// Proposes retrying a compare-exchange whose new value is computed from the expected one, which a failed exchange
+/// updates.
 static void retryExchange(Proposer &proposer, const Node &node) {
   const ast::CExpr *call = node.syntax->expr;
   if (!call || call->kind != ExprForm::Call || call->operands.size() < 3 || node.effects & CallsOwn ||
@@ -67,7 +69,7 @@ static void retryExchange(Proposer &proposer, const Node &node) {
   proposer.offer(rewriter, price::ExistingPurpose, "repeat " + quote(node.text) + " until it succeeds", node);
 }
 
-/// An expression without `!`, `== 0` and `!= 0` around it, and whether these have negated it.
+/// Strips `!`, `== 0` and `!= 0` from an expression. Returns the remaining text, and whether they negated it.
 static std::pair<StringRef, bool> coreOf(const Program &program, ExprId id) {
   const Expr &expr = program.expr(id);
   bool isWithZero = false;
@@ -83,7 +85,8 @@ static std::pair<StringRef, bool> coreOf(const Program &program, ExprId id) {
   return {core, isNegated != (expr.op != Op::NotEqual)};
 }
 
-/// A test without the lock can go if all that the section changes stands under the same test.
+/// Proposes removing an unlocked test, as in double-checked locking, if the critical section repeats it around all its
+/// changes.
 static void dropFastPath(Proposer &proposer, const Node &test) {
   const Program &program = proposer.outline.program;
   const Node &branch = *test.children.front();
@@ -97,7 +100,7 @@ static void dropFastPath(Proposer &proposer, const Node &test) {
   auto [inner, isInnerNegated] = coreOf(program, program.stmt(taker->next->statements.front()).expr);
   if (outer != inner || (isOuterNegated != isInnerNegated) != returnsEarly)
     return;
-  // The slow path has to return the same, possibly through a copy.
+  // The slow path must return the same value as the fast path, possibly through a copy.
   Names results{first.condition()};
   for (const Node *rest = taker->next->next; rest; rest = rest->next) {
     bool isCopy = rest->form == Form::Declare && !rest->expressions.empty() &&

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-/// Writes `x += e` for `x = x + e`, which is one step if x is atomic. Returns whether the statement has that form.
+/// Rewrites `x = x + e` as `x += e`, which is one step if x is atomic. Returns true if the statement has that form.
 static bool makeCompound(const Node &node, Rewriter &rewriter) {
   const ast::CExpr *update = node.form == Form::Expression ? node.syntax->expr : nullptr;
   if (!update || update->kind != ExprForm::Assign || update->isCompound || update->source.isInMacro())
@@ -20,7 +20,7 @@ static bool makeCompound(const Node &node, Rewriter &rewriter) {
   return true;
 }
 
-/// A variable that is declared with others gets a declaration of its own.
+/// Makes the declarator at `position` atomic. If the declaration has others, it gets a declaration of its own.
 static void declareAtomic(const ast::CDeclaration &declaration, size_t position, Rewriter &rewriter) {
   const ast::CDeclarator &item = declaration.items[position];
   StringRef whole = textAt(declaration.range), name = textAt(item.name.source.range);
@@ -46,7 +46,8 @@ static void declareAtomic(const ast::CDeclaration &declaration, size_t position,
 
 static void makeAtomic(Proposer &proposer, VarId id) {
   const Variable &variable = proposer.outline.program.variables[id];
-  // A pointer to the variable would need another type, and floating point would need another library.
+  // Skip variables whose address is taken, since the pointers would need another type. Atomic floating point would need
+  // another library.
   if (variable.isObject() || variable.isHidden || variable.type.isFloat || variable.declared.empty())
     return;
   Rewriter rewriter(proposer.outline);
@@ -77,14 +78,15 @@ static void makeAtomic(Proposer &proposer, VarId id) {
     bool spins = node.isLoop() && !node.assigned.contains(variable.name);
     if (!writes && !spins)
       readers.insert(node.function);
-    // One that writes and later reads may expect its own value.
+    // A function that writes and later reads the variable may expect its own value, which an atomic does not ensure.
     if (!writes && !spins && node.parent->assigned.contains(variable.name))
       total = price::LastResort;
   }
   proposer.offer(rewriter, total, "make " + quote(variable.name) + " atomic");
 }
 
-/// The declaration of a local variable, as one of an array with another name. It is empty if that cannot be written.
+/// Returns a declaration with the type of a local variable and this array declarator, or an empty string if none can be
+/// written.
 static std::string asArray(const Proposer &proposer, const Variable &variable, const std::string &declarator) {
   const Node *node = proposer.outline.nodeAt(variable.range.Start);
   if (!node || node->syntax->declaration.items.empty() || variable.isArray || variable.type.isPointer())
@@ -94,7 +96,8 @@ static std::string asArray(const Proposer &proposer, const Variable &variable, c
          declarator + ";";
 }
 
-/// A loop may hand the address of the same variable to all its threads.
+/// Proposes a separate copy of the argument for each thread, where a loop passes all threads the address of one
+/// variable.
 static void copyArgument(Proposer &proposer, const Node &start) {
   const Node *loop = start.loop();
   const ast::CExpr *test = loop ? loop->syntax->expr : nullptr;

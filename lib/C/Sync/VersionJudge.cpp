@@ -40,7 +40,8 @@ void VersionJudge::addGhostReads(const ProgramGraph &version, Comparison &compar
                    "the program now reads `" + join(read, "`, `") + "`, which only assertions read");
 }
 
-/// A new condition that never changes its value may make the fix right for the test's few threads alone.
+/// Reports each new condition that always has the same value. The fix may then be correct only for the test's few
+/// threads.
 void VersionJudge::addUntestedConditions(const ProgramGraph &version, Comparison &comparison) const {
   for (uint32_t position : version.constantConditions)
     if (const EventGraph::Statement &test = version.runs.statements[position];
@@ -59,7 +60,7 @@ Comparison VersionJudge::compareSurveys(const SurveyedProgram &version) const {
 
 Comparison VersionJudge::compare(const SurveyedProgram &version, const Budget &budget) {
   constexpr Work WorkOfJudgeStep = 200;
-  // The survey reduces the runs, so there is no hope for a graph if even that was too large.
+  // Skip the unreduced graph if even the survey's reduced search was incomplete.
   std::optional<ProgramGraph> graph =
       version.survey.isComplete && isFaultyExplored() ? explore(version, budget) : std::nullopt;
   if (!graph) {
@@ -73,7 +74,7 @@ Comparison VersionJudge::compare(const SurveyedProgram &version, const Budget &b
   if (comparison.isVerified())
     addUntestedConditions(*graph, comparison);
   addRegressions(faulty.survey, version.survey, comparison);
-  // Without a passing run, the judge knows of no statement that has to stay.
+  // Without a passing run, the FixJudge cannot tell which statements must still run, so compare the surveys.
   if (!judge->hasPassingRuns())
     addLostStatements(faulty.survey, version, comparison);
   return comparison;

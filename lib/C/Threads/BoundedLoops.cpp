@@ -23,12 +23,13 @@ using Region = std::vector<Address>;
 /// An assignment that moves its variable by a constant, or divides it by one.
 struct Change {
   Address at = 0;
-  int64_t stride = 0; ///< It is -1 for a division, which lowers a positive number by at least that.
+  int64_t stride = 0; ///< The amount added. A division counts as -1, since it lowers a positive number by at least 1.
   bool mayWrap = false;
-  bool divides = false;       ///< It leaves 0 as it is.
-  bool needsPositive = false; ///< It raises a negative number, which another change lowers.
-  bool isOnly = false;        ///< Nothing else in the cycle writes its variable.
-  Address onlyGuard = None;   ///< If this is set, only this branch counts, and it tests for a single value.
+  bool divides = false; ///< True for a division or right shift, which leaves 0 unchanged.
+  /// True for a signed division, which lowers only positive numbers and raises negative ones.
+  bool needsPositive = false;
+  bool isOnly = false; ///< True if nothing else in the cycle writes the variable.
+  Address onlyGuard = None; ///< If set, the only branch that counts as a guard. It tests for a single value.
 };
 
 class LoopRanker {
@@ -68,7 +69,8 @@ SmallVector<Register, 2> LoopRanker::registersSetAt(Address at) const {
   return registers;
 }
 
-/// The branch on `a && b` is decided where the first operand has been false.
+/// Returns the successors of an instruction, skipping a branch whose outcome is known. For example, the branch on `a &&
+/// b` is decided on the path where `a` was false.
 SmallVector<Address, 2> LoopRanker::feasibleSuccessors(Address at) const {
   const Instruction &now = code.instructions[at];
   if (now.code != Code::Move)
@@ -99,7 +101,7 @@ std::vector<Region> LoopRanker::cyclesIn(const Region &region) const {
   return cycles;
 }
 
-/// Skips the conversions between integers that keep at least so many bits.
+/// Returns the source of a value, looking through integer conversions that keep at least `width` bits.
 const Instruction &LoopRanker::withoutConversions(const Instruction &value, unsigned width) const {
   bool converts = value.code == Code::Compute && value.op == Op::Convert && value.type.width >= width &&
                   !value.type.isFloat && !value.operandType.isFloat;
@@ -123,7 +125,7 @@ std::optional<Change> LoopRanker::changeAt(Address at) const {
     return step.constant ? std::optional(Change{at, step.constant < 0 ? -amount.constant : amount.constant,
                                                 !checksOverflow || !step.isChecked})
                          : std::nullopt;
-  // A negative number that is widened and divided without a sign can stay as it is.
+  // An unsigned division of a widened negative number may leave the variable unchanged, so it is not progress.
   bool keepsValue = step.type.isSigned || step.type.width == write.type.width;
   if (keepsValue &&
       ((step.op == Op::Divide && amount.constant > 1) || (step.op == Op::ShiftRight && amount.constant > 0)))
@@ -159,7 +161,7 @@ static Op negated(Op comparison) {
                                           : Op::Equal;
 }
 
-/// Whether this outcome of a branch shows that the change cannot take its variable past a limit.
+/// Returns true if this outcome of a branch shows that the change cannot move its variable past a limit.
 bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, const Region &cycle) const {
   const Instruction &write = code.instructions[change.at], &test = sourceOf(code, code.instructions[branch], 0);
   if (test.code != Code::Compute || test.op < Op::Less || test.op > Op::NotEqual || test.operandType.isFloat)
@@ -184,7 +186,7 @@ bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, 
                         : test.operandType.width == write.type.width && isInvariant(limit, cycle);
     return branch == change.onlyGuard && relation == Op::NotEqual && isOfType;
   }
-  // A variable that counts down by 1 or is divided gets to 0, even if it wraps around on its way.
+  // A variable that is decremented by 1 or divided eventually reaches 0, even if it wraps around first.
   if (relation == Op::NotEqual)
     return !program.isMath && change.stride == -1 && !change.needsPositive && limit.code == Code::Constant &&
            limit.constant == 0;
@@ -200,14 +202,16 @@ bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, 
     return false;
   if (program.isMath)
     return isInvariant(limit, cycle);
-  // A limit of the same width leaves room for one more step, whatever it is. Clang compares without a sign in 64 bits.
+  // A strict comparison with any limit of the same width rules out wraparound in the next step. Clang's unsigned
+  // comparisons use 64 bits, which does not count as widening.
   const Instruction &compared = sourceOf(code, test, side);
   bool isWidened = test.operandType.width != write.type.width &&
                    !(program.translated && !test.operandType.isSigned && limit.type.width == write.type.width);
   return isStrict && std::abs(change.stride) == 1 && compared.code == Code::Read && !isWidened;
 }
 
-/// Whether each path from a write of the variable to this change passes such a branch. Only the first change can wrap.
+/// Returns true if every path from a write of the variable to this change passes a branch that satisfies leavesRoom().
+/// Then only the first change can wrap around.
 bool LoopRanker::isGuarded(const Change &change, ArrayRef<Address> writes, const Region &cycle) const {
   SmallVector<Address> open;
   for (Address write : writes)
@@ -225,7 +229,8 @@ bool LoopRanker::isGuarded(const Change &change, ArrayRef<Address> writes, const
   return true;
 }
 
-/// A variable that only counts by 1 takes each value of its type, so it meets a limit that each iteration tests for.
+/// Returns true if the variable only counts by 1, and each iteration tests it for a limit. Such a variable takes every
+/// value of its type, so it reaches the limit.
 bool LoopRanker::meetsLimit(Change change, const Region &cycle) const {
   if (program.isMath || !change.isOnly || change.divides || std::abs(change.stride) != 1 ||
       sourceOf(code, code.instructions[change.at], 0).code == Code::Offset)
@@ -238,7 +243,7 @@ bool LoopRanker::meetsLimit(Change change, const Region &cycle) const {
   });
 }
 
-/// These are all writes of one variable within the cycle.
+/// Returns true if a variable moves in only one direction. `writes` are all of its writes within the cycle.
 bool LoopRanker::isMonotone(ArrayRef<Address> writes, const Region &cycle) const {
   bool onlyDivides = all_of(writes, [&](Address write) { return changeAt(write).value_or(Change()).divides; });
   std::optional<bool> rises;
@@ -262,7 +267,7 @@ void LoopRanker::rank(const Region &region) {
     for (ArrayRef<Address> ofVariable : make_second_range(writes))
       if (isMonotone(ofVariable, cycle))
         append_range(removed, ofVariable);
-    // Otherwise the outermost loop is unbounded, but those within it may still be bounded.
+    // Without a monotone variable, mark the outermost loop as unbounded. Its inner loops may still be bounded.
     if (removed.empty())
       for (Address at : cycle) {
         result.interior.set(at);

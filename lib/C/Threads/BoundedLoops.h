@@ -17,7 +17,7 @@ namespace tenon::seq::threads {
 
 /// The loops that are not known to terminate. Both sets are indexed by address.
 struct UnboundedLoops {
-  /// Their back jumps. A call that never returns takes one infinitely often, or its callee does.
+  /// The back jumps of these loops. A call that never returns takes one infinitely often, or its callee does.
   llvm::BitVector jumps;
   llvm::BitVector interior; ///< The instructions within these loops. A call runs all others finitely often.
 };

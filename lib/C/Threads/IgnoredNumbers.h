@@ -45,12 +45,12 @@ public:
   /// Records that an assertion requires the origin's values to be true.
   void noteClaim(Origin origin);
 
-  /// Returns true if an operator or an assertion may fail on ignored numbers. Such a possible failure is a *doubt*.
+  /// Returns true if an operator or an assertion may fail on ignored numbers.
   bool hasDoubts() const { return !doubtful.empty(); }
-  /// Keeps the origins that may fail, now and in the future.
+  /// Makes the origins that may fail concrete, now and in the future.
   void keepDoubts();
-  /// Clears the doubts, since they may stem from origins that are kept by now. The restarted search finds the remaining
-  /// ones again, together with all intervals.
+  /// Clears the possible faults, since they may stem from origins that are concrete by now. The restarted search finds
+  /// the remaining ones again, together with all intervals.
   void forgetDoubts();
 
 private:

@@ -9,9 +9,9 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 static constexpr Work WorkOfInstruction = 15, WorkOfStep = 300, WorkOfThread = 100;
-/// It is for each thread, whenever the threads of a state are compared with each other.
+/// The work charged per thread each time the threads of a state are sorted or compared.
 static constexpr Work WorkOfSorting = 250;
-/// A search that takes longer gets help from walks, and no longer leaves spurious steps to the end.
+/// After this much work, the search adds random walks, and stops postponing spurious steps.
 static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
 InterleavingSearch::InterleavingSearch(StepMachine &machine, const SourceMgr &sources, const Budget &budget)
@@ -38,7 +38,7 @@ void InterleavingSearch::restart() {
 }
 
 void InterleavingSearch::reopen() {
-  // The steps keep more numbers, but use the places that they have used before.
+  // Keep the stubborn sets: the steps now track more numbers, but access the same places as before.
   isComplete = false;
   fault = race = deadlock = stuck = std::nullopt;
   restart();
@@ -65,7 +65,8 @@ void InterleavingSearch::countLook() {
   meter.count(WorkOfStep * (outlook.stepsRun() + 1) + WorkOfThread * outlook.threadCount());
 }
 
-/// The first race gets its run, and of the others an exact search lists the accesses.
+/// Records the races of a state. An exact search builds a counterexample for the first race, and lists only the
+/// accesses of later ones.
 void InterleavingSearch::noteRaces(ArrayRef<NextSteps::Race> found, function_ref<std::vector<Turn>()> path) {
   for (const NextSteps::Race &one : found) {
     if (machine.precision != Precision::Exact)
@@ -79,8 +80,8 @@ void InterleavingSearch::noteRaces(ArrayRef<NextSteps::Race> found, function_ref
   }
 }
 
-/// Looks at a state, and describes what is wrong with it. Returns false if the steps so far have been too long or too
-/// vague.
+/// Computes the steps of a state, and records its violations. Returns false if the search must restart because earlier
+/// steps were too long or too abstract.
 bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::vector<Turn>()> path) {
   ++examinedStates;
   if (machine.isSymmetric) {
@@ -110,14 +111,14 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
   noteRaces(found, path);
   if (!deadlock && outlook.isDeadlock())
     deadlock = isExact ? describeDeadlock(machine, sources, path(), outlook) : Finding();
-  // What shared rounds have led to need not be real, so a proof has to do without them.
+  // A violation found with shared loop iterations (StepSharedLoops.cpp) may be spurious, so restart without them.
   if (((fault && wantsFault) || (race && wantsRace) || (deadlock && wantsDeadlock) || machine.gap) &&
       machine.stopSharingIterations()) {
     machine.gap.reset();
     isOutdated = true;
     return false;
   }
-  // A sleeper may fail where the thread that it stands for goes on.
+  // A sleeping thread may fail where the awake thread that it subsumes would not, so restart without subsumption.
   if (fault && machine.stopPreferringSleepers()) {
     isOutdated = true;
     return false;
@@ -144,7 +145,7 @@ static bool onlyTakesLock(const Step &step, const Places &places) {
          });
 }
 
-/// Runs the next steps of a thread, and returns them if all of them move and are fine.
+/// Runs the next steps of a thread. Returns them if all have a successor and none fails, and otherwise returns none.
 ArrayRef<Step> InterleavingSearch::plainSteps(Word state, ThreadId thread, std::vector<Step> &pool) {
   size_t count = 0;
   do {
@@ -157,12 +158,12 @@ ArrayRef<Step> InterleavingSearch::plainSteps(Word state, ThreadId thread, std::
   return machine.hasRefined || machine.gap ? ArrayRef<Step>() : ArrayRef(pool).take_front(count);
 }
 
-/// Visits the states to which a step leads. A proof with equal threads lets the thread go on while its steps are a
-/// stubborn set by themselves, and stores no state between these.
+/// Visits the successor states of a step. With symmetry reduction, the thread keeps running while its steps form a
+/// stubborn set by themselves, and the intermediate states are not stored.
 ///
-/// A thread that `mayWait` has counted a semaphore down. If it then only takes a lock, it might as well wait until it
-/// can do both (Lipton, "Reduction: a method of proving properties of parallel programs", 1975). That needs all steps
-/// of the state before.
+/// `mayWait` means that the thread has decremented a semaphore. If it then only takes a lock, it can instead wait until
+/// it can do both (Lipton, "Reduction: a method of proving properties of parallel programs", 1975). This requires the
+/// previous state to be fully expanded.
 void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait, size_t length, Trail trail,
                                 function_ref<void(Word, Trail)> visit) {
   trail.hasEffect |= step.hasEffect;
@@ -199,7 +200,8 @@ uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Step::Repeat
   uint32_t depth = nodes[parent].depth + 1;
   nodes.push_back({entry->first, parent, depth, entry->second, {step.thread, step.variant}});
   statistics.depth = std::max<uint64_t>(statistics.depth, depth);
-  // A run without end must not keep all others waiting. The first one may be longer, since it teaches the most.
+  // Charge a long run extra delays, so that an infinite run cannot starve the others. The first run may go further,
+  // since the stubborn sets learn the most from it.
   constexpr uint32_t LongRun = 256, StatesOfReport = 4096;
   delays += depth >= LongRun && isPowerOf2_32(depth) && !(isFirstRun && meter.spent() < ShortSearch / 3);
   open.resize(std::max(open.size(), delays + 1));
@@ -226,7 +228,7 @@ std::vector<Turn> InterleavingSearch::pathTo(uint32_t node) const {
   return turns;
 }
 
-/// Whether the search has found the same state with more sleepers meanwhile, and so leaves this one to that.
+/// Returns true if the search has since found the same state with more sleepers, so this node need not be expanded.
 bool InterleavingSearch::isSubsumedBySleepers(uint32_t node) {
   if (uint32_t other = sleepiest.replacementOf(node); other != None) {
     nodes[node].escape = escapeOf(other);
@@ -235,10 +237,10 @@ bool InterleavingSearch::isSubsumedBySleepers(uint32_t node) {
   return nodes[node].escape != node;
 }
 
-/// Adds the successors by these threads. Returns how many threads have moved, together with those before.
+/// Adds the successors for the threads in `stubborn`. Returns `passedOver` plus the number of threads that moved.
 size_t InterleavingSearch::takeSteps(uint32_t node, const StubbornSets::Stubborn &stubborn, size_t passedOver) {
   for (unsigned position : stubborn.threads.set_bits()) {
-    // A twin leads to the same states as the thread before it.
+    // Skip a thread that is identical to the previous one, since it leads to the same states.
     if (ThreadId thread = outlook.stepsOf(position).front().thread;
         thread < twins.size() && twins[thread] && stubborn.key != position && stubborn.threads[position - 1])
       continue;
@@ -251,7 +253,8 @@ size_t InterleavingSearch::takeSteps(uint32_t node, const StubbornSets::Stubborn
       machine.twins = twinsAhead = twins;
       follow(step, position, mayWait, 0, {}, [&](Word state, Trail trail) {
         size_t delays = passedOver + (taken++ > 0) + step.isSpurious;
-        // If only effects count, a state comes after those that have more sleepers and are otherwise the same.
+        // When preferring sleepers, count only steps with effects as delays. A state is then expanded after those that
+        // differ from it only by having more sleepers.
         uint32_t next =
             add(node, step, trail.repeats, state, machine.prefersSleepers() && !isFirstRun ? trail.hasEffect : delays);
         if (stubborn.key == position && !step.isSpurious && nodes[node].escape == node)
@@ -273,7 +276,7 @@ void InterleavingSearch::expand(uint32_t node) {
   StubbornSets::Stubborn stubborn =
       stubbornSets.choose(outlook, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
   size_t passedOver = takeSteps(node, stubborn, 0);
-  // If the stubborn steps only lead back here, the other threads would be ignored for ever.
+  // Cycle proviso: if the stubborn steps only lead back to this node, expand the other threads too.
   if (stubborn.key && nodes[node].escape == node) {
     stubborn.threads.flip();
     takeSteps(node, stubborn, passedOver);
@@ -281,10 +284,10 @@ void InterleavingSearch::expand(uint32_t node) {
   isOutdated = machine.hasRefined;
 }
 
-/// Half of the walks run the thread with the highest priority, and lower that now and then (Burckhardt, Kothari,
-/// Musuvathi and Nagarakatte, "A randomized scheduler with probabilistic guarantees of finding bugs", 2010). The others
-/// then draw all priorities anew. A walk that `seeksEnd` may be long, unless most of its states are ones that it has
-/// had.
+/// Performs one random walk, which runs the thread with the highest priority. Half of the walks occasionally lower that
+/// priority (Burckhardt, Kothari, Musuvathi and Nagarakatte, "A randomized scheduler with probabilistic guarantees of
+/// finding bugs", 2010), and the others redraw all priorities instead. With `seeksEnd`, the walk may be long, unless it
+/// mostly revisits its own states.
 void InterleavingSearch::walk(bool seeksEnd) {
   Work began = meter.spent();
   uint64_t length = uint64_t(64) << std::countr_zero(random() | 1U << 12) * 2, stay = uint64_t(1) << random() % 10;
@@ -316,14 +319,14 @@ void InterleavingSearch::walk(bool seeksEnd) {
     if (!keepsPriorities)
       priorities.clear();
   }
-  // A walk that has not come to an end may be in a trap.
+  // A walk that has not terminated may have entered a trap, so look for stuck threads from there.
   if (path.size() >= length && wantsStuck && !stuck && !deadlock && !isOutdated && hasExactGraph())
     findStuckAfter(state, std::move(path), /*most=*/length);
   walked += meter.spent() - began;
 }
 
-/// A proof has to see all states, so it pays to learn as much as possible before it starts again. Breadth first,
-/// it would come to the end of the program only when it is nearly done.
+/// Trains the stubborn sets with random walks until these teach nothing new. This saves restarts, because a
+/// breadth-first proof would reach the end of the program only when it is nearly done.
 void InterleavingSearch::learnByWalks() {
   constexpr size_t IdleWalks = 8;
   for (size_t idle = 0; idle < IdleWalks && !isOutdated && meter.limit() == Budget::Limit::None;) {
@@ -340,7 +343,7 @@ void InterleavingSearch::advance(Work work) {
       isFirstRun = false;
     bool isLong = meter.spent() > ShortSearch && !machine.isSymmetric, isDone = open.empty() && !hasLearned;
     if (isOutdated) {
-      // What has been learned of the old steps would only stand in the way, and so would a violation that was not real.
+      // Discard what was learned from the outdated steps, and any violation that the coarser abstraction produced.
       if (machine.hasRefined && machine.precision != Precision::Exact)
         fault = race = deadlock = stuck = std::nullopt;
       stubbornSets.clear();
@@ -351,7 +354,7 @@ void InterleavingSearch::advance(Work work) {
       restartAt = std::max(restartAt, Growth * nodes.size());
       if (learnsByWalks)
         learnByWalks();
-      // Sleepers may have differed only in runs that the search leaves out from now on.
+      // Forget the kinds of the sleepers, which may have differed only in runs that the reduced search omits.
       machine.forgetKinds();
       if (!isOutdated)
         restart();

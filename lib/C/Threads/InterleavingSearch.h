@@ -61,7 +61,8 @@ public:
   std::optional<Finding> fault, race, deadlock;
   /// A stuck thread. The search looks for one periodically and at completion, unless there is a deadlock.
   std::optional<Finding> stuck;
-  std::optional<Address> busyLoop; ///< As Trap::busyLoop. Only a complete search sets it.
+  /// A loop that may be a hang or a server loop (Trap::busyLoop). Set only by a complete search.
+  std::optional<Address> busyLoop;
   bool hasNoRun = false;           ///< True if a complete search found that all runs end at a false assumption.
   RaceList races;
   bool isCutOff = false;       ///< True if some run stops at a fault.
@@ -76,7 +77,8 @@ private:
   struct Node {
     Word state;
     uint32_t parent, depth;
-    /// A node that stubborn steps lead to from here. A node that names itself is unexpanded or fully expanded.
+    /// For the cycle proviso: a node that stubborn steps lead to from here. It is this node if that is unexpanded or
+    /// fully expanded.
     uint32_t escape;
     Turn turn;
   };

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// An interval that reaches so far stands for all numbers, also for infinity and NaN.
+/// Returns the interval that represents all numbers, including infinity and NaN.
 static Interval allNumbers() {
   static const DynamicAPInt Limit = powerOfTwo(100);
   return {-Limit, Limit};
@@ -56,7 +56,7 @@ bool Interval::include(const Interval &other) {
   return true;
 }
 
-/// For an operator that is monotonic in each operand while the other is fixed.
+/// Evaluates an operator at the four corners of two intervals. It must be monotonic in each operand.
 static Interval atCorners(const Interval &a, const Interval &b,
                           function_ref<DynamicAPInt(const DynamicAPInt &, const DynamicAPInt &)> apply) {
   Interval result;
@@ -93,7 +93,7 @@ static std::optional<Interval> ring(Op op, const Interval &a, const Interval &b)
   }
 }
 
-/// Rounding changes no result by a thousandth.
+/// Evaluates a floating-point operator on intervals, assuming that rounding errors are below one part in a thousand.
 static IntervalResult computeOnReals(const bytecode::Instruction &now, const Interval &a, const Interval &b) {
   Interval all = Interval::ofType(now.type, /*isMath=*/false);
   bool truncates = now.op == Op::Convert && !now.type.isFloat && now.type.width > 1;
@@ -109,7 +109,8 @@ static IntervalResult computeOnReals(const bytecode::Instruction &now, const Int
   return {isUnbounded(rounded) ? all : rounded};
 }
 
-/// The exact results of the operators that are no part of a ring. Those that it leaves open fit their type.
+/// Returns the possible results of division, shifts and bitwise operators. If no tighter bound is known, the result is
+/// the whole type.
 static IntervalResult divideOrMask(const bytecode::Instruction &now, const Interval &a, const Interval &b,
                                    const Interval &all) {
   switch (now.op) {
@@ -142,7 +143,7 @@ static IntervalResult divideOrMask(const bytecode::Instruction &now, const Inter
 }
 
 IntervalResult computeOnIntervals(const bytecode::Instruction &now, Interval a, Interval b, bool isMath) {
-  // A pointer that is made from a number has not changed its sign.
+  // An operand outside its type, such as a negative number cast to a pointer, is widened to the whole type.
   Interval possible = Interval::ofType(now.operandType, isMath), all = Interval::ofType(now.type, isMath);
   for (Interval *operand : {&a, &b})
     if (!possible.contains(*operand) || isUnbounded(*operand))

@@ -28,7 +28,7 @@ static BitVector synchronizingFunctions(const Bytecode &code) {
   return found;
 }
 
-/// The instruction that counts, if the variable gets only constants otherwise.
+/// Returns the instruction that increments or decrements a variable, if all its other assignments are of constants.
 static const Instruction *stepOf(const Bytecode &code, FunctionId function, Register variable) {
   const Instruction *step = nullptr;
   for (const Instruction &now : drop_begin(code.instructions, code.routines[function].entry)) {
@@ -48,7 +48,8 @@ static const Instruction *stepOf(const Bytecode &code, FunctionId function, Regi
   return counts && stride.constant == 1 ? step : nullptr;
 }
 
-/// Clang puts the code that ends the variables of a loop before its body, and jumps on from there.
+/// Returns true if the code at `at` leaves the loop whose back jump is at `round`. Clang places the cleanup of a loop's
+/// variables before its body, so this follows such code to its final jump.
 static bool leavesLoop(const Bytecode &code, Address at, Address round) {
   while (at <= round &&
          is_contained({Code::Jump, Code::Constant, Code::Write, Code::Release}, code.instructions[at].code))

@@ -28,8 +28,8 @@ LoopExits::LoopExits(const Bytecode &code, const Program &program)
       }
 }
 
-/// Whether this is a call of `exit` or the like with a constant other than 0, which is how programs handle errors. If
-/// the exit status is checked, the check also shows where `main` returns such a constant.
+/// Returns true for a call of `exit` or a similar function with a nonzero constant, which is error handling. If the
+/// exit status is checked, this also matches the check that runs when `main` returns such a constant.
 bool LoopExits::endsWithFailure(const Instruction &now) const {
   if (now.code != Code::Call || !program.functions[now.constant].isLibrary)
     return false;
@@ -37,7 +37,7 @@ bool LoopExits::endsWithFailure(const Instruction &now) const {
       !takesExitStatus(callee) && callee != CheckStatusFunction)
     return false;
   const Instruction *status = &sourceOf(code, now, 0);
-  // The library may check the status first, and `-1` is the negation of a constant.
+  // Look through the library's check of the status, and through a negation, as in `exit(-1)`.
   auto passesOn = [&](const Instruction &step) {
     return step.code == Code::Call ? program.functions[step.constant].name == CheckStatusFunction
                                    : step.op == Op::Negate;
@@ -48,7 +48,8 @@ bool LoopExits::endsWithFailure(const Instruction &now) const {
   return status->code == Code::Constant && status->constant % ExitStatuses != 0;
 }
 
-/// An exception that the program cannot catch is a failure. One of the library stands for an error of the system.
+/// Returns true if the user's code throws an exception that the program may catch. Uncaught exceptions, and those that
+/// the library throws for system errors, count as failures.
 bool LoopExits::throwsToHandler(const Instruction &now) const {
   return hasHandler && now.code == Code::Call && program.functions[now.function].isOwn() &&
          program.functions[now.constant].name == "__cxa_throw";
@@ -69,8 +70,9 @@ bool LoopExits::mayLeave(const Instruction &now) const {
   }
 }
 
-/// Clang leaves a block through code that all ways out share, and notes in a variable of its own where to go on. This
-/// returns the write that has given such a variable a constant, after the instruction at `at`.
+/// Returns the write of a constant to a cleanup variable that is in effect after the instruction at `at`, given that
+/// `note` was before. Clang routes all exits of a block through shared cleanup code, and uses such an unnamed variable
+/// to select where to continue.
 Address LoopExits::noteAfter(Address at, Address note) const {
   const Instruction &now = code.instructions[at];
   if (now.code == Code::Write && program.variables[now.constant].name.empty() &&
@@ -79,7 +81,8 @@ Address LoopExits::noteAfter(Address at, Address note) const {
   return note != None && now.to == code.instructions[note].to ? None : note;
 }
 
-/// A branch that compares the noted variable with a constant has only one successor.
+/// Returns the successors of an instruction, given the constant that the write at `note` stored. A branch that compares
+/// that variable with a constant has only one successor.
 SmallVector<Address, 2> LoopExits::successorsUnder(Address at, Address note) const {
   const Instruction &now = code.instructions[at];
   if (now.code == Code::Catch)
@@ -95,9 +98,9 @@ SmallVector<Address, 2> LoopExits::successorsUnder(Address at, Address note) con
   return {sourceOf(code, write, 0).constant == compared.constant ? at + 1 : now.target};
 }
 
-/// The paths from the head of the loop are followed as long as no exception is thrown. One that fails within the loop
-/// ends at an Unsupported instruction, since Clang knows that the call before does not return. Clang also has jumps out
-/// of the loop that it knows to be impossible.
+/// Follows the paths from the loop head on which no exception is thrown. A path that fails within the loop ends at an
+/// Unsupported instruction, since Clang knows that the preceding call does not return. Clang also emits infeasible
+/// jumps out of the loop, which successorsUnder() excludes.
 LoopExits::Exit LoopExits::exitOf(Address round) const {
   Address head = code.instructions[round].target;
   for (Address at = round;

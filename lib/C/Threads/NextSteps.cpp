@@ -27,7 +27,7 @@ void NextSteps::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
   }
 }
 
-/// The end of a variable's life is no access, and neither is an atomic section that cannot run.
+/// The end of a variable's lifetime does not count as an access, and neither does a blocked atomic section.
 SmallVector<NextSteps::Race> NextSteps::races() const {
   SmallVector<std::pair<const Step *, RacyAccess>> racy;
   SmallVector<Race> found;
@@ -45,7 +45,8 @@ SmallVector<NextSteps::Race> NextSteps::races() const {
   return found;
 }
 
-/// To move or compare a pointer is no access, but it shows whether another thread has ended the life of the object.
+/// Returns true if one step ends an object's lifetime while the other moves or compares a pointer to it. That is not an
+/// access, but the order of the two steps is observable.
 static bool seesEnd(const Place &place, unsigned a, unsigned b) {
   return place.object && place.offset == Place::Life &&
          ((a & QuietRead && b & PlainWrite) || (a & PlainWrite && b & QuietRead));
@@ -73,8 +74,9 @@ bool NextSteps::markRaces() {
 }
 
 std::vector<ThreadId> NextSteps::waitCycle() const {
-  // A writer has a step for each reader that it waits for. Threads that wait for none of the rest drop out in turn.
-  // One that sleeps at a condition variable also needs its mutex, as its spurious step tells.
+  // Build the wait-for graph, and repeatedly remove threads that wait for none of the remaining ones. A writer has one
+  // step for each reader that it waits for. A thread that sleeps on a condition variable also waits for the mutex,
+  // which its spurious step names.
   SmallVector<ThreadId, 16> holderOf(machine.places.lastThread() + 1);
   auto holderIn = [&](const Step &step) { return step.holder < holderOf.size() ? step.holder : 0; };
   for (ArrayRef<Step> own : byThread)

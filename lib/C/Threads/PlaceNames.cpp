@@ -58,7 +58,7 @@ void PlaceNames::addMembers(PlaceName &name, TypeId layout, int64_t byte) const 
       break;
     }
     if (isReservedName(member->name)) {
-      // A wrapper such as `std::atomic` stands for its only member.
+      // Omit the only member of a wrapper such as `std::atomic` from the name.
       name.key += type.members.size() > 1 ? "." + member->name : "";
     } else if (!member->name.empty()) {
       name.isDeclared &= declared.contains(member->name);
@@ -72,8 +72,8 @@ void PlaceNames::addMembers(PlaceName &name, TypeId layout, int64_t byte) const 
     name.key += std::format("+{}", byte);
 }
 
-/// The number of a family differs between versions, so it goes by the order in which its thread has first allocated
-/// them.
+/// Returns a key for a heap block that is stable across versions. Family IDs are not, so families are numbered in the
+/// order in which the block's thread first allocated them.
 std::string PlaceNames::keyOfBlock(ObjectId id) const {
   const Object &block = machine.places.object(id);
   SmallSetVector<uint32_t, 4> families;

@@ -18,7 +18,8 @@ Places::Places(const Program &program, const Bytecode &code, PieceTable &pieces)
   }
 }
 
-/// A place that has an owner takes two roles, so that Futures can tell its owner's uses from those of others.
+/// Adds a place and assigns its role. An owned place gets two roles, so that StubbornSets can distinguish its owner's
+/// accesses from those of other threads.
 PlaceId Places::add(Place place, uint32_t depth, int64_t offsetInRole) {
   auto id = static_cast<PlaceId>(all.size());
   if (!place.owner) {
@@ -35,7 +36,7 @@ PlaceId Places::add(Place place, uint32_t depth, int64_t offsetInRole) {
   return id;
 }
 
-/// `main` is never exchanged with another thread, so it owns nothing.
+/// Returns the owner for the places of a thread, or 0 for `main`, which symmetry reduction never permutes.
 static ThreadId ownerAmong(ThreadId thread) {
   return thread > 1 && thread <= MostThreads ? thread : 0;
 }
@@ -156,13 +157,13 @@ std::optional<std::pair<int64_t, int64_t>> Places::extentAround(Value pointer) c
           size = std::min(program.cellType(object.layout, cell).bytes(), MaxValueBytes);
   if (object.kind == Object::Kind::Heap && program.types[object.layout].bytes == 1)
     return std::nullopt;
-  // A temporary that Clang has made has no type either, and is only described as bytes.
+  // Clang's temporaries have no type and are described as plain bytes, so their layout gives no extent.
   if (program.translated && size == 1 && object.variable != None && program.variables[object.variable].isHidden &&
       !program.variables[object.variable].isLiteral)
     return std::nullopt;
   if (pointer.offset() < begin + size)
     return std::pair(begin, begin + size);
-  // The padding behind a member ends where the next one begins.
+  // The byte is in the padding after a member, which extends to the next member.
   int64_t end = pointer.offset() + 1;
   while (end % MaxValueBytes != 0 && program.cellAtByte(object.layout, end) == cell)
     ++end;

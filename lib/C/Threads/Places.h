@@ -40,7 +40,7 @@ struct Object {
 /// The size of a live object, and what its bytes hold until they are written.
 struct Shape {
   int64_t bytes = 0, byte = NoByte;
-  int64_t form = 0; ///< As in ObjectFacts.
+  int64_t form = 0; ///< The allocation form of a heap block (see ObjectFacts).
 
   static Shape of(Value value) { return {value.bits >> 12, value.bits & 0x1ff, value.bits >> 9 & 7}; }
   Value value() const { return {bytes << 12 | form << 9 | byte}; }
@@ -129,7 +129,7 @@ public:
                                                                                   : addOwn(thread, which);
   }
   PlaceId frames(ThreadId thread) { return own(thread, ThreadPlace::Frames); }
-  /// Returns a bookkeeping place. FirstArguments has one for each routine, and Rounds for each loop.
+  /// Returns a bookkeeping place. `FirstArguments` has one for each routine, and `Rounds` one for each loop.
   PlaceId shared(Shared which, uint32_t number = 0);
 
   llvm::ArrayRef<PlaceId> ownedBy(ThreadId thread) const { return threads[thread].owned; }

@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// The jump of an outer loop stands behind those of the loops within it.
+/// Returns true if `step` repeats a loop that encloses that of `other`: its call is shallower, or its back jump comes
+/// later.
 static bool repeatsOuterLoop(const Step &step, const Step &other) {
   auto rank = [](const Step &one) { return std::tuple(one.round != None, -int64_t(one.depthOfLoop), one.round); };
   return rank(step) > rank(other);

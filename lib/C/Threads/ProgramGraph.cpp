@@ -13,7 +13,7 @@ namespace tenon::seq::threads {
 
 namespace {
 
-/// One attempt to explore a program. It goes depth first, so that it soon learns what makes it start again.
+/// One attempt to explore a program. The search is depth first, so that any reason to restart is found early.
 class GraphExplorer {
 public:
   enum class Result { Complete, Outdated, Failed };
@@ -29,7 +29,7 @@ public:
   ProgramGraph finish(const SourceMgr &sources);
 
 private:
-  /// A state of the machine, the threads that have ended the program, and those that are within a racy update.
+  /// A machine state, the threads that have ended the program, and the threads that are in the middle of a racy update.
   using Key = std::tuple<Word, ThreadSet, ThreadSet>;
   struct Node {
     Key key;
@@ -61,8 +61,8 @@ StateId GraphExplorer::numberOf(Key key) {
   return entry->second;
 }
 
-/// Returns the threads that have read a racy place and not written to one since. Another thread that comes in between
-/// may lose an update, even if they synchronize on something else meanwhile.
+/// Returns the threads that have read a racy place and not written one since. If another thread runs in between, an
+/// update may be lost, even if the reader synchronizes on something else meanwhile.
 static ThreadSet updatingAfter(const Step &step, ThreadSet updating, const Places &places) {
   ThreadSet thread = bitOfThread(step.thread);
   for (const RacyAccess &access : step.racyAccesses)
@@ -71,7 +71,8 @@ static ThreadSet updatingAfter(const Step &step, ThreadSet updating, const Place
   return step.nextPoints.empty() ? updating & ~thread : updating;
 }
 
-/// A thread rests while it does not exist or waits for the end of another. After an exit, each that waits does.
+/// Adds the outgoing edges of a node. A thread counts as resting while it does not exist or waits in a join. After the
+/// program has exited, every blocked thread counts as resting.
 void GraphExplorer::addSteps(Node &node) {
   auto [state, exited, updatingBefore] = node.key;
   ThreadSet living = 0, waiting = 0;
@@ -100,7 +101,7 @@ void GraphExplorer::addSteps(Node &node) {
 }
 
 GraphExplorer::Result GraphExplorer::run(WorkMeter &meter) {
-  // An edge also pays for the judge, which goes over it several times.
+  // The work of an edge includes that of the FixJudge, which traverses it several times.
   constexpr Work WorkOfObservedInstruction = 40, WorkOfEdge = 4000;
   while (!open.empty()) {
     Node &node = nodes[open.back()];

@@ -37,7 +37,8 @@ bool isOutputFunction(StringRef name) {
                       name);
 }
 
-/// A statement with a body stands for its condition. The range is invalid for one that only groups or declares.
+/// Returns the range of a statement, or of its condition for an `if` or a loop. The range is invalid for a block or a
+/// declaration.
 static SMRange ownTextOf(const Stmt &statement, const Program &program) {
   if (statement.kind == StmtKind::If || statement.kind == StmtKind::Loop)
     return statement.expr == None ? SMRange() : program.expr(statement.expr).source.range;

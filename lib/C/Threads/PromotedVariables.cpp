@@ -16,7 +16,7 @@ namespace {
 
 /// What the program does with the address of a variable.
 struct Uses {
-  Register name = None; ///< The register that stands for the variable.
+  Register name = None; ///< The register that replaces the variable.
   int64_t bytes = 0;
   bool isGlobal = false, escapes = false;
   std::set<FunctionId> writers = {};
@@ -45,7 +45,8 @@ private:
 } // namespace
 
 Promoter::Promoter(const Bytecode &code, const Program &program) : code(code), program(program) {
-  // A local has a register of its own, but that for the address of a global is used again for other values.
+  // A local's address has a dedicated register, but a register that holds a global's address is reused for other
+  // values.
   DenseMap<std::pair<FunctionId, Register>, Uses *> locals, globals;
   for (const Instruction &now : code.instructions)
     if (now.code == Code::Declare && now.from.empty())
@@ -54,7 +55,7 @@ Promoter::Promoter(const Bytecode &code, const Program &program) : code(code), p
     for (auto [position, used] : enumerate(now.from))
       if (Uses *uses = locals.lookup_or({now.function, used}, globals.lookup({now.function, used})))
         addUse(static_cast<Address>(at), position, *uses);
-    // In Clang's reading, a constant may be the address of a global too.
+    // Globals are not promoted with threads, or in code from Clang, where a constant may also be a global's address.
     if (now.code == Code::GlobalAddress && !program.startsThreads && !program.translated)
       globals[{now.function, now.to}] = &variableOf(now);
     else
@@ -72,10 +73,10 @@ bool Promoter::scans(const Instruction &now) const {
          StringRef(program.functions[now.constant].name).ends_with("scanf");
 }
 
-/// The instruction gives the address of the variable.
+/// Returns the entry of the variable whose address this instruction yields.
 Uses &Promoter::variableOf(const Instruction &now) {
   auto id = static_cast<VarId>(now.constant);
-  // No function has so many registers that it has one of the numbers for globals.
+  // Globals get register numbers from the top of the range, which no function's own registers reach.
   Uses first =
       now.code == Code::GlobalAddress ? Uses{None - 1 - id, code.storage[id].bytes, true} : Uses{now.to, now.size};
   return variables.try_emplace(id, first).first->second;
@@ -96,7 +97,7 @@ bool Promoter::hasVariables() const {
   return !all_of(make_second_range(variables), std::mem_fn(&Uses::escapes));
 }
 
-/// The library sets a global of the program only through a function that it is given.
+/// Returns true if a call may write a global. The library can write the program's globals only through a callback.
 bool Promoter::maySet(const Instruction &call, const Uses &global) const {
   auto canBeCalled = [&](FunctionId writer) {
     return writer != program.entry || callsMainAgain || is_contained(program.pointedFunctions, writer);

@@ -47,7 +47,7 @@ bool RaceList::isIntended(const NextSteps::Race &race) {
     return comments->silences({Severity::Remark, {spot, spot}, "", {}, WarningNames[size_t(Warning::DataRace)]});
   };
   const Place &place = machine.places[race.place()];
-  // The type of a block is only a guess, so its bytes need not be the member that they are named after.
+  // A marked declaration counts only for a variable. A heap block's type is a guess, so its members may be wrong.
   bool isDeclaredSo = machine.places.object(place.object).variable != None &&
                       all_of(llvm::seq(std::max<unsigned>(place.size, 1)), [&](unsigned byte) {
                         return any_of(declarationsOf(race.place(), byte, /*onlyCertain=*/true), isMarked);

@@ -15,14 +15,14 @@ namespace tenon::seq::threads {
 
 namespace {
 
-/// Goes back from each read that matters to the writes that reach it.
+/// A backward dataflow analysis from each relevant read of a register to the writes that reach it.
 class RegisterFlow {
 public:
   using Sets = std::vector<SmallVector<Register, 4>>;
 
   RegisterFlow(const Bytecode &code, const Program &program);
 
-  /// All registers that are read, or only those that are needed.
+  /// Returns the live registers at each address. Unless `takesAll`, reads that affect only the output are ignored.
   Sets follow(bool takesAll);
   bool isNeeded(Address at) const { return resultIsNeeded[at]; }
 
@@ -37,7 +37,7 @@ private:
   const Program &program;
   std::vector<SmallVector<Address, 1>> predecessors;
   BitVector reachable, resultIsNeeded;
-  std::vector<std::vector<Address>> calls; ///< By function.
+  std::vector<std::vector<Address>> calls; ///< The call sites of each function.
   Sets sets;
   std::vector<std::pair<Address, Register>> pending;
 };
@@ -67,8 +67,8 @@ RegisterFlow::RegisterFlow(const Bytecode &code, const Program &program)
   }
 }
 
-/// A parameter has no value if a call through a pointer leaves it out, and a byte or a bit field may have been
-/// copied without one.
+/// Returns true if a Read may see an uninitialized register. An indirect call may omit a parameter, and a byte or a bit
+/// field may have been copied while uninitialized.
 bool RegisterFlow::mayBeUnset(Address read) const {
   const Instruction &reader = code.instructions[read];
   Register variable = reader.from.front();
@@ -91,7 +91,7 @@ bool RegisterFlow::mayBeUnset(Address read) const {
   return false;
 }
 
-/// Whether an instruction only gives a result, whatever its operands are.
+/// Returns true if an instruction has no side effect and cannot fail for any operands.
 bool RegisterFlow::isTotal(Address at) const {
   const Instruction &now = code.instructions[at];
   if (now.code != Code::Compute)
@@ -103,7 +103,7 @@ bool RegisterFlow::isTotal(Address at) const {
   return !is_contained({Op::Divide, Op::Remainder, Op::ShiftLeft, Op::ShiftRight, Op::Index}, now.op);
 }
 
-/// Whether an operand is an argument, which matters only if its parameter does.
+/// Returns true if an operand is a call argument, which is needed only if the callee needs the parameter.
 bool RegisterFlow::passesOn(const Instruction &instruction, size_t position) const {
   return instruction.code == Code::Call || (instruction.code == Code::CallThrough && position > 0 &&
                                             !code.signatures[instruction.constant][position - 1].isFloat);

@@ -17,9 +17,9 @@ public:
       : machine(exact.program, exact.options, precision, isSymmetric), exactMachine(exact),
         search(machine, sources, budget) {}
 
-  /// Works on the goals that the exact search still wants, and returns whether more turns are of no use.
+  /// Works on the goals that the exact search has not decided. Returns true if further turns would be useless.
   bool takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs);
-  /// Whether it has seen nothing that speaks against a proof of all that is wanted.
+  /// Returns true if nothing seen so far suggests that this search will fail to prove all wanted goals.
   bool isPromising() const {
     return !hasObjection && saves() && machine.isSymmetric && machine.precision == Precision::Tested;
   }
@@ -61,7 +61,7 @@ void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
   if (!search.decidesStuck()) {
     prove(CheckKind::Stuck, exact.wantsStuck && !exact.stuck && search.excludesTraps(), exact.wantsStuck);
   } else if (!search.deadlock) {
-    // Without a guess, the runs of this search are those of the program.
+    // The abstraction has added no runs, so this search decides `stuck` for the program itself.
     prove(CheckKind::Stuck, !search.stuck, exact.wantsStuck);
     exact.busyLoop = search.busyLoop;
     exact.hasNoRun = search.hasNoRun;
@@ -76,7 +76,8 @@ bool CoarseSearch::isFutile() const {
 
 bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs) {
   constexpr Work Parts = 4;
-  // What has led to a gap is likely to be tested, so then only the coarsest search is left for safety.
+  // The number that caused the exact search's Gap is probably tested in a branch, so only the coarsest search can then
+  // prove safety.
   bool mayKeepDoubts = machine.precision == Precision::Tested || exactMachine.gap;
   search.wantsFault = exact.wantsFault && !exact.fault && (mayKeepDoubts || !machine.mayHideFault());
   search.wantsRace = exact.wantsRace && !exact.race;
@@ -89,7 +90,7 @@ bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs
   hasObjection = (search.fault && !exact.fault) || (search.race && !exact.race) || (search.deadlock && !exact.deadlock);
   if (search.isComplete && !machine.gap) {
     settle(exact, proofs);
-    // Numbers that only safety needs are kept once the other goals have had their chance without them.
+    // Refine the numbers that only safety depends on, now that the other goals have been tried without them.
     if (mayKeepDoubts && exact.wantsFault && !exact.fault && !search.fault)
       machine.keepDoubts();
     if (machine.hasRefined)
@@ -110,7 +111,7 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
   Proofs proofs;
   exact.wantsStuck = machine.options.wantsStuck;
   for (Work spent = 0, last = WorkMeter::Endless;; spent += Turn) {
-    // After a gap, only the other searches can prove something.
+    // Cut the first turn short at a Gap, after which only the abstract searches can prove a goal.
     for (Work part = 0; part < PartsOfFirstTurn && (part == 0 || spent || !machine.gap); ++part)
       exact.advance(Turn / PartsOfFirstTurn);
     if (machine.options.isSafetyDecided && machine.options.isSafetyDecided())
@@ -128,23 +129,23 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
     };
     if (spent == 0)
       begin(/*isSymmetric=*/false);
-    // Few equal threads save too little for a search that is short anyway.
+    // With few identical threads, symmetry reduction pays only if the search is long.
     bool isDue =
         equal >= SeveralEqual || (equal >= FewestEqual && (spent >= LongSearch || hasFinding || exact.isOver()));
     if (isDue && !std::exchange(hasSymmetric, true))
       begin(/*isSymmetric=*/true);
     for (auto one = coarse.begin(); one != coarse.end();) {
-      // A symmetric step costs more. So a plain search has at least one turn first, and then waits for its symmetric
-      // partner.
+      // Steps cost more with symmetry reduction. So an abstract search without it gets at least one turn, and then
+      // pauses while the symmetric search of the same precision runs.
       bool waits =
           spent && any_of(coarse, [&](const CoarseSearch &other) {
             return &other != &*one && other.machine.isSymmetric && other.machine.precision == one->machine.precision;
           });
-      // The more threads are equal, the less hope there is for the exact search.
+      // With more identical threads, the exact search is less likely to finish, so a promising search gets more work.
       Work share = exact.isOver() ? Turn : Turn / ShareOfCoarse;
       if (one->isPromising())
         share <<= std::clamp(equal, FewestEqual, ManyEqual) - FewestEqual;
-      // After a violation, the patience is for all searches together.
+      // After a violation, all searches share the remaining ThreadOptions::workAfterFinding.
       if (!waits && last != WorkMeter::Endless && (exact.fault || exact.race || exact.deadlock || exact.stuck)) {
         share = std::min(share, last - std::min(last, spent));
         last -= share;

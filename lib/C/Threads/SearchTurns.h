@@ -16,7 +16,7 @@ namespace tenon::seq::threads {
 struct Proof {
   SearchStatistics statistics;
   bool isSymmetric = false;
-  llvm::SMRange weakOrder = {}; ///< As StepMachine::firstWeakOrder.
+  llvm::SMRange weakOrder = {}; ///< The first executed atomic access with a weak memory order.
   /// The statements reached, by ID. They include all that the program reaches, unless runs were cut off at a fault.
   llvm::BitVector reached = {};
   bool mayEnd = true;

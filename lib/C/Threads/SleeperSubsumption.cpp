@@ -12,9 +12,9 @@ void SleeperSubsumption::clear() {
 }
 
 uint32_t SleeperSubsumption::add(uint32_t node, Word state, uint64_t key) {
-  // Threads that are not equal can sleep in so many combinations that to compare them all would take too long.
+  // Limit the states per key, since distinct threads can sleep in too many combinations to compare them all.
   constexpr size_t MostMembers = 16;
-  // The map keeps the two largest keys for itself.
+  // Drop one bit, because DenseMap reserves the two largest keys.
   SmallVector<Member, 2> &alike = members[key >> 1];
   for (Member member : alike)
     if (machine.hasMoreSleepers(member.state, state))

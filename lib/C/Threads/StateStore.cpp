@@ -98,8 +98,8 @@ Word StateStore::rowByHash(ArrayRef<Word> items, uint32_t hash) {
   return word;
 }
 
-/// A look into the table waits for main memory, which is most of what a row costs. But all rows above a new one are
-/// new too. So a row is first sought through its youngest part, which the processor has just had.
+/// A hash table lookup misses the CPU cache, which dominates the cost of a row. But every ancestor of a new row is new
+/// too. So a row is first looked up through its newest child (FirstParent), which is still cached.
 Word StateStore::row(ArrayRef<Word> items) {
   while (!items.empty() && items.back() == 0)
     items = items.drop_back();
@@ -147,7 +147,7 @@ std::array<Word, StateStore::Fan> StateStore::branchesOf(Word tree) const {
   return branches;
 }
 
-/// Takes the changes of the 2^bits places from `first` on.
+/// Applies the changes to the 2^bits places that start at `first`, and removes them from `changes`.
 Word StateStore::withBelow(Word tree, unsigned bits, PlaceId first, ArrayRef<Change> &changes) {
   auto isNextBelow = [&] { return !changes.empty() && (changes.front().first - first) >> bits == 0; };
   if (!isNextBelow())
@@ -210,7 +210,8 @@ Word StateStore::rewriteExcept(Word state, PlaceId kept, Traits traits, function
   return rewriteAround(state, path, traits, replacement);
 }
 
-/// The word has one of the traits. A path that is not empty has the positions that lead to an item which stays.
+/// Implements rewrite() for a word that has one of the traits. A nonempty `path` lists the child positions that lead to
+/// an item to leave unchanged.
 Word StateStore::rewriteAround(Word word, ArrayRef<unsigned> path, Traits traits,
                                function_ref<Value(Value)> replacement) {
   if (word & BoxTag) {

@@ -63,14 +63,14 @@ public:
     return {cells.data() + (word >> 2) + HeaderSize, cells[(word >> 2) + Length]};
   }
 
-  /// Returns the value of a place. Like with(), this takes time logarithmic in the place's ID, unless the state has the
-  /// focus.
+  /// Returns the value of a place. Like with(), this takes time logarithmic in the place's ID, unless focusOn() has
+  /// cached the state.
   Word at(Word state, PlaceId place) const {
     if (state != focused)
       return lookUp(state, place);
     return place < focusedValues.size() ? focusedValues[place] : 0;
   }
-  /// Caches the values of a state for at(). Takes time for the places in which it differs from the previous focus.
+  /// Caches the values of a state for at(). Takes time for the places in which it differs from the state cached before.
   void focusOn(Word state);
   using Change = std::pair<PlaceId, Word>;
   /// Returns the state with these changes, which must be sorted by place.

@@ -13,10 +13,12 @@ void StepCache::moveTo(Word next) {
   threads.resize(machine.places.lastThread() + 1);
 }
 
-/// A first run discovers something in nearly each state, and would run all threads again each time. So an entry may
-/// outlast a discovery for as long as it fits each state. Take a step that has found no sleeper with some mutex. A new
-/// thread has to lock that before it can sleep, and the entry does not fit that state. But a proof with equal threads
-/// may skip such states.
+/// Returns true if a cached entry is valid in the current state.
+///
+/// The first run discovers new places in nearly every state, so discarding all entries each time would defeat the
+/// cache. An entry therefore survives a discovery if it was valid in every state since. For example, a step may have
+/// found no sleeper with some mutex. A new thread must lock that mutex before it can sleep, which invalidates the
+/// entry. Symmetry reduction may skip such states, so there any discovery invalidates it.
 bool StepCache::fits(Entry &entry) const {
   if (entry.discoveries != machine.discoveries() && (machine.isSymmetric || entry.lastMove + 1 != moves))
     return false;
@@ -66,7 +68,7 @@ ArrayRef<Step> StepCache::stepsOf(ThreadId thread) {
       oldest = &entry;
   }
   run(thread, *oldest);
-  // Nobody learns from what `main` does alone, so such a step must not count as repeated in another state.
+  // The stubborn sets ignore steps that `main` takes alone, so do not reuse such a step: it would count as learned.
   if (thread == 1 && machine.isMainAlone(current))
     oldest->frames = 0;
   oldest->lastMove = oldest->frames ? moves : 0;

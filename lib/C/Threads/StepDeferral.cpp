@@ -13,7 +13,8 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// Deferring costs a step for each lock, which pays only for equal threads that can sleep.
+/// Returns the function that takes a deferred lock, or None to disable deferral. Deferral costs an extra step per lock,
+/// which pays only for symmetric threads that can sleep.
 FunctionId StepMachine::findAcquisition() const {
   auto findCall = [&](ThreadPrimitive primitive) {
     return find_if(code.instructions, [&](const Instruction &now) {
@@ -34,7 +35,7 @@ bool StepMachine::defer(const Instruction &now) {
   return true;
 }
 
-/// Whether an instruction does the same before a lock as after it: it uses no place, and neither chooses nor stops.
+/// Returns true if an instruction commutes with taking a lock: it accesses no place, makes no choice, and cannot stop.
 bool StepMachine::mayPassLock(const Instruction &next) const {
   auto isNumber = [&](size_t position) { return operand(position).kind == Kind::Number; };
   switch (next.code) {

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// The block of the running thread that has the least number which is not in use, or 0 beyond the bound.
+/// Returns the running thread's unused block with the lowest number, or 0 if ThreadOptions::maxBlocks is reached.
 ObjectId StepMachine::nextBlock(uint32_t family) {
   PlaceId firstFree = places.firstFree(places.block(self, family, 0));
   auto number = static_cast<uint32_t>(use(firstFree, QuietRead).bits);
@@ -25,7 +25,7 @@ ObjectId StepMachine::nextBlock(uint32_t family) {
   return places.block(self, family, number);
 }
 
-/// Chooses among a block to which nothing points, and all freed ones to which something still does.
+/// Chooses nondeterministically between a fresh block and each freed block that still has a dangling pointer.
 ObjectId StepMachine::anyBlock(uint32_t family) {
   use(places.shared(Shared::Heap), QuietWrite);
   std::set<ObjectId> remembered;
@@ -56,17 +56,17 @@ Value StepMachine::allocate(TypeId element, int64_t bytes, bool hasZeros, int64_
 
 void StepMachine::releaseBlock(const Object &block) {
   if (comparesFreed) {
-    // Another thread may get the block now, even if this one has to wait next.
+    // End the step, since another thread may reuse the block now, even if this thread blocks next.
     use(places.shared(Shared::Heap), QuietWrite);
     return endUnlessAtomic();
   }
-  // Two calls of `free` leave the same least number in either order, so only an allocation depends on them.
+  // Two calls of `free` yield the same lowest free number in either order, so only allocations conflict with them.
   Value &firstFree = use(places.firstFree(places.block(block.thread, block.family, 0)), Commutes);
   if (block.number < firstFree.bits)
     firstFree = {block.number, block.number ? Kind::Number : Kind::Initial};
 }
 
-/// A block of bytes is named after the first type that it is taken for.
+/// Gives an untyped heap block the first element type that it is used as, for naming its contents.
 void StepMachine::noteType(Value pointer, TypeId element) {
   Object &object = places.object(pointer.object());
   if (object.kind == Object::Kind::Heap && pointer.offset() == 0 && program.types[object.layout].bytes == 1)
@@ -79,7 +79,7 @@ bool StepMachine::isReused(Value a, Value b) {
   return a.bits == b.bits;
 }
 
-/// The state has a row of pairs of objects, of which the first lies below the second. It is transitive.
+/// A transitively closed set of pairs (a, b), where object a has a lower address than b. The state stores it as a row.
 using AddressOrder = std::set<std::pair<ObjectId, ObjectId>>;
 
 static AddressOrder orderIn(const StateStore &store, Value row) {

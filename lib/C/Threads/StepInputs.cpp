@@ -62,7 +62,7 @@ Value StepMachine::newInput(int64_t low, int64_t high) {
   return valueOf(range);
 }
 
-/// The result of the running instruction is any number of an interval.
+/// Returns an arbitrary number from `low` to `high` as the result of the running instruction.
 Value StepMachine::anyOf(ScalarType type, int64_t low, int64_t high) {
   if (ignored.isKept(here()))
     return newInput(low, high);
@@ -90,10 +90,11 @@ Value StepMachine::input(InputId id, ScalarType type, uint64_t) {
   return running->code == Code::Input ? anyOf(type, range.low, range.high) : newInput(range.low, range.high);
 }
 
-/// A time is an input. But an exact search has to show real runs, and nothing says that inputs grow as times do. So
-/// once a time decides something, it has a clock that stands still or goes on by a step. The state keeps twice the
-/// count of these steps, plus 1 if time is sure to have passed since. Until then, the fractions of a second may be
-/// compared with numbers, since any of them can follow any other.
+/// Returns a clock reading. At first, a time is an ordinary input. But inputs need not increase as times do, and an
+/// exact search must report real runs. So once a time decides a branch, the search restarts with a clock that either
+/// stands still or advances by one tick. The state stores twice the number of ticks, plus 1 if time has certainly
+/// passed since the last. Comparing a fraction of a second with a number needs no clock, since any fraction can follow
+/// any other.
 Value StepMachine::readClock() {
   constexpr int64_t MostSteps = 1000;
   int64_t first = number(0), stride = number(1), most = number(2);
@@ -114,8 +115,8 @@ Value StepMachine::readClock() {
   return {first + steps * stride};
 }
 
-/// Whether the deadline in the last operand is sure to have passed. A reading of a clock can be as low as 0, so the
-/// least value of a deadline is its distance from the reading that it stems from.
+/// Returns true if the deadline in the last operand has certainly passed. A clock reading can be as low as 0, so a
+/// deadline's minimum value is its offset from the reading that it was computed from.
 bool StepMachine::hasPassed() {
   if (needsClock)
     return number(3) <= readClock().bits;
@@ -130,14 +131,15 @@ bool StepMachine::hasPassed() {
   return (deadline.kind == Kind::Arbitrary && rangeOf(deadline).source == Source::Time) || number(3) <= 0;
 }
 
-/// The search has to start again, with a clock instead of inputs.
+/// Restarts the search with a modeled clock in place of arbitrary time inputs.
 Value StepMachine::requireClock() {
   needsClock = true;
   refine();
   return {};
 }
 
-/// Adds a number to a time or multiplies it by one, as programs do to get a deadline, unless that could overflow.
+/// Adds a number to a time or multiplies it by a number, as in computing a deadline. Returns nothing if that could
+/// overflow.
 std::optional<Value> StepMachine::computeOnTime(const Instruction &now) {
   size_t position = operand(0).kind != Kind::Arbitrary;
   InputRange range = rangeOf(operand(position));
@@ -155,7 +157,7 @@ std::optional<Value> StepMachine::computeOnTime(const Instruction &now) {
                   range.stride * (now.op == Op::Multiply ? other.bits : 1)});
 }
 
-/// Takes as many values from the two ends of all that stems from the same reading of a clock.
+/// Narrows a time to this range, and trims all values derived from the same clock reading correspondingly.
 Value StepMachine::narrowTime(Value time, int64_t low, int64_t high) {
   InputRange old = rangeOf(time);
   if (low == old.low && high == old.high)
@@ -175,7 +177,7 @@ Value StepMachine::narrowTime(Value time, int64_t low, int64_t high) {
   return narrowed(time);
 }
 
-/// Whether nothing has this input once the instruction has run.
+/// Returns true if no copy of this input operand remains after the instruction has run.
 bool StepMachine::isOnlyCopy(size_t position) {
   size_t copies = 0;
   forEachValue(StateStore::InputTrait, [&](Value value) { copies += value == operand(position); });
@@ -195,7 +197,7 @@ Value StepMachine::narrow(Value input, int64_t low, int64_t high) {
   return now;
 }
 
-/// Divides an input into parts that begin at these numbers, and chooses one.
+/// Splits the range of an input at these numbers, and chooses one part nondeterministically.
 Value StepMachine::splitAt(Value input, ArrayRef<int64_t> starts) {
   if (input.kind != Kind::Arbitrary)
     return input;
@@ -252,14 +254,15 @@ std::optional<Value> StepMachine::computeOnInput(const Instruction &now) {
   }
   if (now.op == Op::Add || now.op == Op::Subtract || now.op == Op::Multiply)
     return computeOnTime(now);
-  // Programs spread their threads with `i % processors`. Only the divisors up to `i` have to be tried one by one.
+  // Programs distribute threads with `i % processors`. All divisors above `i` give `i`, so only the others are
+  // enumerated.
   if (Value dividend = operand(0); now.op == Op::Remainder && dividend.kind == Kind::Number &&
                                    static_cast<uint64_t>(dividend.bits) < FewValues && lowestOf(operand(1)) >= 0 &&
                                    lowestOf(splitAt(operand(1), {dividend.bits + 1})) > dividend.bits)
     return dividend;
   if (!isInput(0))
     return std::nullopt;
-  // The remaining operators map all numbers into an interval, and leave those alone that are in it.
+  // Each remaining operator maps all numbers into an interval, and is the identity within that interval.
   InputRange range = rangeOf(operand(0)), results;
   if (now.op == Op::Convert) {
     if (now.type.width == 1)

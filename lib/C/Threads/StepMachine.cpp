@@ -6,7 +6,8 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// A step ends after so many rounds of loops and calls. Within an atomic section it cannot, and is given up much later.
+/// A step ends after RoundsOfStep loop iterations and calls. A step cannot end inside an atomic section, so there the
+/// run is abandoned after RoundsOfSection.
 static constexpr unsigned RoundsOfStep = 1 << 10, RoundsOfSection = 1 << 17;
 static constexpr size_t MostCalls = 10'000, MostVariants = 1 << 14;
 
@@ -56,7 +57,8 @@ size_t StepMachine::mostEqualThreads() const {
 
 //===-- Between steps -----------------------------------------------------===//
 
-/// Whether a frame is within its instruction. Below a deferred call, it stands before it.
+/// Returns true if a frame is in the middle of a call instruction. The frame below a deferred lock call is not, since
+/// its instruction has yet to run.
 bool StepMachine::isCaller(ArrayRef<Frame> stack, const Frame &frame) const {
   return &frame != &stack.back() && code.instructions[std::next(&frame)->at].function != acquisition;
 }
@@ -74,8 +76,8 @@ Point StepMachine::pointOf(ThreadId thread, Word addresses) const {
   return Point(isSymmetric && thread > 1 ? 0 : thread) << 32 | addresses;
 }
 
-/// A thread is stored as the row of its addresses and the registers that it needs. The tables of the library order its
-/// start and its join.
+/// Stores a thread in the state, as the row of its call stack's addresses followed by its live registers. The library's
+/// own tables order this write with the thread's start and join.
 void StepMachine::suspend(ThreadId thread, ArrayRef<Frame> stack) {
   SmallVector<Word, 32> words;
   for (Frame frame : stack)
@@ -113,7 +115,8 @@ Word StepMachine::initialState() {
   return successor(first);
 }
 
-/// What `main` does after the end of a detached thread may come before that end in another run.
+/// Returns false if the program detaches threads: what `main` does after such a thread ends may precede that end in
+/// another run.
 bool StepMachine::isMainAlone(Word state) {
   for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
     if (store.at(state, places.frames(thread)))
@@ -205,8 +208,9 @@ void StepMachine::runNext(Step &result) {
 
 //===-- Ends of a step ----------------------------------------------------===//
 
-/// After a choice, a step ends before anything that others could see or prevent, and before the next choice. So a
-/// state has the values that a race or a deadlock needs, and choices in a row do not multiply.
+/// Returns true if a step that has made a choice must end before this instruction. It ends before the next choice, and
+/// before anything that other threads could observe or block. So states contain the values that a race or deadlock
+/// depends on, and consecutive choices do not multiply.
 bool StepMachine::mustPauseBefore(const Instruction &next) const {
   if (is_contained({Code::Load, Code::Store, Code::Fill, Code::Copy, Code::Arbitrary, Code::AnyString, Code::Release,
                     Code::Allocate, Code::Thread, Code::Primitive, Code::Round},
@@ -218,7 +222,8 @@ bool StepMachine::mustPauseBefore(const Instruction &next) const {
   return false;
 }
 
-/// Equal threads also pause before the first section of a round. They then look alike however they have got there.
+/// Decides whether the step ends before this instruction. Symmetric threads also pause before the first atomic section
+/// of an iteration, so that their states are equal regardless of the path there.
 bool StepMachine::watch(const Instruction &now) {
   if (!atomicDepth) {
     bool beginsSection =
@@ -259,14 +264,14 @@ uint32_t StepMachine::choose(uint32_t count) {
   return choices[choicesMade++].taken;
 }
 
-/// What an instruction does after the step has stopped means nothing.
+/// Records the first Gap. One that follows a refinement is ignored, since the step is then invalid.
 void StepMachine::noteGap(Gap::Kind kind) {
   if (gap || hasRefined)
     return;
   gap = {kind, where(), kind == Gap::Kind::Lacking ? code.lacking[running->constant - 1] : ""};
   if (kind != Gap::Kind::Library || !program.translated)
     return;
-  // The call of the program is named, unless only a compiler makes it.
+  // Name the library function that the program called, unless it is a compiler-internal one.
   StringRef called;
   for (size_t i = frames.size(); i-- > 0 && program.functions[code.instructions[frames[i].at].function].isLibrary;)
     called = program.functions[code.instructions[frames[i].at].function].name;
@@ -275,7 +280,8 @@ void StepMachine::noteGap(Gap::Kind kind) {
                                                             : "the call of `" + called.str() + "` with these arguments";
 }
 
-/// After undefined behavior the thread goes on as with `--undefined=ignore`, so that it hides no race and no deadlock.
+/// Records the step's first failure. After undefined behavior, the thread continues as with `--undefined=ignore`, so
+/// that the failure hides no race or deadlock.
 void StepMachine::report(Fault, const char *what, const Twine &detail) {
   if (step->fault || step->end == Step::End::Stops)
     return;
@@ -305,7 +311,7 @@ void StepMachine::repeat() {
     return;
   isAtHead = !atomicDepth;
   isWatched |= isSymmetric;
-  // The jump of an outer loop stands behind those of the loops within it.
+  // Record the outermost loop that the step repeats. An outer loop's back jump comes after those of its inner loops.
   if (step->round == None || frames.size() < step->depthOfLoop ||
       (frames.size() == step->depthOfLoop && here() > step->round)) {
     step->round = here();
@@ -313,8 +319,8 @@ void StepMachine::repeat() {
   }
 }
 
-/// A header of the system may do so on behalf of the program, as for a `std::function`. It also copies and destroys
-/// objects in that way, but that is no callback.
+/// Returns true if this call is a callback: an indirect call by the user's code, or by a system header on its behalf,
+/// as in `std::function`. Indirect calls that only copy or destroy objects do not count.
 bool StepMachine::callsThroughPointer(FunctionId callee) const {
   if (program.functions[running->function].isOwn())
     return running->code == Code::CallThrough;
@@ -330,7 +336,8 @@ bool StepMachine::callsThroughPointer(FunctionId callee) const {
   return false;
 }
 
-/// Without optimization, the variables of all blocks have room of their own.
+/// Returns a lower bound on the running thread's stack usage. It assumes an unoptimized build, in which the variables
+/// of different blocks share no space.
 int64_t StepMachine::bytesOnStack() const {
   int64_t bytes = 0;
   for (Frame frame : frames)
@@ -345,7 +352,7 @@ bool StepMachine::enter(FunctionId callee, const Frame &) {
   }
   if (onLockRisk && callsThroughPointer(callee))
     onLockRisk(/*isPause=*/false, static_cast<unsigned>(peek(places.own(self, ThreadPlace::Locks)).bits));
-  // The headers of C++ make dozens of calls for one operator, which should not cut the same work into more steps.
+  // Calls within system headers do not count toward the step's length, since one C++ operator can make dozens.
   if (!quietDepth && (!program.functions[running->function].isSystem || program.functions[callee].isOwn()))
     countIteration();
   return true;

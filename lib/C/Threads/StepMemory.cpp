@@ -57,7 +57,8 @@ static Value repeatedByte(int64_t byte, unsigned size) {
   return {lowBytes(static_cast<int64_t>(static_cast<uint64_t>(byte) * 0x0101010101010101U), size)};
 }
 
-/// An object's shape is the same for as long as a pointer to it exists, so nothing depends on this read.
+/// Returns the value of a place that has not been written. Reading the object's Shape creates no dependence, since it
+/// cannot change while a pointer to the object exists.
 Value StepMachine::blankOf(PlaceId id) {
   const Place &place = places[id];
   const Object &object = places.object(place.object);
@@ -66,7 +67,8 @@ Value StepMachine::blankOf(PlaceId id) {
   return repeatedByte(Shape::of(peek(object.life)).byte, place.size);
 }
 
-/// Others may run after each value that threads race for. An instruction that cannot pause there is not followed.
+/// Cuts off the run if an instruction accesses a second racy value. Other threads must be able to run in between, but
+/// the instruction cannot pause there.
 void StepMachine::refuseSecondRacyValue() {
   if (isOver && !atomicDepth &&
       any_of(step->racyAccesses, [&](const RacyAccess &made) { return places[made.place].offset != Place::Life; }))
@@ -91,7 +93,8 @@ Value StepMachine::read(Value pointer, unsigned size) {
       break;
     }
     pieces.split(pieces.slice(held, place.size, skipped, count), count, all);
-    // Two ignored numbers from one origin look alike, so their halves must not pass for one of them.
+    // Ignored numbers from one origin are indistinguishable, so halves of two could be mistaken for one whole. Keep
+    // that origin concrete.
     if (const Piece &first = all[done]; done && first.position && first.whole.kind == Kind::Ignored)
       keep(static_cast<Origin>(first.whole.bits));
     if ((done += count) == size)
@@ -102,7 +105,7 @@ Value StepMachine::read(Value pointer, unsigned size) {
   return result;
 }
 
-/// A value of memory is about to be lost, because the program overwrites it or its object dies.
+/// Reports undefined behavior if the value that is being overwritten or destroyed belongs to a held lock.
 void StepMachine::checkLockOverwrite(PlaceId place, Value old, const char *what) {
   if (old.kind != Kind::Thread || old.isKernelThreadId() || places[place].size != sizeof(int32_t))
     return;
@@ -112,7 +115,7 @@ void StepMachine::checkLockOverwrite(PlaceId place, Value old, const char *what)
 
 void StepMachine::write(Value pointer, unsigned size, Value value) {
   refuseSecondRacyValue();
-  // The stores of the library itself keep the count of sleepers, and the owners of locks.
+  // Only the program's own stores are checked. Those of the library maintain sleeper counts and lock owners.
   bool isByProgram =
       running->code == Code::Fill || running->code == Code::Copy || !program.functions[running->function].isLibrary;
   if (isByProgram && !sleptOnObjects.empty())
@@ -146,7 +149,8 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
     observer->passed(pointer, size, value, /*isWrite=*/true);
 }
 
-/// The offsets from `to` of the first or the last bytes between two that are likely to be one value.
+/// Returns the next chunk to fill or copy, as offsets from `to`: the first (or, backward, the last) bytes from `first`
+/// to `end` that probably form one value.
 std::pair<int64_t, int64_t> StepMachine::nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward) {
   int64_t position = isBackward ? end - 1 : first, base = to.offset();
   auto extent = places.extentAround(to.movedBy(position));
@@ -166,7 +170,7 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
     life = Shape{count, byte, Shape::of(life).form}.value();
     return true;
   }
-  // The test that the object lives may have ended the step already, but each step has to get further.
+  // Write at least one chunk to ensure progress, even if the lifetime check has already ended the step.
   int64_t &done = own[running->from[3]].bits;
   for (int64_t first = done; done < count; countIteration()) {
     if (isOver && (done > first || hasRefined))
@@ -178,7 +182,8 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
   return true;
 }
 
-/// Whether this is the last byte of a lock, a condition variable, a barrier or a semaphore. Attributes may be copied.
+/// Returns true for the last byte of a lock, condition variable, barrier or semaphore. Attribute objects do not count,
+/// since they may be copied.
 static bool isEndOfLock(const Program &program, TypeId layout, int64_t byte) {
   const ObjectType &type = program.types[program.innermost(layout)];
   if (type.members.empty())
@@ -191,8 +196,8 @@ static bool isEndOfLock(const Program &program, TypeId layout, int64_t byte) {
          isEndOfLock(program, member.type, byte - member.byte);
 }
 
-/// The copy of a lock is of no use, but that of a constant or a temporary is only its initializer. The type of a block
-/// is certain only for its first element.
+/// Reads a chunk for a copy, and marks a copied lock as unusable. Copying a constant or a temporary only initializes
+/// the lock, so it is exempt. In a heap block, only the first element is checked, since only its type is certain.
 Value StepMachine::readForCopy(Value from, unsigned size) {
   Value value = read(from, size);
   const Object &object = places.object(from.object());
@@ -206,7 +211,7 @@ Value StepMachine::readForCopy(Value from, unsigned size) {
              : value;
 }
 
-/// Each value is read and written by accesses of its own, so that another thread can see half of a struct.
+/// Copies each value with a separate read and write, so that another thread can observe a partly copied struct.
 bool StepMachine::copy(Value to, Value from, int64_t count) {
   int64_t &done = own[running->from[3]].bits, &size = own[running->from[4]].bits;
   Value &held = own[running->from[5]];
@@ -242,7 +247,7 @@ Value StepMachine::declare(const Instruction &now, int64_t bytes) {
 void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Value(Value)> replacement) {
   auto replace = [&](Value value) { return value.kind <= Kind::Number ? value : pieces.rewrite(value, replacement); };
   step->readsWholeState = true;
-  // The stored frames of this thread are out of date, and its step will replace them.
+  // Skip this thread's stored frames, which are stale and will be replaced when the step ends.
   Word old = std::exchange(step->base, store.rewriteExcept(step->base, places.frames(self), traits, replace));
   if (mayPreferSleepers)
     store.compare(old, step->base, [&](PlaceId place, Word, Word) {
@@ -259,7 +264,7 @@ void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Valu
   instructionsRun += step->uses.size();
 }
 
-/// Visits each copy of the values that have one of the traits in the state as it is now, and perhaps others.
+/// Visits every occurrence in the current state of a value with one of the traits, and perhaps other values.
 void StepMachine::forEachValue(StateStore::Traits traits, function_ref<void(Value)> visit) {
   auto look = [&](Value value) {
     if (value.kind != Kind::Pieces)
@@ -289,7 +294,7 @@ Value StepMachine::findReferrer(Value pointer) {
   for (const Use &used : step->uses)
     if (beginsPointer(used.value) && places[used.place].object)
       return addressOf(used.place);
-  // The places that hold the pointer are those in which the state differs from one without it.
+  // Find the places that hold the pointer by erasing it from the state and comparing the two states.
   Word without = store.rewriteExcept(step->base, places.frames(self), StateStore::traitOfObject(pointer.object()),
                                      [&](Value value) { return beginsPointer(value) ? Value() : value; });
   Value found;
@@ -300,7 +305,7 @@ Value StepMachine::findReferrer(Value pointer) {
   return found;
 }
 
-/// Nothing remains of the object but dangling pointers, so its name can be used again.
+/// Ends an object's lifetime. Its places are cleared and all pointers to it become dangling, so its ID can be reused.
 void StepMachine::destroy(Value pointer) {
   ObjectId id = pointer.object();
   const Object &object = places.object(id);
@@ -310,7 +315,8 @@ void StepMachine::destroy(Value pointer) {
   access(object.life, /*isWrite=*/true) = {0, Kind::Initial};
   for (PlaceId place : object.places)
     if (Value old = peek(place); old.kind != Kind::Initial) {
-      // A thread may end while it holds a lock of its own frame. Any other user of it has a dangling pointer.
+      // Only heap locks are checked. A thread may end while holding a lock on its own stack, and any other user of that
+      // lock then has a dangling pointer.
       if (object.kind == Object::Kind::Heap)
         checkLockOverwrite(place, old, "end of a lock that is in use");
       use(place, QuietWrite) = {0, Kind::Initial};
@@ -333,7 +339,8 @@ void StepMachine::destroyAbove(size_t calls) {
       destroy(Value::pointer(local));
 }
 
-/// The library takes memory without a value as zeros, so that a lock which nobody has set up is free.
+/// Reports an uninitialized read, and returns a value to continue with. The library reads zeros, so that an
+/// uninitialized lock is unlocked.
 Value StepMachine::readUninitialized(Value pointer, ScalarType type, const std::string &name) {
   undefined("uninitialized read", name + " has no value");
   bool isZero = type.isPointer() || program.functions[running->function].isLibrary;

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// The search has to start again, with plain numbers from this origin.
+/// Makes this origin yield concrete numbers, and restarts the search.
 void StepMachine::keep(Origin origin) {
   ignored.keep(origin);
   refine();
@@ -41,7 +41,7 @@ Value StepMachine::retype(Value value, ScalarType type) {
     Interval all = Interval::ofType(type, program.isMath);
     if (type.width == 64 || all.contains(intervalOf(value, ScalarType::wide())))
       return value;
-    // The values that have the other sign are another input, so only they have to be tried one by one.
+    // Split off the values that the conversion changes, so that only they have to be enumerated.
     value = splitAt(value, {0, static_cast<int64_t>(all.high) + 1});
     if (value.kind == Kind::Number || all.contains(intervalOf(value, ScalarType::wide())))
       return value;
@@ -70,7 +70,7 @@ Value StepMachine::ignoreResult(const Instruction &now) {
   return ignoring(here());
 }
 
-/// Gives a new input that has all results of an operator on inputs with many values, and has nothing to do with these.
+/// Over-approximates an operator on inputs with many values: returns a fresh, unrelated input that covers all results.
 Value StepMachine::widenInputs(const Instruction &now) {
   constexpr size_t MostIntervals = 8;
   IntervalResult results =
@@ -83,7 +83,7 @@ Value StepMachine::widenInputs(const Instruction &now) {
                ? std::pair(INT64_MIN, INT64_MAX)
                : std::pair(static_cast<int64_t>(values.low), static_cast<int64_t>(values.high));
   };
-  // A loop would shift an interval for ever.
+  // Widen to the whole type after a few intervals, since a loop could otherwise shift the interval forever.
   std::pair<int64_t, int64_t> range = bounds(results.values);
   if (auto &earlier = widenedInputs[here()]; earlier.size() < MostIntervals)
     earlier.insert(range);
@@ -103,7 +103,7 @@ std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
     }
   Value a = operand(0), b = operand(now.from.size() - 1);
   auto isNumber = [](Value value) { return is_contained({Kind::Number, Kind::Arbitrary, Kind::Ignored}, value.kind); };
-  // Programs mix a time with the identity of a thread to get a seed.
+  // Programs combine a time with a thread ID to get a random seed. The result is platform-dependent.
   bool cannotFail = is_contained({Op::BitAnd, Op::BitOr, Op::BitXor}, now.op) ||
                     ((!now.type.isSigned || now.wraps) && is_contained({Op::Add, Op::Subtract, Op::Multiply}, now.op));
   if (cannotFail && (isNumber(a) ? b : a).kind == Kind::Thread)
@@ -115,7 +115,7 @@ std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
   if (a.kind == Kind::Ignored || b.kind == Kind::Ignored)
     return mayIgnore ? std::optional(ignoreResult(now)) : std::nullopt;
   bool isFloating = now.operandType.isFloat || now.type.isFloat;
-  // A change of sign adds no states, and is how C writes a negative constant.
+  // Negation stays concrete: it adds no states, and C writes negative constants with it.
   if (a.kind == Kind::Number && b.kind == Kind::Number)
     return mayIgnore && computes && now.op != Op::Negate ? std::optional(ignoreResult(now)) : std::nullopt;
   if (mayIgnore && (computes || isFloating))

@@ -75,13 +75,14 @@ void StepRecorder::ended(const Step &step) {
   EventGraph::Step &made = draft.step;
   made.threads = bitOfThread(step.thread);
   made.isOptional = step.isSpurious;
-  // A program without a race needs no change of threads between two synchronizations.
+  // Mark a step that does not synchronize. A thread switch after it matters only if the program has a race.
   made.isRacy = !draft.synchronizes;
   made.onlyPolls =
       none_of(made.events, [&](EventId id) { return events[id].kind <= EventKind::Store && !events[id].isLocal; });
   sort(made.statements);
   Numbers &numbers = latest[{step.thread, step.variant}] = {numberOf(made)};
-  // The judge counts the statements of a step as places that signal, so a signal gets a step with only its own.
+  // The FixJudge treats all statements of a signaling step as signalers, so add a variant that has only the signal's
+  // statement.
   if (draft.signal) {
     made.isVariant = true;
     made.events.push_back(draft.signal->first);
@@ -106,7 +107,7 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
     for (EventId &id : step.events)
       id = ids[id];
     step.isRacy &= hasRaces;
-    // An output that is lost shows as lost work. It need not be a fault, since it may have reported a wrong result.
+    // Omit printing statements. A lost output already shows as lost work, and may only have reported a wrong result.
     erase_if(step.statements, [&](uint32_t position) { return statements.all[position].prints; });
   }
   graph.runs.steps = std::move(steps);
@@ -116,7 +117,7 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
          /*isListed=*/!statement.prints});
   for (auto [address, values] : outcomes) {
     uint32_t position = statements.around(machine.code.instructions[address]);
-    // The condition of an endless loop is no choice.
+    // The literal condition of an endless loop, such as `while (1)`, does not count as a constant condition.
     if (!values.all() && !statements.all[position].asserts &&
         !is_contained({"1", "true"}, statements.all[position].code))
       graph.constantConditions.insert(position);
@@ -129,7 +130,7 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
 
 //===-- Where the thread stands -------------------------------------------===//
 
-/// The innermost of the user's statements, or None.
+/// Returns the index of the innermost user statement that is executing, or None.
 uint32_t StepRecorder::currentStatement() const {
   for (StepMachine::Frame frame : reverse(machine.calls()))
     if (const Instruction &at = machine.code.instructions[frame.at]; program.functions[at.function].isOwn())
@@ -137,7 +138,8 @@ uint32_t StepRecorder::currentStatement() const {
   return None;
 }
 
-/// Whether a library starts or joins a thread. The handles and the copies of arguments that it keeps are no work.
+/// Returns true while a library function starts or joins a thread. Its stores of handles and argument copies are not
+/// events.
 bool StepRecorder::managesThread() const {
   for (StepMachine::Frame frame : reverse(machine.calls())) {
     const Function &function = program.functions[machine.code.instructions[frame.at].function];
@@ -150,7 +152,7 @@ bool StepRecorder::managesThread() const {
   return false;
 }
 
-/// An assertion has held when its thread leaves it. That needs no instruction of its own, which Clang does not make.
+/// Records that an assertion has passed once its thread leaves it. Clang emits no instruction that marks this.
 void StepRecorder::followAssertion(const Instruction &next) {
   uint32_t position = statements.around(next);
   size_t depth = machine.calls().size();
@@ -167,7 +169,7 @@ bool StepRecorder::pausesBefore(const Instruction &next) {
   return draft.hasOrderedEvent;
 }
 
-/// Only a branch that stands for a statement tests a condition that the user has written.
+/// Records the outcome of a branch, if it belongs to a statement and thus tests a condition that the user wrote.
 void StepRecorder::decided(bool isTrue) {
   const Instruction &test = machine.instruction();
   if (test.code == Code::Branch && test.statement != None && statements.around(test) != None)
@@ -233,7 +235,7 @@ void StepRecorder::passed(Value pointer, unsigned size, Value value, bool isWrit
     noteStore(name, exactText(value, name.type, size), isLocal);
 }
 
-/// Only the blocks that the user's own code frees are ordered among the threads.
+/// Records that a block is freed. The event is ordered across threads only if the user's own code frees the block.
 void StepRecorder::noteFree(Value block) {
   if (block.kind != Value::Kind::Pointer || managesThread())
     return;
@@ -253,14 +255,16 @@ void StepRecorder::noteFree(Value block) {
 
 //===-- Calls and primitives ----------------------------------------------===//
 
-/// Whether an argument of an output is a literal or a stream. What a buffer holds is not recorded.
+/// Returns true if a pointer argument of an output call refers to a literal or a stream. Buffer contents are not
+/// recorded.
 bool StepRecorder::isConstantOutput(Value pointer) {
   VarId variable = machine.places.object(pointer.object()).variable;
   return variable != None && (program.variables[variable].isLiteral || !names.at(pointer).isDeclared ||
                               !program.variables[variable].range.isValid());
 }
 
-/// An output is known by the strings in its statement and by its arguments, however these are computed.
+/// Records an output event, which is identified by the string literals of its statement and the values of its
+/// arguments.
 void StepRecorder::noteOutput(const Instruction &call) {
   const Function &callee = program.functions[call.constant];
   uint32_t position = currentStatement();
@@ -277,8 +281,8 @@ void StepRecorder::noteOutput(const Instruction &call) {
     (value.isAddress() ? addresses : numbers) +=
         " " + exactText(value, program.variables[parameter].type, MaxValueBytes);
   }
-  // The model of a stream of C++ is not given the numbers, so the code has to stand for them. That is enough for
-  // shared variables, whose stores are compared.
+  // The model of C++ streams does not receive the printed numbers, so the statement's code identifies the output
+  // instead. That suffices for shared variables, whose stores are compared, but not for locals.
   if (callee.name == "__print") {
     addresses += code;
     isInexact |= any_of(roughTokensOf(code), [&](StringRef token) {

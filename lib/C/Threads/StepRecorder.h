@@ -87,7 +87,7 @@ private:
   llvm::DenseMap<PlaceId, ThreadId> firstUsers;
   llvm::DenseMap<Address, std::bitset<2>> outcomes;   ///< The outcomes that each of the user's branches has had.
   llvm::DenseMap<ThreadId, llvm::StringRef> routines; ///< The first user function that each thread runs.
-  std::set<std::string> asserted;                     ///< As in ProgramGraph.
+  std::set<std::string> asserted; ///< The topics that assertions read.
   std::set<std::pair<llvm::StringRef, uint32_t>> reads, stores; ///< Topics, with the statements that access them.
 };
 

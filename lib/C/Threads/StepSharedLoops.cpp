@@ -18,12 +18,12 @@ namespace tenon::seq::threads {
 
 namespace {
 
-/// What a state knows of the threads in a loop.
+/// The counts that a state stores for all threads in one loop.
 struct Pool {
   static constexpr int64_t Threads = MostThreads + 2, MostRounds = 1 << 20;
-  int64_t entered = 0; ///< So many have ever begun it.
-  int64_t inside = 0;  ///< So many have not counted to the end. One that has jumped out stays among them.
-  int64_t left = 0;    ///< The rounds that these have not begun yet.
+  int64_t entered = 0; ///< The number of threads that have ever entered the loop.
+  int64_t inside = 0; ///< The number that have not counted to the end, including any that jumped out.
+  int64_t left = 0; ///< The total iterations that these threads have not begun yet.
 
   static Pool of(Value value) {
     return {value.bits % Threads, value.bits / Threads % Threads, value.bits / Threads / Threads};
@@ -52,7 +52,8 @@ bool StepMachine::stopSharingIterations() {
   return hasShared;
 }
 
-/// The first thread tells the values of the counter. Its limit is only a guess, since the test is still made.
+/// Adds the thread to a loop's Pool. The first thread to arrive determines the counter's start value and limit. The
+/// limit may be a guess, since the loop's test still runs.
 void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
   Value &counter = own[loop.counter.variable];
   if (self == 1 || counter.kind != Kind::Number || counter.bits < 0 || counter.bits > Pool::MostRounds)
@@ -69,7 +70,7 @@ void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
       return;
     loop.first = counter.bits;
     loop.rounds = rounds;
-    // So far, the results of the step have been ignored numbers of the usual kind.
+    // Restart, since earlier states treated the counter as an ordinary ignored number.
     return refine();
   }
   if (counter.bits != loop.first)
@@ -88,7 +89,7 @@ void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
 std::optional<Value> StepMachine::countSharedIteration(SharedLoop &loop) {
   if (operand(0) != Value{loop.counter.step, Kind::Ignored})
     return std::nullopt;
-  // If other variables tell the rounds apart, sharing only adds states.
+  // Stop sharing if other registers distinguish the iterations, since it then only adds states.
   hash_code others = 0;
   for (Register needed : live[here()].needed)
     others = hash_combine(others, store.encode(own[needed]));

@@ -34,7 +34,7 @@ bool StepMachine::isAboutToLock(Word frames) const {
 
 bool StepMachine::hasMoreSleepers(Word more, Word fewer) {
   bool fits = true;
-  SmallDenseMap<PlaceId, int64_t, 4> unexplained; // By the count of a condition variable.
+  SmallDenseMap<PlaceId, int64_t, 4> unexplained; // Keyed by the place with a condition variable's sleeper count.
   store.compare(more, fewer, [&](PlaceId id, Word added, Word old) {
     const Place &place = places[id];
     Value value = store.decode(added);
@@ -65,7 +65,8 @@ void StepMachine::noteSleep(Value object, Value mutex) {
   noteCounting(object, Step::Counting::SleepsOrWakes);
 }
 
-/// A thread asks who sleeps at or with an object. One that stands before a lock may do so in a state that is left out.
+/// Notes that a thread checks for sleepers on a condition variable or mutex. If another thread is about to lock, the
+/// answer may differ in an omitted state, so the search stops preferring sleepers.
 void StepMachine::noteLookAtSleepers(Value object) {
   if (!mayPreferSleepers || none_of(mutexOfSleepers, [&](const auto &known) {
         return static_cast<int64_t>(known.first) == object.bits || known.second.bits == object.bits;
@@ -81,8 +82,9 @@ void StepMachine::noteUnusualWaiting() {
     refine();
 }
 
-/// A sleep at a barrier or futex is no counting step, and neither is the end of a wait that has not been deferred, such
-/// as one with a deadline. So no signal comes early where a thread may take such a step.
+/// Marks a signal or broadcast as movable (Step::Counting::SignalsEarly) where possible. Sleeping at a barrier or futex
+/// is not a counting step, and neither is ending a wait that was not deferred, such as a timed one. So no signal is
+/// moved ahead of such steps.
 void StepMachine::noteWaking(Value object, WakeKind waking) {
   if (!mayPreferSleepers || (waking == WakeKind::Self && running->function != acquisition))
     return;

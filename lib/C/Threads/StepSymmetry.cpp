@@ -24,12 +24,12 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// A Handle and an Argument have their routine where a pointer has its object.
+/// Builds a Handle or an Argument value. These store their routine in the bits where a pointer stores its object.
 static Value ofRoutine(FunctionId routine, int64_t offset, Value::Kind kind) {
   return {Value::pointer(routine, offset).bits, kind};
 }
 
-/// The threads with this start routine that can be joined.
+/// Returns the joinable threads with this start routine.
 SmallVector<ThreadId> StepMachine::membersOf(FunctionId routine) {
   SmallVector<ThreadId> members;
   for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
@@ -39,7 +39,7 @@ SmallVector<ThreadId> StepMachine::membersOf(FunctionId routine) {
   return members;
 }
 
-/// Returns the handle of the new thread. Only their serial numbers tell handles apart.
+/// Registers a new symmetric thread, and returns its handle. Handles of one routine differ only in a serial number.
 Value StepMachine::startMember(ThreadId thread, FunctionId routine) {
   use(places.own(thread, ThreadPlace::Routine), Commutes) = {routine + 1};
   if (isNextDetached) {
@@ -54,10 +54,10 @@ Value StepMachine::startMember(ThreadId thread, FunctionId routine) {
   return ofRoutine(routine, serial, Kind::Handle);
 }
 
-/// Whether the thread that starts another gives it the only pointer to a block.
+/// Returns true if the starting thread passes the new thread the only pointer to a heap block.
 bool StepMachine::handsOver(Value pointer) {
   const Object &block = places.object(pointer.object());
-  // A program that compares freed blocks could tell that this one is never used again.
+  // Such a block is never reused, which a program that compares freed pointers could observe.
   if (block.kind != Object::Kind::Heap || block.hasEscaped || pointer.offset() != 0 || comparesFreed)
     return false;
   SmallVector<Frame> afterwards(frames.begin(), frames.end());
@@ -69,7 +69,7 @@ bool StepMachine::handsOver(Value pointer) {
   return !isStillUsed;
 }
 
-/// A pointer goes where other threads may find it.
+/// Records that a pointer is stored where other threads may find it.
 void StepMachine::noteEscape(Value value) {
   if (value.kind == Kind::Pointer)
     places.object(value.object()).hasEscaped = true;
@@ -109,7 +109,7 @@ Value StepMachine::hideArgument(FunctionId routine, Value argument) {
   return ofRoutine(routine, 0, Kind::Argument);
 }
 
-/// Whether a value that lies in the state may be replaced by another, as a pointer is when its object dies.
+/// Returns true if a stored value may be rewritten later, as a pointer is when its object is destroyed.
 bool StepMachine::mayChangeLater(Value value) const {
   if (value.kind == Kind::Pointer)
     return places.object(value.object()).kind != Object::Kind::Global;
@@ -127,7 +127,7 @@ void StepMachine::endMember() {
     return;
   if (!routine.result)
     routine.result = operand(0);
-  // A join may take the first thread that has ended only while nothing in the state tells such threads apart.
+  // A join may pick the first finished thread only as long as finished threads are indistinguishable in the state.
   routine.hasDistinctEnds = routine.result != operand(0) || mayChangeLater(operand(0));
   forEachValue(StateStore::ThreadTrait,
                [&](Value value) { routine.hasDistinctEnds |= value.kind == Kind::Thread && value.bits == self; });
@@ -135,7 +135,8 @@ void StepMachine::endMember() {
     refine();
 }
 
-/// A thread that is joined or detached by its own identity may be the one that any handle stands for.
+/// Records whether a thread was looked up by its ID or by a handle. Using both for one routine cuts off the run, since
+/// any handle may stand for the thread that was named by ID.
 void StepMachine::noteFinding(ThreadId thread, bool byHandle) {
   Routine &routine = routines[static_cast<FunctionId>(peek(places.own(thread, ThreadPlace::Routine)).bits - 1)];
   routine.isFound[byHandle] = true;
@@ -143,7 +144,7 @@ void StepMachine::noteFinding(ThreadId thread, bool byHandle) {
     cut(Gap::Kind::Identity);
 }
 
-/// Chooses the thread that a handle is taken to stand for.
+/// Chooses the thread that a handle stands for.
 int64_t StepMachine::findMember(Value handle, bool joins) {
   FunctionId routine = handle.object();
   SmallVector<ThreadId> members = membersOf(routine);
@@ -158,7 +159,8 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
     if (use(places.own(member, ThreadPlace::HasEnded), isVarying ? QuietRead : Peeks).bits)
       ended.push_back(member);
   step->joinsAny = joins;
-  // A join that waits may stand for an earlier one, which has taken another thread than it should.
+  // If this join blocks, an earlier join may really have been the one to block, had it picked another thread. So
+  // include the unfinished threads of those routines.
   int64_t earlier = joins && ended.empty() ? use(places.own(self, ThreadPlace::Unjoined), Peeks).bits : 0;
   for (auto [bit, other] : enumerate(ArrayRef(program.pointedFunctions).take_front(62)))
     if (earlier >> bit & 1 && other != routine)
@@ -185,8 +187,8 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
   return chosen;
 }
 
-/// Whether the argument that is being followed is the one that a place is known by. A place that moves with its thread
-/// has none.
+/// Returns true if the thread argument being dereferenced is the first through which this place was read. A place that
+/// a thread owns has no such argument.
 bool StepMachine::isReachedByArgument(PlaceId id) {
   Place &place = places[id];
   if (place.argument.routine == None && !place.owner)
@@ -199,13 +201,14 @@ bool StepMachine::wasPassedToThread(HiddenArgument argument, Word state) {
   return is_contained(store.itemsOf(static_cast<Word>(row.bits)), argument.pointer);
 }
 
-/// Reads through the arguments of all equal threads so far. Its own is always among them, so later ones do not matter.
+/// Loads through the arguments of all threads of the routine started so far. The running thread's own argument is among
+/// them, so later ones do not matter.
 Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
   Value row = use(places.shared(Shared::FirstArguments, argument.object()), Peeks);
   SmallVector<Value> values;
   for (Word word : SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits)))) {
     SaveAndRestore outside(followedArgument, {{argument.object(), word}});
-    // What is wrong with one of them, or needs a choice, may be no concern of this thread.
+    // Give up on the abstraction if an argument is invalid or needs a choice, since it may belong to another thread.
     Value pointer = store.decode(word).movedBy(argument.offset());
     ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
     if (pointer.end || pointer.offset() < 0 || pointer.offset() + now.type.bytes() > facts.bytes)
@@ -241,7 +244,8 @@ bool StepMachine::holdsForArguments(Value argument, function_ref<bool(Value)> te
   });
 }
 
-/// The pointers of this thread go so far in front of the block that each use of them needs the real arguments.
+/// Frees the thread's argument by moving its pointers far out of bounds, so that any later use forces concrete
+/// arguments.
 void StepMachine::freeArgument(Value argument) {
   noteOnArguments(argument.object(), &Routine::freesArguments);
   forEachLive(frames, [](Value &value) {
@@ -251,7 +255,7 @@ void StepMachine::freeArgument(Value argument) {
   finish({});
 }
 
-/// Returns whether the instruction does more with an Argument than to copy it. It has then been run.
+/// Runs an instruction that does more with an Argument than copy it, and returns true. Returns false for any other.
 bool StepMachine::runOnArgument(const Instruction &now) {
   size_t position = 0;
   while (position < now.from.size() && operand(position).kind != Kind::Argument)

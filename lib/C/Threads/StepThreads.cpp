@@ -8,7 +8,7 @@ namespace tenon::seq::threads {
 
 static constexpr Value GoneThread{0, Value::Kind::Thread};
 
-/// What the machine keeps has no value for 0, so that equal states have equal words.
+/// Encodes a number for a bookkeeping place. 0 is stored as Initial, so that equal states have equal encodings.
 static Value keptNumber(int64_t number) {
   return {number, number ? Value::Kind::Number : Value::Kind::Initial};
 }
@@ -19,7 +19,8 @@ bool StepMachine::exists(int64_t thread) {
          peek(places.frames(static_cast<ThreadId>(thread))).kind != Kind::Initial;
 }
 
-/// The new thread may get the identity of any that is gone, so these can no longer be told from it.
+/// Picks the number for a new thread. It may reuse the ID of any thread that is gone, so those IDs can no longer be
+/// distinguished from it.
 int64_t StepMachine::admit() {
   use(places.shared(Shared::Threads), QuietWrite);
   isNextDetached = number(0);
@@ -67,7 +68,7 @@ void StepMachine::halt() {
   isOver = true;
 }
 
-/// A plain number is the identity of no thread.
+/// Returns the thread that the first operand identifies. A plain number is not a valid thread ID.
 int64_t StepMachine::findThread() {
   Value identity = decide(operand(0));
   if (identity.kind == Kind::Handle)
@@ -88,7 +89,7 @@ void StepMachine::forget(ThreadId thread, bool isJoined) {
   isForgotten = thread == self;
   if (!isSymmetric || thread == 1)
     return;
-  // Another thread is about to take its number.
+  // Clear the thread's bookkeeping and invalidate its ID, since another thread is about to reuse its number.
   for (ThreadPlace which :
        {ThreadPlace::Routine, ThreadPlace::HasEnded, ThreadPlace::IsDetached, ThreadPlace::Unjoined})
     use(places.own(thread, which), Commutes) = keptNumber(0);
@@ -97,7 +98,8 @@ void StepMachine::forget(ThreadId thread, bool isJoined) {
   });
 }
 
-/// Each step that changes the result also changes the count of sleepers in the object, on which others depend.
+/// Returns the threads that sleep on an object. This adds no dependence, because any step that changes the result also
+/// changes the object's sleeper count.
 SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
   SmallVector<ThreadId> sleepers;
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
@@ -107,8 +109,8 @@ SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
   return sleepers;
 }
 
-/// A caller that finds a sleeper depends on all that wakes this one. One that finds none goes on to write the
-/// object, which depends on all who would fall asleep.
+/// Returns true if a thread sleeps on this object, or with it as its mutex. If so, the step depends on every step that
+/// wakes that thread. If not, the caller goes on to write the object, which conflicts with any thread falling asleep.
 bool StepMachine::isSleptAtOrWith(Value object) {
   noteLookAtSleepers(object);
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
@@ -139,9 +141,12 @@ bool StepMachine::sleep() {
   return hasOtherMutex;
 }
 
-/// These bytes die or are overwritten. In glibc, a thread that is woken still uses what it has slept at, and to destroy
-/// that waits until it has left. The states say who is inside only once such an object has gone without being
-/// destroyed, and never with symmetry. There any other thread counts, which only keeps that search from proving safety.
+/// Checks that no thread still uses a condition variable or similar object in bytes that are being freed or
+/// overwritten. In glibc, a woken thread keeps using the object until it leaves the wait, and destroying the object
+/// waits for that.
+///
+/// States track these threads only after some such object was lost without being destroyed, and never with symmetry
+/// reduction. There, any other thread counts as a user, which only keeps that search from proving safety.
 void StepMachine::checkWaiters(Value start, int64_t bytes) {
   ObjectId id = start.object();
   for (auto at = sleptOnObjects.lower_bound({id, start.offset()});
@@ -186,7 +191,7 @@ void StepMachine::wake() {
     return;
   bool hasSleepers = read(object, sizeof(int32_t)) != Value();
   noteWaking(object, waking);
-  // A racing initialization may have cleared the count, but a thread that ends its own wait is awake all the same.
+  // A thread that ends its own wait wakes up even if a racing initialization has cleared the sleeper count.
   if (!hasSleepers && waking != WakeKind::Self)
     return;
   SmallVector<ThreadId> woken = sleepersAt(object);
@@ -224,7 +229,8 @@ void StepMachine::pause() {
   }
 }
 
-/// The place of the first `int` of a lock or the like, if this step has used it only within its section.
+/// Returns the place of the first `int` of a lock or similar object, if this step has accessed it only within an atomic
+/// section. Otherwise returns None.
 PlaceId StepMachine::placeOfObject(Value object) {
   if (!isSymmetric || object.kind != Kind::Pointer || step->fault)
     return None;
@@ -233,7 +239,7 @@ PlaceId StepMachine::placeOfObject(Value object) {
   return used && !(used->modes & (PlainRead | PlainWrite)) ? place : None;
 }
 
-/// A section of the program around the call could also look at the value.
+/// Marks the step as a counting step, unless an enclosing atomic section of the program could also read the counter.
 void StepMachine::noteCounting(Value object, Step::Counting counting) {
   step->counter = atomicDepth == 1 ? placeOfObject(object) : None;
   step->counting = counting;
@@ -266,9 +272,9 @@ void StepMachine::hold() {
   locks = keptNumber(std::max<int64_t>(0, locks.bits + (holding == Holding::Taken ? 1 : -1)));
 }
 
-/// The library of C++ answers for the orders that it chooses itself. The program answers for those of its own
-/// instructions, and for those that it may have passed to that library. The translator marks the direct calls that may
-/// pass a weak order, and any call through a pointer may.
+/// Records an atomic access with a weak memory order, if the program chose that order. Orders that the C++ library
+/// picks itself do not count, but those that the program may have passed to it do. The translator marks the direct
+/// calls that may pass a weak order, and any indirect call may.
 void StepMachine::noteWeakOrder() {
   const Function *callee = nullptr;
   for (Frame frame : reverse(frames)) {
@@ -283,7 +289,7 @@ void StepMachine::noteWeakOrder() {
       break;
     callee = &function;
   }
-  // The whole thread may lie in headers of the system.
+  // Fall back to the entry function if the thread's whole call stack lies in system headers.
   SMRange place = where().isValid() ? where() : program.functions[program.entry].range;
   if (!program.allows(Warning::WeakMemoryOrder, place))
     firstWeakOrder = place;

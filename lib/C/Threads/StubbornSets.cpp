@@ -38,7 +38,8 @@ void StubbornSets::FutureTable::propagateNew(uint32_t point, size_t bit) {
   }
 }
 
-/// Each view costs as much as the first. A lock that moves with its thread has none.
+/// Adds a FutureTable for a lock, and returns true if it did. Each table costs as much as the first, so their number is
+/// limited. A lock that a thread owns gets none.
 bool StubbornSets::addFutureTable(PlaceId lock) {
   constexpr size_t MostViews = 8;
   if (lock == None || futureTables.size() == MostViews || machine.places[lock].owner > 1 ||
@@ -48,8 +49,8 @@ bool StubbornSets::addFutureTable(PlaceId lock) {
   return true;
 }
 
-/// Whether a join only takes over what is kept about a thread. The end of that thread makes the join possible, but the
-/// two never compete.
+/// Returns true if this access of a join only collects the joined thread's bookkeeping. That thread's end enables the
+/// join, but never conflicts with it.
 bool StubbornSets::isPartOfJoin(const Step &step, const Use &used) const {
   if (!step.joinsAny)
     return false;
@@ -95,7 +96,8 @@ bool StubbornSets::learn(const NextSteps &outlook) {
   bool isNew = false;
   present.clear();
   presentState = outlook.state();
-  // What `main` does when it has joined all threads cannot come before a step of one of them.
+  // Steps that `main` takes after joining all threads cannot precede a step of another thread, so they cause no
+  // conflict.
   bool isAlone = outlook.isMainAlone();
   for (const Step &step : outlook.steps()) {
     if (step.variant == 0)
@@ -106,7 +108,7 @@ bool StubbornSets::learn(const NextSteps &outlook) {
   return isNew;
 }
 
-/// The view of a lock that the thread holds before this step.
+/// Returns the table of a lock that the thread holds before this step, or else the general table.
 const StubbornSets::FutureTable &StubbornSets::futureTableFor(const Step &step) const {
   for (const FutureTable &view : drop_begin(futureTables))
     if (machine.store.decode(machine.store.at(step.base, view.lock)) == Value{step.thread, Value::Kind::Thread})
@@ -114,7 +116,8 @@ const StubbornSets::FutureTable &StubbornSets::futureTableFor(const Step &step) 
   return futureTables.front();
 }
 
-/// Whether `main` writes a place whose argument no thread has yet, and which only `main` can give to one.
+/// Returns true if `main` writes a place that threads read through an argument which no thread has received yet, and
+/// only `main` can still start threads.
 bool StubbornSets::preparesArgument(const Step &step, PlaceId place) const {
   if (step.thread != 1 || machine.wasPassedToThread(machine.places[place].argument, presentState))
     return false;
@@ -124,7 +127,7 @@ bool StubbornSets::preparesArgument(const Step &step, PlaceId place) const {
                  [&](uint32_t point) { return point != own && futureTables.front().points[point].has(startsThread); });
 }
 
-/// Whether the thread at a position may ever change what these steps do, or see that they have happened.
+/// Returns true if the thread at `position` may ever affect these steps, or observe their effect.
 bool StubbornSets::mayConflict(const FutureTable &view, size_t position, ThreadId thread, ArrayRef<Step> steps,
                                bool waitsCommute) const {
   const Future &point = view.points[present[position]];
@@ -133,7 +136,7 @@ bool StubbornSets::mayConflict(const FutureTable &view, size_t position, ThreadI
   for (const Step &step : steps)
     for (const Use &used : step.uses) {
       bool isSignal = step.counter != None && step.counting == Step::Counting::SignalsEarly;
-      // The count of sleepers stands for what a signal changes in those whom it wakes.
+      // Ignore the sleep states that a signal changes, since the sleeper count already covers these conflicts.
       if (isSignal && machine.places[used.place].isSleepState())
         continue;
       bool mayComeFirst =
@@ -204,7 +207,8 @@ StubbornSets::Stubborn StubbornSets::choose(const NextSteps &outlook, bool byNum
           continue;
         members.set(other);
         pending.push_back(other);
-        // A set with an earlier key has all of that one's set, unless a lock keeps threads out.
+        // A set that includes an earlier key contains that key's whole set, so it cannot be smaller, unless a held lock
+        // excludes threads.
         moving = tried[other] && view.lock == None ? fewest : moving + movers.test(other);
       }
     }

@@ -51,7 +51,7 @@ public:
                        llvm::ArrayRef<Step> steps) const;
 
   struct Stubborn {
-    llvm::BitVector threads;   ///< The members, by their positions in the Outlook.
+    llvm::BitVector threads; ///< The members, by their positions in NextSteps.
     std::optional<size_t> key; ///< A member that is sure to be enabled, or none if the set has all enabled threads.
   };
   /// Returns a stubborn set with the fewest enabled threads. `outlook` must be the last one passed to learn(). Ties go

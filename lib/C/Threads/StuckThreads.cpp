@@ -6,8 +6,8 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// The outlook has to be that at the end of the path. There is no result if the threads only serve, or the user allows
-/// the rest.
+/// Describes the threads that are stuck in a trap. `outlook` must hold the state at the end of the path. Returns
+/// nothing if the threads only run server loops, or the user allows them to be stuck.
 std::optional<Finding> InterleavingSearch::describeStuck(const Trap &trap, function_ref<std::vector<Turn>()> path) {
   auto blocks = [](const Step &step) { return step.end == Step::End::Blocks; };
   if (trap.spinners.empty() && none_of(outlook.steps(), blocks))
@@ -55,7 +55,8 @@ void InterleavingSearch::findStuckAfter(Word start, std::vector<Turn> path, size
   stuck = describeStuck(traps.front(), [&] { return path; });
 }
 
-/// The stubborn sets of a search that is still learning may leave a way out of a trap unseen.
+/// Looks for a stuck thread before the search is complete. Incomplete stubborn sets may hide an exit from a trap, so
+/// the candidate is confirmed without reduction.
 void InterleavingSearch::findStuckEarly() {
   for (const Trap &candidate : graph.findTraps(machine.code, machine.program)) {
     outlook.look(nodes[candidate.node].state, 1);
@@ -74,8 +75,9 @@ void InterleavingSearch::findStuck() {
                                 *trap.busyLoop == None ? SMRange() : sourceOfLoop(machine, *trap.busyLoop)))
       busyLoop = trap.busyLoop;
     outlook.look(nodes[trap.node].state, 1);
-    // The search may have put a thread off to the runs that are refuted, and then does not know what that one frees.
-    // Neither is it known whether a thread that stands before a false assumption waits, or rules the run out.
+    // The trap is inconclusive if an enabled thread never moves in it. The search may have postponed that thread to
+    // runs that end at a false assumption, and then does not know what it would release. A thread at a false assumption
+    // may also either be waiting or be discarding the run.
     if (any_of(outlook.steps(), [&](const Step &step) {
           return step.end != Step::End::Blocks && !step.isSpurious && !trap.movers.contains(step.thread);
         })) {

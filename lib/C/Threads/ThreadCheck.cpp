@@ -26,7 +26,7 @@ static std::string explainGap(const Gap &gap, const SourceMgr &sources, const Th
   return describeGap(gap, at);
 }
 
-/// Why the exact search says nothing of a goal that it has not violated. It is empty if that holds.
+/// Returns why the exact search cannot conclude that an unviolated goal holds, or an empty string if it can.
 static std::string obstacleOf(const threads::InterleavingSearch &search, const threads::StepMachine &machine,
                               const SourceMgr &sources, const Budget &budget) {
   if (machine.gap)
@@ -46,7 +46,7 @@ static std::string explainBusyLoop(bytecode::Address round, const threads::StepM
   return "a thread never leaves " + loop + ", and it is not known whether it works or only waits there";
 }
 
-/// What a goal that holds has left out.
+/// Returns the caveats to print for a goal that holds, such as the races that are marked as intended.
 static std::string reservationOf(CheckKind kind, const threads::InterleavingSearch &search) {
   std::vector<std::string> parts;
   if (kind == CheckKind::Race && !search.races.intendedObjects.empty())
@@ -124,7 +124,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
     result.answers.back().notes.push_back(
         "no run has started a thread" +
         std::string(optionAdvice("; if the program needs arguments, give them after `--`")));
-  // A deadlock also leaves threads stuck, and one report of it is enough.
+  // A deadlock implies stuck threads, so report `stuck` in addition only if the user asked for it.
   if (options.wantsStuck && (!search.deadlock || options.listsStuck))
     answer(CheckKind::Stuck, search.deadlock ? search.deadlock : search.stuck);
   if (options.wantsCoverage) {

@@ -44,7 +44,7 @@ static std::string describeObstacle(Obstacle obstacle, const std::string &name) 
   llvm_unreachable("all obstacles are listed");
 }
 
-/// Ends the run, and says what the threads wait for that are not among the movers.
+/// Finishes the run, and describes what each blocked thread outside `movers` waits for.
 static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, const NextSteps &outlook,
                              const std::set<ThreadId> &movers) {
   std::map<ThreadId, const Step *> blocked;
@@ -66,7 +66,7 @@ static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, 
                       .partners = {resource},
                       .source = sourcePlaceOf(sources, range)});
     Run::Wait wait{name, resource, {}, range.Start};
-    // A thread that waits for a semaphore which it has counted down before does not use it as a lock.
+    // Do not list a thread as a holder of the semaphore that it waits for, since it is not using it as a lock.
     for (const TraceRecorder::Hold &hold : recorder.holds())
       if (hold.lock == object && (obstacle == Obstacle::Lock || hold.name != name))
         wait.holders.push_back({hold.name, hold.line});
@@ -98,7 +98,7 @@ SMRange sourceOfLoop(const StepMachine &machine, Address round) {
 Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const NextSteps &outlook,
                      const Trap &trap) {
   TraceRecorder recorder(machine, sources, path);
-  // A thread that joins another is named only if that one is not stuck itself.
+  // Report a thread that waits in a join only if the joined thread is not stuck itself.
   std::set<ThreadId> others = trap.movers;
   for (const Step &step : outlook.steps())
     if (step.end == Step::End::Blocks && step.obstacle == Obstacle::Thread &&

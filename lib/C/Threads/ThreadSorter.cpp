@@ -18,7 +18,7 @@ void ThreadSorter::forget() {
   signatures.clear();
 }
 
-/// A hash that is the same whichever threads a value speaks of.
+/// Returns a hash of a value that does not depend on which threads it refers to.
 uint64_t ThreadSorter::hashWithoutThreadIds(Word word) {
   if (!(machine.store.traitsOf(word) & StateStore::ThreadTrait))
     return word;
@@ -34,7 +34,7 @@ uint64_t ThreadSorter::hashWithoutThreadIds(Word word) {
   return hashesWithoutThreadIds[word] = hash;
 }
 
-/// Takes time only for the places in which the state differs from the last one.
+/// Updates the signatures for a state. Takes time only for the places in which it differs from the previous state.
 void ThreadSorter::sign(Word state) {
   signatures.resize(machine.places.lastThread() + 1);
   machine.store.compare(lastState, state, [&](PlaceId id, Word old, Word now) {
@@ -54,7 +54,7 @@ void ThreadSorter::sign(Word state) {
   lastState = state;
 }
 
-/// Gives each thread the number that `targets` has for it.
+/// Renumbers each thread `t` to `targets[t]`.
 Word ThreadSorter::exchange(Word state, ArrayRef<ThreadId> targets) {
   Places &places = machine.places;
   SmallVector<StateStore::Change, 32> changes, cleared;
@@ -95,7 +95,7 @@ Word ThreadSorter::exchange(Word state, ArrayRef<ThreadId> targets) {
 Word ThreadSorter::sorted(Word state) {
   sign(state);
   auto count = static_cast<ThreadId>(signatures.size());
-  // A number that is free has no routine, and comes last.
+  // An unused thread number has no routine, so it sorts last.
   SmallVector<std::tuple<Word, uint64_t, uint64_t>, 32> keys(count);
   for (ThreadId thread = 2; thread < count; ++thread)
     keys[thread] = {machine.store.at(state, machine.places.own(thread, ThreadPlace::Routine)) - 1,
@@ -103,7 +103,7 @@ Word ThreadSorter::sorted(Word state) {
   auto wanted = keys;
   if (count <= 2 || (sort(drop_begin(wanted, 2)), wanted == keys))
     return state;
-  // Only the threads move whose number is for another signature.
+  // Move only the threads whose key differs from the one that belongs at their position.
   SmallVector<ThreadId, 32> targets(count), movers, vacant;
   for (ThreadId thread = 0; thread < count; ++thread) {
     targets[thread] = thread;

@@ -13,7 +13,7 @@ namespace tenon::seq::threads {
 
 namespace {
 
-/// The calls at work that are not in the library, from the inside out.
+/// Returns the running thread's call stack without library frames, innermost first.
 std::vector<Address> ownCalls(const StepMachine &machine) {
   std::vector<Address> calls;
   for (StepMachine::Frame frame : reverse(machine.calls()))
@@ -59,7 +59,7 @@ private:
   PlaceId wanted;
 };
 
-/// Runs a step again to see from where the function of the loop that it repeats has been called.
+/// Replays a polling step to find the call stack of the loop that it repeats.
 class RoundLocator final : public StepObserver {
 public:
   RoundLocator(StepMachine &machine, const Poll &poll) : machine(machine), round(poll.step.round), calls{round} {
@@ -69,7 +69,7 @@ public:
 
   StepMachine &machine;
   const Address round;
-  std::vector<Address> calls; ///< The jump of the loop is the first.
+  std::vector<Address> calls; ///< The loop's back jump, followed by its callers.
 
 private:
   void runs(const Instruction &instruction) override {
@@ -92,7 +92,7 @@ public:
   void examined(Word state, NextSteps &outlook, ArrayRef<NextSteps::Race> races) override;
   void trapped(Word state, const NextSteps &outlook, const Trap &trap) override;
   void abandoned(Word state, const NextSteps &outlook, const Trap &trap) override;
-  /// The search has to be complete. Returns false if the budget runs out.
+  /// Records the polling loops. Requires a complete search. Returns false if the budget runs out.
   bool findPolls(const Budget &budget);
 
 private:
@@ -116,7 +116,7 @@ private:
 } // namespace
 
 void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
-  // Steps from one point may take different branches, and then lead to different points.
+  // Identify the step by its target point, since steps from one point may take different branches.
   Point point = step.nextPoints.empty() ? step.point : step.nextPoints.back();
   const char *failure = step.fault ? step.fault->range.Start.getPointer() : nullptr;
   if (!knownSteps.emplace(goal, point, used.place, used.modes, failure).second)
@@ -134,7 +134,7 @@ void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
 }
 
 void Surveyor::noteEnd(Word state) {
-  // The states of a machine that has since been refined are void.
+  // A refinement of the machine invalidates the end state that was recorded earlier.
   if (!std::exchange(survey.canEnd, true) || restartsAtFirstEnd != machine.refinements)
     firstEnd = state;
   restartsAtFirstEnd = machine.refinements;
@@ -152,7 +152,8 @@ static std::string routineOf(const StepMachine &machine, ArrayRef<Address> calls
   return calls.empty() ? "" : machine.program.functions[machine.code.instructions[calls.back()].function].name;
 }
 
-/// The threads that block in this state do so for ever.
+/// Records the routines of blocked threads that another thread waits to join. The blocked threads of this state must be
+/// blocked forever.
 void Surveyor::noteJoined(Word state, const NextSteps &outlook) {
   for (const Step &join : outlook.steps())
     for (const Step &step : outlook.steps())
@@ -235,7 +236,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
   threads::Surveyor surveyor(machine, survey);
   threads::InterleavingSearch search(machine, sources, budget);
   search.watcher = &surveyor;
-  // Most candidates fail at once, and then only the exact search is of use.
+  // Run the exact search alone first. Most candidate patches fail at once, and then need no abstract search.
   constexpr Work FirstLook = 20 * WorkPerMillisecond;
   search.advance(FirstLook);
   if (!survey.symptoms.empty() && options.workAfterFinding) {
@@ -248,7 +249,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
         survey.widest = {proof.reached, proof.mayEnd};
     }
   }
-  // The search has the last word on the goals.
+  // Add a symptom for each violation that the search found but the surveyor did not record.
   for (auto [goal, finding] : {std::pair(CheckKind::Safety, &search.fault), std::pair(CheckKind::Race, &search.race),
                                std::pair(CheckKind::Deadlock, &search.deadlock)})
     if (*finding && !survey.violates(goal))

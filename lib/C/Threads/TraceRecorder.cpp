@@ -17,7 +17,7 @@ SourcePlace sourcePlaceOf(const SourceMgr &sources, SMRange range) {
   return locatedPlace(sources, range);
 }
 
-/// All steps of a thread depend on each other and on its start, as if they changed a place behind all others.
+/// Returns a write to a dummy object of the thread, which makes all its steps depend on each other and on its start.
 static Run::Use useOfThread(ThreadId thread) {
   return {.object = Run::Use::All - 1, .element = thread, .isChange = true};
 }
@@ -40,7 +40,7 @@ void TraceRecorder::replay(Turn turn) {
   noteUses();
 }
 
-/// Gives the lines of the last step its uses. Those of a step without lines go to the next line, whoever has it.
+/// Attaches the accesses of the last step to its lines. If it has no line, they go to the next line of any thread.
 void TraceRecorder::noteUses() {
   std::vector<Run::Use> &uses = pendingUses;
   for (const Use &use : last.uses)
@@ -48,14 +48,14 @@ void TraceRecorder::noteUses() {
   uses.push_back(useOfThread(last.thread));
   llvm::sort(uses);
   uses.erase(llvm::unique(uses), uses.end());
-  // Each line gets a copy, so a step that uses very much counts as using everything.
+  // Each line stores a copy of the accesses, so treat a step with very many as accessing everything.
   constexpr size_t ManyUses = 256;
   if (last.end == Step::End::Stops || uses.size() > ManyUses)
     uses = {{.isChange = true}};
   size_t first = std::exchange(firstLineOfStep, SIZE_MAX);
   if (first == SIZE_MAX)
     return;
-  // The first may have been dropped as a repetition of the one before.
+  // The step's first line may have been dropped as a repetition of the previous line.
   for (Line &line : drop_begin(lines, std::min(first, lines.size() - 1))) {
     std::vector<Run::Use> both;
     std::ranges::set_union(line.uses, uses, std::back_inserter(both));
@@ -64,7 +64,8 @@ void TraceRecorder::noteUses() {
   uses.clear();
 }
 
-/// A read opens no line, so it goes to the next one. A write has opened its own.
+/// Records an access to a variable. A write belongs to the line that it has started. A read starts no line, so it goes
+/// to the next one.
 void TraceRecorder::noteVariable(ThreadId thread, uint32_t variable, bool isWrite) {
   if (isMuted || (isWrite && lines.empty()))
     return;
@@ -83,7 +84,7 @@ Run::Access TraceRecorder::runToAccess(const Step &step, RacyAccess access) {
   wanted = access;
   size_t known = lines.size();
   replay({step.thread, step.variant});
-  // The two accesses stay at the end of the trace.
+  // Make these lines depend on everything, so that regrouping leaves the two racing accesses at the end of the trace.
   for (Line &line : drop_begin(lines, std::min(known, lines.size() - !lines.empty())))
     line.uses = {{.isChange = true}};
   return found;
@@ -122,7 +123,7 @@ std::string TraceRecorder::nameAt(Value pointer, bool isWhole) {
   return program.cellName(variable, program.cellAtByte(object.layout, byte));
 }
 
-/// The innermost statement that the user has written, or its condition if it has a body.
+/// Returns the range of the innermost user statement that is executing, or of its condition if it has a body.
 SMRange TraceRecorder::statementRange() const {
   for (StepMachine::Frame frame : reverse(machine.calls())) {
     const Instruction &instruction = machine.code.instructions[frame.at];
@@ -152,7 +153,7 @@ TraceRecorder::Line *TraceRecorder::lineAt(SMRange range) {
   return &lines.back();
 }
 
-/// A thread that waits actively reads the same values in each round.
+/// Drops the last line if it repeats the reads of the previous one, as each iteration of a busy wait does.
 void TraceRecorder::dropRepetition() {
   if (lines.size() < 2)
     return;
@@ -270,7 +271,7 @@ void TraceRecorder::accessed(PlaceId id, Mode mode) {
     return;
   isMuted = true;
   const Place &place = machine.places[id];
-  // A write first reads whether its object is still there, and that is what races with `free`.
+  // Report a store as a write, although the access that races with `free` is its read of the object's lifetime.
   isWrite |= place.offset == Place::Life &&
              is_contained({Code::Store, Code::Fill}, machine.code.instructions[wanted.site].code);
   found = {threadName(last.thread),
@@ -292,7 +293,8 @@ void TraceRecorder::accessed(PlaceId id, Mode mode) {
       found.locks.push_back(nameAt(hold.lock));
 }
 
-/// A trace shows all writes, and the reads that another thread could have changed.
+/// Adds a loaded or stored value to the trace, which shows all writes, and the reads that another thread could have
+/// affected.
 void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWrite) {
   const Instruction &instruction = machine.instruction();
   const PlaceId id = machine.places.covering(pointer, size);
@@ -305,7 +307,8 @@ void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWri
                        ? program.variables[object.variable].type
                        : program.cellType(object.layout, program.cellAtByte(object.layout, pointer.offset()));
   bool isAccess = instruction.code == Code::Load || instruction.code == Code::Store;
-  // The accesses that Clang makes have no sign, and those to atomic pointers or truth values may be to integers.
+  // Prefer the declared type for code from Clang, whose accesses have no signedness, and use integers for atomic
+  // pointers and Booleans.
   bool fits = !own.isTruth() && own.bytes() == instruction.type.bytes() && own.isFloat == instruction.type.isFloat;
   ScalarType type = isAccess && !(program.translated && fits) ? instruction.type : own;
   bool isCell = own.isLike(type) && std::min(own.bytes(), MaxValueBytes) == size;
@@ -348,8 +351,8 @@ void TraceRecorder::failed() {
   isMuted |= endsAtFault;
 }
 
-/// Whether the innermost parentheses around a place are those of a `for`. A program that Clang has read has no tree, so
-/// this looks at the text.
+/// Returns true if the innermost parentheses around a location belong to a `for`. It scans the text, since a program
+/// from Clang has no syntax tree.
 static bool isInHeadOfLoop(SMLoc place, const SourceMgr &sources) {
   constexpr size_t LongestHead = 400;
   unsigned buffer = place.isValid() ? sources.FindBufferContainingLoc(place) : 0;
@@ -397,7 +400,8 @@ Run::Step TraceRecorder::stepOf(const Line &line) const {
       stepAt(sources, line.range, line.text + (asides.empty() ? "" : " (" + join(asides, "; ") + ")"), line.thread);
   step.values = std::move(values);
   step.uses = line.uses;
-  // A counter that is a pointer has its value among the asides, which a folded step would lose.
+  // Do not mark the step as foldable if its text shows extra values, such as a pointer counter, which folding would
+  // lose.
   step.bookkeeping = asides.size() == line.asides.size() ? bookkeepingOf(line) : Run::Bookkeeping::None;
   return step;
 }

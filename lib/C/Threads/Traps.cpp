@@ -56,7 +56,7 @@ void TransitionGraph::addReplacement(uint32_t node, uint32_t other) {
   edges.push_back(Edge{other, None, 0, false, Certainty::TakesAny, 0, 0});
 }
 
-/// Tells for each component whether its runs stay in it for ever, apart from those that are refuted.
+/// Returns, for each component, whether all runs stay in it forever, ignoring those that end at a false assumption.
 std::vector<bool> TransitionGraph::findEndless(const Components &components, bool ignoresEnds) const {
   std::vector<uint32_t> starts(components.count() + 1), sorted(nodes.size());
   for (uint32_t component : components.of)
@@ -75,7 +75,7 @@ std::vector<bool> TransitionGraph::findEndless(const Components &components, boo
       hasRuns[own] = true;
       continue;
     }
-    // A thread that has steps, but none that stays here, will refute the run at some time.
+    // If a thread has steps but none stays in the component, it eventually leaves or hits a false assumption.
     std::set<ThreadId> able, staying;
     for (uint32_t node : members)
       for (const Edge &edge : edgesOf(node)) {
@@ -95,7 +95,7 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
   });
   std::vector<bool> isEndless = findEndless(components, ignoresEnds);
 
-  // A thread stays in the outermost loop that it repeats, whose call has the least depth and whose jump comes last.
+  // Find the outermost loop that each thread repeats: the one with the least call depth, and then the last back jump.
   using Loop = std::pair<int, int64_t>;
   std::vector<Trap> traps;
   std::vector<std::map<ThreadId, Loop>> loops;
@@ -134,7 +134,7 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
   return traps;
 }
 
-/// Whether the steps that the program is sure to have in this node may all stay. Those of a thread stand together.
+/// Returns true if every thread that is surely enabled in this node can satisfy `stays`. A thread's edges are adjacent.
 bool TransitionGraph::mayStay(uint32_t node, function_ref<bool(const Edge &)> stays) const {
   for (ArrayRef<Edge> rest = edgesOf(node); !rest.empty();) {
     ArrayRef<Edge> own = rest.take_while([&](const Edge &edge) { return edge.thread == rest.front().thread; });
@@ -157,7 +157,7 @@ bool TransitionGraph::mayHideTrap(bool startsWithoutBound) const {
     for (auto [position, node] : enumerate(left))
       positions[node] = static_cast<uint32_t>(position);
     auto isInner = [&](const Edge &edge) { return mayRecur(edge) && positions[edge.target] != None; };
-    // An edge that does not count is replaced by a loop, which changes no component.
+    // Replace each excluded edge with a self-loop, which does not change the components.
     Components components = findComponents(static_cast<uint32_t>(left.size()), [&](uint32_t position, size_t i) {
       ArrayRef<Edge> own = edgesOf(left[position]);
       return i < own.size() ? std::optional(isInner(own[i]) ? positions[own[i].target] : position) : std::nullopt;

@@ -60,9 +60,8 @@ private:
   struct Edge {
     uint32_t target;
     Address round;
-    /// True for a false assumption: a self-loop that stands for no run.
     uint16_t thread : 13;
-    bool isRefuted : 1; ///< It leads back to its own node, but stands for no run.
+    bool isRefuted : 1; ///< True for a false assumption: a self-loop that represents no run.
     Certainty certainty : 2;
     uint16_t depthOfLoop : 14;
     uint8_t repeats : 2;

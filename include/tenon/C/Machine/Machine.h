@@ -25,8 +25,8 @@ namespace tenon::seq::bytecode {
 /// The alignment of the blocks that `malloc` returns.
 constexpr int64_t MallocAlignment = 16;
 
-/// Markers in the last `int` of a lock, condition variable, barrier or semaphore. The first is there from
-/// initialization until destruction. A copy of the object has the second.
+/// Markers in the last `int` of a lock, condition variable, barrier or semaphore. LiveLockBytes is there from
+/// initialization until destruction, and a copy of the object has CopiedLockBytes.
 constexpr Value LiveLockBytes{static_cast<int64_t>(Gap::Kind::LiveLockBytes), Value::Kind::Open},
     CopiedLockBytes{static_cast<int64_t>(Gap::Kind::CopiedLockBytes), Value::Kind::Open};
 

@@ -4,19 +4,18 @@
 // variables, statements and expressions are stored in flat tables. The bytecode compiler, the bounded model checker and
 // mutation repair all work on this form.
 //
-// Sites. An expression is a tree of nodes; the number of a node (ExprId) is stable and is a *site* of mutation: an
-// operator, a constant, a variable, an index, a call. A mutant is a Substitution: site -> node that stands in its
-// place. Nodes for this are added at the end of the table (`addExpr`, `cloneExpr`) and may share operands with the
-// original ones; what is added never changes what is there.
+// A *site* of mutation is any expression node, such as an operator, constant, variable, index or call. Its ID (ExprId)
+// is stable. A mutant is a Substitution, which maps sites to replacement nodes. These are appended to the table
+// (`addExpr`, `cloneExpr`) and may share operands with the originals, which never change.
 //
-// Units. A unit is what one repair changes as a whole: one assignment, one argument, one returned value or one
-// condition. Every node belongs to one. An operand of `&&`, `||` or `?:` is a unit of its own if there is a call in its
-// right side (the branches): these operands are evaluated one by one.
+// A *unit* is what one repair changes as a whole: an assignment, an argument, a returned value or a condition. Every
+// node belongs to one. The operands of `&&`, `||` or `?:` are separate units if a conditionally evaluated one contains
+// a call, since they are then evaluated one by one.
 //
-// Memory. Arrays, structs, variables whose address is taken and what `malloc` gives are *objects*: rows of *cells*,
-// each of which holds one number or pointer. A pointer is the number of an object times 2^32 plus the position of a
-// cell; NULL is 0, and the object of the global variable v has the number v + 1. Locals and parameters are in the flat
-// table too; a recursive call puts those of its function aside until it returns.
+// Arrays, structs, variables whose address is taken and heap blocks are *objects*: sequences of *cells*, each of which
+// holds one number or pointer. A pointer is an object's number times 2^32, plus the index of a cell. NULL is 0, and the
+// global variable v has the object number v + 1. Locals and parameters are in the variable table too, and a recursive
+// call saves those of its function until it returns.
 //
 // Cells are the typed model of memory that formulas and proofs use. The reference semantics is that of the machine,
 // whose memory consists of bytes (C/Machine/Machine.h). The two agree until a pointer accesses an object as the wrong
@@ -197,8 +196,8 @@ enum class Op : uint8_t {
   Index,
   Load,      ///< The cell that operand 0 points to.
   Store,     ///< As Assign, to the cell that operand 1 points to.
-  Primitive, ///< `constant` says which.
-  Math,      ///< A function of math.h; `constant` says which.
+  Primitive, ///< Calls the Primitive `constant`.
+  Math, ///< Calls the math.h function at index `constant` of mathFunctions().
   // The bounded model checker cannot express the remaining operators.
   CallThrough, ///< Operand 0 points to a function, and the others are converted to the types of its parameters.
   Statements,  ///< Runs the statement `constant`, and returns 0.
@@ -301,8 +300,8 @@ struct Variable {
 struct Function {
   std::string name;
   std::vector<VarId> parameters;    ///< In order.
-  std::optional<ScalarType> result; ///< None: void.
-  VarId resultVariable = None;      ///< Holds what is returned.
+  std::optional<ScalarType> result; ///< The result type, or nothing for `void`.
+  VarId resultVariable = None; ///< The variable that holds the return value.
   StmtId body = None;
   bool isAtomic = false;  ///< True if no other thread runs during a call of it.
   bool isLibrary = false; ///< True if Tenon provides it. It is never mutated, and its loops have no unwinding bound.
@@ -356,7 +355,7 @@ struct Doubt {
 
 struct Program {
   bool isSvCompTask = false;  ///< True if it follows the conventions of SV-COMP (ProgramEnds.h). It need not terminate.
-  bool isMath = false;        ///< `--int=math`
+  bool isMath = false; ///< True under `--int=math`, where integers are unbounded.
   bool hasThreads = false;    ///< True if it mentions threads or atomics, so races and deadlocks are among its goals.
   bool startsThreads = false; ///< True if it mentions a function that starts a thread.
   bool takesArguments = false; ///< True if `main` receives the arguments that the user gave.

@@ -30,12 +30,15 @@ struct BoundedOptions {
   bool isBoundGiven = false; ///< True if the user chose the bound. No method then looks beyond it.
 };
 
-/// Checks whether some execution fails. The verdict is Holds if none does and none is cut off by the bound. Violated
-/// comes with the inputs nearest to 0, if they are found with little effort, and with the run line by line; the
-/// machine replays every counterexample. Unknown means that no execution within the bound fails but there are longer
-/// ones, that the formula cannot express one, or that the budget ran out. Smaller bounds are tried first, so a failure
-/// that one of them shows is not lost in a formula that is too large. A program with floating point numbers is only
-/// run, which decides if it takes no input.
+/// Checks whether some execution fails.
+/// - Holds: none fails, and none is cut off by the bound.
+/// - Violated: the answer has a run that the machine has replayed, with the inputs nearest to 0 if they are cheap to
+///   find.
+/// - Unknown: no execution within the bound fails but longer ones exist, the formula cannot express an execution, or
+///   the budget ran out.
+///
+/// Smaller bounds are tried first, so that an early failure is not lost in a formula that is too large. A program with
+/// floating point is only run, which is conclusive if it takes no input.
 Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
                     const Budget &budget);
 
@@ -63,7 +66,7 @@ std::string nameOfInput(const Program &program, InputId id, uint64_t element, un
 bool refuseFloating(const Program &program, DiagnosticEngine &diagnostics);
 
 /// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
-/// their values. Of a very long run, only the beginning and the end are kept.
+/// their values. A very long run keeps only its beginning and its end.
 Run describeRun(const seq::Program &program, const llvm::SourceMgr &sources, const seq::InputValues &inputs,
                 const seq::RunOptions &options, const seq::Substitution &mutants, std::vector<Valuation> named,
                 seq::Outcome &outcome, const Budget &budget);

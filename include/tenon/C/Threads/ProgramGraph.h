@@ -23,6 +23,7 @@ namespace tenon::seq {
 /// The data that the graphs of all versions of a program share. The faulty version is explored first, and determines
 /// which variables have events.
 struct ProgramEvents {
+  /// The events of all versions, so that equal events have equal IDs.
   RunEvents table;
   llvm::StringSet<> declared; ///< The names of the faulty version's variables, types and members.
   llvm::StringSet<> shared;   ///< The topics on the stack or the heap that several threads use.

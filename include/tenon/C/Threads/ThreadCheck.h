@@ -28,7 +28,8 @@ struct ThreadOptions {
   /// True if the user asked whether a thread can get stuck, so the report always answers that.
   bool listsStuck = false;
   bool wantsStuck = true; ///< True if `stuck` is a goal.
-  /// How long the search continues once a goal is violated or a run is cut off. After a proof, it gets ten times that.
+  /// How long the search continues once a goal is violated or a run is cut off. The limit is ten times that after a
+  /// proof.
   std::optional<Work> workAfterFinding = 5000 * WorkPerMillisecond;
   std::vector<int64_t> samples = {}; ///< The values to try first for an input that has too many to enumerate.
   /// Polled to learn whether another method has decided `safety`. This search's answer to that goal is then
